@@ -1,4 +1,4 @@
-/** The thread in which a student's part is tried. It answers one order, and the first thread then ends it. */
+/** The thread that tests a student's code. It handles one request, and the main thread then terminates it. */
 
 import { pathToFileURL } from "node:url";
 import { partTable } from "../../labs/part-table.ts";
@@ -21,7 +21,7 @@ const part = must(
   partTable.find((each) => each.lab === lab),
   `the part of ${lab} in labs/part-table.ts`,
 );
-// Stacks name the file that a link leads to.
+// Resolve symbolic links, because stack traces contain the real path.
 const url = import.meta.resolve(pathToFileURL(path).href);
 const findErrorLines = (thrown: unknown) => findErrorLocations(thrown, url).map(({ line }) => line);
 const checkRun = new Trial(part, basename(path), findErrorLines, () => renewTime());

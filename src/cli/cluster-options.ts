@@ -1,18 +1,15 @@
-/** Hints keep the options that say where the cluster is, so that they work as printed. Pure. */
+/** Copies the options that select a cluster into the commands in hints, so that the hints work as printed. */
 import { quoteTypedArg } from "../platform/base/index.ts";
 import type { CommandSpec, ParsedInput } from "./command.ts";
 
-/** These options say where a cluster is. */
+/** The options that select a cluster. */
 const addressOptions = ["cluster", "config", "conf", "server", "file"];
-/** Other commands, such as `plot`, mean no cluster file by `--file`. */
+/** The commands whose `--file` is a cluster.yaml. In others, such as `plot`, it is an unrelated file. */
 const clusterFileCommands: ReadonlySet<string> = new Set(["init", "up", "status", "down"]);
-/** These keys of `--conf` do so, too. Others are a topology's. */
+/** The `--conf` keys that select a cluster. All other keys configure a topology. */
 const addressKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
 
-/**
- * Returns the command line with the address options in `options` that its command takes.
- * One that has such options already stays.
- */
+/** Appends the address options in `options` that the command accepts, unless the line already has address options. */
 export function withClusterOptions(
   commandLine: string,
   options: ParsedInput["options"],
@@ -35,10 +32,7 @@ export function withClusterOptions(
   return words.toSpliced(subcommand === undefined ? 2 : 3, 0, ...added).join(" ");
 }
 
-/**
- * Returns the options of a typed command as hints need them.
- * Paths are absolute, since a hint may be typed later in another folder.
- */
+/** Returns the user's options with absolute paths, because a hint may be run later from another folder. */
 export function resolveHintOptions(
   name: string,
   options: ParsedInput["options"],

@@ -14,35 +14,32 @@ export interface CommandSpec {
   readonly summary: Text;
   /** More lines for `storm-lab help NAME`. */
   readonly description?: Text;
-  /** The heading under which `help --all` lists it. `command-table.ts` sets it. */
+  /** The heading under which `help --all` lists the command. Set by `command-table.ts`. */
   readonly helpGroup?: Text;
-  /** True means that the command is not in the list, because only the program itself starts it. */
+  /** Omits the command from the help. For internal commands that only storm-lab itself starts. */
   readonly hidden?: boolean;
   /**
-   * Help and docs/commands.md show them, and a test parses each.
-   * Hidden commands and commands without `run` may have none.
+   * Examples for the help and docs/commands.md; a test parses each. Optional for hidden commands and those without
+   * `run`.
    */
   readonly examples?: readonly ExampleSpec[];
   readonly args?: readonly ArgumentSpec[];
   readonly options?: readonly OptionSpec[];
-  /**
-   * True means that the words after the first argument are passed on as `rest`, except options of the
-   * command in their long form.
-   */
+  /** Collects everything after the first argument in `rest`, except the long form of the command's own options. */
   readonly takesRest?: boolean;
-  /** Options of related commands that must not go into the rest, by keys such as `-w, --workers`. Default: none. */
+  /** Options of related commands that are rejected instead of added to `rest`, keyed like `-w, --workers`. */
   readonly refuses?: Readonly<Record<string, Refusal>>;
-  /** True means that the command offers to download a missing JDK, and then runs again from its beginning. */
+  /** If true, the command offers to download a missing JDK, and then restarts. */
   readonly offersJdk?: boolean;
-  /** True means that what follows the first argument is a command line for another program, and `rest` is all of it. */
+  /** Treats everything after the first argument as another program's command line, and puts all of it in `rest`. */
   readonly takesLine?: boolean;
   /** A command with subcommands may also have a `run`, for a call without a subcommand. */
   readonly subcommands?: readonly CommandSpec[];
-  /** May resolve with an exit code. A thrown error decides the exit code itself. */
+  /** Runs the command, and may resolve with an exit code. If it throws, the error determines the exit code. */
   readonly run?: (context: CommandContext, input: ParsedInput) => Promise<number | undefined> | Promise<void>;
 }
 
-/** The words after `storm-lab`, and what the example does. */
+/** The arguments after `storm-lab`, and a description of the example. */
 export type ExampleSpec = readonly [words: string, meaning: Text];
 
 export interface ArgumentSpec {
@@ -51,7 +48,7 @@ export interface ArgumentSpec {
   readonly summary: Text;
   /** Converts and checks the value. Without it the value is a string. */
   readonly type?: ValueType<unknown>;
-  /** What a shell completes it with. */
+  /** The kind of value that shell completion suggests. */
   readonly completes?: CompletionKind;
 }
 
@@ -60,46 +57,41 @@ export type CompletionKind = "file" | "cluster" | "process" | "topology" | "erro
 
 export interface OptionSpec {
   /**
-   * Such as `-w, --workers <count>`, or `--background` for a switch.
-   * With `takesRest`, `--cluster [name]` may lack its value, which is then empty.
+   * For example `-w, --workers <count>`, or `--background` for a switch. With `takesRest`, an optional value such as
+   * that of `--cluster [name]` is empty when omitted.
    */
   readonly flags: string;
-  /**
-   * Another program's spelling, such as zkCli's `-server`.
-   * It stands for the long flag, also if a global option is spelt the same.
-   */
+  /** Another program's spelling of the long flag, such as zkCli's `-server`. Takes precedence over global options. */
   readonly alias?: string;
   readonly summary: Text;
   /** Converts and checks the value. Without it the value is a string, or a boolean for a switch. */
   readonly type?: ValueType<unknown>;
-  /** It is converted like a value that the user has typed. */
+  /** The default, which is parsed like a value from the command line. */
   readonly default?: string | number;
-  /** Other values are an error. */
+  /** The allowed values. */
   readonly choices?: readonly string[];
-  /** What a shell completes the value with. A `<file>` or `<folder>` does not need it. */
+  /** The kind of value that shell completion suggests. Inferred for `<file>` and `<folder>`. */
   readonly completes?: CompletionKind;
   /** True means that the option may be given several times, and its value is a list. */
   readonly repeatable?: boolean;
-  /**
-   * True means that the option stays in `rest`, and whoever gets `rest` reads it. Help and completion still show it.
-   */
+  /** Leaves the option in `rest`, for the consumer of `rest` to parse. Help and completion still show it. */
   readonly passedOn?: boolean;
 }
 
 /** Why an option cannot be used. */
 export interface Refusal {
   readonly why: Text;
-  /** Default: leave it out, or give it to the program. */
+  /** The default hint tells the user to omit the option, or to pass it to their own program. */
   readonly hint?: Text;
 }
 
 /** The type of an option or argument. `commands/option-values.ts` has the common ones. */
 export interface ValueType<T> {
-  /** `name` is the long flag or the argument's name, for the error. Throws SL-COMMAND-VALUE. */
+  /** Converts the text. `name` is the flag or argument name for the error message. Throws SL-COMMAND-VALUE. */
   parse(text: string, name: string): T;
 }
 
-/** The converted values of any command. `defineCommand` gives one command's `run` their exact types. */
+/** The parsed arguments and options, untyped. `defineCommand` gives each command's `run` the exact types. */
 export interface ParsedInput {
   readonly args: Readonly<Record<string, unknown>>;
   readonly options: Readonly<Record<string, unknown>>;
@@ -116,16 +108,15 @@ export interface GlobalOptions {
   readonly verbose: boolean;
   /** True means that storm-lab's own output has only ASCII characters. */
   readonly ascii: boolean;
-  /** The language of texts for people. */
   readonly language: Language;
 }
 
-/** One of the two output streams. */
+/** Standard output or standard error. */
 export interface Terminal {
   write(text: string): void;
   /** Returns `text` in a colour, or unchanged if colours are off. */
   style(colour: Colour, text: string): string;
-  /** True means that a person looks at it, so tables may be redrawn. */
+  /** True if the stream is a terminal, so that tables can be redrawn. */
   readonly interactive: boolean;
   /** Hides the cursor. It is shown again whenever the process ends, for whatever reason. */
   hideCursor(): void;
@@ -143,23 +134,17 @@ export interface CommandContext {
   readonly stdout: Terminal;
   readonly stderr: Terminal;
   /**
-   * Aborted by the first Ctrl-C or SIGTERM, when the terminal is closed, and when nobody reads the output any more.
-   * The command then ends in an orderly way and returns, and the exit code tells of the interruption.
-   * A second Ctrl-C ends the process at once.
+   * Aborted by the first Ctrl-C or SIGTERM, or when the terminal or the output pipe is closed. The command then shuts
+   * down gracefully, and the exit code indicates the interruption. A second Ctrl-C exits immediately.
    */
   readonly interrupted: AbortSignal;
-  /** Only a run of `dev` has it: the Java compiler that outlasts the runs. */
+  /** The Java compiler that `dev` keeps alive between runs. Undefined outside `dev`. */
   readonly residentCompile?: ResidentCompile;
-  /**
-   * For commands that run other people's code: `claim` is asked about each uncaught error before it ends the process.
-   */
+  /** Lets a command that runs user code handle an uncaught error before the error terminates the process. */
   claimErrors(claim: ErrorClaim): void;
-  /** For the same commands: `claim` is called when such code ends the process. Null takes it back. */
+  /** Registers a callback for when user code exits the process. Null removes the callback. */
   claimExit(claim: ExitClaim | null): void;
-  /**
-   * Adds to a command line the options that lead to the cluster of this command, or to `cluster`.
-   * Null means the only one.
-   */
+  /** Appends the options that select this command's cluster, or `cluster`. Null selects the only existing cluster. */
   formatCommand(commandLine: string, cluster?: string | null): string;
   /**
    * Opens the real runtime of this process. It may be called only once.

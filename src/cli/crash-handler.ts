@@ -1,17 +1,17 @@
-/** Handles errors that no command has caught. They too end in three lines and one of storm-lab's exit codes. */
+/** Reports uncaught errors in the usual three-line format, and exits with one of storm-lab's exit codes. */
 
 /** Returns true if it has handled the error. */
 export type ErrorClaim = (thrown: unknown) => boolean;
 
-/** Called when other people's code ends the process. It returns the exit code to use instead. */
+/** Called when user code exits the process. Returns the exit code to use instead. */
 export type ExitClaim = (exitCode: number) => number;
 
 export interface CrashHandler {
-  /** `claim` is asked before an uncaught error ends the process. */
+  /** Lets `claim` handle an uncaught error before the error terminates the process. */
   claimErrors(claim: ErrorClaim): void;
-  /** Null takes the claim back. */
+  /** Sets the exit callback. Null removes it. */
   claimExit(claim: ExitClaim | null): void;
-  /** Ends the process when storm-lab itself wants it. */
+  /** Exits the process without calling the exit callback. */
   end(exitCode: number): never;
 }
 

@@ -1,14 +1,14 @@
 /**
- * Infers the types of a command's arguments and options from their declaration.
- * `parse-input.ts` makes values of these types.
+ * Infers the types of a command's arguments and options from their declaration. `parse-input.ts` produces values of
+ * these types.
  */
 import type { ArgumentSpec, CommandContext, CommandSpec, OptionSpec, ValueType } from "./command.ts";
 
-/** What `run` gets. `Arg` and `Option` are unions of declarations. */
+/** The input of a command's `run`. `Arg` and `Option` are unions of declarations. */
 export interface Input<Arg, Option> {
-  /** The values by the name in the brackets. */
+  /** The argument values, keyed by name without the brackets. */
   readonly args: { readonly [A in Arg as ArgumentName<A>]: ArgumentValue<A> };
-  /** The values by the long flag in camel case. */
+  /** The option values, keyed by the long flag in camel case. */
   readonly options: OptionValues<Option>;
   readonly rest: readonly string[];
 }
@@ -55,7 +55,7 @@ export function defineCommand<
   const Option extends OptionSpec = never,
   Sub extends CommandSpec = never,
 >(declaration: Declaration<Name, Arg, Option, Sub>): NoInfer<Command<Name, Input<Arg, Option>, Sub>> {
-  // The parser makes the input from the same declaration.
+  // The cast is safe because the parser builds the input from the same declaration.
   return declaration as unknown as CommandSpec & { readonly name: Name };
 }
 

@@ -1,4 +1,4 @@
-/** Explains that the system has denied a file, wherever a command has met that. It is no mistake of storm-lab's. */
+/** Converts a file permission error from any command into a user-facing error, instead of reporting it as a bug. */
 import { defineError, exitCodes, type StormLabError } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
 
@@ -12,7 +12,7 @@ const reasons: Readonly<Record<string, Text>> = {
   EROFS: { en: "its file system is mounted read-only", zh: "它所在的文件系统是只读的" },
 };
 
-/** Takes an error of Node's file system, or an `FsError`. Returns null if it is another error. */
+/** Accepts a Node file system error or an `FsError`. Returns null unless it is a permission error. */
 export function toDeniedError(error: unknown): StormLabError | null {
   if (!(error instanceof Error)) return null;
   const { code, path } = error as Error & { readonly code?: unknown; readonly path?: unknown };

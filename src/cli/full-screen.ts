@@ -1,9 +1,7 @@
-/**
- * Decides whether a command may fill the terminal, and in which colours. It also gives the terminal back at the end.
- */
+/** Decides whether a command can use full-screen mode and which theme applies, and restores the terminal on exit. */
 import type { CommandContext } from "./command.ts";
 
-/** Returns true if a person looks at the terminal, and keys can be read. */
+/** Returns true if both the output and the input are an interactive terminal. */
 export function canUseFullScreen({ stdout }: CommandContext): boolean {
   const { TERM: term = "" } = process.env;
   return stdout.interactive && process.stdin.isTTY === true && term !== "dumb" && term !== "";
@@ -15,7 +13,7 @@ export function resolveTheme<Wanted extends string>(theme: Wanted): Wanted | "pl
   return noColour !== "" || process.argv.includes("--no-color") ? "plain" : theme;
 }
 
-/** Restores the terminal however the process ends, so that a last error appears on the person's own screen. */
+/** Restores the terminal on any kind of exit, so that a final error appears on the normal screen. */
 export function createRestoreHook(context: CommandContext): (restore: () => void) => void {
   return (restore) => {
     process.on("exit", restore);

@@ -3,7 +3,7 @@ import { languages } from "../platform/i18n/index.ts";
 import type { OptionSpec } from "./command.ts";
 
 export interface GlobalOptionSpec extends OptionSpec {
-  /** A variable that is read if the flag is not given. */
+  /** An environment variable that is read if the flag is not given. */
   readonly env?: string;
 }
 

@@ -1,4 +1,4 @@
-/** The texts of help besides the table of commands, and the errors for words that are not in the table. */
+/** The help texts that are not part of the command table, and the errors for unknown commands and options. */
 import type { Catalogue } from "../platform/i18n/index.ts";
 
 export const helpTexts = {
@@ -18,7 +18,7 @@ export const helpTexts = {
   variable: { en: "env: {variable}", zh: "环境变量 {variable}" },
 } as const satisfies Catalogue;
 
-/** The headings in the list of commands. They say who needs the commands. */
+/** The headings that group the commands by audience. */
 export const helpGroups = {
   students: { en: "Students:", zh: "学生：" },
   topology: { en: "Your own topology:", zh: "你自己的 topology：" },

@@ -1,4 +1,4 @@
-/** The entry for scripts and tests. No other module imports this one. */
+/** The entry point for scripts and tests. No other module imports this one. */
 export type { CommandSpec, OptionSpec, Terminal } from "./command.ts";
 export { commandTable } from "./command-table.ts";
 export { globalOptionSpecs } from "./global-options.ts";

@@ -1,23 +1,17 @@
-/**
- * Turns Ctrl-C, SIGTERM, a closed terminal and a reader that has gone away into one AbortSignal for
- * the running command.
- */
+/** Combines Ctrl-C, SIGTERM, a closed terminal and a broken pipe into one AbortSignal for the running command. */
 export interface Interruption {
   readonly signal: AbortSignal;
   /** The exit code for the interruption, by the shell's convention. Undefined means that there was none. */
   readonly exitCode: number | undefined;
 }
 
-/**
- * A shell, npm and the launcher may each pass on the same Ctrl-C. Signals within this time count as one press.
- * A person's second press comes later.
- */
+/** Signals within this time count as one key press, because the shell, npm and the launcher may each forward it. */
 const samePressMs = 300;
 
 export const interruptedExitCode = 130;
 const terminatedExitCode = 143;
 const hangupExitCode = 129;
-/** Nobody can press Ctrl-C again in a closed terminal. So a command has this long for its clean-up. */
+/** The clean-up timeout after the terminal closes, when the user can no longer press Ctrl-C a second time. */
 const afterHangupMs = 60_000;
 
 /** Listens until the process ends. A second Ctrl-C or SIGTERM calls `endNow`. */
@@ -40,8 +34,7 @@ export function watchForInterruption(
   };
   process.on("SIGINT", () => interrupt(interruptedExitCode));
   process.on("SIGTERM", () => interrupt(terminatedExitCode));
-  // The shell, the kernel and each failed write all tell of the same closed terminal, so none of them
-  // counts as a second press.
+  // The shell, the kernel and each failed write all report the same hangup, so none counts as a second Ctrl-C.
   let timeout: AbortSignal | null = null;
   const hangUp = (): void => {
     if (timeout !== null) return;
@@ -49,13 +42,12 @@ export function watchForInterruption(
     timeout.addEventListener("abort", () => endNow(hangupExitCode));
     if (exitCode === undefined) interrupt(hangupExitCode);
   };
-  // Node removes the effect of nohup.
-  // A program that does not write to a terminal can ignore that the terminal is closed.
+  // Node resets the ignored SIGHUP that nohup sets up, so ignore it again unless the output is a terminal.
   process.on("SIGHUP", process.stdout.isTTY === true ? hangUp : () => {});
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (isHangup(process.stdout, error)) return hangUp();
     if (error.code !== "EPIPE") throw error;
-    // With `storm-lab … | head`, the reader has read enough, and that is a success.
+    // A broken pipe, as in `storm-lab … | head`, counts as success.
     interrupt(0);
   });
   if (process.stderr.isTTY === true)
@@ -71,8 +63,8 @@ export function watchForInterruption(
 }
 
 /**
- * Lets a closed terminal end the process at once, from now on. It is for a command that has nothing to clean up,
- * and that runs user code: a listener is never called while that code does not return.
+ * Makes a hangup terminate the process immediately. For commands that need no clean-up and run user code, which could
+ * block the event loop so that a signal listener never runs.
  */
 export function exitAtHangup(process: NodeJS.Process): void {
   if (process.stdout.isTTY === true) process.removeAllListeners("SIGHUP");

@@ -1,9 +1,9 @@
-/** Reads the keyboard of a terminal, for commands that a person controls with single keys. */
+/** Reads single key presses from a terminal. */
 
 import { emitKeypressEvents } from "node:readline";
 import { raiseSignal } from "../runtime/index.ts";
 
-/** The maximum number of keys that are typed ahead. */
+/** The maximum number of buffered key presses. */
 const keysMax = 16;
 
 /** Reads key by key. Disposing of it returns the terminal to its former state. */
@@ -29,7 +29,7 @@ export class KeyReader implements Disposable {
     return this.#queue.shift() ?? null;
   }
 
-  /** Waits until `other` is done, or until a key comes. */
+  /** Waits until `other` resolves or a key is pressed. */
   async wait(other: () => Promise<void>): Promise<void> {
     if (this.#queue.length > 0) return;
     const { promise, resolve } = Promise.withResolvers<void>();

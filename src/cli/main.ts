@@ -1,4 +1,4 @@
-/** The process `storm-lab`. It reads the command line, runs one command, and ends with its exit code. */
+/** The entry point of `storm-lab`: parses the command line, runs one command, and exits with its exit code. */
 
 import { exitCodes } from "../platform/base/index.ts";
 import { resolve } from "../platform/base/paths.ts";
@@ -23,12 +23,12 @@ const stdout = openTerminal(process.stdout, allowColours);
 const stderr = openTerminal(process.stderr, allowColours);
 const errorGlobals = parseGlobalsForError(expandAliases(argv, commandTable), process.env);
 const lastResort = installCrashHandler(process, showError);
-/** These are the options of the command, once it is known. */
+/** The command's options, once they are parsed. */
 let given: ParsedInput["options"] = {};
 const interruption = watchForInterruption(process, () => performance.now(), lastResort.end);
 
 const exitCode = await runOnce(interruption);
-// A pipe takes only as much as its reader has room for. The rest would be lost when the process ends.
+// Flush first, because output that is still buffered for a pipe would be lost on exit.
 await Promise.all([waitForDrain(process.stdout), waitForDrain(process.stderr)]);
 lastResort.end(exitCode);
 
@@ -54,7 +54,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
       openRuntime,
     };
     rejectRefusedOptions(invocation.spec, argv);
-    // With `--`, the user has said which words are for the topology.
+    // With `--`, the user has explicitly marked which arguments belong to the topology.
     if (!argv.includes("--"))
       for (const [short = "", long = ""] of findMisplacedShortOptions(invocation))
         warn(context, getCommandTranslator(context)("shortOption", { short, long }));
@@ -70,14 +70,14 @@ async function runOnce({ signal }: Interruption): Promise<number> {
     });
     return interruption.exitCode ?? (typeof exitCode === "number" ? exitCode : exitCodes.done);
   } catch (error) {
-    // The error of an interrupted command is only a result of the interruption.
+    // Hide the error of an interrupted command, because the interruption caused it.
     if (interruption.exitCode !== undefined && !errorGlobals.verbose) return interruption.exitCode;
     return interruption.exitCode ?? showError(error);
   }
 }
 
 function showError(error: unknown): number {
-  // `npm start` tells how to get the command only when it has succeeded.
+  // `storm-lab` may not be on the PATH yet, because `npm start` explains how to add it only after a success.
   const format = (command: string) =>
     process.env.npm_command === "start" ? withShellCommand(formatCommand(command)) : formatCommand(command);
   stderr.write(renderError(error, errorGlobals, stderr, format));
@@ -91,23 +91,18 @@ function formatCommand(commandLine: string, cluster?: string | null): string {
   return isThroughNpm ? withShellCommand(command) : command;
 }
 
-/**
- * A user who starts storm-lab through npm may have no command of that name.
- * Everybody else has just typed one, or an alias.
- */
+/** Adapts a hint for users who started storm-lab through npm, and so may not have it on the PATH. */
 function withShellCommand(commandLine: string): string {
   return commandLine.replace(/^storm-lab(?= )/, () => getShellCommand());
 }
 
-/**
- * Tells a person once what Ctrl-C does. A process that storm-lab has started leaves this to the one in the foreground.
- */
+/** Explains once what Ctrl-C does. Child processes of storm-lab leave this to the foreground process. */
 function printCtrlCNotice(): void {
   if (interruption.exitCode !== interruptedExitCode || !stderr.interactive) return;
   stderr.write(`\n${getCommandTranslator({ globals: errorGlobals })("stopping")}\n`);
 }
 
-/** Resolves when all output was taken, or when nobody reads it any more. */
+/** Resolves when all output is flushed, or when the pipe is closed. */
 function waitForDrain(stream: NodeJS.WriteStream): Promise<void> {
   const drained = Promise.withResolvers<void>();
   if (!stream.writable) drained.resolve();

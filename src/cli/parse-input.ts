@@ -1,10 +1,9 @@
 /**
- * Converts the text of arguments and options to their declared types.
- * `define-command.ts` has the same rules for the compiler. Pure.
+ * Converts arguments and options to their declared types. `define-command.ts` mirrors these rules at the type level.
  */
 import type { ArgumentSpec, CommandSpec, OptionSpec, ParsedInput } from "./command.ts";
 
-/** A value as commander gives it. */
+/** A raw value from commander. */
 export type RawValue = string | number | boolean | readonly string[] | undefined;
 
 /** `values` are in the order of the declaration. An omitted list is empty. Throws SL-COMMAND-VALUE. */
@@ -25,7 +24,7 @@ export function parseOptions(
   const parsed: Record<string, unknown> = {};
   for (const spec of options) {
     const [flag = ""] = /--[\w-]+/.exec(spec.flags) ?? [];
-    // `--no-faults` beside `--faults <kinds>` only gives that option one more value.
+    // A negated flag such as `--no-faults` is just another value of `--faults <kinds>`.
     const isSecondForm = options.some(
       ({ flags }) => flags.includes(`${flag.replace("--no-", "--")} <`) && flags !== spec.flags,
     );

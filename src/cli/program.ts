@@ -1,4 +1,4 @@
-/** Reads the command line with the table of commands. Only this file uses commander. */
+/** Parses the command line using the command table. Only this file uses commander. */
 
 import { Argument, Command, CommanderError, Help as CommanderHelp, Option } from "commander";
 import { findNearest, quoteTypedArg } from "../platform/base/index.ts";
@@ -35,9 +35,8 @@ export interface Invocation {
 }
 
 /**
- * Returns the command that `words` call. Returns undefined if they only asked for help, which was printed.
- * Throws `SL-USAGE`, with the most similar known word if there is one.
- * Throws `SL-COMMAND-VALUE` for a value that does not fit its declaration.
+ * Returns the command that `words` invoke, or undefined after printing help. Throws `SL-USAGE`, with a suggestion if
+ * there is a similar name, and `SL-COMMAND-VALUE` for an invalid value.
  */
 export async function parseCommandLine(
   argv: readonly string[],
@@ -103,7 +102,7 @@ export function parseGlobalsForError(
   };
 }
 
-/** A mistake in the other words is JSON, too. The words behind `--` belong to another program. */
+/** Finds the output format early, so that usage errors can be printed as JSON. Ignores arguments after `--`. */
 function parseOutputOption(argv: readonly string[], env: NodeJS.ProcessEnv): OutputFormat {
   const own = argv.includes("--") ? argv.slice(0, argv.indexOf("--")) : argv;
   const named = own.flatMap((word, index) => {
@@ -114,7 +113,7 @@ function parseOutputOption(argv: readonly string[], env: NodeJS.ProcessEnv): Out
   return format === "json" || format === "ndjson" ? format : "text";
 }
 
-/** Finds `--lang` before the words are read, since help and errors need it too. */
+/** Finds `--lang` before full parsing, because help and usage errors need the language too. */
 function parseLanguageOption(argv: readonly string[], env: NodeJS.ProcessEnv): Language {
   const [, joined] = /^--lang=(.*)$/.exec(argv.findLast((token) => token.startsWith("--lang=")) ?? "") ?? [];
   const requested = joined ?? argv[argv.lastIndexOf("--lang") + 1];
@@ -161,7 +160,7 @@ function createCommand(name: string, { stdout, t }: HelpContext, passedOn: reado
       showGlobalOptions: true,
       styleTitle: (title) => titles.get(title) ?? title,
       optionDescription: ({ description }) => description,
-      // The last option is help's own.
+      // The last option is `--help` itself.
       visibleOptions: (command) => new CommanderHelp().visibleOptions(command).toSpliced(-1, 0, ...passedOn),
       visibleGlobalOptions: listInheritedOptions,
       displayWidth: displayWidth,
@@ -178,7 +177,7 @@ function createCommand(name: string, { stdout, t }: HelpContext, passedOn: reado
     });
 }
 
-/** Leaves out the options that the command has itself, and a short flag that means something else in this command. */
+/** Lists the parent commands' options, except those that this command redefines and short flags that conflict. */
 function listInheritedOptions(command: Command): Option[] {
   const inherited = Object.assign(new CommanderHelp(), { showGlobalOptions: true }).visibleGlobalOptions(command);
   return inherited
@@ -236,7 +235,7 @@ function buildOption(spec: OptionSpec | GlobalOptionSpec, { language, t }: HelpC
   return option;
 }
 
-/** Puts notes in brackets after the summary, or into the brackets at its end. */
+/** Appends notes to the summary in parentheses, merging them into trailing parentheses if there are any. */
 function withNotes(summary: string, notes: readonly string[], language: Language): string {
   if (notes.length === 0) return summary;
   const [open, between, close] = language === "zh" ? ["（", "；", "）"] : [" (", "; ", ")"];
@@ -257,7 +256,7 @@ function toCommandInput(command: Command, spec: CommandSpec): ParsedInput {
   };
 }
 
-/** If a command and its parent share an option, commander always gives it to the parent. */
+/** Includes the parents' values, because commander assigns an option that both declare to the parent. */
 function collectOptions(command: Command): Record<string, RawValue> {
   const options = { ...command.opts() };
   for (let above = command.parent; above?.parent; above = above.parent) {

@@ -1,8 +1,8 @@
-/** Refuses an option of a related command, which would otherwise reach the user's program unnoticed. Pure. */
+/** Rejects options of related commands, which would otherwise be passed silently to the user's program. */
 import { commandValueError, quoteTypedArg, type StormLabError } from "../platform/base/index.ts";
 import type { CommandSpec, Refusal } from "./command.ts";
 
-/** Throws SL-COMMAND-VALUE. The words after `--` are the program's. */
+/** Throws SL-COMMAND-VALUE for a rejected option. Ignores the arguments after `--`. */
 export function rejectRefusedOptions({ name, refuses = {} }: CommandSpec, argv: readonly string[]): void {
   const ours = argv.includes("--") ? argv.slice(0, argv.indexOf("--")) : argv;
   for (const [flags, refusal] of Object.entries(refuses))

@@ -1,7 +1,4 @@
-/**
- * Prints an error for people in three lines (what, why, what to try), and for programs as JSON.
- * A stack comes only if it was asked for.
- */
+/** Formats an error as three lines (what, why, what to try) or as JSON. The stack trace is included only on request. */
 
 import {
   bugError,
@@ -18,7 +15,7 @@ import { toShortageError } from "../runtime/index.ts";
 import type { GlobalOptions, Terminal } from "./command.ts";
 import { toDeniedError } from "./denied-error.ts";
 
-/** Makes a command line of a hint work as it is printed. */
+/** Adapts the command in a hint so that the user can run it as printed. */
 type FormatCommand = (commandLine: string) => string;
 
 /** Returns three lines, or one line of JSON if `globals.output` asks for that. */

@@ -1,6 +1,6 @@
 /**
- * Puts the words of a command line into the order in which commander understands them. What stands behind the file of a
- * program or a topology belongs to that, as it was typed. So does the line of `storm-lab ssh node2 df -h`. Pure.
+ * Reorders command-line arguments for commander. Arguments after a program or topology file are passed to that program
+ * unchanged, as is the remote command in `storm-lab ssh node2 df -h`.
  */
 import type { CommandSpec, OptionSpec, ParsedInput } from "./command.ts";
 import { globalOptionSpecs } from "./global-options.ts";
@@ -27,14 +27,14 @@ export function reorderArgs(argv: readonly string[], table: readonly CommandSpec
     ...flattenGroups(behind.filter(isOurs)),
     "--",
     ...flattenGroups(theirs),
-    // Such a word inside a line belongs to the line.
+    // A `--` inside another program's command line is part of that line.
     ...(end < 0 ? [] : argv.slice(spec.takesLine === true && theirs.length > 0 ? end : end + 1)),
   ];
 }
 
 /**
- * Turns `help lab start` into `lab start --help`, since commander's `help` takes only one name. Before a name that does
- * not exist, it only removes `help`. So the name gets the usual error, with the most similar command.
+ * Rewrites `help lab start` as `lab start --help`, because commander's `help` takes only one name. For an unknown name
+ * it just removes `help`, so that the user gets the usual error with a suggestion.
  */
 export function rewriteHelpArgs(argv: readonly string[], table: readonly CommandSpec[]): readonly string[] {
   const above = findCommand(argv, table);
@@ -48,7 +48,7 @@ export function rewriteHelpArgs(argv: readonly string[], table: readonly Command
   return isMistyped ? words : words.toSpliced(name + 1, 0, "--help");
 }
 
-/** Replaces each alias of an option with its long flag. An alias counts only behind the name of its command. */
+/** Replaces each alias of an option with its long flag. An alias applies only after the name of its command. */
 export function expandAliases(argv: readonly string[], table: readonly CommandSpec[]): readonly string[] {
   const expand = (words: readonly string[], name: number, spec: CommandSpec | undefined) => {
     const end = words.includes("--") ? words.indexOf("--") : words.length;
@@ -57,7 +57,7 @@ export function expandAliases(argv: readonly string[], table: readonly CommandSp
       return /--[\w-]+/.exec(option?.flags ?? "")?.[0] ?? word;
     });
   };
-  // The options of a parent come first, because their values may stand before the subcommand's name.
+  // The options of a parent come first, because their values may precede the subcommand's name.
   const first = findNextOperand(argv, 0, globalOptionSpecs);
   const parent = table.find(({ name }) => name === argv[first]);
   const words = expand(argv, first, parent);
@@ -66,8 +66,8 @@ export function expandAliases(argv: readonly string[], table: readonly CommandSp
 }
 
 /**
- * Finds the word that stands where only a subcommand may, with the names that it could mean.
- * Commander would call it an argument too many, if the command also runs without a subcommand.
+ * Finds a mistyped subcommand, and returns it with the valid names. Commander would report it as an excess argument if
+ * the command also runs without a subcommand.
  */
 export function findUnknownSubcommand(argv: readonly string[], table: readonly CommandSpec[]) {
   const { name, spec } = findCommand(argv, table);
@@ -78,8 +78,7 @@ export function findUnknownSubcommand(argv: readonly string[], table: readonly C
 }
 
 /**
- * Finds options that the file's program got because they stand behind it in their short form.
- * Returns each with its long form.
+ * Finds storm-lab's short options that went to the user's program because they follow its file, with their long forms.
  */
 export function findMisplacedShortOptions({
   spec,
@@ -108,7 +107,7 @@ function groupArgs(argv: readonly string[], options: readonly Option[]): ArgGrou
     const option = findOptionAt(argv, at, options);
     next = at + countOptionTokens(argv, at, option);
     const tokens = argv.slice(at, next);
-    // Commander would take the next word for an optional value. So a missing one is given as an empty one.
+    // Pass a missing optional value as an empty string, or commander would consume the next argument.
     if (hasOptionalValue(option) && tokens.length === 1 && !tokens[0]?.includes("=")) tokens.push("");
     groups.push({ tokens, option, isComplete: next <= argv.length });
   }
@@ -127,14 +126,14 @@ function isLongOption(group: ArgGroup): boolean {
   return group.option !== undefined && !isPassedOn(group) && group.tokens[0]?.startsWith("--") === true;
 }
 
-/** `-c` with one of Storm's keys is not meant for the program. Storm's own command takes it at any place, too. */
+/** `-c` with a Storm key belongs to storm-lab, not to the program. Storm's own command also accepts it anywhere. */
 function isStormConf({ option, tokens: [name, value = ""] }: ArgGroup): boolean {
   return (
     option !== undefined && name === "-c" && /^(?:topology|storm-lab|storm|nimbus|worker|drpc)\.[^=]+=/.test(value)
   );
 }
 
-/** Returns the command and the index of its name. `zk ls` is the command `ls`. */
+/** Returns the innermost command, such as `ls` for `zk ls`, and the index of its name. */
 function findCommand(argv: readonly string[], table: readonly CommandSpec[]) {
   let name = findNextOperand(argv, 0, globalOptionSpecs);
   let spec = table.find((each) => each.name === argv[name]);
@@ -167,10 +166,10 @@ function findOptionAt(argv: readonly string[], at: number, options: readonly Opt
   return options.find(({ flags }) => flags.split(/[ ,]+/).includes(name));
 }
 
-/** With its value, unless that is part of the word. */
+/** Returns how many arguments an option occupies, including a separate value. */
 function countOptionTokens(argv: readonly string[], at: number, option: Option | undefined): number {
   if (option === undefined || argv[at]?.includes("=") === true) return 1;
-  // An optional value is a name. A file or another option is not.
+  // Only a plain name counts as an optional value; a file or another option does not.
   if (hasOptionalValue(option)) return /^\w[\w-]*$/.test(argv[at + 1] ?? "") ? 2 : 1;
   return / <.+>$/.test(option.flags) ? 2 : 1;
 }

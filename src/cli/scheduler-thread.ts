@@ -1,4 +1,4 @@
-/** The thread in which nimbus calls a user's scheduler. It answers one question, and nimbus then ends it. */
+/** The thread in which nimbus calls a user's scheduler. It handles one request, and nimbus then terminates it. */
 
 import { getErrorMessage, isStormLabError } from "../platform/base/index.ts";
 import { basename } from "../platform/base/paths.ts";
@@ -35,7 +35,7 @@ function reportFailure(thrown: unknown): void {
   send({ fault: isStormLabError(cause) ? String(first) : `${formatErrorLocation(cause)} throws: ${first}` });
 }
 
-/** Returns the innermost place in the user's code, such as `scheduler.ts:12`. */
+/** Returns the innermost location in the user's code, such as `scheduler.ts:12`. */
 function formatErrorLocation(thrown: unknown): string {
   const [location] = findErrorLocations(thrown);
   return location === undefined ? basename(path) : `${decodeURIComponent(location.file)}:${location.line}`;

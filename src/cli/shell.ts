@@ -1,18 +1,18 @@
-/** Finds out how the person's shell can call `storm-lab`. */
+/** Determines how the user can invoke `storm-lab` from their shell. */
 import { existsSync } from "node:fs";
 import { formatAliasCommand, formatTypedCommand, must, shellKind } from "../platform/base/index.ts";
 import { join } from "../platform/base/paths.ts";
 import { getSelfCommand, listPathFolders, listProgramFiles } from "../runtime/index.ts";
 
-/** The dashboard gives this to the commands that it runs. */
+/** The environment that the dashboard sets for the commands that it runs. */
 export const dashboardEnvironment = { STORM_LAB_IN_DASHBOARD: "1" };
 
-/** True means that the dashboard shows this command's output. It has no room for suggestions, and no shell. */
+/** Returns true if the output goes to the dashboard, which has no shell and no room for suggestions. */
 export function isInDashboard(): boolean {
   return process.env.STORM_LAB_IN_DASHBOARD === dashboardEnvironment.STORM_LAB_IN_DASHBOARD;
 }
 
-/** Returns the real file of the program. npx uses a link in a cache that may be deleted. */
+/** Returns storm-lab's real path, because npx runs it through a symbolic link in a cache that may be deleted. */
 export function getProgramFile(): string {
   return must(getSelfCommand().at(-1), "a program that can be started");
 }
@@ -30,10 +30,7 @@ export function isUserCommand(path = process.env.PATH ?? ""): boolean {
   return onPath("storm-lab", own) !== null;
 }
 
-/**
- * Returns what starts storm-lab in the user's shell, in any folder.
- * It is never npx, which would ask the npm registry for the name.
- */
+/** Returns a command that starts storm-lab from any folder. Never uses npx, which would query the npm registry. */
 export function getShellCommand(): string {
   return isInDashboard() || isUserCommand()
     ? "storm-lab"
@@ -45,7 +42,7 @@ export function buildAlias(file: string, path?: string): string | null {
   return isUserCommand(path) ? null : formatAliasCommand("storm-lab", listTypedCommand(file), process.env);
 }
 
-/** Windows does not start a script by its first line. The user of a bundle may have no Node on the PATH. */
+/** Returns the command that runs `file`. Windows ignores shebang lines, and bundle users may lack Node on the PATH. */
 function listTypedCommand(file: string): string[] {
   if (shellKind === "posix") return [file];
   return onPath("node") === null ? getSelfCommand() : ["node", file];

@@ -1,7 +1,4 @@
-/**
- * Writes what `storm-lab help` shows: the commands that most people need, on one screen of 24 lines
- * and 80 columns. Pure.
- */
+/** Formats `storm-lab help`: the most common commands, on one screen of 24 lines and 80 columns. */
 import type { Language, Text } from "../platform/i18n/index.ts";
 import { helpGroups, helpTexts } from "./help-texts.ts";
 

@@ -1,4 +1,4 @@
-/** Standard output and standard error, as commands see them. */
+/** Wraps standard output and standard error for commands. */
 import { styleText } from "node:util";
 import type { Colour, Terminal } from "./command.ts";
 
@@ -10,11 +10,11 @@ const hideCursor = "\u001b[?25l";
 const showCursor = "\u001b[?25h";
 
 /**
- * Colours are on for a terminal, unless NO_COLOR is set or `allowColours` is false.
- * FORCE_COLOR turns them on elsewhere. Writing does nothing after the reader has gone.
+ * Colours are on for a terminal, unless NO_COLOR is set or `allowColours` is false. FORCE_COLOR turns them on
+ * elsewhere. Writes to a closed pipe are ignored.
  */
 export function openTerminal(stream: NodeJS.WriteStream, allowColours: boolean): Terminal {
-  // Other people's code may replace `stream.write`, and so may storm-lab.
+  // Keep the original, because user code or storm-lab's output capture may replace `stream.write`.
   const writeOut = stream.write.bind(stream);
   const write = (text: string): void => {
     if (stream.writable) writeOut(text);

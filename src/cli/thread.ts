@@ -1,4 +1,4 @@
-/** Every further thread begins here, and loads only its own role. */
+/** The entry point of every additional thread. It loads only the code for that thread's role. */
 import { workerData } from "node:worker_threads";
 
 const { name } = workerData as { readonly name: string };

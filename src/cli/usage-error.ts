@@ -9,7 +9,7 @@ import {
   wrongUsageError,
 } from "../platform/base/index.ts";
 
-/** Commander's sentences, and the same in Chinese. */
+/** Patterns for commander's error messages, with their Chinese translations. */
 const commanderMessages: readonly (readonly [RegExp, string])[] = [
   [/^unknown command '(.*)'$/, "没有命令 $1"],
   [/^unknown option '(.*)'$/, "没有选项 $1"],

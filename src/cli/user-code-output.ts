@@ -1,6 +1,6 @@
 /**
- * Catches, line by line, what other people's code prints in this process. storm-lab itself writes to the terminal past
- * this catch. So printed lines do not mix with a table on the screen, nor with JSON for other programs.
+ * Captures, line by line, the output of user code in this process, so that it does not corrupt a live table or JSON
+ * output. storm-lab's own writes bypass the capture.
  */
 import { createLineSplitter } from "../runtime/index.ts";
 
@@ -8,7 +8,7 @@ export type PrintHandler = (stream: "stdout" | "stderr", line: string) => void;
 
 type Write = NodeJS.WriteStream["write"];
 
-/** Catches lines until the returned function is called. Then the last lines come, even if they have no line end. */
+/** Captures lines until the returned function is called, which also flushes any unterminated last line. */
 export function captureOutput(process: NodeJS.Process, onLine: PrintHandler): () => void {
   const releases = (["stdout", "stderr"] as const).map((name) =>
     captureStream(process[name], (line) => onLine(name, line)),

@@ -1,7 +1,4 @@
-/**
- * Prepares a thread that tries a user's code once. The first thread sends one message, gets an answer,
- * and ends the thread.
- */
+/** Sets up a thread that runs user code once. The main thread sends one request, and then terminates the thread. */
 import { parentPort, workerData } from "node:worker_threads";
 import { must } from "../platform/base/index.ts";
 import { Channel, createRealRuntime, getSelfCommand, startLoopWatchdog } from "../runtime/index.ts";
@@ -9,18 +6,17 @@ import { listUserFrames, resolvePackageToThisProgram } from "../storm/user-code/
 import { captureOutput } from "./user-code-output.ts";
 
 interface ThreadGuard {
-  /** Only processor time counts, so a busy machine makes no hang. */
+  /** The CPU time limit. Wall-clock time would make a busy machine look like a hang. */
   readonly cpuSecsMax: number;
   onPrint(line: string): void;
-  /** Nobody has caught this exception. */
+  /** Called for an uncaught exception. */
   onUncaught(thrown: unknown): void;
-  /** The code blocks the thread and has used up its time. `here` has its stack. */
+  /** Called when blocking code exceeds its time limit. `here` contains its stack trace. */
   onHang(here: Error): void;
 }
 
 /**
- * The channel receives only one message. It then keeps the thread alive no longer, so code that waits for
- * nothing ends the thread.
+ * Opens a channel for one request. Afterwards it does not keep the thread alive, so a never-settling promise ends it.
  */
 export function connectToFirstThread<Remote, Local extends object>(): Channel<Remote, Local> {
   const port = must(parentPort, "a channel to the first thread");
@@ -30,7 +26,7 @@ export function connectToFirstThread<Remote, Local extends object>(): Channel<Re
   });
 }
 
-/** Call it once, before the user's code is loaded. `renewTime` gives the code its whole time again. */
+/** Call once, before loading user code. The returned `renewTime` resets the time limit. */
 export function guardThread({ cpuSecsMax, onPrint, onUncaught, onHang }: ThreadGuard) {
   const runtime = createRealRuntime({ name: String(workerData.name), self: { command: getSelfCommand() } });
   let before = process.threadCpuUsage();
@@ -48,7 +44,7 @@ export function guardThread({ cpuSecsMax, onPrint, onUncaught, onHang }: ThreadG
   return { runtime, renewTime: resetCpuBudget };
 }
 
-/** Returns the user's places in a stack, the innermost first. With `url`, only those in that file. */
+/** Returns the user-code locations in a stack trace, innermost first. `url` restricts them to one file. */
 export function findErrorLocations(thrown: unknown, url = ""): { readonly file: string; readonly line: string }[] {
   return listUserFrames(thrown).flatMap((frame) => {
     const [, file, line] = (frame.includes(url) && /\/([^/?]+)(?:\?\w+)?:(\d+):\d+\)?$/.exec(frame)) || [];

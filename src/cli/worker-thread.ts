@@ -1,4 +1,4 @@
-/** A further thread of a worker begins here. It loads nothing of the command line. */
+/** The entry point of a worker's additional threads. It loads none of the command-line code. */
 import { createRealRuntime, getSelfCommand, startLoopWatchdog } from "../runtime/index.ts";
 import { ExecutorThread } from "../storm/worker/index.ts";
 import { captureOutput } from "./user-code-output.ts";
@@ -6,7 +6,7 @@ import { captureOutput } from "./user-code-output.ts";
 const runtime = createRealRuntime({
   name: "thread",
   self: { command: getSelfCommand() },
-  // The first thread's log filters by level.
+  // The main thread's logger filters by level.
   level: "trace",
   sink: ({ level, message }) => thread.forwardOutput(level, message),
 });

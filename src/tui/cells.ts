@@ -1,7 +1,7 @@
 /** Puts styled text into a terminal's cells and fits it to a width. This code is pure. */
 import { displayWidth } from "../platform/i18n/index.ts";
 
-/** `dim` is for what may be overlooked, never for a heading. A field is text on a coloured ground. */
+/** `dim` is for secondary text, never for headings. The field styles draw text on a coloured background. */
 export type Style =
   | ("plain" | "dim" | "bold" | "heading" | "frame" | "bar" | "key" | "selected")
   | ("good" | "warn" | "bad" | "accent" | "goodField" | "badField");
@@ -10,13 +10,13 @@ export type Theme = "dark" | "light" | "plain";
 export interface Span {
   readonly text: string;
   readonly style: Style;
-  /** The key that a click on the text stands for. */
+  /** The key press that a click on this text simulates. */
   readonly press?: string;
 }
 
 export type Line = readonly Span[];
 
-/** Pads the text to this width, or cuts it and adds `…`. */
+/** Pads the text to this width, or truncates it and adds `…`. */
 export function fit(text: string, width: number, align: "left" | "right" = "left"): string {
   const own = displayWidth(text);
   if (own <= width) return align === "left" ? text + " ".repeat(width - own) : " ".repeat(width - own) + text;
@@ -49,7 +49,7 @@ export function toPlainText(line: Line): string {
 }
 
 /**
- * Colours only help: the views also show every style by a mark. A projector swallows dark grey (90) and faint text (2).
+ * The SGR codes of each style. Views never rely on colour alone. Dark grey (90) and faint (2) vanish on a projector.
  */
 const sgr: Readonly<Record<Theme, Readonly<Record<Style, string>>>> = {
   dark: {
@@ -157,7 +157,7 @@ export function span(text: string, style: Style = "plain"): Span {
   return { text, style };
 }
 
-/** Returns the key that a click on this cell stands for. */
+/** Returns the key press that a click on this cell simulates. */
 export function findKeyAt(lines: readonly Line[], x: number, y: number): string | null {
   let left = x;
   for (const { text, press = null } of lines[y] ?? []) {

@@ -1,11 +1,8 @@
-/**
- * What keys do alike on the dashboard and on the class board: moving through rows, typing, and menus.
- * This code is pure.
- */
+/** Key handling shared by the dashboard and the class board: scrolling, text input and menus. */
 import { displayWidth } from "../platform/i18n/index.ts";
 import { type Line, type Span, span } from "./cells.ts";
 
-/** Returns the number of rows by which a key moves. Returns undefined if it does not move. */
+/** Returns the number of rows that a key scrolls by, or undefined for other keys. */
 export function getScrollStep(key: string, pageRows: number): number | undefined {
   const steps: Readonly<Record<string, number>> = {
     down: 1,
@@ -24,20 +21,20 @@ export function getScrollStep(key: string, pageRows: number): number | undefined
   return steps[key];
 }
 
-/** Returns the row of a click. Returns null if the key is no click on a row. */
+/** Returns the clicked row, or null if the key is not a row click. */
 export function parseClickedRow(key: string): number | null {
   const [, row] = /^row (\d+)$/.exec(key) ?? [];
   return row === undefined ? null : Number(row);
 }
 
-/** Returns the text after a key. */
+/** Applies a key press to the input text. */
 export function applyTypedKey(text: string, key: string): string {
   if (key === "backspace") return [...text].slice(0, -1).join("");
-  // Names of special keys are longer, and in ASCII.
+  // Ignore special keys, whose names consist of several ASCII characters.
   return [...key].length === 1 || key > "\u007f" ? text + key : text;
 }
 
-/** Splits a command line like a shell: quotes keep words together. A backslash stays, as in a path on Windows. */
+/** Splits a command line like a shell: quotes keep words together. Backslashes are literal, for Windows paths. */
 export function splitWords(text: string): string[] {
   return (text.match(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g) ?? []).map((word) => word.replaceAll(/["']/g, ""));
 }
@@ -51,7 +48,7 @@ export function renderMenu(title: string, items: readonly string[], chosen: numb
   return [[span(` ${title}`, "bold")], ...lines];
 }
 
-/** `names` are shown in place of the keys. If there is room, the keys stand apart. */
+/** `names` overrides the displayed key names. The hints are spaced out if there is room. */
 export function renderKeyHints(
   keys: readonly (readonly [key: string, text: string, style?: Span["style"]])[],
   width: number,

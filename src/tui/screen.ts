@@ -1,6 +1,6 @@
 /**
- * The terminal. Keys are read with blessed, and only this file uses that package.
- * The output uses only sequences of ECMA-48 and xterm, so no terminfo is needed.
+ * Terminal input and output. Keys are read with blessed, and only this file uses that package. The output uses only
+ * sequences of ECMA-48 and xterm, so no terminfo is needed.
  */
 import program from "blessed/lib/program.js";
 
@@ -9,11 +9,11 @@ export interface Screen {
   readonly rows: number;
   /** Paints lines with their SGR sequences, each as wide as the screen. Only changed lines are written. */
   paint(lines: readonly string[], cursor: { readonly x: number; readonly y: number } | null): void;
-  /** Makes the next painting write every line. */
+  /** Forces the next `paint` to redraw every line. */
   forget(): void;
-  /** On: clicks and the wheel are reported. Off: the terminal uses them to select text. */
+  /** Enables click and wheel reports. While they are off, the terminal uses the mouse to select text. */
   useMouse(isOn: boolean): void;
-  /** From now on, `listener` gets all output, beginning with the whole screen. Null ends it. */
+  /** Copies all output to `listener`, starting with a full redraw. Null stops the recording. */
   record(listener: ((output: string) => void) | null): void;
   /** Copies text to the clipboard of the terminal's user (OSC 52), if the terminal permits it. */
   copy(text: string): void;
@@ -24,9 +24,9 @@ export interface Screen {
 }
 
 export interface ScreenListener {
-  /** A printable character, or a name such as `up`, `enter`, `escape` or `C-l`. */
+  /** Called with a printable character, or a key name such as `up`, `enter`, `escape` or `C-l`. */
   onKey(key: string): void;
-  /** The column and the row, from 0. */
+  /** Called with the zero-based column and row. */
   onClick(x: number, y: number): void;
   onResize(): void;
 }
@@ -120,9 +120,9 @@ interface MouseEvent {
   readonly y: number;
 }
 
-/** The data may hold several events, since a wheel is fast. Releases are ignored. */
+/** One chunk may contain several events during fast scrolling. Button releases are ignored. */
 function parseMouseEvents(data: string): MouseEvent[] {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: a terminal begins each event with it.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: each mouse event starts with ESC.
   const found = data.matchAll(/\u001b\[<(\d+);(\d+);(\d+)M/g);
   return [...found].map(([, button, x, y]) => ({ button: Number(button), x: Number(x) - 1, y: Number(y) - 1 }));
 }
@@ -135,13 +135,13 @@ function dispatchMouse({ button, x, y }: MouseEvent, listener: ScreenListener): 
 
 const wheelUp = 64;
 
-/** Letters of one size. Each row of a letter's `map` has a space where the letter has no dot. */
+/** A fixed-size bitmap font. In each row of a glyph's `map`, a space is an unset pixel. */
 export interface BitmapFont {
   readonly width: number;
   readonly glyphs: Readonly<Record<string, { readonly map: readonly string[] }>>;
 }
 
-/** Loads Terminus, the font of 8 by 14 dots that blessed brings. It has Latin, Greek and Cyrillic letters. */
+/** Loads Terminus, the 8×14 font that ships with blessed. It covers Latin, Greek and Cyrillic. */
 export async function loadTerminusFont(): Promise<BitmapFont> {
   return (await import("blessed/usr/fonts/ter-u14n.json", { with: { type: "json" } })).default;
 }

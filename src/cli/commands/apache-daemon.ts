@@ -1,6 +1,6 @@
 /**
- * Handles `--apache` of the daemons: this process becomes Apache's own program. It keeps its process id.
- * So pid files, `ps`, `down`, the one-key scripts and systemd work as before.
+ * Implements the daemons' `--apache` option by replacing this process with Apache's daemon. The process id does not
+ * change, so pid files, `ps`, `down`, the start and stop scripts and systemd keep working.
  */
 
 import { join, resolve } from "../../platform/base/paths.ts";
@@ -17,7 +17,7 @@ export const apacheOption = {
   },
 } as const satisfies OptionSpec;
 
-/** Throws SL-APACHE-JAVA and SL-DAEMON-RUNS. Otherwise this program is replaced, and the call never returns. */
+/** Replaces this process with Apache's daemon, and never returns. Throws SL-APACHE-JAVA and SL-DAEMON-RUNS. */
 export async function execApacheDaemon(
   context: CommandContext,
   input: ConfInput & PidFileInput,

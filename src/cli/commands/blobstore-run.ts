@@ -46,7 +46,7 @@ const texts = {
   replication: { en: "The replication factor of {key} is {count}.", zh: "{key} 的副本数是 {count}。" },
 } as const;
 
-/** Where nobody logs in, Storm turns an empty access list into this one. */
+/** The ACL that Storm substitutes for an empty ACL when authentication is off. */
 const defaultAcl = "o::rwa";
 
 export async function runList(context: CommandContext, input: Input<"list">): Promise<void> {
@@ -61,7 +61,7 @@ export async function runCat(context: CommandContext, input: Input<"cat">): Prom
   const path = input.options.file;
   await withClient(context, input, async (client) => {
     const { chunks } = await downloadBlob(client, input.args.key);
-    // The file is opened only now, so a wrong key leaves it as it is.
+    // Open the file this late so that an unknown key does not truncate it.
     await using file = path === undefined ? null : await openFile(path, "w");
     if (file !== null) await file.writeFile(chunks);
     else await pipeline(chunks, process.stdout, { end: false }).catch(ignoreClosedPipe);
@@ -70,7 +70,7 @@ export async function runCat(context: CommandContext, input: Input<"cat">): Prom
 
 export async function runCreate(context: CommandContext, input: Input<"create">): Promise<void> {
   const { acl, replicationFactor } = input.options;
-  // Nimbus would answer with an AuthorizationException.
+  // Nimbus would reject such a key with an AuthorizationException.
   if (!/^[\p{L}\p{M}\p{N}_ .-]+$/u.test(input.args.key))
     throw badOptionError("key", input.args.key, {
       en: "made of letters, digits, blanks, . _ and -",

@@ -1,6 +1,6 @@
 /**
- * `storm-lab blobstore` keeps files in a cluster for its topologies, with the subcommands and
- * options of `storm blobstore`.
+ * `storm-lab blobstore` stores files in a cluster for its topologies, with the subcommands and options of `storm
+ * blobstore`.
  */
 import type { OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";

@@ -1,4 +1,4 @@
-/** `storm-lab bundle export|import FILE` carries the program in one archive, for classrooms without a network. */
+/** `storm-lab bundle export|import FILE` transfers storm-lab as one archive, for classrooms without a network. */
 import { defineCommand } from "../define-command.ts";
 
 export const bundleCommand = defineCommand({

@@ -1,4 +1,4 @@
-/** Gives the reader of stored results the services of a cluster that has a node on this machine. */
+/** Connects the reader of stored results to the services of a cluster that has a node on this machine. */
 import { dirname } from "../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import {
@@ -11,11 +11,11 @@ import {
 import { parseYaml, type StormConf } from "../../storm/conf/index.ts";
 import type { ClusterServices } from "../../storm/results/open-stored.ts";
 
-/** `conf`: a daemon's. One that `up` has not started finds no cluster.yaml, and so no services. */
+/** Opens the services for a daemon's `conf`. A daemon not started by `up` has no cluster.yaml, and so no services. */
 export function openNodeServices(runtime: Runtime, conf: StormConf): ClusterServices {
   const folder = conf.get("storm-lab.logviewer.cluster.dir") ?? dirname(dirname(String(conf.get("storm.local.dir"))));
   const path = `${String(folder)}/cluster.yaml`;
-  // `up --with` adds services while the daemons go on.
+  // Read the list each time, because `up --with` can add services while the daemons are running.
   return openServices(runtime, async () => {
     const text = await readTextIfExists(runtime.fs, path);
     return text === null

@@ -1,6 +1,4 @@
-/**
- * `storm-lab completion SHELL` prints the script that completes commands in a shell. That script then asks `complete`.
- */
+/** `storm-lab completion SHELL` prints a shell completion script, which calls `storm-lab complete` for candidates. */
 
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";

@@ -1,4 +1,4 @@
-/** Shows the errors of a topology's components to a person. `get-errors` and `dev` share it. */
+/** Formats the errors of a topology's components for `get-errors` and `dev`. */
 
 import { escapeControls, splitLines } from "../../platform/base/index.ts";
 import { createTranslator } from "../../platform/i18n/index.ts";

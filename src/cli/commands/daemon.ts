@@ -1,4 +1,4 @@
-/** Runs a daemon in the foreground, until Ctrl-C or SIGTERM, or until it cannot go on. */
+/** Runs a daemon in the foreground until Ctrl-C, SIGTERM or a fatal error. */
 
 import { existsSync } from "node:fs";
 import { findAllowList, type RunningDaemon, type Runtime, releaseMemory } from "../../runtime/index.ts";
@@ -13,7 +13,7 @@ import { listDaemonConfFiles, parseConfSource, readConf } from "./storm-conf.ts"
 import { getCommandTranslator, printResult } from "./texts.ts";
 
 interface ListeningDaemon extends RunningDaemon {
-  /** The ports that it listens on. They matter if it has chosen them itself. */
+  /** The daemon's listening ports. Needed when the daemon chose them itself. */
   readonly ports?: Readonly<Record<string, number>>;
 }
 
@@ -25,7 +25,7 @@ export async function runDaemon(
   input: ConfInput & PidFileInput & { readonly options: { readonly standalone?: boolean } },
   name: string,
   start: (runtime: Runtime, conf: StormConf, signal: AbortSignal) => Promise<ListeningDaemon>,
-  /** Each is `key=value`. They override storm.yaml, and the user's `-c` overrides them. */
+  /** `key=value` settings that override storm.yaml. The user's `-c` overrides them in turn. */
   presets: readonly string[] = [],
 ): Promise<void> {
   const { config } = input.options;

@@ -1,10 +1,10 @@
-/** Chooses how a command looks at the databases and files of a cluster's hosts. */
+/** Chooses how a command inspects the databases and files on a cluster's hosts. */
 import type { DataProbe } from "../../storm/topology/index.ts";
 import type { CommandContext } from "../command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { type ClientContext, findClusterByFile } from "./storm-conf.ts";
 
-/** It loads its code, and logs in to a host, only when it is called. */
+/** Creates a lazy probe, which loads its code and logs in to a host only on first use. */
 export function createDataProbe(context: CommandContext, { runtime, file }: ClientContext): DataProbe {
   const name = file === null ? null : findClusterByFile(file);
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });

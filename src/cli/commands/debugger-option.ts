@@ -10,7 +10,7 @@ export const debuggerOption = {
   },
 } as const satisfies OptionSpec;
 
-/** Says how to attach to a process that waits at this port of loopback. */
+/** Returns instructions for attaching a debugger to a process that listens on this loopback port. */
 export function describeAttaching(port: number, isJava: boolean): Text {
   const ide = isJava ? "IDEA: Remote JVM Debug" : "VS Code: Attach";
   // On Windows, `jdb -attach` means shared memory. PowerShell needs the quotes.

@@ -1,4 +1,4 @@
-/** `storm-lab dev FILE [args]` runs a topology again at each save. */
+/** `storm-lab dev FILE [args]` reruns a topology whenever a file is saved. */
 import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { programOptions, workersOption } from "./program-options.ts";
@@ -76,7 +76,7 @@ export const devCommand = defineCommand({
   run: async (context, input): Promise<void> => (await import("./dev/run-dev.ts")).runDev(context, input),
 });
 
-/** One run of `dev`, which starts it with its own arguments. */
+/** The internal command for a single run. `dev` starts it with the same arguments. */
 export const devRunCommand = defineCommand({
   name: "dev-run",
   summary: { en: "one run of storm-lab dev", zh: "storm-lab dev 的一次运行" },

@@ -67,7 +67,7 @@ async function run(context: CommandContext, { args, options }: CommandInput<type
     const failure = await openBrowser(runtime, url);
     if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
   };
-  // Some browsers end only when their window is closed.
+  // Do not wait, because some browsers exit only when their window is closed.
   if (options.open) void open();
   await waitForAbort(context.interrupted);
 }

@@ -1,4 +1,4 @@
-/** `storm-lab doctor` says what is wrong with this machine, its clusters or some files, why, and how to fix it. */
+/** `storm-lab doctor` diagnoses problems with this machine, its clusters or given files, and suggests fixes. */
 import { defineCommand } from "../define-command.ts";
 import { clusterOption } from "./cluster/provision-context.ts";
 import { doctorMultilangCommand } from "./doctor/multilang.ts";

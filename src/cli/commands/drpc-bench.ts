@@ -1,6 +1,4 @@
-/**
- * `storm-lab drpc bench` measures how many calls a second a function answers, and how long each takes for its clients.
- */
+/** `storm-lab drpc bench` measures the throughput and client-side latency of a DRPC function. */
 
 import { exitCodes } from "../../platform/base/index.ts";
 import type { DRPCBenchmarkReport } from "../../storm/client/index.ts";

@@ -60,7 +60,7 @@ export function parseTimeoutMs({ options }: OptionsInput<(typeof callOptions)[nu
   return options.timeout * 1000;
 }
 
-/** Opens the servers that the user names, or else those of the configuration, or else one on this machine. */
+/** Connects to the DRPC servers from the command line, else from the configuration, else on this machine. */
 export async function openServers(
   context: CommandContext,
   input: OptionsInput<(typeof callOptions)[number]>,

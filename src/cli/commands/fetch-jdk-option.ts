@@ -1,4 +1,4 @@
-/** The option with which a command gets a missing JDK when nobody can be asked. */
+/** The `--fetch-jdk` option, which downloads a missing JDK without prompting. */
 import type { OptionSpec } from "../command.ts";
 
 export const fetchJdkOption = {

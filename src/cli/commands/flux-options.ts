@@ -1,6 +1,6 @@
 /**
- * The options for a topology in YAML. The code that reads the file takes them from the words after the file,
- * here and on every worker.
+ * The options for a Flux (YAML) topology. The Flux loader parses them from the arguments after the file name, both in
+ * the client and on every worker.
  */
 import type { OptionSpec } from "../command.ts";
 

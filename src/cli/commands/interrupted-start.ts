@@ -1,4 +1,4 @@
-/** Ctrl-C or SIGTERM during the start of a daemon is no error. */
+/** Treats Ctrl-C or SIGTERM during a daemon's startup as a normal exit. */
 import type { CommandContext } from "../command.ts";
 
 /** Returns null if the start has ended because the command was interrupted. */

@@ -1,6 +1,6 @@
 /**
- * Reads the options for the libraries of Java. `--artifacts` and `--artifactRepositories` have the form
- * of `storm jar`. Source: Storm's `bin/storm.py` and AetherUtils, 2.8.
+ * Parses the options for Java libraries. `--artifacts` and `--artifactRepositories` have the form of `storm jar`.
+ * Source: Storm's `bin/storm.py` and AetherUtils, 2.8.
  */
 
 import { verbatim } from "../../platform/base/index.ts";

@@ -1,4 +1,4 @@
-/** Gives `local`, `submit` and `check` the jar of what the user has named, and prints what its build reports. */
+/** Builds the user's Java program into a jar for `local`, `submit` and `check`, and prints the build output. */
 
 import {
   type BuildOptions,
@@ -26,8 +26,8 @@ export interface JavaProgramFiles extends JarOptions {
 }
 
 /**
- * Asks on a terminal which program of a folder is meant.
- * Without an answer it returns `name`, and the build lists the commands.
+ * Prompts the user to choose among a folder's programs. Without an answer it returns `name`, and the build then lists a
+ * command for each program.
  */
 export async function askForProgram(context: CommandContext, name: ProgramName): Promise<ProgramName> {
   if (name.path.endsWith(".jar") || !canPromptAtKeyboard(context)) return name;
@@ -46,7 +46,7 @@ export async function askForProgram(context: CommandContext, name: ProgramName):
   return { command: name.command, path: chosen.path, argv: chosen.argv };
 }
 
-/** Builds sources. A jar stays as it is, with a warning if it is older than its sources. */
+/** Compiles sources. An existing jar is used unchanged, with a warning if it is older than its sources. */
 export async function prepareJavaProgram(
   context: CommandContext,
   runtime: Runtime,
@@ -83,7 +83,7 @@ export async function prepareJavaProgram(
   };
 }
 
-/** Returns the user's options of Java, from the same variable as Storm's own command. */
+/** Returns the user's JVM options, from the environment variable that Storm's own command reads. */
 export function readJvmOptions(): string[] {
   return parseJavaOptions(process.env.STORM_JAR_JVM_OPTS);
 }

@@ -1,4 +1,4 @@
-/** Prints what the functions for Java programs report. */
+/** Prints the events from building, running and submitting Java programs. */
 
 import type { BuildEvent } from "../../java/index.ts";
 import { escapeControls } from "../../platform/base/index.ts";
@@ -9,7 +9,7 @@ import type { CommandContext } from "../command.ts";
 import { printSubmitEvent, renderBar } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
-/** `cluster` is what people call it. */
+/** `cluster` is the cluster's display name. */
 export function printJavaEvent(context: CommandContext, cluster: string, event: JavaEvent): void {
   const { stderr } = context;
   const translate = getCommandTranslator(context);

@@ -5,7 +5,7 @@ import type { JavaEvent } from "../../storm/java/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printJavaEvent } from "./java-output.ts";
 
-/** `cluster` is what people call it. `argv` begins with the main class. */
+/** `cluster` is the cluster's display name. `argv` starts with the main class. */
 export async function withJavaOutput<Result>(
   context: CommandContext,
   cluster: string,

@@ -1,4 +1,4 @@
-/** Offers to download a JDK when a command has stopped for lack of one. */
+/** Offers to download a JDK when a command fails because none is installed. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import { getLabHome, thisSystem } from "../../runtime/index.ts";
@@ -23,14 +23,14 @@ const texts = {
   },
 } as const satisfies Catalogue;
 
-/** Without a terminal, as in the dashboard, a download prints a line for each of so many parts. */
+/** The number of progress lines per download when the output is not a terminal, as in the dashboard. */
 const progressLines = 10;
-/** The size is rounded, since only Adoptium's API knows the present archive. */
+/** An approximate download size. The exact size is available only from Adoptium's API. */
 const temurin = { bytes: 200e6 };
 
 /**
- * Resolves when the JDK that `error` asks for is installed, so that the caller can try again. Throws `error` if it is
- * about something else, or if nobody agrees. `isAgreed`: an option has said yes. Throws the errors of `getJdk`.
+ * Offers and installs the JDK that `error` reports as missing, so that the caller can retry. `isAgreed` skips the
+ * prompt. Rethrows `error` if it is unrelated or the offer is not accepted. Also throws the errors of `getJdk`.
  */
 export async function offerJdk(context: CommandContext, error: unknown, isAgreed = false): Promise<void> {
   if (!isStormLabError(error) || error.details.neededJdk === undefined) throw error;
@@ -55,7 +55,7 @@ export async function offerJdk(context: CommandContext, error: unknown, isAgreed
   stderr.write(`${t("installed", { version, folder })}\n\n`);
 }
 
-/** Draws a bar for each download. Disposing ends the line of an unfinished one. */
+/** Draws a progress bar for each download. Disposing finishes the line of an incomplete bar. */
 export function createDownloadProgress(context: CommandContext) {
   const { stderr } = context;
   let lastPart = progressLines;

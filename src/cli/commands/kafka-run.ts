@@ -42,7 +42,7 @@ export async function runSend(context: CommandContext, { args, options }: KafkaI
   const known = await client.listTopics();
   if (!known.includes(topic)) {
     await client.createTopics([topic]);
-    // The other names show a typing mistake.
+    // List the existing topics, to help the user spot a typo.
     const others = known.length === 0 ? "" : ` ${t("others", { topics: known.join(", ") })}`;
     stderr.write(`${t("created", { topic })}${others}\n`);
   }
@@ -79,7 +79,7 @@ async function open(context: CommandContext, cluster: string | undefined) {
   return { runtime: provisionContext.runtime, client, t: createTranslator(texts, context.globals.language) };
 }
 
-/** A key stands before its value, with a tab between them. Kafka's own console consumer does the same. */
+/** Formats a record as key, tab, value, like Kafka's console consumer. */
 function formatRecord({ globals, stdout }: CommandContext, record: TopicRecord): string {
   if (globals.output !== "text") return JSON.stringify(record);
   const parts = [...(record.key === null ? [] : [record.key]), record.value ?? "null"];
@@ -92,10 +92,7 @@ async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
   return splitLines(decodeText(bytes));
 }
 
-/**
- * Yields whole lines as soon as they have come.
- * A pipe on Windows may bring GBK, so bytes are cut before they are decoded.
- */
+/** Yields complete lines as they arrive. Splits before decoding, because a pipe on Windows may deliver GBK. */
 async function* readInput(signal: AbortSignal): AsyncGenerator<string[]> {
   let rest = Buffer.alloc(0);
   try {

@@ -1,4 +1,4 @@
-/** Tells which topics of a topology in TypeScript lie in the Kafka on loopback, and lets a submit create them. */
+/** Finds the topics that a TypeScript topology reads from Kafka on loopback, so that `submit` can create them. */
 
 import { isLoopback } from "../../runtime/index.ts";
 import { servicePorts } from "../../services/index.ts";
@@ -15,7 +15,7 @@ export function listOwnTopics(sources: readonly KafkaSource[]): string[] {
   return [...new Set(own.flatMap(({ topics }) => topics))];
 }
 
-/** Returns the `provide` of `submitFile`. It loads further code only for a topology that needs a service. */
+/** Returns the `provide` callback for `submitFile`. It loads the service code only if a topology needs it. */
 export function createProvider(context: CommandContext, opened: ClientContext, sqlFiles: readonly string[] = []) {
   // A program may submit several topologies.
   const unloaded = [...sqlFiles];

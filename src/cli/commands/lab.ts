@@ -1,4 +1,4 @@
-/** `storm-lab lab …` runs labs on a terminal. A real cluster checks them. */
+/** `storm-lab lab …` runs labs in a terminal, and checks each step against a real cluster. */
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ArgumentSpec, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";

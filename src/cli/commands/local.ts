@@ -1,4 +1,4 @@
-/** `storm-lab local FILE` runs a topology to its end, without a cluster. */
+/** `storm-lab local FILE` runs a topology to completion, without a cluster. */
 
 import { suggest } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
@@ -92,7 +92,7 @@ export const localCommand = defineCommand({
   },
 });
 
-/** A worker of `local --workers N`, which starts it. */
+/** The internal command for a worker process of `local --workers N`. */
 export const localWorkerCommand = defineCommand({
   name: "local-worker",
   summary: { en: "a worker process of storm-lab local", zh: "storm-lab local 的一个 worker 进程" },

@@ -1,6 +1,4 @@
-/**
- * `storm-lab migrate ENGINE` moves a cluster to the other engine, and back. The topologies and the ZooKeeper data stay.
- */
+/** `storm-lab migrate ENGINE` switches a cluster's engine, keeping its topologies and ZooKeeper data. */
 
 import { defineCommand } from "../define-command.ts";
 import { acceptStateLossOption, clusterOption, dryRunOption, yesOption } from "./cluster/provision-context.ts";

@@ -1,12 +1,12 @@
-/** Checks files that a command writes where the user says. Existing files are never overwritten. */
+/** Checks user-specified output paths, so that commands do not overwrite existing files. */
 import { open } from "node:fs/promises";
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 
 const headBytes = 256;
 
 /**
- * Call it before the work begins. A file that starts with `mayGo` was written by an earlier run of the command,
- * and may be replaced. Throws SL-FILE-EXISTS.
+ * Throws SL-FILE-EXISTS if the file exists, unless its start matches `mayGo`, which identifies output from an earlier
+ * run. Call this before doing any work.
  */
 export async function requireNewFile(file: string, mayGo: RegExp | null = null): Promise<void> {
   await using before = await open(file, "r").catch((error: NodeJS.ErrnoException) => {

@@ -14,7 +14,7 @@ import { requireNewFile } from "./new-file.ts";
 import { badOptionError } from "./option-values.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
-/** What Maven takes. */
+/** The project names that Maven accepts. */
 const namePattern = /^[a-z0-9][a-z0-9._-]*$/;
 
 export const newCommand = defineCommand({

@@ -1,4 +1,4 @@
-/** Holds what all commands that ask nimbus share: the configuration, the leader, and messages while they wait. */
+/** Connects commands to nimbus: reads the configuration, finds the leader, and reports retries. */
 
 import { isStormLabError } from "../../platform/base/index.ts";
 import { localize } from "../../platform/i18n/index.ts";
@@ -29,8 +29,8 @@ export async function withNimbus<T>(
 }
 
 /**
- * Warns about keys that storm-lab's own engine does not honour.
- * Apache Storm does, so the cluster is asked first which engine it has. Throws SL-CONF-REFUSED.
+ * Warns about keys that storm-lab's engine ignores. It first queries the cluster's engine, because Apache Storm
+ * supports them. Throws SL-CONF-REFUSED.
  */
 export async function checkConfForEngine(
   context: CommandContext,
@@ -42,7 +42,7 @@ export async function checkConfForEngine(
   if ((await detectEngine(calls)) === "storm-lab") reportConfProblems(context, ifOwn);
 }
 
-/** Says only once that it looks for nimbus again. */
+/** Returns a callback that reports only the first connection retry. */
 export function createRetryReporter(context: CommandContext): (error: Error, delayMs: number) => void {
   let isReported = false;
   return (error, delayMs) => {

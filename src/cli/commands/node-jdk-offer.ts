@@ -50,15 +50,15 @@ const nodeJdkError = defineError({
 });
 
 export interface NodeJdkOffer {
-  /** True means that an option has said yes. */
+  /** True if the user has already agreed with a command-line option. */
   readonly isAgreed: boolean;
-  /** How to agree later. Default: add --fetch-jdk. */
+  /** Tells the user how to accept the offer later. Default: add --fetch-jdk. */
   readonly hint?: Hint;
 }
 
 /**
- * Returns the addresses of the nodes that now have a JDK; none if the offer was declined. Containers belong to
- * storm-lab, so they get it also when nobody can be asked. Throws SL-NODE-JDK if no node would have one.
+ * Returns the addresses of the nodes that now have a JDK, or none if the offer was declined. Containers get the JDK
+ * even without a prompt, because storm-lab owns them. Throws SL-NODE-JDK if no node would have a JDK.
  */
 export async function offerJdkToNodes(
   context: CommandContext,
@@ -88,7 +88,7 @@ export async function offerJdkToNodes(
   return plan.readyNodes;
 }
 
-/** Like `offerJdkToNodes`, but it logs in to the nodes only if nimbus says that one of them lacks Java. */
+/** Like `offerJdkToNodes`, but it logs in to the nodes only if nimbus reports that one of them lacks Java. */
 export async function offerJdkIfMissing(
   context: CommandContext,
   { runtime, cluster }: ClientContext,

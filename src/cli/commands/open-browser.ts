@@ -8,7 +8,7 @@ const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   win32: ["rundll32", "url.dll,FileProtocolHandler"],
 };
 
-/** Returns what went wrong. Returns null if nothing did. */
+/** Returns an error message, or null on success. */
 export async function openBrowser(runtime: Runtime, url: string): Promise<Text | null> {
   const { BROWSER: own = "" } = process.env;
   const [program = "", ...args] = own !== "" ? [own] : (browserCommands[platform] ?? ["xdg-open"]);

@@ -9,7 +9,7 @@ export function integer(min: number, max?: number): ValueType<number> {
   return { parse: (text, name) => parseInteger(name, text, min, max) };
 }
 
-/** For a bound that depends on another option. Throws SL-COMMAND-VALUE. */
+/** Checks a range that depends on another option. Throws SL-COMMAND-VALUE. */
 export function requireInRange(name: string, value: number, min: number, max: number): number {
   return parseInteger(name, String(value), min, max);
 }
@@ -21,7 +21,7 @@ export const positiveNumber: ValueType<number> = {
   },
 };
 
-/** Items with commas between them. Empty items are dropped. */
+/** A comma-separated list. Empty items are dropped. */
 export const commaList: ValueType<readonly string[]> = {
   parse: (text) => text.split(",").filter((item) => item !== ""),
 };
@@ -39,7 +39,7 @@ function parseInteger(option: string, value: string, min: number, max?: number):
   );
 }
 
-/** `wants` is a pattern such as COMPONENT=COUNT, or a text. */
+/** `wants` describes the expected value, in words or as a pattern such as COMPONENT=COUNT. */
 export function badOptionError(option: string, value: string, wants: Text): StormLabError {
   return commandValueError({
     what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },

@@ -1,4 +1,4 @@
-/** Asks and prints for `storm-lab path`, and for the same offer at the end of `npm start`. */
+/** The prompts and output of `storm-lab path`, and of the same offer at the end of `npm start`. */
 import {
   addUserCommand,
   planUserCommand,
@@ -51,8 +51,8 @@ export async function runRemove(context: CommandContext): Promise<void> {
 }
 
 /**
- * Returns the lines that say what this terminal still needs, which may be none.
- * Returns null if the command was not added. A failure is only a warning, since an alias works too.
+ * Offers to add storm-lab to the PATH. Returns instructions for the current terminal (possibly empty), or null if it
+ * was not added. A failure is only a warning, because an alias also works.
  */
 export async function offerUserCommand(context: CommandContext): Promise<string | null> {
   try {

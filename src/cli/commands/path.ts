@@ -1,4 +1,4 @@
-/** `storm-lab path add|remove` makes `storm-lab` a command in every folder, and undoes that. */
+/** `storm-lab path add|remove` adds `storm-lab` to the user's PATH, or removes it. */
 import { defineCommand } from "../define-command.ts";
 
 export const pathCommand = defineCommand({

@@ -1,4 +1,4 @@
-/** Handles `--pid-file` of the daemons. `up`, `ps` and the one-key scripts find processes by these files. */
+/** Handles `--pid-file` of the daemons. `up`, `ps` and the start and stop scripts find processes by these files. */
 
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";

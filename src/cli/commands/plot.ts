@@ -1,4 +1,4 @@
-/** `storm-lab plot NAME` writes the curves of a topology into a picture. */
+/** `storm-lab plot NAME` saves charts of a topology's metrics as an image. */
 
 import { defineCommand } from "../define-command.ts";
 import { clusterOption } from "./cluster/provision-context.ts";

@@ -8,7 +8,7 @@ import type { CommandContext } from "../command.ts";
 const colours = { error: "red", unknown: "yellow", warning: "yellow", resolved: "green" } as const;
 const asciiMarks = { error: "!!", unknown: "??", warning: "!", resolved: "ok" } as const;
 
-/** Null means that there is no problem. */
+/** Returns the symbol for a severity. A null severity means that there is no problem. */
 export function renderSeverityMark({ globals, stdout }: CommandContext, severity: Severity | null): string {
   const key = severity ?? "resolved";
   return stdout.style(colours[key], (globals.ascii ? asciiMarks : severityMarks)[key]);

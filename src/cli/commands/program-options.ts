@@ -1,5 +1,5 @@
 /**
- * The options that `local`, `dev`, `submit` and `check` share. Each command uses one, or refuses it
+ * The options that `local`, `dev`, `submit` and `check` share. Each command supports or explicitly rejects every option
  * (docs/design/java.md).
  */
 import { quoteTypedArg, type StormLabError } from "../../platform/base/index.ts";
@@ -25,7 +25,7 @@ export const workersOption = {
   },
 } as const satisfies OptionSpec;
 
-/** `--with` and `--sql` belong here, too. Each command declares them, since its help says whose servers they mean. */
+/** The shared options, except `--with` and `--sql`, which each command declares with its own help text. */
 export const programOptions = [
   {
     flags: "-c, --conf <key=value>",
@@ -47,7 +47,7 @@ type ProgramValues = OptionValues<(typeof programOptions)[number]> & {
   readonly workers?: number | undefined;
 };
 
-/** What the user has asked for with these options. */
+/** The parsed values of `programOptions`. */
 export interface ProgramSettings {
   /** The values of `--conf` and `--workers`, each `KEY=VALUE`. */
   readonly overrides: readonly string[];
@@ -57,11 +57,11 @@ export interface ProgramSettings {
     readonly jars: readonly string[];
     readonly stormHome: string | undefined;
   };
-  /** The options that ask for `overrides` and `libraries` again. */
+  /** The command-line arguments that reproduce `overrides` and `libraries`. */
   readonly words: readonly string[];
 }
 
-/** Throws SL-COMMAND-VALUE, also for an option that `file` cannot use. */
+/** Throws SL-COMMAND-VALUE for an invalid value, or for an option that does not apply to `file`. */
 export function readProgramSettings(
   input: { readonly options: ProgramValues },
   file: string,
@@ -89,12 +89,12 @@ export function readProgramSettings(
   };
 }
 
-/** Returns the options that a command in a hint needs to have the same settings. */
+/** Returns the arguments that reproduce these settings, for a command in a hint. */
 export function listSettingWords({ request, words }: Pick<ProgramSettings, "request" | "words">): string[] {
   return [...listRequestWords(request), ...words];
 }
 
-/** Quotes the words of a command. `args` are the program's, whose options may have the same names as ours. */
+/** Quotes a command line. `args` belong to the user's program, whose options may clash with storm-lab's. */
 export function formatProgramWords(ours: readonly string[], args: readonly string[]): string {
   return [...ours, ...(args.some((arg) => arg.startsWith("-")) ? ["--"] : []), ...args].map(quoteTypedArg).join(" ");
 }

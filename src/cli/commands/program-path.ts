@@ -6,8 +6,8 @@ import { realFileSystem } from "../../runtime/index.ts";
 import { isJavaProgram } from "./java-program.ts";
 
 /**
- * A pom.xml or package.json stands for its folder, and a folder without Java for its topology file.
- * Any other path stays as it is. Throws SL-FILE-DIRECTORY if the folder has several topology files.
+ * Resolves a pom.xml or package.json to its folder, and a non-Java folder to its topology file. Other paths are
+ * unchanged. Throws SL-FILE-DIRECTORY if the folder has several topology files.
  */
 export async function resolveProgramPath(given: string): Promise<string> {
   const kind = (await realFileSystem.stat(given))?.kind;

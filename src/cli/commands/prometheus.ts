@@ -1,7 +1,4 @@
-/**
- * `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id,
- * so its pid file stays right.
- */
+/** The internal command with which `up` starts Prometheus. It replaces this process, so the pid file stays valid. */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";

@@ -1,21 +1,16 @@
 /**
- * Returns unused memory to the system. V8 keeps the memory of a process's busiest time until memory gets short.
- * On a classroom's machine daemons and workers wait most of the time, so one that has become idle gives it back.
+ * Returns unused memory to the system when a daemon or worker becomes idle, which is most of the time in a classroom.
+ * V8 would otherwise keep its peak allocation until memory runs low.
  */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 
 const pollIntervalMs = 10_000;
-/**
- * The maximum share of a core for an idle process. Giving memory back stops it for a tenth of a second,
- * which only an idle one can afford.
- */
+/** The maximum CPU share of an idle process. Releasing memory pauses the process for about 100 ms. */
 const restShareMax = 0.05;
-/** The minimum growth since the last time. Less is not worth the work. */
+/** The minimum memory growth since the last release that justifies another release. */
 const growthBytesMin = 8 * 1024 * 1024;
 
-/**
- * `releaseMemory` makes V8 release what it does not need. `atOnce`: it is also called now, for what loading has left.
- */
+/** Calls `releaseMemory` whenever the process is idle. `atOnce` also calls it now, to free startup garbage. */
 export function releaseMemoryWhenIdle({ processes, timers }: Runtime, releaseMemory: () => void, atOnce = true): Timer {
   const { pid } = processes;
   const getResidentBytes = () => processes.getResidentBytes(pid) ?? 0;

@@ -25,10 +25,10 @@ import type { resultsCommand } from "./results.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
 import { getCommandTranslator } from "./texts.ts";
 
-/** An output that is no terminal keeps every version, so it gets fewer of them. */
+/** The update interval without a terminal, where each update is appended instead of redrawn. */
 const appendMs = 1000;
 const linesPerTaskMax = 10;
-/** JSON has this many entries of each task's large value, unless all are asked for. */
+/** The maximum entries of each task's value in JSON output, unless the user requests all. */
 const jsonEntriesMax = 10_000;
 
 export async function runResults(context: CommandContext, input: CommandInput<typeof resultsCommand>): Promise<void> {
@@ -130,7 +130,7 @@ export async function watchResults(
 function fitScreen({ stdout }: CommandContext, render: (linesMax: number) => string[]): string[] {
   const rows = Math.max(2, stdout.rows - 1);
   const columns = Math.max(1, stdout.columns - 1);
-  // Only notes and titles begin at the margin.
+  // Only notes and titles are not indented.
   const fit = (line: string) =>
     line.startsWith(" ") || displayWidth(line) <= columns ? [truncateLine(line, columns)] : wrapText(line, columns);
   let lines: string[] = [];
@@ -158,7 +158,7 @@ function renderResults(
   });
 }
 
-/** Null means that no topology has the name. */
+/** `results` is null if there is no topology with this name. */
 function toJson(name: string, results: TopologyResults | null): string {
   return JSON.stringify({ v: 1, type: "results", ...(results ?? { id: null, name }) });
 }

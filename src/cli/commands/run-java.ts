@@ -15,7 +15,7 @@ export async function runJava(context: CommandContext, path: string, argv: reado
   const stormHome = process.env.STORM_HOME;
   const name = await askForProgram(context, { command: "run", path, argv });
   const program = await prepareJavaProgram(context, runtime, { ...name, stormHome });
-  // Many clients need no cluster, so it is no error if there are several.
+  // Many client programs need no cluster, so an ambiguous cluster is not an error.
   const confFile = await findClientConfFile(context, runtime, {}).catch(() => null);
   const code = await withJavaOutput(context, "", program.argv, (onEvent) =>
     runJavaClient(

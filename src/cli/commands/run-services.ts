@@ -1,4 +1,4 @@
-/** Starts the services of `--with` for `local` and `dev`, and says what becomes of them. */
+/** Starts the `--with` services for `local` and `dev`, and prints their status. */
 
 import { escapeControls } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
@@ -32,7 +32,7 @@ const texts = {
   loaded: { en: "Loaded {file} into the database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
 } as const satisfies Catalogue;
 
-/** Resolves when the services serve; disposing ends them. `databases`: see `prepareDatabases`. */
+/** Resolves when the services are ready. Disposing stops them. For `databases`, see `prepareDatabases`. */
 export async function startRunServices(
   context: CommandContext,
   { services, sqlFiles }: ServiceRequest,
@@ -49,7 +49,7 @@ export async function startRunServices(
   return scope;
 }
 
-/** Creates the `databases` that a program names, and loads each file into the one of `chooseDatabase`. */
+/** Creates the `databases` that a program uses, and loads each SQL file into the one that `chooseDatabase` selects. */
 export async function prepareDatabases(
   context: CommandContext,
   client: ServiceClient,
@@ -68,7 +68,7 @@ export async function prepareDatabases(
   }
 }
 
-/** The same for one of several runs that share a server. It loads the files only if their database is new. */
+/** Like `prepareDatabases`, for runs that share a server: loads the files only if their database is new. */
 export async function prepareDatabasesOnce(
   context: CommandContext,
   runtime: Runtime,

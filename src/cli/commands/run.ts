@@ -1,7 +1,4 @@
-/**
- * `storm-lab run FILE` runs a program like `node FILE`.
- * The program can import `storm-lab` even if nobody has installed it there.
- */
+/** `storm-lab run FILE` runs a program like `node FILE`, but lets it import `storm-lab` without installing it. */
 
 import { pathToFileURL } from "node:url";
 import { join, resolve } from "../../platform/base/paths.ts";

@@ -1,4 +1,4 @@
-/** Prints how far a savepoint is written or restored. */
+/** Prints the progress of writing or restoring a savepoint. */
 import { escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { SavepointProgress } from "../../storm/submit/index.ts";
@@ -6,7 +6,7 @@ import type { CommandContext } from "../command.ts";
 
 const megabyte = 1024 * 1024;
 
-/** A terminal gets one line that changes. Elsewhere each step gets a line when it begins. */
+/** Updates a single line on a terminal. Otherwise prints a line at the start of each step. */
 export class SavepointProgressLine implements Disposable {
   readonly #context: CommandContext;
   #step: SavepointProgress["step"] | null = null;

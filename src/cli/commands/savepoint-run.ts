@@ -20,7 +20,7 @@ export async function runSavepoint(
   const { to = `${name}.savepoint`, kill, timeout } = input.options;
   await checkNames([name]);
   const { runtime, conf, ifOwn } = await openClient(context, input, "savepoint");
-  // An interruption must not end the calls that let the topology go on.
+  // Ctrl-C must not cancel the calls that resume the topology.
   await using client = new NimbusClient({ runtime, conf, onRetry: createRetryReporter(context) });
   await checkConfForEngine(context, ifOwn, client.calls);
   const path = resolve(to);

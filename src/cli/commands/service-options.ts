@@ -5,7 +5,7 @@ import { allServices, type Service } from "../../services/index.ts";
 import type { OptionSpec, Refusal, ValueType } from "../command.ts";
 import { badOptionError } from "./option-values.ts";
 
-/** Some of `choices`, with commas between them. PowerShell passes such a list to a script with blanks instead. */
+/** A comma-separated subset of `choices`. Also accepts spaces, which PowerShell substitutes for the commas. */
 export function choiceList<const Choice extends string>(choices: readonly Choice[]): ValueType<readonly Choice[]> {
   const wants = { en: `one or more of ${choices.join(", ")}`, zh: `${choices.join("、")} 中的一个或几个` };
   return {
@@ -55,7 +55,7 @@ export const serviceOptions = [
   sqlOption,
 ] as const satisfies readonly OptionSpec[];
 
-/** `--with` of `up` also has values that are no services. */
+/** The parsed service options. For `up`, `--with` also accepts values that are not services. */
 interface ServiceInput {
   readonly options: {
     readonly with?: readonly (readonly string[])[];
@@ -97,7 +97,7 @@ export function parseServiceRequest({ options }: ServiceInput): ServiceRequest {
   };
 }
 
-/** Returns the options that ask for this again. */
+/** Returns the command-line arguments that reproduce the request. */
 export function listRequestWords({ services, sqlFiles, allowedHosts }: ServiceRequest): string[] {
   return [
     ...(services.length === 0 ? [] : ["--with", services.join(",")]),

@@ -1,6 +1,6 @@
 /**
- * `up` starts Kafka, Redis, MySQL and their proxies with this command. A server replaces the process and keeps its id,
- * so its pid file stays right.
+ * The internal command with which `up` starts Kafka, Redis, MySQL and their proxies. A server replaces this process, so
+ * the pid file stays valid.
  */
 import { exitCodes, must } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
@@ -35,7 +35,7 @@ export const serviceCommand = defineCommand({
     const { args, options } = input;
     const service = must(args.service[0], "a service");
     if (service === "proxy") {
-      // The file is in nodeN/conf. If there is no list, the proxy refuses all other machines.
+      // The config file is in nodeN/conf. Without an allow list, the proxy refuses all other machines.
       const allowList = getAllowListPath(resolve(options.config, "../../.."));
       const guarded = context.openRuntime({ name: service, keepsFilesPrivate: true, allowList });
       const { runServiceProxy } = await import("../../../provision/access/service-proxy.ts");

@@ -46,7 +46,7 @@ export async function runSteps(context: CommandContext, options: StepOptions): P
   }
 }
 
-/** The code that both ways of stepping share. */
+/** The logic shared by stepping with keys and stepping with input lines. */
 class StepSession {
   readonly context: CommandContext;
   readonly t: SteppingTranslator;
@@ -116,7 +116,7 @@ const clearBelow = "\u001b[J";
 async function stepByKeys(session: StepSession, record: WalkRecord): Promise<void> {
   const { stdout, interrupted } = session.context;
   let walk = await Walk.replay(record);
-  // The former content of the screen moves up, so that the person can scroll back to it.
+  // Scroll the existing screen content into the scrollback, so that it is not overwritten.
   stdout.write("\n".repeat(stdout.rows));
   using keys = new KeyReader(interrupted);
   for (let requested: Verb | null = null; ; ) {

@@ -1,4 +1,4 @@
-/** The error of a hidden worker command that has no parent. */
+/** The error for an internal worker command that was started by hand. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 

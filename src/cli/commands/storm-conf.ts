@@ -40,13 +40,10 @@ export const confOptions = [
   },
 ] as const satisfies readonly OptionSpec[];
 
-/**
- * The options of commands that talk to a cluster. A cluster that `up` has made is found by its name,
- * or because it is the only one.
- */
+/** The options of commands that connect to a cluster. The cluster's name is optional if there is only one. */
 export const clientOptions = [...confOptions, clusterOption] as const satisfies readonly OptionSpec[];
 
-/** The options of commands that only need a cluster's place. */
+/** The options of commands that only need to locate a cluster. */
 export const clusterSelectionOptions = [fileOption, clusterOption] as const satisfies readonly OptionSpec[];
 
 /** The input of a command that has some of `clientOptions`. */
@@ -58,11 +55,11 @@ export interface ConfInput {
 export interface ConfSource {
   /** The storm.yaml that the user has named. */
   readonly file?: string | undefined;
-  /** The cluster that the user has named. STORM_LAB_CLUSTER counts if there is none. */
+  /** The cluster that the user named. Default: STORM_LAB_CLUSTER. */
   readonly cluster?: string | undefined;
-  /** Each is `key=value`, and overrides the file. */
+  /** `key=value` settings that override the file. */
   readonly overrides?: readonly string[];
-  /** True means that no cluster is looked for. */
+  /** Skips the cluster lookup. */
   readonly dryRun?: boolean;
 }
 
@@ -79,8 +76,8 @@ export function parseConfSource({ options: { config, cluster, conf = [], dryRun 
 type ConfReaderKind = "daemon" | "client" | "standalone";
 
 /**
- * Reads the configuration of a daemon or a client. Warnings go to standard error.
- * A daemon's keys are checked for storm-lab's own engine if they begin with `family`.
+ * Reads the configuration of a daemon or client, and prints warnings to standard error. For a daemon, checks that
+ * storm-lab's engine supports the keys that start with `family`.
  */
 export async function readConf(
   context: CommandContext,
@@ -111,23 +108,20 @@ export function reportConfProblems(
 export type OwnEngineProblems = Pick<CheckedConf, "ignored" | "refusals">;
 
 export interface ClientContext {
-  /** The runtime's sockets reach a cluster on hosts through SSH. */
+  /** A runtime whose sockets are tunnelled through SSH for a remote cluster. */
   readonly runtime: Runtime;
   readonly conf: StormConf;
-  /** True means that only the runtime's sockets reach the cluster, and those of Node do not. */
+  /** True if the cluster is reachable only through the runtime's sockets, not through Node's own. */
   readonly isForwarded: boolean;
   /** The storm.yaml that was read. Null means that there was none. */
   readonly file: string | null;
-  /** People know it by this: its name, or the hosts of its nimbus. */
+  /** The cluster's display name: its name, or its nimbus hosts. */
   readonly cluster: string;
-  /** The problems if the cluster runs on storm-lab's own engine. `checkConfForEngine` asks which engine it has. */
+  /** The problems that apply only on storm-lab's engine. `checkConfForEngine` queries the actual engine. */
   readonly ifOwn: OwnEngineProblems;
 }
 
-/**
- * Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs.
- * Throws SL-CLUSTER-OTHER.
- */
+/** Creates the context for connecting to a cluster. `name` is the process name in logs. Throws SL-CLUSTER-OTHER. */
 export function openClient(context: CommandContext, input: ConfInput, name: string): Promise<ClientContext> {
   return openClientFrom(context, parseConfSource(input), name);
 }
@@ -146,7 +140,8 @@ export async function openClientFrom(
 }
 
 /**
- * Throws SL-CLUSTER-OTHER. A nimbus that was started by hand is at Storm's default address, and is used with a warning.
+ * Throws SL-CLUSTER-OTHER if a different cluster responds. A manually started nimbus at Storm's default address is
+ * accepted with a warning.
  */
 async function checkClusterId(context: CommandContext, { runtime, conf, file }: ClientContext): Promise<void> {
   const { clusterIdKey, fetchClusterId } = await import("../../network/rpc/index.ts");
@@ -177,7 +172,7 @@ async function connectClient(context: CommandContext, source: ConfSource, name: 
   const own = file === null ? null : findClusterByFile(file);
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
   const clientContext = { runtime, isForwarded: false, conf, file, ifOwn, cluster };
-  // A cluster that is not on hosts over SSH needs nothing more. The comments of every cluster.yaml name ssh.
+  // Only SSH clusters need more setup. The pattern skips comments, which mention ssh in every cluster.yaml.
   if (own === null || !/^[^#\n]*ssh/m.test(readFileSync(getClusterFilePath(own), "utf8"))) return clientContext;
   const { loadCluster } = await import("../../../provision/index.ts");
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
@@ -186,7 +181,7 @@ async function connectClient(context: CommandContext, source: ConfSource, name: 
   return { ...clientContext, runtime: provisionContext.runtime, isForwarded };
 }
 
-/** Returns the cluster whose storm.yaml this is; null when `up` did not make it. */
+/** Returns the cluster that owns this storm.yaml, or null if `up` did not create it. */
 export function findClusterByFile(file: string): string | null {
   const name = basename(dirname(dirname(file)));
   return file === getClientYamlPath(name) && existsSync(getClusterFilePath(name)) ? name : null;
@@ -205,7 +200,7 @@ async function readConfFile(
   const { readStormConf } = await import("../../storm/conf/index.ts");
   const { file: config, overrides: conf = [] } = source;
   const found = role === "client" ? await findClientConfFile(context, runtime, source) : null;
-  // Where nothing names a cluster, there is probably none, and the person need not wait for one.
+  // If no cluster is configured anywhere, there probably is none, so fail quickly.
   const isGuess = role === "client" && found === null && config === undefined && conf.length === 0;
   const read = await readStormConf(runtime, {
     file: config === undefined ? found : resolve(config),
@@ -221,9 +216,9 @@ export function listDaemonConfFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.Pro
 }
 
 /**
- * Finds the storm.yaml of the cluster that is meant. A cluster that is named comes first, then a file where Storm
- * looks for one, then the cluster that every command means. Null means that the options say where the cluster is,
- * or nothing does; then Storm's defaults count. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ * Finds the storm.yaml to use: first the named cluster's, then one on Storm's search path, then the default cluster's.
+ * Returns null if the options contain the address or nothing is found; Storm's defaults then apply. Throws
+ * SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
 export async function findClientConfFile(
   context: CommandContext,
@@ -264,7 +259,7 @@ function conflictingOptionsError(cluster: string, config: string): StormLabError
 }
 
 const hostKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
-/** With one of these, the user has said where the daemon is that the command calls. Most commands call nimbus. */
+/** The `--conf` keys that specify the address of the daemon to call, which is nimbus for most commands. */
 const nimbusAddressKeys = /^nimbus\.(seeds|thrift\.port)=/;
 const drpcAddressKeys = /^drpc\.(servers|port)=/;
 const addressKeysByCommand: Readonly<Record<string, RegExp>> = {

@@ -1,4 +1,4 @@
-/** Checks that `submit --debugger` can work on a cluster, and prints where its workers wait. */
+/** Checks that a cluster supports `submit --debugger`, and prints the workers' debugger ports. */
 import { type ClusterLayout, getTraits, listClusterNames, loadCluster } from "../../../provision/index.ts";
 import { commandValueError, escapeControls, quoteTypedArg, type StormLabError } from "../../platform/base/index.ts";
 import { createTranslator, type Text } from "../../platform/i18n/index.ts";
@@ -11,7 +11,7 @@ import { describeAttaching } from "./debugger-option.ts";
 import type { ClientContext } from "./storm-conf.ts";
 
 export interface DebuggerSubmission {
-  /** Further values of `--conf`. */
+  /** Additional `--conf` values. */
   readonly overrides: readonly string[];
   printPorts(topologies: readonly SubmittedTopology[], isJava: boolean): void;
 }
@@ -78,7 +78,7 @@ function describeDebuggerPorts(
   const lines = [...byName].flatMap(([name, slot]) => {
     const login = findSshArgs(layout, slot.host);
     const remotePort = getDebuggerPort(slot.port);
-    // Hosts have equal slots, and their tunnels all begin on this machine.
+    // Each tunnel needs a distinct local port, because all hosts use the same slot ports.
     let port = remotePort;
     while (login !== null && taken.has(port)) port++;
     taken.add(port);

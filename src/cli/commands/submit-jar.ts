@@ -79,11 +79,11 @@ export async function runSubmitJar(
 export interface JavaSubmission
   extends Omit<BuildOptions, "command">,
     Pick<SubmitJarOptions, "overrides" | "replace" | "wait"> {
-  /** They are loaded into the cluster's MySQL. Default: none. */
+  /** SQL files to load into the cluster's MySQL. Default: none. */
   readonly sqlFiles?: readonly string[];
   /** On a cluster with services, the program may connect to these other machines. Default: none. */
   readonly allowedHosts?: readonly string[];
-  /** True means that nodes without a suitable Java get a JDK without a question. Default: false. */
+  /** Installs a JDK on nodes without a suitable Java, without prompting. Default: false. */
   readonly fetchJdk?: boolean;
 }
 

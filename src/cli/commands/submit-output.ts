@@ -1,4 +1,4 @@
-/** Prints what a submission reports: its progress, what runs where, and what to do next. */
+/** Prints the progress of a submission, its worker assignment, and suggested next commands. */
 
 import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { createTranslator } from "../../platform/i18n/index.ts";
@@ -44,7 +44,7 @@ const firstBatchTexts = {
   },
 } as const;
 
-/** `cluster` is what people call it. */
+/** `cluster` is the cluster's display name. */
 export function printSubmitEvent(context: CommandContext, cluster: string, event: SubmitEvent): void {
   const translate = getCommandTranslator(context);
   const { language } = context.globals;
@@ -153,7 +153,7 @@ function groupByWorker(
 
 export function printNextCommands(context: CommandContext, topology: string, { config }: ConfInput["options"]): void {
   if (isInDashboard()) return;
-  // `status` looks at a cluster that `up` made.
+  // `status` works only for a cluster that `up` created.
   const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteTypedArg(topology)} -w 0`];
   const commands = suggestions.map((suggestion) => context.formatCommand(`storm-lab ${suggestion}`));
   const t = getCommandTranslator(context);

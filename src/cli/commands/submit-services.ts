@@ -1,4 +1,4 @@
-/** Says what a submitted topology needs, and prepares the services of its cluster for it. */
+/** Reports the services that a submitted topology needs, and prepares them on the cluster. */
 import {
   type ClusterLayout,
   createSite,
@@ -47,7 +47,7 @@ const texts = {
   },
 } as const satisfies Catalogue;
 
-/** A cluster that `up` has made. */
+/** A cluster that `up` created. */
 interface OwnCluster {
   readonly layout: ClusterLayout;
   readonly site: Site;
@@ -55,13 +55,13 @@ interface OwnCluster {
 
 export interface JavaNeeds {
   readonly needs: Needs;
-  /** That of the project. Null means that there is none. */
+  /** The project folder, or null if there is no project. */
   readonly folder: string | null;
   readonly sqlFiles: readonly string[];
   readonly allowedHosts: readonly string[];
 }
 
-/** Prepares the cluster for a Java program, and returns where the program's addresses lead. */
+/** Prepares the cluster for a Java program, and returns the redirections for the program's server addresses. */
 export async function provideForJava(
   context: CommandContext,
   runtime: Runtime,
@@ -76,7 +76,7 @@ export async function provideForJava(
   const t = createTranslator(texts, language);
   const print = (line: string) => context.stderr.write(`${escapeControls(line)}\n`);
   const formatTitles = (services: readonly Service[]) => services.map((each) => serviceTitles[each]).join(", ");
-  // The files of other machines cannot be looked at.
+  // Files on other machines cannot be checked.
   const report = await checkNeeds(runtime, site.sharesDownloads ? needs : { ...needs, files: [] }, present, folder);
   for (const text of report.warnings) warn(context, escapeControls(text[language]));
   if (report.wanted.length > 0) {
@@ -111,9 +111,7 @@ export async function provideForJava(
   };
 }
 
-/**
- * Prepares the cluster for a topology in TypeScript. `topics`: those that its spouts read from the Kafka on loopback.
- */
+/** Prepares the cluster for a TypeScript topology. `topics` are the topics that it reads from Kafka on loopback. */
 export async function provideForTypeScript(
   context: CommandContext,
   opened: ClientContext,
@@ -129,9 +127,7 @@ export async function provideForTypeScript(
   if (getClusterServices(layout).services.includes("kafka")) await (await site.openServices()).createTopics(topics);
 }
 
-/**
- * Throws SL-USAGE if there are files, and the cluster has no MySQL. `layout` is null unless `up` has made the cluster.
- */
+/** Throws SL-USAGE if SQL files are given but the cluster has no MySQL. `layout` is null unless `up` created it. */
 export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly string[]): void {
   const services = layout === null ? [] : getClusterServices(layout).services;
   if (sqlFiles.length === 0 || services.includes("mysql")) return;

@@ -1,4 +1,4 @@
-/** Says what a submit does with the states of its topology, and with the positions of its sources. */
+/** Prints how a submission affects the topology's stored states and source offsets. */
 import { escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { formatDatabase } from "../../storm/stateful/identity/index.ts";

@@ -1,6 +1,6 @@
 /**
- * The texts that commands show to people. Data for programs (`-o json`), lines whose English is exactly that of Storm's
- * own commands (list, kill, activate, monitor …), and logs are elsewhere.
+ * The translated messages of commands. They exclude JSON output, logs, and output that must match Storm's own commands
+ * (list, kill, activate, monitor …).
  */
 import {
   type Catalogue,
@@ -25,7 +25,7 @@ export function getCommandTranslator({
   return createTranslator(texts, globals.language);
 }
 
-/** Prints a line to standard error. The command goes on. */
+/** Prints a warning to standard error. */
 export function warn(context: Pick<CommandContext, "globals" | "stderr">, text: string | Text): void {
   const { stderr } = context;
   stderr.write(
@@ -33,7 +33,7 @@ export function warn(context: Pick<CommandContext, "globals" | "stderr">, text: 
   );
 }
 
-/** Prints `text` for a person, or `data` as a line of JSON for a program. */
+/** Prints `text`, or `data` as one line if the output format is JSON. */
 export function printResult(
   { globals, stdout }: Pick<CommandContext, "globals" | "stdout">,
   data: object,
@@ -42,7 +42,7 @@ export function printResult(
   stdout.write(globals.output === "text" ? text : `${JSON.stringify(data)}\n`);
 }
 
-/** Prints `text` for a person, and nothing for a program. */
+/** Prints `text`, unless the output format is JSON. */
 export function printText({ globals, stdout }: Pick<CommandContext, "globals" | "stdout">, text: string): void {
   if (globals.output === "text") stdout.write(text);
 }
@@ -53,13 +53,13 @@ export function formatTextTable(rows: readonly Row[]): string {
     .join("\n")}\n`;
 }
 
-/** Returns the sign in front of a line that says whether something is well. Null means that that is not known. */
+/** Returns the success or failure symbol for a line. Null means that the status is unknown. */
 export function renderStatusMark({ globals: { ascii }, stdout }: CommandContext, isWell: boolean | null): string {
   if (isWell === null) return stdout.style("yellow", ascii ? "??" : "?");
   return isWell ? stdout.style("green", ascii ? "ok" : "✓") : stdout.style("red", ascii ? "!!" : "✗");
 }
 
-/** For sentences that programs also read. These are in English. */
+/** Returns a translator for messages that also appear in JSON output, where they are always in English. */
 export function getResultTranslator({ globals }: Pick<CommandContext, "globals">): CommandTranslator {
   return createTranslator(texts, globals.output === "text" ? globals.language : "en");
 }
@@ -323,7 +323,7 @@ const texts = {
   clientPort: { en: "client port {port}", zh: "客户端端口 {port}" },
   clientPortOf: { en: "client port {port}, process {pid}", zh: "客户端端口 {port}，进程 {pid}" },
 
-  // daemons in front, nodes
+  // foreground daemons, nodes
   daemonRuns: { en: "{name} runs; Ctrl-C stops it", zh: "{name} 正在运行；按 Ctrl-C 停止" },
   serves: {
     en: "zookeeper serves clients on port {port}; Ctrl-C stops it",

@@ -1,4 +1,4 @@
-/** Prints what `storm-lab get-errors` has found or acknowledged. */
+/** Prints the errors that `storm-lab get-errors` found or acknowledged. */
 import { escapeControls } from "../../platform/base/index.ts";
 import { createTranslator } from "../../platform/i18n/index.ts";
 import { NotAliveException } from "../../platform/wire/thrift/index.ts";

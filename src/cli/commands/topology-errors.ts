@@ -1,6 +1,6 @@
 /**
- * `storm-lab get-errors NAME` prints the newest error of each component, and whatever may have changed the results:
- * readable on a terminal, and otherwise as Storm's JSON.
+ * `storm-lab get-errors NAME` prints each component's latest error, and errors that may have changed the results. The
+ * output is text on a terminal, and otherwise Storm's JSON.
  */
 
 import { quoteTypedArg } from "../../platform/base/index.ts";

@@ -74,7 +74,7 @@ export const rebalanceCommand = defineCommand({
   },
 });
 
-/** The user may type a component's readable name, but nimbus knows only ids. */
+/** Converts readable component names to the ids that nimbus expects. */
 async function resolveComponentNames(
   calls: NimbusCalls,
   name: string,
@@ -107,7 +107,7 @@ async function parseRebalanceOptions({ options }: CommandInput<typeof rebalanceC
   };
 }
 
-/** A component id may contain an equals sign, so the last one separates, as in Storm. */
+/** Splits at the last equals sign, as Storm does, because a component id may contain one. */
 function parseExecutorCount(arg: string): readonly [string, number] {
   const at = arg.lastIndexOf("=");
 

@@ -46,7 +46,7 @@ export const uiCommand = defineCommand({
   },
 });
 
-/** Returns null if `up` has not made the daemon's cluster. The code is loaded when the first viewer asks. */
+/** Returns null if `up` did not create the daemon's cluster. The code is loaded on the first request. */
 async function openOwnCluster(
   context: CommandContext,
   runtime: Runtime,

@@ -1,4 +1,4 @@
-/** `storm-lab version` prints the versions of storm-lab and of what it runs on. */
+/** `storm-lab version` prints the versions of storm-lab and its platform. */
 
 import packageFile from "../../../package.json" with { type: "json" };
 import { defineCommand } from "../define-command.ts";

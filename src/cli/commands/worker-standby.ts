@@ -14,7 +14,7 @@ export async function receiveTopologyId({ processes }: Runtime, signal: AbortSig
   process.once("disconnect", () => received.resolve(null));
   new Channel<object, StandbyProcess>(parent).listen({ assign: received.resolve });
   const topologyId = await Promise.race([received.promise, waitForAbort(signal).then(() => null)]);
-  // The user's code must find what it finds in every other worker: no channel.
+  // Close the IPC channel, because user code must see the same environment as in any other worker.
   if (process.connected) process.disconnect();
   delete process.send;
   return topologyId;

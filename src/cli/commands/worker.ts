@@ -40,7 +40,7 @@ export const workerCommand = defineCommand({
  */
 const logBytesMax = 10 * 1024 * 1024;
 const logsKeptMax = 9;
-/** Giving memory back stops a worker for a tenth of a second, and somebody waits for its first results. */
+/** Delays the first memory release, because its 100 ms pause would hold up the worker's first results. */
 const releaseAfterMs = 1000;
 /** A worker with this id is a standby: its supervisor sends the real one later. */
 const standbyTopologyId = "-";
@@ -91,14 +91,14 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
     runtime.log.error(`Halting process: Worker died: ${userCode.userCodeExitError(exitCode).message}`);
     return exitCode;
   });
-  // Somebody edits the topology of a standby, and waits for all of its results.
+  // A standby worker runs a topology that is being edited, so the user is waiting for all of its results.
   const startReleasing = () => releaseMemoryWhenIdle(runtime, releaseMemory, !isStandby);
   void worker.loaded.then(() => runtime.timers.after(releaseAfterMs, startReleasing));
   try {
     await Promise.race([worker.ended, waitForAbort(context.interrupted)]);
     return exitCodes.done;
   } catch {
-    // The worker's log tells the reason.
+    // The reason is in the worker's log.
     return exitCodes.bug;
   } finally {
     await worker.stop();
@@ -107,7 +107,7 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
   }
 }
 
-/** Others read it: arguments of the program may hold secrets. */
+/** Describes the process that holds a port. Omits its arguments, because they may contain secrets. */
 async function describePortHolder(host: string, port: number): Promise<string | null> {
   const { findPortHolder } = await import("../../runtime/real/machine.ts");
   const holder = findPortHolder(host, port);

@@ -1,7 +1,4 @@
-/**
- * `storm-lab zk` reads and changes the data of a ZooKeeper by hand, storm-lab's or Apache's.
- * Without a subcommand it is a shell.
- */
+/** `storm-lab zk` reads and edits the data of any ZooKeeper server. Without a subcommand it opens a shell. */
 
 import { defineCommand } from "../define-command.ts";
 import { connectionOptions } from "./zk/zk-options.ts";

@@ -4,7 +4,7 @@ import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { integer } from "./option-values.ts";
 
-/** The type keeps it equal to the limit of `provision`, which is too big to load for help. */
+/** Duplicates the limit in `provision`, which is too large to load for the help. The type keeps both equal. */
 const serversMax: typeof import("../../../provision/index.ts").serversMax = 9;
 
 const dir = {

@@ -1,4 +1,4 @@
-/** Finds what a shell can put in place of the word that is being typed. It uses only the table of commands. */
+/** Computes shell completions for the current word from the command table. */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ArgumentSpec, CommandSpec, CompletionKind, OptionSpec } from "../command.ts";
 import { globalOptionSpecs } from "../global-options.ts";
@@ -6,17 +6,17 @@ import { helpTexts } from "../help-texts.ts";
 
 export interface Candidate {
   readonly value: string;
-  /** A shell shows it in one line. Null means that the word needs no explanation. */
+  /** A one-line description for the shell to display, or null. */
   readonly summary: Text | null;
 }
 
 export interface Completion {
   readonly candidates: readonly Candidate[];
-  /** A kind of value that may also stand here, but is not in the table. */
+  /** The kind of dynamic value, such as a cluster name, that is also valid at this position. */
   readonly kind: CompletionKind | null;
 }
 
-/** `argv` are the words after the program's name, up to the one that is being typed, which may be empty. */
+/** `argv` contains the arguments up to and including the word being completed, which may be empty. */
 export function computeCompletion(argv: readonly string[], table: readonly CommandSpec[]): Completion {
   const typed = argv.at(-1) ?? "";
   const at = walk(argv.slice(0, -1), table);
@@ -24,14 +24,14 @@ export function computeCompletion(argv: readonly string[], table: readonly Comma
   return { ...completion, candidates: completion.candidates.filter(({ value }) => value.startsWith(typed)) };
 }
 
-/** Returns the names of the command that the words call, such as `zk` and `get`, as far as they exist. */
+/** Returns the recognized command and subcommand names in `argv`, such as `zk` and `get`. */
 export function findCommandNames(argv: readonly string[], table: readonly CommandSpec[]): readonly string[] {
   const names = walk(argv, table).specs.map(({ name }) => name);
-  // `help` belongs to commander.
+  // Commander implements `help`, so it is not in the table.
   return names[0] === "help" ? [] : names;
 }
 
-/** The position in the table that the earlier words have led to. */
+/** The parser state after the preceding words. */
 interface Position {
   readonly specs: readonly CommandSpec[];
   /** The number of arguments that were already typed. */
@@ -88,7 +88,7 @@ function findCompletionKind(name: string, completes: CompletionKind | undefined)
 
 function findArgument(at: Position): ArgumentSpec | undefined {
   const spec = at.specs.at(-1);
-  // `help NAME` belongs to commander.
+  // Commander implements `help NAME`, so it is not in the table.
   if (spec === undefined) return undefined;
   const args = spec.args ?? [];
   return args[at.arguments] ?? (args.at(-1)?.name.includes("...") === true ? args.at(-1) : undefined);

@@ -1,19 +1,16 @@
-/**
- * Finds words that are not in the table of commands:
- * existing clusters, their processes, running topologies and error codes.
- */
+/** Computes completions that are not in the command table: clusters, processes, topologies and error codes. */
 
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "../../platform/base/paths.ts";
 import { getLabHome } from "../../runtime/index.ts";
 import type { CommandContext, CompletionKind } from "../command.ts";
 
-/** A shell waits for the answer. */
+/** A short timeout, because the user's shell blocks during completion. */
 const nimbusTimeoutMs = 2000;
 
 /**
- * `argv` is the whole line, which may name a cluster. If something cannot be found out, nothing is offered,
- * since a shell cannot show an error.
+ * `argv` is the whole line, which may name a cluster. Returns nothing on failure, because completion cannot show
+ * errors.
  */
 export async function listDynamicCandidates(
   kind: CompletionKind,

@@ -1,7 +1,4 @@
-/**
- * The script with which each shell asks the program.
- * `complete` prints a word, a tab and its meaning in each line, or `:files`.
- */
+/** The completion script for each shell. It calls `complete`, which prints `WORD<tab>DESCRIPTION` lines or `:files`. */
 
 export const completionScripts: Readonly<Record<"bash" | "zsh" | "fish" | "powershell", string>> = {
   // bash 3 of macOS has no compopt.

@@ -1,13 +1,12 @@
 /**
- * Draws a run for a terminal: a line for each process, and a row for each event, with its words at the right.
- * This code is pure.
+ * Renders a run as a text sequence diagram: a lane per process, and a row per event with its description on the right.
  */
 import { displayWidth, type Language, localize, padEnd, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import type { Row, Run } from "./trial.ts";
 
-/** No line of a diagram is wider, so none wraps on a terminal of 80 columns. */
+/** The maximum line width, so that a diagram fits an 80-column terminal. */
 export const diagramColumns = 79;
-/** The lines of all processes together take no more. */
+/** The maximum total width of the process lanes. */
 const lanesWidthMax = 42;
 const numberWidth = 4;
 const nameLinesMax = 3;
@@ -18,7 +17,7 @@ export const diagramMessages = {
   broken: { en: "broken promise: ", zh: "违反了保证：" },
 } as const;
 
-/** Returns the names of the processes, the lines of each row, and at last those of the broken promise. */
+/** Returns the header with the process names, the lines of each row, and finally the lines of the violation. */
 export function renderDiagram({ processes, rows, broken }: Run, promise: string, language: Language): string[][] {
   const width = Math.min(
     Math.max(5, ...processes.map(displayWidth)) + 1,
@@ -50,7 +49,7 @@ export function renderDiagram({ processes, rows, broken }: Run, promise: string,
   ];
 }
 
-/** Long names take turns on two or three lines, so that each has the room of several lanes. */
+/** Staggers long names over two or three lines, so that each can span several lanes. */
 function renderNames(processes: readonly string[], width: number): string[] {
   const lines = Math.min(
     nameLinesMax,
@@ -65,7 +64,7 @@ function renderNames(processes: readonly string[], width: number): string[] {
   });
 }
 
-/** The words of a row, and what the student's code has printed. */
+/** Returns a row's description, followed by the output of the student's code. */
 export function getRowTexts(row: Row, language: Language): string[] {
   const text = `${row.kind === "lost" ? diagramMessages.lost[language] : ""}${localize(language, row.text)}`;
   return [text, ...(row.printed ?? []).map((line) => `${diagramMessages.printed[language]}${line}`)];

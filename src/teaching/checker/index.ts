@@ -1,4 +1,4 @@
-/** Tries a part that the student has written on many seeds, and shows the shortest run that breaks a promise. */
+/** Tests a student's code with many seeds, and shows the shortest run that violates an invariant. */
 export type { SeededRandom } from "../../runtime/index.ts";
 export { diagramColumns, renderDiagram, toAsciiDiagram } from "./diagram.ts";
 export { type Label, mistake, type Part, type RunEvent, type Violation, violation } from "./part.ts";

@@ -1,7 +1,4 @@
-/**
- * Makes the steps of a lab from a part.
- * A check tries the student's file in a thread, and leaves the failing run in the folder.
- */
+/** Builds lab steps from a `Part`. Each check tests the student's file in a thread, and saves any failing run. */
 
 import { pluralize } from "../../platform/base/index.ts";
 import { type Language, languages, type Text, wrapText } from "../../platform/i18n/index.ts";
@@ -19,7 +16,7 @@ import type { Part } from "./part.ts";
 import { renderSvg } from "./svg-diagram.ts";
 import { codePromises, type Run, type Verdict } from "./trial.ts";
 
-/** What the checker's thread is told to do. */
+/** The request to the checker thread. */
 export interface CheckerRequest {
   readonly lab: string;
   readonly path: string;
@@ -36,14 +33,14 @@ export interface CheckerListener {
   onVerdict(verdict: Verdict): void;
 }
 
-/** This file in the student's folder has the failing `run`, and its `promise` in words. */
+/** The file in the student's folder that stores the failing `run` and the text of the violated `promise`. */
 export const runFile = "failing-run.json";
 const diagramFiles: Text = { en: "failing-run.svg", zh: "failing-run.zh.svg" };
 const stepCommand = "storm-lab simulate --step failure";
 const heapMbMax = 512;
-/** A terminal shows the end of a longer run. */
+/** The maximum number of rows on a terminal. Only the end of a longer run is shown. */
 const rowsMax = 40;
-/** The thread finds loops itself. This limit is for code that waits, and it blames nobody. */
+/** The timeout for code that waits; reaching it gives no verdict. The thread detects infinite loops itself. */
 const waitMs = (seeds: number) => 60_000 + seeds * 50;
 
 /** Returns one `do` step for each world of the part, with the world's name. */
@@ -76,7 +73,7 @@ export function listPartMistakes({ worlds, mistakes, file }: Part): Mistakes {
   return Object.fromEntries(Object.keys(worlds).map((world) => [world, list(world)]));
 }
 
-/** Checks come every two seconds, and the same files always get the same verdict. */
+/** Caches the verdict, because checks run every two seconds and the result depends only on the files. */
 function createCheck(part: Part, world: string, seeds: number): (context: FolderCheckContext) => Promise<Evidence> {
   let last: { readonly sources: string; readonly evidence: Promise<Evidence> } | null = null;
   return async ({ runtime, folder }) => {
@@ -168,7 +165,7 @@ async function toEvidence(
   return { ...evidence, where: stepCommand, diagram: { en: render("en"), zh: render("zh") } };
 }
 
-/** Without a failing run, the files of the last one are removed. */
+/** Saves the failing run, or removes the files of the previous one if no run failed. */
 async function keep(
   { runtime: { fs }, folder }: Pick<FolderCheckContext, "runtime" | "folder">,
   run: Run | null,

@@ -1,14 +1,11 @@
-/**
- * Defines a part: a function that the student writes, and the worlds in which the checker tries it.
- * docs/labs.md explains how.
- */
+/** Defines a part: a function that the student writes, and the simulated worlds that test it. See docs/labs.md. */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { SeededRandom } from "../../runtime/index.ts";
 
 /**
- * `Scenario` is plain data that survives JSON. `Code` is the type of the student's function.
- * The methods are pure: the same scenario and the same code give the same run. `Math.random` repeats in each run.
+ * An exercise for the checker. `Scenario` is JSON-serializable data, and `Code` is the type of the student's function.
+ * The methods are deterministic, and `Math.random` returns the same sequence in each run.
  */
 export interface Part<Scenario = unknown, Code = unknown> {
   /** The id of the lab. */
@@ -19,18 +16,17 @@ export interface Part<Scenario = unknown, Code = unknown> {
   readonly exported: string;
   /** The worlds by name, from easy to hard. Each is a step of the lab, with the same name. */
   readonly worlds: Readonly<Record<string, World>>;
-  /** What the student's code must keep, in a few words each: `{ leaders: { en: "one leader in an epoch", zh: … } }`. */
+  /** The invariants for the student's code, such as `{ leaders: { en: "one leader in an epoch", zh: … } }`. */
   readonly promises: Readonly<Record<string, Text>>;
-  /** At least six. */
+  /** Typical student mistakes; at least six. */
   readonly mistakes: readonly Mistake[];
   createScenario(random: SeededRandom, world: string): Scenario;
-  /** The lines of the diagram, from left to right: at most seven short names. */
+  /** Returns the diagram's lanes from left to right: at most seven short process names. */
   listProcesses(scenario: Scenario): readonly string[];
   /**
-   * Runs the code, calls `onEvent` for each thing that happens, and stops at the first broken promise.
-   * Returns null if all are kept. It lets the code's exceptions pass, checks the shape of what the code returns, and
-   * gives it no piece of the scenario that it could change. `show` says what the processes hold after the last event,
-   * a line each. Only stepping shows that, and it costs nothing in other runs.
+   * Runs the code, calls `onEvent` for each event, and returns the first violation, or null. It must propagate the
+   * code's exceptions, validate its return values, and not let it mutate the scenario. `show` returns one line of state
+   * per process after the last event; it is evaluated only for stepping.
    */
   run(
     code: Code,
@@ -39,32 +35,31 @@ export interface Part<Scenario = unknown, Code = unknown> {
     show: (state: () => readonly Label[]) => void,
   ): MaybeAsync<Violation | null>;
   /**
-   * Scenarios that are a little simpler, the boldest first.
-   * The checker goes on from the first one that breaks the same promise.
+   * Yields simpler scenarios, largest reduction first. The checker continues with the first that fails in the same way.
    */
   shrink(scenario: Scenario): Iterable<Scenario>;
 }
 
 export interface World {
-  /** How many seeds each save is tried with. They must take less than half a second. */
+  /** The number of seeds tested on each save. Together they must take less than half a second. */
   readonly seeds: number;
-  /** How many seeds `lab verify` tries the solution with. Default: 10,000. */
+  /** The number of seeds with which `lab verify` tests the solution. Default: 10,000. */
   readonly provenSeeds?: number;
-  /** Must match the sentence that the starter gets in this world, in English. */
+  /** Must match the English failure message for the starter code in this world. */
   readonly starter: RegExp;
 }
 
-/** A typical mistake. `lab verify` makes it in the solution, and proves that the checker names it. */
+/** A typical mistake. `lab verify` applies it to the solution, and asserts that the checker reports it. */
 export interface Mistake {
   readonly name: string;
   readonly world: string;
   /** Each `from` must occur exactly once in the solution's file. */
   readonly edits: readonly (readonly [from: string, to: string])[];
-  /** Must match the sentence, in English. */
+  /** Must match the English failure message. */
   readonly expected: RegExp;
 }
 
-/** Returns a mistake that is one edit. */
+/** Creates a mistake that consists of a single edit. */
 export function mistake(name: string, world: string, from: string, to: string, expected: RegExp): Mistake {
   return { name, world, edits: [[from, to]], expected };
 }
@@ -74,7 +69,7 @@ export interface Violation {
   readonly promise: string;
   /** One sentence that names the mistake, with the values of this run. */
   readonly sentence: Text;
-  /** The process at which the diagram marks it, below the last event. */
+  /** The process in whose lane the diagram marks the violation, below the last event. */
   readonly at: string;
 }
 
@@ -88,13 +83,13 @@ export type Label = string | Text;
 /** One row of the diagram, and one step of `simulate --step`. */
 export type RunEvent =
   | {
-      /** Tell a message when it arrives, or when it is lost. */
+      /** A message is reported when it arrives or is lost, not when it is sent. */
       readonly kind: "message" | "lost";
       readonly from: string;
       readonly to: string;
       readonly text: Label;
-      /** How many events had been told when it was sent. The picture then slants its arrow. */
+      /** The number of events before the message was sent. The SVG diagram uses it to slant the arrow. */
       readonly sent?: number;
     }
-  /** After a `death` the process has no line, until its `start`. */
+  /** A process's lane is blank from its `death` until its next `start`. */
   | { readonly kind: "note" | "death" | "start"; readonly at: string; readonly text: Label };

@@ -1,10 +1,10 @@
-/** Draws a run as an SVG picture. An arrow begins in the row in which its message was sent. This code is pure. */
+/** Renders a run as an SVG sequence diagram. Each arrow starts in the row in which its message was sent. */
 import { escapeMarkup, findMax } from "../../platform/base/index.ts";
 import { displayWidth, type Language, wrapText } from "../../platform/i18n/index.ts";
 import { diagramMessages, getRowTexts } from "./diagram.ts";
 import type { Run } from "./trial.ts";
 
-/** In pixels. A character is a cell wide, or two. */
+/** The width of a character cell in pixels. Wide characters take two cells. */
 const cell = 8.5;
 const rowHeight = 28;
 const margin = 24;
@@ -12,7 +12,7 @@ const laneMin = 84;
 export const svgColours = { ground: "white", ink: "#1f2937", faint: "#9ca3af", red: "#c0262d" } as const;
 const { ground, ink, faint, red } = svgColours;
 
-/** A run of the book breaks no promise. */
+/** `broken` is optional, because the example runs in docs/book have no violation. */
 type DrawnRun = Omit<Run, "broken"> & Partial<Run>;
 
 export function renderSvg({ processes, rows, broken }: DrawnRun, promise: string, language: Language): string {

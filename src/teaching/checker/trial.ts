@@ -1,29 +1,29 @@
-/** Runs the student's code on one scenario for each seed, and shortens a run that breaks a promise. */
+/** Runs the student's code on one scenario per seed, and shrinks a run that violates an invariant. */
 import { escapeControls, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import { localize, type Text } from "../../platform/i18n/index.ts";
 import { SeededRandom } from "../../runtime/index.ts";
 import type { Label, Part, RunEvent, Violation } from "./part.ts";
 
-/** A run that has broken a promise, as plain data. */
+/** A failing run, as plain data. */
 export interface Run {
   readonly processes: readonly string[];
   readonly rows: readonly Row[];
   readonly broken: Violation;
 }
 
-/** An event, the lines that the student's code has printed after it, and what the processes hold then. */
+/** An event, with the output of the student's code and the state of the processes after it. */
 export type Row = RunEvent & { readonly printed?: readonly string[]; readonly state?: readonly Label[] };
 
 export interface Verdict {
-  /** Null means that every promise was kept. */
+  /** The violation, or null if all invariants held. */
   readonly broken: Violation | null;
-  /** Null also when the code did not get as far as a run. */
+  /** The failing run. Null if there is none, or if the code failed before any run. */
   readonly run: Run | null;
-  /** How many seeds broke a promise. 0 also when the search did not end. */
+  /** The number of failing seeds. Also 0 if the search did not finish. */
   readonly failed: number;
 }
 
-/** What every part promises. */
+/** The invariants that apply to every part. */
 export const codePromises = {
   loads: { en: "the file loads", zh: "文件能加载" },
   throws: { en: "no exception", zh: "不抛出异常" },
@@ -33,8 +33,8 @@ export const codePromises = {
 } as const;
 
 /**
- * All processes of a run call one copy of the student's file. A `variable` outside the function would join them,
- * and outlive their deaths. So its runs prove nothing, unless the code itself has failed.
+ * Rejects code with a module-level `variable`, unless the code failed to load, threw or hung. All simulated processes
+ * share one copy of the file, so the variable would be shared between them and survive their crashes.
  */
 export function withVariable(verdict: Verdict, variable: string | null): Verdict {
   if (variable === null || ["loads", "throws", "hangs"].includes(verdict.broken?.promise ?? "")) return verdict;
@@ -56,7 +56,7 @@ interface Failure {
   readonly length: number;
 }
 
-/** Shortening may take this many runs for each seed, in all, and begins with this many of the shortest failures. */
+/** The shrinking budget in runs per seed, and the number of shortest failures that shrinking starts from. */
 const triesPerSeed = 4;
 const triesMin = 400;
 const shortenedMax = 8;
@@ -69,7 +69,7 @@ export class Trial {
   readonly #file: string;
   readonly #findStackLines: StackLineFinder;
   readonly #onRun: () => void;
-  /** The present run. */
+  /** The state of the current run. */
   #processes: readonly string[] = [];
   #rows: Row[] = [];
   #early: string[] = [];
@@ -83,7 +83,7 @@ export class Trial {
     this.#onRun = onRun;
   }
 
-  /** `again` loads the file anew, with fresh variables. */
+  /** Tests the code and returns the verdict. `again` reloads the file with fresh module state. */
   async judge(
     load: () => Promise<Exports>,
     again: () => Promise<Exports>,
@@ -111,7 +111,7 @@ export class Trial {
     return { broken, run: this.#runWith(broken), failed };
   }
 
-  /** The verdict in the middle of a run that will not end by itself. `thrown` has the stack. */
+  /** Returns the verdict for a run that cannot finish. `thrown` provides the stack trace. */
   abort(promise: "throws" | "hangs", thrown: unknown): Verdict {
     const broken = this.#toViolation(promise, thrown);
     return { broken, run: this.#rows.length === 0 ? null : this.#runWith(broken), failed: 0 };

@@ -1,4 +1,4 @@
-/** Does what a student would do, to prove a lab: types commands, keeps some of them running, and writes files. */
+/** Verifies a lab by acting as a student: runs commands, some in the background, and writes files. */
 
 import { getTraits } from "../../../provision/index.ts";
 import { buildShellArgv, formatKillCommand, shellKind } from "../../platform/base/index.ts";
@@ -19,10 +19,10 @@ export interface ActionContext {
   readonly folder: string;
   /** Environment variables that tell the commands which cluster they use. */
   readonly env: Readonly<Record<string, string>>;
-  /** How far the lab's ports have moved. */
+  /** The offset added to the lab's ports. */
   readonly move: number;
   readonly open: OpenCluster;
-  /** Called when a person must do something. */
+  /** Called when a step needs a manual action. */
   readonly onHands: (what: Text) => void;
 }
 
@@ -30,7 +30,7 @@ const readyMs = 60_000;
 const endMs = 10_000;
 const linesMax = 20;
 
-/** Disposing of it ends everything that it has started. */
+/** Runs actions. Disposing stops all processes that it started. */
 export class ActionRunner implements AsyncDisposable {
   readonly #context: ActionContext;
   readonly #running = new Map<string, RunningCommand>();
@@ -39,7 +39,7 @@ export class ActionRunner implements AsyncDisposable {
     this.#context = context;
   }
 
-  /** Throws SL-LAB-VERIFY when the command does not do what the author says. */
+  /** Throws SL-LAB-VERIFY if the action does not behave as the lab's author specified. */
   async run(action: Action): Promise<void> {
     if (typeof action === "string") await this.#installFiles(action);
     else if ("start" in action) await this.#start(action);
@@ -52,10 +52,7 @@ export class ActionRunner implements AsyncDisposable {
     else await this.#finish(["storm-lab", ...action]);
   }
 
-  /**
-   * Saves the files that these acts would write.
-   * The returned function restores them, and removes those that were not there.
-   */
+  /** Backs up the files that the actions would write. The returned function restores them, and removes new files. */
   async snapshot(acts: readonly Action[]): Promise<() => Promise<void>> {
     const { runtime, folder } = this.#context;
     const { fs } = runtime;
@@ -161,7 +158,7 @@ export class ActionRunner implements AsyncDisposable {
     return movePorts(text, this.#context.lab, this.#context.move);
   }
 
-  /** Returns false when it takes longer. */
+  /** Returns false on timeout. */
   #withTimeout(limitMs: number, promise: Promise<boolean>): Promise<boolean> {
     const { timers } = this.#context.runtime;
     return withTimeout(timers, stretchTimeout(timers, limitMs), promise, () => false);

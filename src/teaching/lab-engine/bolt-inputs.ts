@@ -9,11 +9,11 @@ export interface BoltInput {
   readonly stream: string;
   /** The name in Storm's REST API, such as `local_or_shuffle`. */
   readonly grouping: string;
-  /** Null means that it is no grouping by fields. A global grouping has an empty list. */
+  /** The grouping fields: empty for a global grouping, and null for other non-fields groupings. */
   readonly fields: readonly string[] | null;
 }
 
-/** Leaves out Storm's own sources. Apache Storm sees some groupings of TypeScript as direct; this undoes that. */
+/** Omits system components. Restores TypeScript groupings that are submitted to Apache Storm as direct groupings. */
 export function listBoltInputs({ bolts }: StormTopology): BoltInput[] {
   return [...bolts].flatMap(([bolt, { common }]) => {
     const streams = listSubprocessStreams(getComponentConf({ common }));

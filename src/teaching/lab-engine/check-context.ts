@@ -1,8 +1,8 @@
-/** Gives a lab's checks what they need. Only labs that use a cluster get one. */
+/** Creates the context for a lab's checks. It includes a cluster only if the lab uses one. */
 import type { CheckContext, FolderCheckContext, Lab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 
-/** Returns the cluster to ask; rejects when there is none. */
+/** Opens the lab's cluster. Rejects if there is none. */
 export type OpenCluster = () => Promise<LabCluster>;
 
 export async function createCheckContext(
@@ -10,6 +10,6 @@ export async function createCheckContext(
   context: FolderCheckContext,
   open: OpenCluster,
 ): Promise<CheckContext> {
-  // The checks of a lab without a cluster do not use one, as their type says.
+  // The cast is safe, because the checks of a lab without a cluster are typed not to use one.
   return needs === null ? (context as CheckContext) : { ...context, cluster: await open() };
 }

@@ -1,15 +1,15 @@
 /**
- * Makes the Java form of a lab. It has the same text, steps and checks. Its programs are in the lab's folder `java`.
+ * Derives a lab's Java variant, which has the same text, steps and checks, with programs from the lab's `java` folder.
  */
 import type { Action, EditAction, Lab, LabStep, Mistakes } from "./lab.ts";
 import { getLabFolderName } from "./lab.ts";
 
 export interface JavaParts extends Pick<Lab, "solution" | "edits" | "files" | "starterEdits"> {
-  /** The actions that do a step in Java, by its id. The step's proof then begins where the last one has ended. */
+  /** The Java solution of each step, by step id. Verification then continues from the previous step's state. */
   readonly solutions?: Readonly<Record<string, readonly Action[]>>;
-  /** What else differs in a step, by its id. */
+  /** Other overrides, by step id. */
   readonly steps?: Readonly<Record<string, Pick<LabStep, "check" | "proof">>>;
-  /** Java is slow to start. So a step needs mistakes only if its check has something to read that differs in Java. */
+  /** Needed only for steps whose check behaves differently in Java, because Java is slow to start. */
   readonly mistakes: Mistakes;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The live cluster as checks see it: Storm's REST API, its processes, the workers' published values and logs, and
- * function calls. It works alike wherever the cluster runs. What cannot be reached is an error, never an empty answer.
+ * Gives checks access to the live cluster: Storm's REST API, processes, published values, logs and DRPC. It works the
+ * same for every target. An unreachable source causes an error, never an empty result.
  */
 import {
   type ClusterLayout,
@@ -40,17 +40,17 @@ import { parseStormYaml, StormConf } from "../../storm/conf/index.ts";
 import type { BoltInput } from "./bolt-inputs.ts";
 import { labNeedsError } from "./errors.ts";
 
-/** The end of one worker's log. */
+/** The tail of one worker's log. */
 export interface WorkerLog {
   /** The slot, such as `node2:6700`. */
   readonly slot: string;
-  /** Empty while the worker has not begun its log. */
+  /** Empty until the worker starts logging. */
   readonly text: string;
 }
 
-/** After this time Storm fails the tuples of a call by default. */
+/** The DRPC call timeout, equal to Storm's default message timeout. */
 const callMs = 30_000;
-/** A check sees the last entries of all logs of a topology. A Java worker writes some hundreds at each start. */
+/** The maximum number of recent log entries that a check reads. A Java worker logs several hundred at startup. */
 const logEntriesMax = 20_000;
 
 /** Returns a name such as `4711 (node2)`. The process id alone is not enough, since two nodes may have the same. */
@@ -58,7 +58,7 @@ export function formatProcess({ pid, node }: Pick<ProcessRow, "pid" | "node">): 
   return `${pid} (${node})`;
 }
 
-/** Returns the spouts' last error in one line; empty: none. */
+/** Returns the spouts' last error as one line, or "" if there is none. */
 export function getSpoutError({ spouts }: UiTopology): string {
   return spouts.map(({ lastError }) => getErrorHeadline(lastError)).find((line) => line !== "") ?? "";
 }
@@ -95,7 +95,7 @@ export class LabCluster {
     return new UiClient({ runtime: this.context.runtime, url });
   }
 
-  /** Rejects with SL-LAB-UNREACHABLE if a host cannot be asked. */
+  /** Rejects with SL-LAB-UNREACHABLE if a host is unreachable. */
   async listProcesses(): Promise<ProcessRow[]> {
     const rows = await createSite(this.context, this.layout).list();
     const lost = rows.filter(({ state }) => state === "lost").map(({ node }) => getNodeHostName(this.layout, node));
@@ -103,14 +103,14 @@ export class LabCluster {
     return rows;
   }
 
-  /** Returns the workers of a topology that is not being killed, or all workers. */
+  /** Returns the live worker processes of a topology, or none if the topology is not running. */
   async listWorkers(topology: string): Promise<ProcessRow[]> {
     const running = await this.findTopology(topology);
     if (running === null) return [];
     return (await this.listProcesses()).filter((row) => row.topology === running.id && row.state !== "stopped");
   }
 
-  /** Returns true if the topology has worker processes, but nimbus has not heard from all its workers yet. */
+  /** Returns true if the topology has worker processes, but not all of them have reported to nimbus yet. */
   async isStarting(topology: string): Promise<boolean> {
     const workers = (await this.findTopology(topology))?.workers ?? [];
     return workers.some(({ uptimeSeconds }) => uptimeSeconds === 0) && (await this.listWorkers(topology)).length > 0;
@@ -148,7 +148,7 @@ export class LabCluster {
     return (await import("./bolt-inputs.ts")).listBoltInputs(await this.#fetchUserTopology(topologyId));
   }
 
-  /** The newest error of the topologies with these names. Returns null if they had none lately. */
+  /** Returns the latest error of the named topologies, or null if they have no recent error. */
   findNewestError(topologies: readonly string[]): Promise<string | null> {
     return fetchNewestError(this.context, this.layout, topologies);
   }
@@ -164,7 +164,7 @@ export class LabCluster {
     return values.reduce<number>((sum, value) => sum + Number(value), 0);
   }
 
-  /** Returns what `storm-lab logs` shows of the topology's present slots. Rejects if a host cannot be asked. */
+  /** Returns the logs of the topology's current slots, as in `storm-lab logs`. Rejects if a host is unreachable. */
   async readWorkerLogs({ id, workers }: Pick<UiTopology, "id" | "workers">): Promise<WorkerLog[]> {
     const entries = await this.#readLogEntries(id);
     const { nodes } = toInternalLayout(this.layout);
@@ -178,12 +178,12 @@ export class LabCluster {
     });
   }
 
-  /** Returns the texts of `readWorkerLogs`, one after the other. */
+  /** Returns the concatenated texts of `readWorkerLogs`. */
   async readTopologyLog(topology: UiTopology): Promise<string> {
     return (await this.readWorkerLogs(topology)).map(({ text }) => text).join("\n");
   }
 
-  /** Returns how the calls of a function ended. Rejects with SL-LAB-UNREACHABLE when the DRPC server is away. */
+  /** Returns a DRPC function's call counts by outcome. Rejects with SL-LAB-UNREACHABLE if the server is down. */
   fetchDrpcCounts(fn: string): Promise<DRPCCounts> {
     const { nodes, ports } = this.layout;
     const host = nodes[0]?.address ?? "127.0.0.1";
@@ -192,7 +192,7 @@ export class LabCluster {
     });
   }
 
-  /** Returns the result of a function call; null when none came in time. Rejects with SL-DRPC-NO-SERVER. */
+  /** Calls a DRPC function. Returns null on timeout. Rejects with SL-DRPC-NO-SERVER. */
   async call(fn: string, argument: string): Promise<string | null> {
     const { nodes, ports } = this.layout;
     await using client = new DRPCClient(nodes[0]?.address ?? "127.0.0.1", ports.drpc, {
@@ -206,7 +206,7 @@ export class LabCluster {
     }
   }
 
-  /** Kills a topology without a wait. It asks nimbus, since the ui daemon of hosts changes nothing without a token. */
+  /** Kills a topology immediately. Uses nimbus, because the UI of a remote cluster is read-only without a token. */
   async killTopology(name: string): Promise<void> {
     await using client = await this.#openNimbusClient();
     await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
@@ -242,7 +242,7 @@ export class LabCluster {
       if (lostHosts.length > 0) throw unreachableError(lostHosts.join(", "), this.name);
       if (failures[0] !== undefined) throw failures[0];
     } catch (error) {
-      // With this code, every node has answered that it has no such log.
+      // This error code means that no node has such a log.
       if (!isStormLabError(error, "SL-CLUSTER-TARGET")) throw error;
     }
     return entries;

@@ -19,13 +19,13 @@ import { movePorts } from "./lab-ports.ts";
 import { type LabEnvironment, type LabText, parseLabText, selectLabText } from "./lab-text.ts";
 import { readTypeFiles, typeFileNames, writeMissingFiles } from "./project-types.ts";
 
-/** A reset moves the student's own files there. A later reset uses `before-reset-2`, and so on. */
+/** The folder to which a reset moves the student's files. Later resets use `before-reset-2`, and so on. */
 const keptFolder = "before-reset";
 const keptFolders = /^before-reset(-\d+)?$/;
 
 export type LabTexts = Readonly<Record<Language, LabText>>;
 
-/** `root`: the folder `labs/` of the installed package. `move`: how far the lab's ports have moved. */
+/** `root` is the `labs/` folder of the installed package. `move` is the offset added to the lab's ports. */
 export async function readLabTexts(
   runtime: Runtime,
   root: string,
@@ -41,7 +41,7 @@ export async function readLabTexts(
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
 }
 
-/** A teacher may write a lab in one language. Every student then reads that text. */
+/** Falls back to the other language, because a teacher may write a lab in only one. */
 async function readTextFile({ fs }: Runtime, root: string, lab: Lab, language: Language): Promise<Uint8Array> {
   const getPath = (each: Language) => `${getLabFolder(root, lab)}/${each}.md`;
   const isMissing = lab.folder !== undefined && (await fs.stat(getPath(language))) === null;
@@ -101,8 +101,8 @@ export async function hashLabContent(runtime: Runtime, root: string, lab: Lab): 
 }
 
 /**
- * Writes files into a folder. An existing file with other contents is moved to `before-reset/`,
- * and its new place is returned.
+ * Writes files into a folder. An existing file with other contents is moved to `before-reset/`, and its new path is
+ * returned.
  */
 export async function installFiles(
   { fs }: Runtime,
@@ -124,7 +124,7 @@ export async function installFiles(
   return kept;
 }
 
-/** Adds the types for an editor, if the starter has TypeScript. `root` is the package's folder `labs/`. */
+/** Adds type declarations for editors, if the starter has TypeScript. `root` is the package's folder `labs/`. */
 export async function installTypes(
   { fs }: Runtime,
   root: string,
@@ -135,7 +135,7 @@ export async function installTypes(
   await writeMissingFiles(fs, await readTypeFiles(fs, dirname(root)), folder);
 }
 
-/** Moves files that the student has added to `before-reset/`, too. The types stay. */
+/** Moves the files that the student added to `before-reset/`. Type declarations are left in place. */
 export async function clearFolder(
   { fs }: Runtime,
   files: ReadonlyMap<string, Uint8Array>,
@@ -149,7 +149,7 @@ export async function clearFolder(
   return kept;
 }
 
-/** Returns the file's new place. */
+/** Moves a file to the backup folder, and returns its new path. */
 async function keep(fs: Runtime["fs"], folder: string, name: string): Promise<string> {
   for (let time = 1; ; time++) {
     const backupPath = `${keptFolder}${time === 1 ? "" : `-${time}`}/${name}`;
@@ -172,7 +172,7 @@ export async function requireEmpty(
   throw labFolderError(folder, number, language === "java" || java !== undefined ? language : undefined);
 }
 
-/** Returns the files of a student's folder, with relative paths. Of the folders in it, only `src` counts. */
+/** Returns the relative paths of the files in a student's folder. The only subfolder searched is `src`. */
 export async function listStudentFiles(
   { fs }: Runtime,
   folder: string,
@@ -186,7 +186,7 @@ export async function listStudentFiles(
   return (await Promise.all(files)).flat();
 }
 
-/** Returns when a file in the folder last changed; 0: there is none. Of the folders in it, only `src` counts. */
+/** Returns the latest modification time in the folder and its `src` subfolder, or 0 if there are no files. */
 export async function findLastChangeMs(runtime: Runtime, folder: string, pattern = /./): Promise<number> {
   const files = (await listStudentFiles(runtime, folder)).filter(({ path }) => pattern.test(path));
   return findMax(

@@ -1,24 +1,24 @@
 /**
- * A lab's texts and files name ports. When one of them is taken on this machine, all of them move by the same number
- * wherever they are written, so students can follow the text literally.
+ * If one of a lab's ports is in use, adds the same offset to all ports in the lab's texts and files, so that students
+ * can follow the text literally.
  */
 import { type Runtime, tryListen } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";
 
-/** These steps are easy to read: 2181 becomes 12181. */
+/** The preferred offsets, which keep ports recognizable: 2181 becomes 12181. */
 const readable = [0, 10_000, 20_000] as const;
-/** Otherwise any number from here may be used, below the ports that systems give to outgoing connections. */
+/** The minimum random offset. The resulting ports must also stay below the ephemeral port range. */
 const lowest = 10_000;
 const choices = 12_000;
 const triesMax = 50;
 
-/** Returns how far the ports move; 0: they are free. */
+/** Returns the offset for the lab's ports, or 0 if they are free. */
 export async function findPortOffset(runtime: Runtime, { ports = [] }: Lab): Promise<number> {
   for (const move of readable) if (await areFree(runtime, ports, move)) return move;
   return findRandomPortOffset(runtime, ports);
 }
 
-/** For proofs. Several may run at once, and none may take the port of a student or a cluster. */
+/** Picks a random offset for `lab verify`, so that concurrent runs do not collide with each other or with a cluster. */
 export async function findRandomPortOffset(runtime: Runtime, ports: readonly number[]): Promise<number> {
   if (ports.length === 0) return 0;
   let move = 0;
@@ -29,7 +29,7 @@ export async function findRandomPortOffset(runtime: Runtime, ports: readonly num
   return move;
 }
 
-/** Moves each port in the text that stands as a number by itself. This function is pure. */
+/** Adds the offset to each of the lab's ports that appears in the text as a whole number. */
 export function movePorts(text: string, { ports = [] }: Lab, move: number): string {
   if (move === 0 || ports.length === 0) return text;
   return text.replace(/(?<!\d)\d{2,5}(?!\d)/g, (number) =>

@@ -28,7 +28,7 @@ export interface LabEnvironment {
   readonly screen: "terminal" | "dashboard";
   /** The `target` of the cluster. `no-cluster` means that the student has none yet. */
   readonly target: "processes" | "containers" | "ssh" | "no-cluster";
-  /** What replaces `{{drpc.port}}` and its like. */
+  /** The values of placeholders such as `{{drpc.port}}`. */
   readonly values: Readonly<Record<"drpc.host" | "drpc.port" | "drpc.http.port", string | number>>;
 }
 
@@ -44,9 +44,9 @@ const markedBlock = new RegExp(`^<!-- begin ${marks}-->\\n(.*?)^<!-- end -->(?:\
 const markedLine = new RegExp(`^(.*?) *<!-- ${marks}-->(\\n|$)`, "gm");
 
 /**
- * Returns the text for one reader. A line that ends with `<!-- java -->` is only for that reader, and so are the lines
- * between `<!-- begin java -->` and `<!-- end -->`. A mark is a system, a language, a screen or a target. Of several,
- * as in `<!-- containers ssh -->`, one must fit. Within a line, `{{a|b}}` is `a` in TypeScript and `b` in Java.
+ * Filters the text for one environment. A line ending in `<!-- java -->`, or a block between `<!-- begin java -->` and
+ * `<!-- end -->`, is kept only if the tag matches. A tag is a system, language, screen or target; with several, as in
+ * `<!-- containers ssh -->`, any may match. `{{a|b}}` becomes `a` for TypeScript and `b` for Java.
  */
 export function selectLabText(
   markdown: string,
@@ -92,7 +92,7 @@ function parseStep(part: string): [string, StepText] {
   return [id, { title, body: trimText(body), hints: findSections("hint"), why: findSections("why").join("\n\n") }];
 }
 
-/** A block at the beginning keeps its indentation. */
+/** Trims the text, but keeps the indentation of a leading code block. */
 function trimText(text: string): string {
   return text.replace(/^\n+/, "").trimEnd();
 }

@@ -9,12 +9,12 @@ export type Lab = ClusterLab | FolderLab;
 /** The programming language of a lab's code. */
 export type LabLanguage = "typescript" | "java";
 
-/** What the `lab.ts` of a teacher's folder exports as `lab`. storm-lab gives it a number. */
+/** The type of the `lab` export in a teacher's `lab.ts`. storm-lab assigns the number. */
 export type LabDefinition = Omit<ClusterLab, "number" | "folder"> | Omit<FolderLab, "number" | "folder">;
 
 /** A lab whose checks need a Storm cluster. */
 export interface ClusterLab extends LabParts<CheckContext> {
-  /** What must exist before the first step. */
+  /** The prerequisites for the first step. */
   readonly needs: LabNeeds;
   /** The topologies that the lab submits, by name. A reset kills them. */
   readonly topologies: readonly string[];
@@ -26,69 +26,59 @@ export interface FolderLab extends LabParts<FolderCheckContext> {
 }
 
 interface LabParts<Given extends FolderCheckContext> {
-  /** The lab's folder in `labs/` has its number and this id: `02-word-count`. */
+  /** The lab's id. With the number, it forms the folder name in `labs/`, such as `02-word-count`. */
   readonly id: string;
   readonly number: number;
-  /**
-   * The absolute path of a lab that was loaded from its folder.
-   * The paths below then count from there, not from `labs/`.
-   */
+  /** The absolute path of a lab loaded from its own folder. The paths below are then relative to it, not to `labs/`. */
   readonly folder?: string;
-  /** The time that a student needs for the first time. */
+  /** The expected duration of a student's first attempt. */
   readonly minutes: number;
   /**
-   * The student's files at the beginning, and the finished ones, as folders in `labs/`.
-   * Default: those of these names in the lab's own.
+   * The folders with the starter and solution files, relative to `labs/`. Default: the lab's `starter` and `solution`.
    */
   readonly starter?: string;
   readonly solution?: string;
-  /**
-   * What the solution changes in the starter's files. Without it, the solution has only the files of its own folder.
-   */
+  /** Edits that turn the starter into the solution. If omitted, the solution consists only of its own folder. */
   readonly edits?: readonly EditAction[];
-  /** Further files for the student, in `labs/`. */
+  /** Additional files for the student, relative to `labs/`. */
   readonly files?: readonly string[];
-  /** The ports that the lab's texts and files name. When one is taken, all of them move wherever they are written. */
+  /** The ports in the lab's texts and files. If one is in use, all of them are shifted by the same offset. */
   readonly ports?: readonly number[];
   /**
-   * The names of the student's own machines that the lab uses. STORM_LAB_EXECUTABLE then names the storm-lab executable
-   * for them. `lab verify` proves such a lab only when it is named.
+   * The names of the student's own machines that the lab uses. STORM_LAB_EXECUTABLE specifies the executable to install
+   * on them. `lab verify` skips such a lab unless it is named explicitly.
    */
   readonly machines?: readonly string[];
-  /** Programs that must be on the PATH, such as `python3`. Without them the lab does not begin, and is not proven. */
+  /** Programs that must be on the PATH, such as `python3`. Without them the lab cannot be started or verified. */
   readonly programs?: readonly string[];
-  /** Why the lab cannot be done on Windows. There it does not begin, and is not proven. */
+  /** The reason why the lab cannot be started or verified on Windows. */
   readonly posixOnly?: Text;
-  /** What the lab downloads from the internet. `lab verify` proves such a lab only when it is named. */
+  /** Describes the lab's internet downloads. `lab verify` skips such a lab unless it is named explicitly. */
   readonly fetches?: string;
-  /** The same lab with programs in Java. `withJava` makes it. */
+  /** The Java variant of the lab, created by `withJava`. */
   readonly java?: Lab;
   /** The language of the student's programs. If it is absent, the student writes none. */
   readonly in?: LabLanguage;
-  /** Changes that fit the shared `files` to this lab's starter, or the starter to this system. */
+  /** Edits that adapt the shared `files` to this lab's starter, or the starter to this system. */
   readonly starterEdits?: readonly EditAction[];
   readonly steps: readonly LabStep<Given>[];
   readonly mistakes: Mistakes;
 }
 
-/**
- * For each step with a check, by its id: the half-right answers that students give, or the reason why
- * `lab verify` can try none.
- */
+/** Typical wrong answers for each step with a check, by step id, or the reason why the step has none. */
 export type Mistakes = Readonly<Record<string, readonly Mistake[] | { readonly none: string }>>;
 
 /**
- * A half-right answer. `lab verify` gives it after the step's `starter` and before its `solution`,
- * and the check must never succeed. The files that `actions` write are restored afterwards.
- * What they change on the cluster stays, unless `undo` takes it back.
+ * A partly correct answer that the check must reject. `lab verify` applies it between the step's `starter` and
+ * `solution`. Files that `actions` write are restored afterwards; cluster changes remain unless `undo` reverts them.
  */
 export interface Mistake {
   /** What the student does, such as "anchors no word". */
   readonly name: string;
   readonly actions: readonly Action[];
-  /** Must match what the check reports in the end, in English. */
+  /** Must match the check's final English message. */
   readonly fails: RegExp;
-  /** How long the check must go on reporting this. Default: 1000. With 0 it is asked once: it reads only files. */
+  /** How long the check must keep failing this way. Default: 1000. Use 0 to run a file-only check just once. */
   readonly holdMs?: number;
   /** Runs after the files are restored. */
   readonly undo?: readonly Action[];
@@ -114,19 +104,19 @@ export interface LabStep<Given extends FolderCheckContext = CheckContext> {
   readonly kind: StepKind;
   /** The possible answers of a predict step. The step's text explains them. */
   readonly choices?: readonly string[];
-  /** Called when the step begins. The check gets the result, to compare it with the present. */
+  /** Records the state at the start of the step, for the check to compare with the current state. */
   readonly baseline?: (context: Given) => Promise<unknown>;
-  /** Steps of the kinds do, break and observe must have one. */
+  /** The step's check. Required for the kinds `do`, `break` and `observe`. */
   readonly check?: Check<Given>;
-  /** What the student's code must keep in this step, by name, in a few words each. */
+  /** Short descriptions of the invariants for the student's code in this step, by name. */
   readonly promises?: Readonly<Record<string, Text>>;
   /** The predict step whose answer this step shows. */
   readonly reveals?: string;
-  /** How the author proves the check. `storm-lab lab verify` really does it. */
+  /** The test of the check itself, which `storm-lab lab verify` runs. */
   readonly proof?: Proof;
 }
 
-/** Looks at what really exists. It never relies on what the student says. */
+/** Checks a step by inspecting the actual files or cluster, never by trusting the student. */
 export type Check<Given extends FolderCheckContext = CheckContext> = (context: Given) => Promise<Evidence>;
 
 export interface FolderCheckContext {
@@ -145,46 +135,39 @@ export interface CheckContext extends FolderCheckContext {
 export interface Evidence {
   /** True means that the step is done. */
   readonly met: boolean;
-  /** What the step asks for, in English and Chinese. */
+  /** The expected result, in English and Chinese. */
   readonly expected: Text;
-  /** What the check has found. */
+  /** The observed result. */
   readonly seen: Text;
-  /** A command, a path or an address where the student can see the same. */
+  /** A command, path or URL with which the student can reproduce the observation. */
   readonly where: string;
-  /** True means that the step is not done only because the check cannot tell. */
+  /** True if `met` is false only because the check was inconclusive. */
   readonly isUndecided?: boolean;
-  /**
-   * True means that the check did not finish: it reached a time limit, or got no answer. That says nothing about the
-   * student's work. `met` is false, and the next check tries again.
-   */
+  /** True if the check timed out or got no response, which is no verdict. `met` is false, and the check is retried. */
   readonly isUnfinished?: boolean;
   /** The right answer of the predict step. */
   readonly reality?: string;
-  /** The promise that the student's code breaks, by its name in the step's `promises`. */
+  /** The violated invariant, as a key of the step's `promises`. */
   readonly broken?: string;
-  /** Lines that show how it went wrong. The checker draws them. */
+  /** The checker's diagram of the failing run. */
   readonly diagram?: Text;
 }
 
 export interface Proof {
   /** Brings the cluster to the state of a student who has not done the step. */
   readonly starter?: readonly Action[];
-  /** Must match what the check then reports, in English. The lab's ports have moved in it. */
+  /** Must match the check's English message after `starter`. Ports in that message include the lab's offset. */
   readonly fails: RegExp;
-  /**
-   * True means that the check reads only files, so it is asked once.
-   * Default: it is asked until it reports what is intended, for two minutes.
-   */
+  /** Runs a file-only check just once. By default it is polled for up to two minutes until the expected result. */
   readonly once?: boolean;
-  /** Does the step. */
+  /** The actions that solve the step. */
   readonly solution: readonly Action[];
-  /** A more thorough check than the step's own, which the solution must pass, too. It is asked once. */
+  /** A more thorough check than the step's own, which the solution must pass, too. It runs once. */
   readonly thorough?: Check<FolderCheckContext>;
 }
 
 /**
- * An action of a student: a storm-lab command that runs to its end, the lab's files written into the
- * folder, or one of these.
+ * A student's action: running a storm-lab command to completion, installing the lab's files, or one of the types below.
  */
 export type Action =
   | readonly string[]
@@ -198,19 +181,16 @@ export type Action =
   | KillAction
   | ManualAction;
 
-/** Starts a command that keeps running, as in a terminal of its own, until it is stopped or the proof ends. */
+/** Starts a background command, which runs until a `StopAction` or the end of the verification. */
 export interface StartAction {
   readonly start: readonly string[];
-  /** The name by which it is stopped. */
+  /** The name that a `StopAction` refers to. */
   readonly name: string;
-  /**
-   * A line that the command prints when it is ready for the next act.
-   * Without `ready`, the proof does not wait, and the command may fail.
-   */
+  /** The output line to wait for before the next action. If omitted, there is no wait, and the command may fail. */
   readonly ready?: RegExp;
 }
 
-/** Presses Ctrl-C in that terminal. */
+/** Sends Ctrl-C to the command of a `StartAction`. */
 export interface StopAction {
   readonly stop: string;
 }
@@ -229,21 +209,18 @@ export interface EditAction {
   readonly to: string;
 }
 
-/**
- * Runs a shell command in the student's folder to its end, when storm-lab has no command for it.
- * On Windows, cmd runs it.
- */
+/** Runs a shell command (cmd on Windows) to completion in the student's folder. */
 export interface ShellAction {
   readonly shell: string;
 }
 
 /** Kills a process on a node with the shell's own command, such as `kill -9`. */
 export interface KillAction {
-  /** Finds the process. Null means that there is no such process, and the proof fails. */
+  /** Finds the process. Null means that there is no such process, and verification fails. */
   readonly kill: (cluster: LabCluster) => Promise<{ readonly node: string; readonly pid: number } | null>;
 }
 
-/** Asks a person to do what no command can, such as pressing a switch. The check waits for it. */
+/** Asks for a manual action, such as pressing a switch. The check waits for it. */
 export interface ManualAction {
   readonly hands: Text;
 }

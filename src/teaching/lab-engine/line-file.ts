@@ -1,4 +1,4 @@
-/** A file that grows line by line, with several readers and writers. A line that a crash has cut short is ignored. */
+/** An append-only file of lines with several readers and writers. A line truncated by a crash is ignored. */
 import { dirname } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 
@@ -25,7 +25,7 @@ export class LineFile {
     return new TextDecoder().decode(bytes.subarray(0, end)).split("\n").slice(0, -1);
   }
 
-  /** The lines are on stable storage when it resolves. The file's folder must exist. */
+  /** Appends the lines, and resolves once they are on stable storage. The file's folder must exist. */
   async append(lines: readonly string[]): Promise<void> {
     const { fs } = this.#runtime;
     const stat = await fs.stat(this.path);
@@ -42,7 +42,7 @@ export class LineFile {
     if (stat === null) await fs.syncDirectory(dirname(this.path));
   }
 
-  /** Everything that was read is on stable storage when it resolves, whoever has written it. */
+  /** Flushes everything read so far to stable storage, including lines from other writers. */
   async sync(): Promise<void> {
     const handle = await this.#runtime.fs.open(this.path, "read-write");
     try {

@@ -7,9 +7,9 @@ import { labRunVariable, listLocalRuns } from "../../tools/index.ts";
 import type { Check, Evidence, FolderCheckContext } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 
-/** The limit of the first run. It doubles whenever a run reaches it, so that a slow machine gets a verdict, too. */
+/** The run timeout. It doubles after each timeout, so that a slow machine eventually gets a verdict. */
 const timeoutMs = { first: 120_000, max: 960_000 } as const;
-/** `local` gets this time to end its Java after Ctrl-C. */
+/** The time that `local` gets to stop its JVM after Ctrl-C. */
 const stopMs = 30_000;
 const pollMs = 500;
 const linesMax = 1000;
@@ -42,9 +42,9 @@ interface Run {
 }
 
 /**
- * Returns a check that runs `storm-lab local` with `args`, and gives the printed lines to `judge`.
- * A verdict is kept until the next edit. A run that does not finish gives none, and the next check runs it again.
- * While the student runs Java from the lab's folder, the check ends its own run and starts no other.
+ * Returns a check that runs `storm-lab local` with `args`, and passes its output to `judge`. The verdict is cached
+ * until the next edit; an unfinished run is retried. While the student runs Java from the lab's folder, the check stops
+ * its own run and does not start another.
  */
 export function createLocalCheck(
   args: readonly string[],

@@ -1,6 +1,5 @@
 /**
- * Creates a project from a template in `labs/projects`.
- * It is an entry point of its own, so that `new` loads nothing else of the labs.
+ * Creates a project from a template in `labs/projects`. A separate entry point, so that `new` loads no other lab code.
  */
 
 import { join } from "../../platform/base/paths.ts";
@@ -17,10 +16,10 @@ export interface ProjectOptions {
   readonly locale: Language;
 }
 
-/** The name that the projects have in `labs/projects`. */
+/** The project name used in the templates. */
 const templateName = "word-count";
 
-/** `packageFolder` has `labs/` and `dist/`. */
+/** `packageFolder` contains `labs/` and `dist/`. */
 export async function createProject(fs: FileSystem, packageFolder: string, options: ProjectOptions): Promise<void> {
   const { language, name, locale } = options;
   const generated = language === "typescript" ? await generateTypeScriptFiles(fs, packageFolder, name) : null;
@@ -40,8 +39,8 @@ export async function createProject(fs: FileSystem, packageFolder: string, optio
 }
 
 /**
- * Returns texts by path. In the template, these files would count for storm-lab's own sources,
- * and npm would not pack `.gitignore`.
+ * Returns file contents by path. They are generated because, in the template, they would affect storm-lab's own
+ * sources, and npm would not pack `.gitignore`.
  */
 async function generateTypeScriptFiles(fs: FileSystem, packageFolder: string, name: string) {
   const manifest = { name, scripts: { test: "storm-lab run topology.test.ts" } };

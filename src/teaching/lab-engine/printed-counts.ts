@@ -1,4 +1,4 @@
-/** Reads the counts that the labs' bolts in Java print, since they publish nothing. This code is pure. */
+/** Parses the counts that the labs' Java bolts print, because Java bolts cannot publish values. */
 
 /** Returns the last map that each task has printed, from lines such as `task 7: {the=2, cow=1}`. */
 export function parsePrintedCounts(log: string): Record<string, number>[] {

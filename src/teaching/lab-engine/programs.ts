@@ -9,7 +9,7 @@ import type { Lab } from "./lab.ts";
 
 const neededJava = `JDK ${javaMin}`;
 
-/** Returns false if the lab needs another system than this one. */
+/** Returns false if the lab does not support this operating system. */
 export function isLabSupported(lab: Lab): boolean {
   return systemFeatures.hasPosixTools || lab.posixOnly === undefined;
 }
@@ -19,11 +19,11 @@ export async function findMissingPrograms(runtime: Runtime, lab: Lab): Promise<s
   const absent: string[] = [];
   for (const program of lab.programs ?? []) if (!(await isInstalled(runtime, program))) absent.push(program);
   if (lab.in !== "java") return absent;
-  // storm-lab compiles with any Java that fits, also if an older one is on the PATH.
+  // storm-lab compiles with any suitable JDK, even if an older one is on the PATH.
   return hasNeededJava(await readLocalJavaFacts(runtime, [])) ? absent : [...absent, neededJava];
 }
 
-/** Windows has a `python.exe` without Python, too. It only points to the Microsoft Store, and fails. */
+/** Runs the program to test it, because Windows ships a `python.exe` stub that only points to the Microsoft Store. */
 async function isInstalled(runtime: Runtime, program: string): Promise<boolean> {
   if (!systemFeatures.hasStoreAliases || program !== pythonProgram) return isOnPath(runtime, program);
   return (await runTool(runtime, program, ["--version"]))?.code === 0;
@@ -61,7 +61,7 @@ function posixOnlyError(number: number, why: Text): StormLabError {
   });
 }
 
-/** `packages` are Debian's. */
+/** `packages` are Debian package names. */
 function describeInstall(programs: readonly string[], packages: string): Text {
   if (platform !== "linux")
     return {

@@ -1,12 +1,9 @@
-/**
- * The file of a student's events, with one in each line.
- * A line that a crash has cut short is skipped, which loses no work.
- */
+/** Stores a student's progress events, one per line. A line truncated by a crash is skipped. */
 import { dataFormats, type Runtime, requireDataFormat } from "../../runtime/index.ts";
 import { LineFile } from "./line-file.ts";
 import { applyEvent, type LabEvent, noProgress, type Progress } from "./progress.ts";
 
-/** An event without its time and the version of its format. */
+/** An event without its timestamp and format version. */
 export type NewLabEvent = LabEvent extends infer E ? (E extends LabEvent ? Omit<E, "v" | "atMs"> : never) : never;
 
 export class ProgressFile {
@@ -21,7 +18,7 @@ export class ProgressFile {
     this.#file = new LineFile(runtime, `${folder}/events.ndjson`);
   }
 
-  /** The first event makes the folder. Throws SL-DATA-FORMAT. */
+  /** Opens the file. The folder is created with the first event. Throws SL-DATA-FORMAT. */
   static async open(runtime: Runtime, folder: string): Promise<ProgressFile> {
     const file = new ProgressFile(runtime, folder);
     const events = (await file.#file.read()).flatMap(parseEvent);

@@ -1,4 +1,4 @@
-/** Computes a student's progress from events, which are only ever added. This code is pure. */
+/** Computes a student's progress from an append-only list of events. */
 import type { LabLanguage } from "./lab.ts";
 
 export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: string } & (
@@ -8,21 +8,21 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       readonly cluster: string | null;
       /** A hash of the lab's texts and code. */
       readonly content: string;
-      /** How far the lab's ports have moved. */
+      /** The offset added to the lab's ports. */
       readonly move?: number;
       readonly in?: LabLanguage;
-      /** True means that the student has chosen this language. Later labs then begin in it. */
+      /** True if the student chose this language explicitly, which makes it the default for later labs. */
       readonly isChosen?: boolean;
     }
   | { readonly event: "step-begun"; readonly step: string; readonly baseline?: unknown }
-  /** The cluster could not be asked when the step began. */
+  /** A baseline that was taken late, because the cluster was unreachable when the step began. */
   | { readonly event: "baseline-taken"; readonly step: string; readonly baseline: unknown }
   | {
       readonly event: "checked";
       readonly step: string;
       readonly met: boolean;
       readonly seen: string;
-      /** The same in Chinese. Default: `seen`. */
+      /** The Chinese version of `seen`. Default: `seen`. */
       readonly seenZh?: string;
       readonly reality?: string;
       readonly broken?: string;
@@ -31,7 +31,7 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
   | { readonly event: "predicted"; readonly step: string; readonly answer: string }
   | { readonly event: "hinted"; readonly step: string; readonly hint: number }
   | { readonly event: "solution-shown"; readonly step: string }
-  /** The teacher lets the student go on from this step, finished or not. */
+  /** The teacher allows the student to skip this step. */
   | { readonly event: "unlocked"; readonly step: string }
   | { readonly event: "step-reset"; readonly step: string }
   | { readonly event: "lab-reset" }
@@ -44,7 +44,7 @@ export interface Progress {
   /** The language that the student has chosen last. Null means that they have not chosen one. */
   readonly language: LabLanguage | null;
   readonly labs: ReadonlyMap<string, LabProgress>;
-  /** Steps that the teacher has opened, as `LAB/STEP`, even of labs that are not begun. */
+  /** The steps that the teacher unlocked, as `LAB/STEP`, including those of labs not yet started. */
   readonly unlocked: ReadonlySet<string>;
 }
 
@@ -56,25 +56,25 @@ export interface LabProgress {
   readonly isJava: boolean;
   readonly startedMs: number;
   readonly finishedMs: number | null;
-  /** The student's present step. */
+  /** The student's current step. */
   readonly step: string | null;
   readonly steps: ReadonlyMap<string, StepProgress>;
 }
 
 export interface StepProgress {
   readonly begunMs: number;
-  /** Undefined means that none was taken: the step has none, or the cluster could not be asked. */
+  /** Undefined if the step has no baseline, or if the cluster was unreachable. */
   readonly baseline: unknown;
   /** When the step's check first succeeded, or the step was read or answered. */
   readonly doneMs: number | null;
   readonly hints: number;
   readonly prediction: string | null;
   readonly reality: string | null;
-  /** How often the check has seen something new. */
+  /** The number of times that the check's result changed. */
   readonly checks: number;
   readonly seen: string | null;
   readonly seenZh: string | null;
-  /** The promise that the student's code broke at the last check. */
+  /** The invariant that the student's code violated in the last check. */
   readonly broken: string | null;
   readonly solutionShown: boolean;
 }
@@ -168,9 +168,8 @@ function withStep(lab: LabProgress, id: string, step: StepProgress): LabProgress
 }
 
 /**
- * Returns the id of the lab that a command in `directory` means: the unfinished lab whose folder holds it, and
- * otherwise the lab that was started last. A lab that was started from within another lab's folder counts there, too.
- * Null means that none was started.
+ * Returns the id of the current lab for `directory`: the unfinished lab whose folder contains it, else the most
+ * recently started lab, else null. A lab started from inside another lab's folder also applies in that folder.
  */
 export function findLabAt({ current, labs }: Progress, directory: string): string | null {
   if (contains(directory, labs.get(current ?? "")?.folder ?? "")) return current;
@@ -181,7 +180,7 @@ export function findLabAt({ current, labs }: Progress, directory: string): strin
   return innermost?.[0] ?? current;
 }
 
-/** Returns the id of the lab in whose folder `directory` is, or null. */
+/** Returns the id of the lab whose folder contains `directory`, or null. */
 export function findLabAround(progress: Progress, directory: string): string | null {
   const id = findLabAt(progress, directory);
   const folder = progress.labs.get(id ?? "")?.folder;

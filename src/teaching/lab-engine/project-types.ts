@@ -4,10 +4,10 @@ import { gunzipSync } from "node:zlib";
 import { dirname, join } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 
-/** npm owns `node_modules`, and removes from it what package.json does not name. So the types have their own folder. */
+/** The folder for type declarations. In `node_modules`, npm would remove them as extraneous. */
 const typesFolder = ".types";
 
-/** The options refuse what Node cannot run by removing the types, such as an enum. */
+/** These options reject syntax that Node's type stripping cannot run, such as enums. */
 const tsconfig = {
   compilerOptions: {
     target: "ESNext",
@@ -32,12 +32,12 @@ const tsconfig = {
   },
 };
 
-/** What `readTypeFiles` puts at the top of a folder. */
+/** The top-level entries that `readTypeFiles` returns. */
 export const typeFileNames: readonly string[] = ["package.json", "tsconfig.json", typesFolder];
 
 /**
- * Returns texts by path. `packageFolder` has `dist/`. `manifest` has further keys of package.json.
- * storm-lab must never be a dependency there: npm would ask its registry for that name, which is not ours.
+ * Returns file contents by path. `packageFolder` contains `dist/`. `manifest` adds keys to package.json; it must never
+ * list storm-lab as a dependency, because this project does not own that name on npm.
  */
 export async function readTypeFiles(
   fs: FileSystem,
@@ -53,7 +53,6 @@ export async function readTypeFiles(
   ]);
 }
 
-/** A file that exists stays as it is. */
 export async function writeMissingFiles(
   fs: FileSystem,
   files: ReadonlyMap<string, string>,

@@ -1,4 +1,4 @@
-/** Takes a lab back: it restores the student's files, and repairs the cluster. */
+/** Resets a lab: restores the student's files, and repairs the cluster. */
 import {
   createSite,
   healNetwork,
@@ -16,7 +16,7 @@ import { clearFolder, installFiles, installTypes, readLabFiles } from "./lab-fil
 import type { LabSession } from "./session.ts";
 
 export interface ResetOptions {
-  /** A whole `lab` also loses its topologies, its scheduler, and the files that the student has added. */
+  /** Resetting the whole `lab` also removes its topologies, its scheduler, and files that the student added. */
   readonly scope: "step" | "lab";
   /** The package's folder `labs/`. */
   readonly root: string;
@@ -51,7 +51,7 @@ export async function resetLab(runtime: Runtime, session: LabSession, options: R
   return { healed, killed, schedulerRemoved, kept };
 }
 
-/** Kills the topologies that the lab has put onto the cluster. Resolves with the names of those that ran. */
+/** Kills the lab's topologies, and returns the names of those that were running. */
 export async function killTopologies({ topologies }: ClusterLab, cluster: LabCluster): Promise<string[]> {
   const killed: string[] = [];
   for (const name of topologies) {
@@ -84,10 +84,7 @@ function killOwn(lab: Lab, open: OpenCluster): Promise<string[]> {
   );
 }
 
-/**
- * Goes back to Storm's scheduler, if nimbus has one from the lab's folder.
- * Any other scheduler is the user's own choice, and stays.
- */
+/** Restores Storm's default scheduler if the current one comes from the lab's folder. Other schedulers are kept. */
 function removeScheduler(
   { fs }: Runtime,
   lab: Lab,

@@ -1,12 +1,9 @@
-/**
- * A new submit replaces all processes of a topology, too.
- * A check that waits for a killed process must not take one for the other.
- */
+/** Detects a resubmitted topology, so that a check does not mistake its new workers for a restart after a kill. */
 import type { Text } from "../../platform/i18n/index.ts";
 
 /**
- * Compares the topology's id at the beginning of the step with its id now; undefined: it did not run, or does not.
- * Returns what the student must do if the topology itself was killed, and otherwise null.
+ * Compares the topology's id at the start of the step with its current id (undefined if not running). Returns
+ * instructions for the student if the whole topology was killed, and otherwise null.
  */
 export function describeResubmit(name: string, beforeId: string | undefined, nowId: string | undefined): Text | null {
   if (nowId === undefined)

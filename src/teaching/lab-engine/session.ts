@@ -1,6 +1,6 @@
 /**
- * Leads a student through a lab: begin, check, predict, hint, go on, begin again.
- * It records what happens and asks the cluster, but prints nothing.
+ * Guides a student through a lab: start, check, predict, hint, advance and reset. It records events and queries the
+ * cluster, but prints nothing.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -12,7 +12,7 @@ import type { LabProgress, StepProgress } from "./progress.ts";
 import type { ProgressFile } from "./progress-file.ts";
 
 export const hintsPerStep = 3;
-/** An editor that saves by itself must not keep every answer away. */
+/** Limits rechecks after an edit, so that an auto-saving editor cannot delay the result forever. */
 const checkTriesMax = 3;
 
 export class LabSession {
@@ -32,7 +32,7 @@ export class LabSession {
     return this.#file.progress.labs.get(this.lab.id) ?? null;
   }
 
-  /** The student's present step. In a lab that has just been started, this is the first. */
+  /** The student's current step; initially the first. */
   get step(): LabStep {
     const { steps } = this.lab;
     return steps.find(({ id }) => id === this.progress?.step) ?? (steps[0] as LabStep);
@@ -50,15 +50,12 @@ export class LabSession {
     return this.stepProgress?.doneMs != null;
   }
 
-  /**
-   * True means that a screen should check this step. A student may go on changing code that has kept its promises,
-   * so that is always checked.
-   */
+  /** True if the UI should keep checking this step. Steps with invariants are rechecked even after they pass. */
   get isWatched(): boolean {
     return this.step.check !== undefined && (!this.isDone || this.step.promises !== undefined);
   }
 
-  /** True means that the teacher lets the student go on from this step. */
+  /** True if the teacher allows the student to skip this step. */
   get isUnlocked(): boolean {
     return this.#file.progress.unlocked.has(`${this.lab.id}/${this.step.id}`);
   }
@@ -106,7 +103,7 @@ export class LabSession {
     return evidence;
   }
 
-  /** Begins the next step, or finishes the lab, or else says what this step still needs. It runs no check. */
+  /** Starts the next step, finishes the lab, or returns what this step still needs. Runs no check. */
   async advance(): Promise<"moved" | "finished" | "needs-prediction" | "needs-check"> {
     const { lab, step } = this;
     if (!this.canAdvance) return step.kind === "predict" ? "needs-prediction" : "needs-check";
@@ -162,7 +159,7 @@ export class LabSession {
     await this.#file.add({ lab: this.lab.id, event: "step-begun", step: step.id, ...baseline });
   }
 
-  /** If the cluster cannot be asked now, the first check that reaches it takes the baseline. */
+  /** If the cluster is unreachable now, the first check that reaches it takes the baseline. */
   async #readBaseline({ baseline }: LabStep): Promise<{ readonly baseline?: unknown }> {
     if (baseline === undefined) return {};
     try {
@@ -173,16 +170,13 @@ export class LabSession {
     }
   }
 
-  /**
-   * A check may take a minute. If the student has saved a program meanwhile, its failure is about a file
-   * that no longer exists.
-   */
+  /** Repeats a failed check if the student saved a program while it ran, because the result is then stale. */
   async #checkNewestFiles(step: LabStep): Promise<Evidence> {
     const findEditMs = () => findLastEditMs(this.#runtime, this.progress?.folder ?? "");
     for (let tries = 1; ; tries++) {
       const editMs = await findEditMs();
       const evidence = await this.#runCheck(step);
-      // What the cluster has shown about a prediction stays true after an edit.
+      // The observed outcome of a prediction remains valid after an edit.
       const isFinal = evidence.met || evidence.reality !== undefined;
       if (isFinal || tries === checkTriesMax || editMs === (await findEditMs())) return evidence;
     }

@@ -1,4 +1,4 @@
-/** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
+/** Starts or resumes a lab: checks the machine, prepares the cluster, and writes the starter files. */
 
 import type { ProvisionContext } from "../../../provision/index.ts";
 import { pluralize, type StormLabError, suggest } from "../../platform/base/index.ts";
@@ -17,8 +17,8 @@ export interface StartOptions {
   /** The package's folder `labs/`. */
   readonly root: string;
   /**
-   * An empty folder, in which the lab begins anew.
-   * Default: the folder of an unfinished attempt, or a new one in `workingDirectory`.
+   * An empty folder for a fresh start. Default: the folder of an unfinished attempt, or a new one in
+   * `workingDirectory`.
    */
   readonly folder: string | undefined;
   readonly workingDirectory: string;
@@ -51,7 +51,7 @@ export async function startLab(
     : resolve(workingDirectory, options.folder ?? `lab-${lab.number}-${lab.id}${lab.in === "java" ? "-java" : ""}`);
   if (!resumed) await requireEmpty(runtime, folder, lab);
   const cluster = await options.prepareCluster();
-  // If the student continues a lab, the lab's own processes may use the ports.
+  // Keep the offset when resuming, because the lab's own processes may be using the ports.
   const move = resumed ? (session.progress?.move ?? 0) : await findPortOffset(runtime, lab);
   if (!resumed) {
     const starter = await readLabFiles(runtime, root, lab, "starter", move);
@@ -73,7 +73,7 @@ async function isInProgress({ fs }: Runtime, { lab, progress }: LabSession): Pro
 /** Throws SL-LAB-NEEDS if the cluster has too few supervisors or free slots for the lab. */
 export async function requireCapacity(lab: ClusterLab, cluster: LabCluster): Promise<void> {
   const { supervisors, slotsFree } = await cluster.ui.get("cluster/summary");
-  // Slots of the lab's own topologies do not count as missing, since the student continues with them.
+  // Slots used by the lab's own topologies count as available.
   const own = await Promise.all(lab.topologies.map((topology) => cluster.listWorkers(topology)));
   const slots = slotsFree + own.flat().length;
   if (supervisors < lab.needs.supervisors || slots < lab.needs.freeSlots)

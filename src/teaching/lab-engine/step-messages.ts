@@ -1,4 +1,4 @@
-/** Words about steps that several views use. */
+/** Messages about lab steps, shared by several views. */
 import type { Catalogue } from "../../platform/i18n/index.ts";
 
 export const stepMessages = {

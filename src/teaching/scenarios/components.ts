@@ -19,7 +19,7 @@ import {
 } from "../../storm/topology/index.ts";
 import type { Transcript } from "./transcript.ts";
 
-/** A scenario's topology ends within this virtual time. */
+/** The maximum virtual run time of a scenario's topology. */
 const runMsMax = 60_000;
 
 /** One process of a simulated world, which runs topologies in local mode. */
@@ -32,7 +32,7 @@ export class LocalWorld {
     this.runtime = this.#world.start({ host: "local", name: "local" }).runtime;
   }
 
-  /** Runs the topology until `use` has ended. Without `use`, it runs until its spouts have nothing left. */
+  /** Runs the topology until `use` resolves or, without `use`, until its spouts are exhausted. */
   async run(topology: StormTopology, conf: Conf, use?: () => Promise<void>): Promise<void> {
     const cluster = new LocalCluster({ runtime: this.runtime });
     const runToEnd = async () => {
@@ -49,14 +49,14 @@ export function formatTask({ thisComponentId, thisTaskId }: TopologyContext): st
   return `${thisComponentId}:${thisTaskId}`;
 }
 
-/** Emits each value, and again when it fails. */
+/** Emits each value, and replays it if it fails. */
 export class ListSpout extends BaseRichSpout {
   readonly #waiting: string[];
   readonly #transcript: Transcript | null;
   #collector!: SpoutOutputCollector;
   #task = "";
 
-  /** Without a transcript, the spout is silent. */
+  /** The spout logs nothing if `transcript` is null. */
   constructor(values: readonly string[], transcript: Transcript | null) {
     super();
     this.#waiting = [...values];
@@ -99,7 +99,7 @@ export class ListSpout extends BaseRichSpout {
 /** Returns the values to emit, or "fail". */
 type ValueHandler = (value: string, context: TopologyContext) => readonly string[] | "fail";
 
-/** Gives each value to a function, anchors what that returns, and acks. */
+/** Passes each value to a function, emits the results anchored, and acks. */
 export class FunctionBolt extends BaseRichBolt {
   readonly #handle: ValueHandler;
   #collector!: OutputCollector;

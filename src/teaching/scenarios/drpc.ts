@@ -1,6 +1,4 @@
-/**
- * One DRPC call counts the distinct words of its argument: three tasks count a part each, and one adds the parts up.
- */
+/** A DRPC scenario that counts distinct words: three tasks compute partial counts, and a fourth sums them. */
 import { BaseBatchBolt, type BatchOutputCollector } from "../../storm/coordination/index.ts";
 import { LinearDRPCTopologyBuilder, LocalDRPC } from "../../storm/drpc/topology/index.ts";
 import {

@@ -1,4 +1,4 @@
-/** A word fails once after it was counted. Plain bolts count it again, and Trident does not. */
+/** A scenario in which a word fails after it was counted. Plain bolts count it twice; Trident counts it once. */
 import {
   Count,
   type Emitter,
@@ -55,13 +55,13 @@ function buildTridentCount(transcript: Transcript): StormTopology {
     .groupBy(["word"])
     .persistentAggregate(new MemoryMapStateFactory<number>("counts"), ["word"], new Count(), ["count"])
     .newValuesStream()
-    // Behind a repartitioning, the failure comes when the state has committed the batch.
+    // Repartition, so that the failure occurs after the state has committed the batch.
     .shuffle()
     .peek(report);
   return topology.build();
 }
 
-/** Returns a function that is true for the failing word, the first time. */
+/** Returns a predicate that is true only for the first occurrence of the failing word. */
 function createFault(transcript: Transcript): (word: string) => boolean {
   let hasFailed = false;
   return (word) => {
@@ -74,7 +74,7 @@ function createFault(transcript: Transcript): (word: string) => boolean {
 
 type AttemptListener = (attempt: { readonly txid: number; readonly attempt: number }) => void;
 
-/** Emits a batch for each word, and tells of each attempt. */
+/** Emits a batch for each word, and logs each attempt. */
 class WordBatches extends FixedBatchSpout {
   private readonly onAttempt: AttemptListener;
 

@@ -16,7 +16,7 @@ const scenarios = {
 
 export type ScenarioName = keyof typeof scenarios;
 
-/** Returns the lines that tell what has happened. */
+/** Runs a scenario and returns its transcript. */
 export async function playScenario(name: ScenarioName, seed: number, language: Language): Promise<readonly string[]> {
   const transcript = new Transcript(language);
   await scenarios[name](transcript, seed);

@@ -1,4 +1,4 @@
-/** Reads along what reaches a ZooKeeper server from its leader or its followers. The server notices nothing. */
+/** Passively captures the packets that a ZooKeeper server receives from its leader or followers. */
 import { decodeProposal } from "../../platform/wire/zookeeper/index.ts";
 import {
   getPacketName,
@@ -40,7 +40,7 @@ export function formatPacket({ type, zxid, data }: QuorumPacket): string {
 
 class TappedSocket extends ForwardingSocket {
   readonly #onPacket: PacketListener;
-  /** Null after SNAP: the image that follows it is no packet. */
+  /** Null after SNAP, because the snapshot that follows is not framed as packets. */
   #stream: QuorumStream | null = new QuorumStream();
 
   constructor(socket: Socket, onPacket: PacketListener) {

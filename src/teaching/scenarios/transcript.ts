@@ -36,7 +36,7 @@ const messages = {
   has: { en: "{server} has: {nodes}", zh: "{server} 有：{nodes}" },
 } as const satisfies Catalogue;
 
-/** The width of the column that says who acts. */
+/** The width of the column with the actor's name. */
 const actorColumns = 12;
 
 export class Transcript {

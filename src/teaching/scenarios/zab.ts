@@ -1,6 +1,6 @@
 /**
- * Two writes and a change of the leader, packet by packet. One write is committed although a server misses it,
- * and survives. The other reaches only the old leader's log, and is cut off when that server comes back.
+ * A scenario with two writes and a leader change, packet by packet. One write is committed although a server misses it,
+ * and survives. The other reaches only the old leader's log, and is truncated when that server rejoins.
  */
 import { must } from "../../platform/base/index.ts";
 import { packetType, type QuorumPacket } from "../../platform/wire/zookeeper/quorum/index.ts";
@@ -14,9 +14,9 @@ import type { Transcript } from "./transcript.ts";
 const tickMs = 2000;
 /** The longest session that the servers allow, so that none expires during the scenario. */
 const sessionTimeoutMs = 20 * tickMs;
-/** Packets and writes to disk that are under way end within this time. */
+/** The time that in-flight packets and disk writes need to complete. */
 const settleMs = 200;
-/** These packets keep connections and sessions alive, and change no history. */
+/** Keep-alive packets, which are hidden because they do not affect the transaction history. */
 const hiddenTypes: readonly number[] = [packetType.ping, packetType.revalidate];
 
 export async function playZab(transcript: Transcript, seed: number): Promise<void> {
@@ -58,7 +58,7 @@ class ZabScenario {
 
     this.#transcript.add(t("alone", { leader }));
     world.partition([leader], [witness]);
-    // No answer can come: the write has no quorum, and its client dies with the leader.
+    // No response will arrive: the write has no quorum, and its client dies with the leader.
     leaderClient.create("/lost").catch(() => {});
     await world.run({ forMs: settleMs });
     const zxid = must(this.#ensemble.serving.get(leader), "leader").database.lastLoggedZxid;
@@ -95,7 +95,7 @@ class ZabScenario {
     }
   }
 
-  /** Returns a client that knows only this server, and has its session. */
+  /** Returns a client with an established session on this server only. */
   async #connect(server: string): Promise<ZooKeeperClient> {
     const { runtime } = this.#world.start({ host: `client-of-${server}`, name: "client" });
     const client = openZooKeeper(runtime, { servers: `${server}:2181`, sessionTimeoutMs });

@@ -1,14 +1,13 @@
 /**
- * An act is something that a person does to a simulated cluster, at a virtual time.
- * Acts are written as one text, which the option `--do` and the playground's address share:
- * `5 submit, 9.5 kill node2:6700, 12 partition zk1 zk2, 20 heal zk1`. This code is pure.
+ * Parses the user's timed actions on a simulated cluster. The `--do` option and the playground's URL share one format:
+ * `5 submit, 9.5 kill node2:6700, 12 partition zk1 zk2, 20 heal zk1`.
  */
 import { nimbuses, slotPorts, zooKeepers } from "./cluster-conf.ts";
 
 export interface Action {
   readonly atMs: number;
   readonly verb: "submit" | "kill" | "pause" | "partition" | "heal";
-  /** A submit has no host; this is empty then. */
+  /** The target host. Empty for `submit`. */
   readonly host: string;
   /** `kill` and `pause`: the worker on this port. Without a port they mean the host's daemon. */
   readonly port?: number;
@@ -18,10 +17,7 @@ export interface Action {
 
 const form = /^(\d{1,5}(?:\.\d{1,3})?) (submit|kill|pause|partition|heal)(?: (\w+)(?::(\d+))?(?: (\w+))?)?$/;
 
-/**
- * Returns the acts for a cluster with this many nodes, or the first part of the text that is no such
- * act or comes too early.
- */
+/** Parses the actions for a cluster of `nodes` nodes. On error, returns the first item that is invalid or too early. */
 export function parseActions(text: string, nodes: number): Action[] | string {
   const acts: Action[] = [];
   for (const part of text.split(",").map((each) => each.trim().replaceAll(/\s+/g, " "))) {

@@ -5,18 +5,15 @@ export interface Timing {
   readonly conf: Readonly<Record<string, unknown>>;
   /** The tick of the ZooKeeper servers; a session lasts 2 to 20 ticks. */
   readonly tickMs: number;
-  /**
-   * After the last fault, everything must be right again within this time, and nothing may be left
-   * of killed topologies.
-   */
+  /** The maximum time after the last fault for the cluster to converge and to clean up killed topologies. */
   readonly convergeMsMax: number;
-  /** Everything must stay right for this long. It is longer than nimbus waits for a worker's first heartbeat. */
+  /** How long the cluster must stay converged. Longer than nimbus's timeout for a worker's first heartbeat. */
   readonly stayMs: number;
-  /** After its topology was killed, a worker must end within this time, unless its node has trouble of its own. */
+  /** The maximum time for a worker to exit after its topology is killed, unless its node has a fault. */
   readonly goneMsMax: number;
 }
 
-/** `storm-lab simulate` has this many of each. */
+/** The daemon counts in `storm-lab simulate`. */
 export const nimbuses = 2;
 export const zooKeepers = 3;
 /** The slots of each node. */
@@ -32,7 +29,7 @@ const classroom: Timing = {
   conf: {
     ...classroomTimeouts,
     "storm.zookeeper.session.timeout": 4000,
-    // Storm waits ten minutes for an answer. That is too long when a partition has silently cut the connection.
+    // Storm's default timeout of ten minutes is too long when a partition silently drops the connection.
     "storm.thrift.socket.timeout.ms": 20_000,
     "nimbus.supervisor.timeout.secs": 5,
     "nimbus.task.launch.secs": 15,
@@ -50,7 +47,7 @@ const classroom: Timing = {
   goneMsMax: 30_000,
 };
 
-/** Watches and pushes still report at once. Only what silence reveals takes longer. */
+/** The timing for large clusters. Watches and pushes are still immediate; only timeout-based detection is slower. */
 const large: Timing = {
   conf: {
     ...classroom.conf,

@@ -1,11 +1,11 @@
-/** Decides whether a cluster without faults is as it should be, and says what is still wrong. */
+/** Checks whether a cluster has converged after its faults ended, and describes any remaining difference. */
 
 import type { Observer } from "./observer.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 import { listSlots } from "./state-tracker.ts";
 import type { Student } from "./student.ts";
 
-/** Returns what is wrong in words, or null. */
+/** Returns a description of the first problem, or null. */
 export function findDivergence(cluster: SimulatedCluster, observer: Observer, student: Student): string | null {
   const { tracker } = observer;
   const serving = cluster.zooKeeper.serving.size;
@@ -29,7 +29,7 @@ function findNameTwice({ tracker }: Observer): string | null {
   return twice === undefined ? null : `there are two topologies called ${twice}`;
 }
 
-/** Finds a topology whose state contradicts nimbus's last answer. */
+/** Finds a topology whose state contradicts nimbus's last response. */
 export function findBrokenAnswer({ tracker }: Observer, { confirmedStates }: Student): string | null {
   const names = [...tracker.topologies.values()].map(({ name }) => name);
   for (const [name, what] of confirmedStates) {

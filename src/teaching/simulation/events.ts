@@ -47,11 +47,10 @@ export type EventBody =
       readonly event: "fault";
       readonly fault: FaultKind;
       readonly victim: Victim;
-      /** Null means that somebody has caused the fault by hand, and it lasts until they heal it. */
+      /** The fault's duration. Null for a manual fault, which lasts until the user heals it. */
       readonly forMs: number | null;
-      /** The only host that the victim is cut from. */
+      /** The only host that the victim is partitioned from. */
       readonly peer?: string;
-      /** How far the clock is wrong. */
       readonly skewMs?: number;
       readonly port?: number;
     }
@@ -64,7 +63,7 @@ export type EventBody =
 /** `atMs`: virtual time since the beginning. `who`: a host, `cluster` or `student`. */
 export type SimulationEvent = { readonly atMs: number; readonly who: string } & EventBody;
 
-/** One check, and how often it was made. */
+/** A check, with the number of times that it was evaluated. */
 export type Check =
   | { readonly check: "converged"; readonly holds: boolean; readonly tookMs: number; readonly withinMs: number }
   | { readonly check: "one-owner-a-slot"; readonly holds: boolean; readonly assignments: number }

@@ -1,4 +1,4 @@
-/** The disturber causes the planned faults in a simulated cluster, ends them, and knows which hosts are in trouble. */
+/** Injects and ends the planned faults in a simulated cluster, and tracks which hosts are affected. */
 import type { Action } from "./actions.ts";
 import type { EventBody, FaultKind, Victim } from "./events.ts";
 import type { PlannedFault } from "./faults.ts";
@@ -16,19 +16,19 @@ interface Target {
 interface ActiveFault {
   readonly host: string;
   readonly undo: () => void;
-  /** Set for a fault that was caused by hand. `peers`: the hosts that it cuts `host` from. */
+  /** Set for a manual fault. `peers` are the hosts that `host` is partitioned from. */
   readonly manual?: { readonly fault: FaultKind; readonly victim: Victim; readonly peers: readonly string[] };
 }
 
 const skewMsMax = 60_000;
-/** A daemon that is to crash dies at one of its next calls to the Runtime, this many at most. */
+/** The maximum number of Runtime calls before a scheduled crash takes effect. */
 const callsMax = 150;
 
 export class FaultInjector {
   readonly counts = new Map<FaultKind, number>();
   readonly #cluster: SimulatedCluster;
   readonly #report: EventReporter;
-  /** Faults that last: the host of each, and how to end it. */
+  /** The active faults, each with its host and a function that ends it. */
   readonly #lasting = new Map<number, ActiveFault>();
   readonly #lastMs = new Map<string, number>();
   #number = 0;
@@ -38,7 +38,7 @@ export class FaultInjector {
     this.#report = report;
   }
 
-  /** When the host, nimbus or ZooKeeper was last in trouble, in virtual ms. While they are in trouble, that is now. */
+  /** Returns the last virtual time at which the host, nimbus or ZooKeeper had a fault; now, if a fault is active. */
   getLastFaultMs(host: string): number {
     const { world, nimbusHosts, zooKeeper } = this.#cluster;
     const concerned = [host, ...nimbusHosts, ...zooKeeper.hosts];
@@ -94,7 +94,7 @@ export class FaultInjector {
     else if (fault === "partition") undo = this.#partition(host, peers, false);
     else {
       world.kill(pid);
-      // A supervisor starts its worker again.
+      // The supervisor restarts a killed worker, so there is nothing to heal.
       if (victim === "worker") return;
       undo = () => (victim === "zookeeper" ? zooKeeper.start(host) : this.#cluster.start(host));
     }
@@ -116,12 +116,12 @@ export class FaultInjector {
       this.#lastMs.set(host, world.nowMs);
       this.#report(host, { event: "fault-over", fault: manual.fault, victim: manual.victim });
     }
-    // Another host's partition may include this one, and that goes on.
+    // Reapply other hosts' partitions that involve this host.
     for (const other of this.#lasting.values())
       if (other.manual?.peers.includes(host) === true) world.partition([other.host], [host]);
   }
 
-  /** Ends all faults at once. From now on everything that should run does. */
+  /** Ends all faults, and restarts everything that they stopped. */
   healAll(): void {
     const { world, nimbusHosts, supervisorHosts, zooKeeper } = this.#cluster;
     for (const { host, undo } of this.#lasting.values()) {
@@ -138,7 +138,7 @@ export class FaultInjector {
     for (const host of [...nimbusHosts, ...supervisorHosts]) this.#cluster.start(host);
   }
 
-  /** Returns null when nobody can have this fault now. */
+  /** Returns null if no target is currently eligible for this fault. */
   #pickTarget({ victim, which }: PlannedFault): Target | null {
     const { nimbusHosts, supervisorHosts, zooKeeper, workers, world } = this.#cluster;
     const pickOne = <T>(all: readonly T[]): T | undefined => all[Math.floor(which * all.length)];
@@ -152,7 +152,7 @@ export class FaultInjector {
       zookeeper: zooKeeper.hosts,
       node: supervisorHosts,
     };
-    // A host that is in trouble gets no further faults.
+    // Skip hosts that already have a fault.
     const troubled = new Set([...this.#lasting.values()].map(({ host }) => host));
     const host = pickOne(hosts[victim].filter((each) => !troubled.has(each)));
     if (host === undefined || !world.host(host).up) return null;
@@ -162,7 +162,7 @@ export class FaultInjector {
     return { host, pids };
   }
 
-  /** Causes the fault. Returns what ends it, or null when it ends by itself. */
+  /** Injects the fault. Returns a function that ends it, or null if it ends by itself. */
   #inject({ fault, victim, detail }: PlannedFault, target: Target, skewMs: number): (() => void) | null {
     const { world, zooKeeper, hosts } = this.#cluster;
     const { host, pids } = target;

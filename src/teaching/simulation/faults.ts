@@ -8,7 +8,7 @@ import type { FaultKind, Victim } from "./events.ts";
 export interface PlannedFault {
   readonly fault: FaultKind;
   readonly victim: Victim;
-  /** Counted from the beginning of the faulty time. */
+  /** The start time, relative to the start of the fault phase. */
   readonly startMs: number;
   readonly forMs: number;
   /** Picks one of the possible victims: 0 … 1. */
@@ -21,11 +21,11 @@ export interface FaultPlanOptions {
   readonly kinds: readonly FaultKind[];
   readonly nodes: number;
   readonly durationMs: number;
-  /** A ZooKeeper session ends after this long without a message. */
+  /** The ZooKeeper session timeout. */
   readonly sessionMs: number;
 }
 
-/** The possible victims of each kind. A clock belongs to a machine. */
+/** The possible victims of each kind of fault. Clock faults affect a whole machine. */
 const victims: Readonly<Record<FaultKind, readonly Victim[]>> = {
   crash: ["worker", "worker", "supervisor", "nimbus", "zookeeper", "node"],
   pause: ["worker", "supervisor", "nimbus", "zookeeper", "node"],
@@ -37,10 +37,7 @@ const victims: Readonly<Record<FaultKind, readonly Victim[]>> = {
 /** The time between two faults, in a cluster small enough to follow by eye. */
 const everyMs = { min: 1500, max: 5000 } as const;
 const lastsMs = { min: 500, max: 12_000 } as const;
-/**
- * A large cluster has one more series of faults for every so many nodes.
- * Nimbus and ZooKeeper have no more faults than in a small one.
- */
+/** The number of nodes per additional series of faults. The fault rate of nimbus and ZooKeeper does not scale. */
 const nodesPerStream = 50;
 const streamsMax = 8;
 

@@ -1,4 +1,4 @@
-/** Simulates whole clusters with their faults, and checks whether they keep their promises. */
+/** Simulates whole clusters with injected faults, and checks their invariants. */
 export { parseActions } from "./actions.ts";
 export { getTiming, slotPorts } from "./cluster-conf.ts";
 export { type FaultKind, faultKinds, type SimulationEvent, type SimulationReport } from "./events.ts";

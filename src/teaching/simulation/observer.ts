@@ -1,7 +1,4 @@
-/**
- * The observer watches the cluster all the time, from outside of every process.
- * It reports what happens, and records what must never happen.
- */
+/** Monitors a simulated cluster from outside its processes. It reports events, and records invariant violations. */
 import type { Assignment, StormBase } from "../../platform/wire/thrift/index.ts";
 import type { Check, EventBody, SlotAddress } from "./events.ts";
 import type { FaultInjector } from "./fault-injector.ts";
@@ -10,7 +7,7 @@ import { listSlots, StateTracker } from "./state-tracker.ts";
 
 export const pollIntervalMs = 5;
 const workersEveryMs = 500;
-/** On a large cluster, one line reports everything that happened to workers of a topology within this time. */
+/** On a large cluster, a topology's worker events within this interval are merged into one line. */
 const gatherMs = 1000;
 const reportEachMax = 20;
 
@@ -27,7 +24,7 @@ export class Observer {
   /** Acked sentences since the last `forgetAcks`, by topology. */
   readonly acked = new Map<string, number>();
   ackedInAll = 0;
-  /** Called after each look. Looks happen at the same moments in every run. */
+  /** Called after each poll. Polls happen at the same virtual times in every run. */
   afterPoll: (() => void) | null = null;
   readonly #cluster: SimulatedCluster;
   readonly #injector: FaultInjector;
@@ -36,11 +33,11 @@ export class Observer {
   readonly #gathered = new Map<string, WorkerEventBatch>();
   #joined = 0;
   #settled = false;
-  /** When there was last at most one leader. */
+  /** The last time at which there was at most one leader. */
   #oneLeadsMs = 0;
   #leader = "";
   #ensembleLeader = "";
-  /** A leader that is cut off believes for a while that it leads. The timeline tells each leadership only once. */
+  /** The leaderships already reported. Avoids repeats while a partitioned leader still considers itself the leader. */
   readonly #reportedRoles = new WeakSet<object>();
   #workersMs = 0;
 
@@ -63,13 +60,13 @@ export class Observer {
     this.#schedulePoll();
   }
 
-  /** Call it when all supervisors have joined: from now on each later one is reported by itself. */
+  /** Call when all initial supervisors have joined. Later joins are reported individually. */
   markSettled(): void {
     this.#settled = true;
     this.#report("cluster", { event: "supervisors-joined", count: this.#joined });
   }
 
-  /** `check`: the one that fails for it. Default: only the whole run does. */
+  /** Records a violation. `check` is the check to mark as failed; by default only the run as a whole fails. */
   reportViolation(what: string, check?: Check["check"]): void {
     if (check !== undefined) this.failedChecks.add(check);
     if (this.violations.has(what)) return;
@@ -114,8 +111,8 @@ export class Observer {
   }
 
   /**
-   * Two nimbuses may think that they lead while one's ZooKeeper server is cut off, for as long as that server does
-   * not notice. The same happens with Apache ZooKeeper. If the wrong one wrote anything, the ledger would see it.
+   * Tolerates two nimbus leaders until a partitioned ZooKeeper server detects the partition, which also happens with
+   * Apache ZooKeeper. The state tracker detects any write by the stale leader.
    */
   #checkLeaders(leaders: readonly string[]): void {
     const { world, zooKeeper } = this.#cluster;

@@ -1,7 +1,4 @@
-/**
- * A file keeps a run: its command and its timeline.
- * Whoever has the file can repeat the run and see that it is the same.
- */
+/** Saves a run's command and timeline in a file, so that the run can be replayed and compared. */
 
 import { type Language, languages } from "../../platform/i18n/language.ts";
 import { formatActions, parseActions } from "./actions.ts";
@@ -14,7 +11,7 @@ export type Run = Pick<SimulateOptions, "nodes" | "seed" | "topologies" | "fault
 export interface ReplayResult {
   readonly run: Run;
   readonly events: readonly SimulationEvent[];
-  /** True means that the run gave the file's text again, to the byte, in one of the languages. */
+  /** True if the replay reproduced the file byte for byte, in either language. */
   readonly isSame: boolean;
 }
 

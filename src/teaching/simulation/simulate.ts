@@ -1,7 +1,6 @@
 /**
- * Runs one simulation from beginning to end. A cluster comes up, topologies are submitted, and faults disturb it
- * while a student uses it. Then the faults stop, and everything has to be right again in time.
- * The same seed gives the same run, to the byte.
+ * Runs one simulation: starts a cluster, submits topologies, and injects faults while a simulated student uses it.
+ * After the faults stop, the cluster must converge in time. The same seed gives an identical run.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { type LogLine, SeededRandom } from "../../runtime/index.ts";
@@ -22,12 +21,9 @@ export interface SimulateOptions {
   readonly seed: number;
   readonly topologies: number;
   readonly faults: readonly FaultKind[];
-  /** How long faults happen, in virtual time. */
+  /** The length of the fault phase, in virtual time. */
   readonly durationMs: number;
-  /**
-   * What somebody does by hand, in the order of time.
-   * Acts are done only while faults happen, and may be added during the run.
-   */
+  /** Manual actions in time order. They run only in the fault phase, and may be appended during the run. */
   readonly actions?: readonly Action[];
   readonly onEvent?: (event: SimulationEvent) => void;
   /** Gets every line that a daemon logs. */
@@ -36,11 +32,10 @@ export interface SimulateOptions {
   readonly signal?: AbortSignal;
 }
 
-/** A cluster without faults is up in a few seconds; a thousand nodes need more. */
+/** The startup timeout. A small cluster starts in seconds, but a thousand nodes take longer. */
 const upMsMax = 120_000;
-/** Supervisors are switched on one after the other. */
+/** The delay between starting one supervisor and the next. */
 const startGapMs = 2;
-/** Conditions are checked this often. */
 const pollIntervalMs = 20;
 
 export async function simulate(options: SimulateOptions): Promise<SimulationReport> {
@@ -54,7 +49,7 @@ function computeWorkerCount(nodes: number, topologies: number): number {
 }
 
 export class Simulation {
-  /** When the time of faults began, in virtual ms. Null means that it has not begun, or it is over. */
+  /** The virtual start time of the fault phase. Null before and after that phase. */
   faultySinceMs: number | null = null;
   readonly #options: SimulateOptions;
   readonly cluster: SimulatedCluster;
@@ -125,7 +120,7 @@ export class Simulation {
     await this.#runUntil(() => this.#findDivergence() === null, "every topology runs", upMsMax);
   }
 
-  /** Returns when the faults ended, in virtual ms. */
+  /** Runs the fault phase, and returns the virtual time at which it ended. */
   async #runFaults(): Promise<number> {
     const { world } = this.cluster;
     const { seed, nodes, faults, durationMs } = this.#options;
@@ -149,7 +144,7 @@ export class Simulation {
     return ceasedMs;
   }
 
-  /** Does each act when its time has come. The list that it returns gets the submits among them. */
+  /** Schedules the manual actions. Each submit adds its promise to the returned list when it runs. */
   #scheduleActions(): readonly Promise<void>[] {
     const { actions = [] } = this.#options;
     const submits: Promise<void>[] = [];
@@ -168,7 +163,7 @@ export class Simulation {
     return submits;
   }
 
-  /** Waits until the cluster is right, stays right, and has removed everything of killed topologies. */
+  /** Waits until the cluster has converged, stays stable, and has cleaned up all killed topologies. */
   async #waitForConvergence(ceasedMs: number): Promise<void> {
     const { world, zooKeeper, timing } = this.cluster;
     const { removed } = this.observer.tracker;
@@ -226,7 +221,7 @@ export class Simulation {
     this.#options.onEvent?.({ atMs: Math.round(this.cluster.world.nowMs), who, ...event });
   }
 
-  /** `lenient`: reaching the deadline is no error. */
+  /** With `lenient`, reaching the deadline is not an error. */
   async #runUntil(condition: () => boolean, what: string, deadlineMs: number, lenient = false): Promise<void> {
     const { world } = this.cluster;
     const endMs = world.nowMs + deadlineMs;

@@ -1,6 +1,6 @@
 /**
- * A whole cluster in a simulated world: ZooKeeper servers, nimbuses, supervisors and their workers,
- * all of them storm-lab's own daemons. Use `world` to disturb it.
+ * A whole cluster in a simulated world: ZooKeeper servers, nimbuses, supervisors and their workers, all of them
+ * storm-lab's own daemons. Use `world` to inject faults.
  */
 import type { LogLine, Runtime } from "../../runtime/index.ts";
 import { type SimulatedProcess, SimulatedWorld } from "../../runtime/simulated/index.ts";
@@ -26,11 +26,11 @@ export interface WorkerProcess {
   readonly host: string;
   readonly port: number;
   readonly topologyId: string;
-  /** The tasks of the word count that have started in it. */
+  /** The word-count tasks that have started in this worker. */
   readonly tasks: WordCountTask[];
 }
 
-/** Hears of events that no znode shows. */
+/** Receives the events that are not visible in ZooKeeper. */
 export interface ClusterListener {
   onWorkerStarted(worker: WorkerProcess): void;
   onWorkerEnded(worker: WorkerProcess): void;
@@ -73,7 +73,7 @@ export class SimulatedCluster {
     return createNodeConf({ timing, zooKeepers: zooKeeper.hosts, nimbuses, host });
   }
 
-  /** Starts the nimbus or the supervisor of a host, unless it runs. */
+  /** Starts the nimbus or the supervisor of a host, unless it is already running. */
   start(host: string): void {
     if (this.findDaemon(host) !== null) return;
     const isNimbus = this.nimbusHosts.includes(host);
@@ -91,14 +91,13 @@ export class SimulatedCluster {
     return process?.alive === true ? process : null;
   }
 
-  /** The nimbuses that think that they lead. */
+  /** The nimbuses that consider themselves the leader. */
   get leaders(): readonly string[] {
     return this.nimbusHosts.filter(
       (host) => this.findDaemon(host) !== null && this.#nimbuses.get(host)?.leads === true,
     );
   }
 
-  /** The running workers. */
   get workers(): readonly WorkerProcess[] {
     return [...this.#workers.values()].filter(({ process }) => process.alive);
   }
@@ -123,7 +122,7 @@ export class SimulatedCluster {
     return 0;
   }
 
-  /** Runs a worker that a supervisor has started. The world's table knows the process by its id. */
+  /** Runs a worker that a supervisor started, and looks up its simulated process by pid. */
   async #runWorker(runtime: Runtime, args: readonly string[]): Promise<number> {
     const [, topologyId = "", node = "", portText = "", workerId = ""] = args;
     const { pid } = runtime.processes;

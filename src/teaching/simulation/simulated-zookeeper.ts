@@ -4,7 +4,7 @@ import type { SimulatedProcess, SimulatedWorld } from "../../runtime/simulated/i
 import { type ElectionStatus, loadZooKeeperServer, type RunningServer } from "../../zookeeper/index.ts";
 
 export interface SimulatedZooKeeperOptions {
-  /** Default 1: a standalone server. */
+  /** The number of servers. Default: 1, a standalone server. */
   readonly size?: number;
   /** The servers' tickTime. Sessions last 2 to 20 ticks. Default 200. */
   readonly tickMs?: number;
@@ -19,7 +19,7 @@ interface Member {
 }
 
 const clientPort = 2181;
-/** A follower gives up its leader after this many silent ticks. */
+/** The number of ticks without a message after which a follower abandons its leader. */
 const syncLimit = 10;
 
 export class SimulatedZooKeeper {
@@ -41,10 +41,7 @@ export class SimulatedZooKeeper {
     for (const host of this.hosts) this.start(host);
   }
 
-  /**
-   * How long a follower that is cut off from its leader still answers its clients' pings.
-   * Their sessions may be over by then.
-   */
+  /** How long a partitioned follower keeps responding to client pings, even though the sessions may have expired. */
   get followerTimeoutMs(): number {
     return syncLimit * this.#tickMs;
   }
@@ -62,7 +59,7 @@ export class SimulatedZooKeeper {
     return serving;
   }
 
-  /** The server's standing in the election; null while it is down or coming up. */
+  /** Returns the server's election status, or null while it is down or starting. */
   getStanding(host: string): ElectionStatus | null {
     const { process, running } = this.#getMember(host);
     return process?.alive === true ? (running?.standing() ?? null) : null;
@@ -106,7 +103,7 @@ export class SimulatedZooKeeper {
       `clientPort=${clientPort}`,
       "maxClientCnxns=0",
       "admin.enableServer=false",
-      // The ledger must find everything that a thousand nodes write while no server serves.
+      // Keep a long commit log, so that the state tracker misses no write of a thousand nodes during an outage.
       "commitLogCount=100000",
     ];
     if (this.hosts.length > 1) {

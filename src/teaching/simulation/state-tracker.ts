@@ -1,7 +1,6 @@
 /**
- * The ledger reads every transaction that the ensemble commits, in order, and knows the resulting topologies,
- * assignments, supervisors and candidates for leadership.
- * So it sees each state that a daemon could have read, and who wrote it.
+ * Reads every transaction that the ensemble commits, in order, and tracks the resulting topologies, assignments,
+ * supervisors and leader candidates. It thus sees every state that a daemon could have read, and who wrote it.
  */
 
 import { Assignment, gzipThrift, StormBase, SupervisorInfo } from "../../platform/wire/thrift/index.ts";
@@ -15,20 +14,20 @@ export interface StateListener {
   /** `before` is null for a new topology, `after` for a removed one. */
   onTopology(id: string, before: StormBase | null, after: StormBase | null): void;
   onAssignment(id: string, before: Assignment | null, after: Assignment | null): void;
-  /** `check`: the one that fails for it. */
+  /** Reports a violation. `check` is the check to mark as failed. */
   onViolation(what: string, check: Check["check"]): void;
 }
 
 /** The default of storm.zookeeper.root. */
 const root = "/storm";
-/** Only the leading nimbus may write these. */
+/** The subtrees that only the leader nimbus may write. */
 const fenced = ["storms", "assignments"] as const;
 const zxidsPerEpoch = 2 ** 32;
 
 export class StateTracker {
   readonly topologies = new Map<string, StormBase>();
   readonly assignments = new Map<string, Assignment>();
-  /** The host of each supervisor that is there, by supervisor id. */
+  /** The host of each supervisor that is registered, by supervisor id. */
   readonly supervisors = new Map<string, string>();
   /** All topologies that were removed. */
   readonly removed = new Set<string>();
@@ -38,11 +37,9 @@ export class StateTracker {
   /** The sessions that wrote as leaders. */
   readonly leaders = new Set<SessionId>();
   readonly #listener: StateListener;
-  /**
-   * The hosts of all supervisors so far. The last transaction of a supervisor deletes its node, and carries no value.
-   */
+  /** The host of every supervisor seen so far, because the transaction that deletes its znode carries no data. */
   readonly #hosts = new Map<string, string>();
-  /** The nodes of the nimbuses that want to lead, and the session of each. */
+  /** The leader-election znodes of the nimbuses, each with its session. */
   readonly #line = new Map<string, SessionId>();
   #lastZxid: Zxid = 0;
 
@@ -78,7 +75,7 @@ export class StateTracker {
   #apply(txn: Txn, session: SessionId, changed: Map<string, Assignment | null>): void {
     switch (txn.kind) {
       case "multi":
-        // A multi that failed consists of errors alone.
+        // A failed multi contains only error results.
         for (const part of txn.txns) this.#apply(part, session, changed);
         return;
       case "create":

@@ -1,7 +1,4 @@
-/**
- * The student uses the cluster: submits, kills and rebalances topologies with Storm's own calls,
- * and remembers the answers.
- */
+/** A simulated student who submits, kills and rebalances topologies through Storm's API, and records the responses. */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import { AlreadyAliveException, NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime, SeededRandom } from "../../runtime/index.ts";
@@ -29,15 +26,15 @@ const thinkMs = 4000;
 
 export class Student {
   /**
-   * Nimbus's last answer for each topology, as long as every call got an answer at once.
-   * A call that was repeated may be done late, and twice.
+   * The state that nimbus last confirmed for each topology. Omits topologies with a retried call, which may take effect
+   * late or twice.
    */
   readonly confirmedStates = new Map<string, "alive" | "killed">();
   readonly #unsure = new Set<string>();
   /** Topologies that run, as far as the student knows. */
   readonly #alive = new Set<string>();
   responseCount = 0;
-  /** Topologies whose kill was acknowledged. */
+  /** The number of acknowledged kills. */
   kills = 0;
   readonly #options: StudentOptions;
   readonly #client: NimbusClient;
@@ -55,7 +52,7 @@ export class Student {
     for (let each = 1; each <= this.#options.topologies; each++) await this.#submit(getTopologyName(each));
   }
 
-  /** Submits one more topology, when the calls of earlier ones are answered. */
+  /** Submits one more topology after the earlier submissions have completed. */
   submitAnother(): Promise<void> {
     const { topologies, workers, slots, report } = this.#options;
     if ((topologies + this.#further + 1) * workers > slots) report({ event: "no-room" });
@@ -66,7 +63,7 @@ export class Student {
     return this.#submitting;
   }
 
-  /** Makes one call after the other for this long. The first is a kill, so every run has one. */
+  /** Makes calls sequentially for `forMs`. The first call is a kill, so that every run tests one. */
   async run(forMs: number): Promise<void> {
     const { runtime, random, topologies } = this.#options;
     const untilMs = runtime.clock.monotonicMs() + forMs;
@@ -80,7 +77,6 @@ export class Student {
     }
   }
 
-  /** From now on, failed calls are not repeated. */
   stopRetrying(): void {
     this.#retries = false;
   }
@@ -123,7 +119,7 @@ export class Student {
     else this.confirmedStates.set(name, what);
   }
 
-  /** Repeats the call until nimbus answers. `unsure`: an earlier try may or may not have been done. */
+  /** Retries the call until nimbus responds. Returns `unsure` if an earlier attempt may have taken effect. */
   async #callWithRetry(name: string, call: () => Promise<unknown>): Promise<"done" | "unsure"> {
     for (let tries = 1; ; tries++) {
       try {
@@ -150,7 +146,7 @@ function mayPass(error: unknown): boolean {
   return passing.some((code) => isStormLabError(error, code));
 }
 
-/** These errors mean that no nimbus has answered. */
+/** The transient errors, which mean that no nimbus responded. */
 const passing = [
   "SL-NIMBUS-LEADER-NOT-FOUND",
   "SL-NIMBUS-NOT-READY",

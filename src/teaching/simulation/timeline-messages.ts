@@ -36,13 +36,13 @@ type Variant<T, K extends string, V extends string> = Extract<T, Readonly<Record
 
 const timeWidth = 9;
 const actorWidth = 9;
-/** Every other actor is a host, whose name is the same in all languages. */
+/** The translated actor names. All other actors are hosts, whose names are not translated. */
 const actorNames: Readonly<Record<string, Text>> = {
   cluster: { en: "cluster", zh: "集群" },
   student: { en: "student", zh: "学生" },
   nodes: { en: "workers", zh: "worker" },
 };
-/** When there are more places than these, the timeline counts them instead of naming them. */
+/** The maximum number of slots that the timeline lists by name. Above it, only the count is shown. */
 const slotsMax = 6;
 
 const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<EventBody, "event", E>) => Text } = {

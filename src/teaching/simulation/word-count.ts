@@ -1,6 +1,6 @@
 /**
- * The simulated cluster runs this topology: sentences → words → counts, with every sentence tracked.
- * The executors are the real ones. Only the code is not loaded from a file, since a simulated world cannot import any.
+ * The topology of the simulated cluster: sentences → words → counts, with acking. It uses the real executors, but is
+ * built in code, because a simulated world cannot import files.
  */
 import type { SimulatedProcess } from "../../runtime/simulated/index.ts";
 import {
@@ -32,7 +32,7 @@ export const wordCountConf: Conf = {
   "topology.sleep.spout.wait.strategy.time.ms": 250,
 };
 
-/** The process in which the topology runs, and who hears of each acked sentence. */
+/** The process that runs the topology, with a callback for each acked sentence. */
 export interface WordCountHost {
   readonly process: SimulatedProcess;
   readonly acked: () => void;
@@ -40,11 +40,11 @@ export interface WordCountHost {
   readonly tasks: WordCountTask[];
 }
 
-/** What a task has in its memory. The playground shows it. */
+/** A task's in-memory state, which the playground displays. */
 export interface WordCountTask {
   readonly component: string;
   readonly task: number;
-  /** The last sentence that it has emitted or split. */
+  /** The last sentence that the task emitted or split. */
   lastText: string;
   readonly counts: ReadonlyMap<string, number>;
 }
@@ -56,7 +56,7 @@ export const wordCountComponents = [
   { id: "count", type: "bolt", grouping: "fields" },
 ] as const;
 
-/** `parallelism`: that of both bolts. `host`: null when the topology is only described, for its submission. */
+/** `parallelism` applies to both bolts. `host` is null if the topology is built only to be submitted. */
 export function buildWordCount(parallelism: number, host: WordCountHost | null): StormTopology {
   const builder = new TopologyBuilder();
   builder.setSpout("sentences", () => new SentenceSpout(host), 1);

@@ -4,7 +4,7 @@
 import { noCallsError } from "./errors.ts";
 import type { DrpcCall } from "./runner.ts";
 
-/** Each line that is not empty has a function, and behind the first space its argument: `reach foo.com/blog/1`. */
+/** Parses one call per non-empty line: the function name, a space and the argument, as in `reach foo.com/blog/1`. */
 export function parseCalls(lines: readonly string[]): DrpcCall[] {
   return lines
     .filter((line) => line.trim() !== "")
@@ -14,7 +14,7 @@ export function parseCalls(lines: readonly string[]): DrpcCall[] {
     });
 }
 
-/** Throws SL-CHECK-CALLS if the topology has functions and gets no call, or if a call goes to another function. */
+/** Throws SL-CHECK-CALLS if a DRPC topology gets no calls, or if a call names an unknown function. */
 export function assertCallsFit(calls: readonly DrpcCall[], functions: readonly string[]): void {
   const stranger = calls.find(({ functionName }) => !functions.includes(functionName));
   if (stranger !== undefined || (functions.length > 0 && calls.length === 0))

@@ -1,6 +1,6 @@
 /**
- * Checks a topology file. The simulator changes Node's globals, and the user's code may hang or end its process,
- * so it runs in a child process. If the code reaches outside, the check starts again on real workers.
+ * Checks a topology file in a child process, because the simulator patches Node's globals and user code may hang or
+ * exit. If the code accesses external systems, the check restarts on real workers.
  */
 import { fromErrorData } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
@@ -20,13 +20,13 @@ import type { TopologyFile } from "./node/user-code-host.ts";
 import type { CheckReport } from "./report.ts";
 
 export interface FileCheckContext extends CheckContext {
-  /** Asked before code runs that reaches outside. False refuses it. */
+  /** Called before running code that accesses external systems. Returning false refuses the run. */
   confirmOutside(outside: readonly string[]): Promise<boolean>;
 }
 
 /** The hidden command of the processes that run the user's code. */
 export const checkWorkerCommand = "check-worker";
-/** One simulated run may take this long. */
+/** The timeout for one simulated run. */
 const silenceMsMax = 120_000;
 
 /**

@@ -1,4 +1,4 @@
-/** The check as a function of the published package. */
+/** The public API of `storm-lab check`. */
 
 import { requireKnownOptions } from "../../platform/base/index.ts";
 import { createRealRuntime, getLabHome, getSelfCommand } from "../../runtime/index.ts";
@@ -6,13 +6,13 @@ import type { CheckOptions } from "./check.ts";
 import { checkFile } from "./check-file.ts";
 import type { CheckReport } from "./report.ts";
 
-/** What `checkTopology` runs, and what it may do. */
+/** The options of `checkTopology`. */
 export interface CheckTopologyOptions extends CheckOptions {
   /** The arguments of the topology's function. For a jar, the class with `main` comes first. Default: none. */
   readonly args?: readonly string[];
   /**
-   * True means that code that reaches outside is checked, too, and repeats its writes in each run.
-   * Default: false, which throws SL-CHECK-OUTSIDE.
+   * Allows code that accesses external systems; each run then repeats its writes. Default: false, which throws
+   * SL-CHECK-OUTSIDE for such code.
    */
   readonly allowOutside?: boolean;
   /** Ends the check early. The promise then rejects with the signal's reason. Default: none. */

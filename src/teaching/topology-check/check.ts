@@ -1,7 +1,4 @@
-/**
- * The course of a check, on any runner, as docs/check.md specifies it: the reference, the control, the parallel runs,
- * and the runs with faults.
- */
+/** Runs the stages of a check on any runner: reference, control, parallel and fault runs. See docs/check.md. */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../../storm/topology/index.ts";
 
@@ -16,13 +13,13 @@ import { tryParallel } from "./stages/parallel.ts";
 import { judgeReference, runReference } from "./stages/reference.ts";
 import { CheckSession } from "./stages/session.ts";
 
-/** What a check tries. */
+/** The options of a check. */
 export interface CheckOptions {
   /** The guarantee that decides the report's `verdict`. Default: `at-least-once`. */
   readonly expect?: Guarantee | undefined;
   /**
-   * The only result that counts: a published name, the id of a last bolt, `bolt.field`, a file or a database.
-   * Default: it is inferred.
+   * The only result to compare: a published name, a terminal bolt's id, `bolt.field`, a file or a database. Default:
+   * inferred.
    */
   readonly result?: string | undefined;
   /** Overrides keys of the topology's conf. Default: none. */
@@ -30,38 +27,33 @@ export interface CheckOptions {
   /** The calls that a DRPC topology gets. Default: none. */
   readonly calls?: readonly DrpcCall[] | undefined;
   /**
-   * The number of runs whose faults a seed decides, besides the decisive faults.
-   * Default: 12 on the simulator, and 2 on real processes.
+   * The number of runs with random faults, in addition to the targeted ones. Default: 12 on the simulator, and 2 on
+   * real processes.
    */
   readonly seeds?: number | undefined;
   /** True means that every single fault is tried at every step, in place of the seeds. Default: false. */
   readonly exhaustive?: boolean | undefined;
-  /** The `seed` of a finding. Then its run is the only one with faults, and 0 has none. Default: none. */
+  /** Replays only the fault run with this seed, taken from a finding. 0 means no fault run. Default: none. */
   readonly seed?: number | undefined;
   /**
    * Each spout is stopped after this many tuples. Default: 500, and then 100 for a spout that has more;
    * 20 with `exhaustive`.
    */
   readonly tuples?: number | undefined;
-  /** The brokers from which the topics of Kafka are read, as `host:port`. Default: those that each spout names. */
+  /** The Kafka brokers to read from, as `host:port`. Default: the brokers configured in each spout. */
   readonly bootstrapServers?: string | undefined;
-  /**
-   * The values of the records of some topics, by the topics' names. Kafka is not asked for these topics. Default: none.
-   */
+  /** Record values by topic name, used instead of reading those topics from Kafka. Default: none. */
   readonly topics?: Readonly<Record<string, readonly string[]>> | undefined;
-  /** Only for Java: the paths of the .sql files that make the tables of the check's MySQL. Default: the project's. */
+  /** Only for Java: the paths of the .sql files that create the tables in the check's MySQL. Default: the project's. */
   readonly sqlFiles?: readonly string[] | undefined;
 }
 
 export interface CheckProgress {
   readonly stage: "reference" | "parallel" | "faults";
-  /** The runs with faults that are done, and how many are planned. */
+  /** The numbers of completed and planned fault runs. */
   readonly done: number;
   readonly total: number;
-  /**
-   * Only on real workers: the sentence of the first mistake that breaks the expected guarantee.
-   * No later run takes it back.
-   */
+  /** On real workers: the first finding that violates the expected guarantee. Later runs cannot retract it. */
   readonly finding?: Text | undefined;
   /** Only on real workers: why the verdict cannot be "holds". The further runs may still find a mistake. */
   readonly doubt?: Text | undefined;
@@ -95,7 +87,7 @@ export async function runCheck(runner: Runner, options: CheckOptions, context: C
     compared: listCompared(baseline?.views ?? []),
     outcome: reference.toOutcome(),
     notes: [
-      // Several runs may show the same.
+      // Remove duplicates, because several runs may add the same note.
       ...new Map(session.notes.map((note) => [note.en, note])).values(),
       ...listViewNotes(baseline),
       ...(runner.topology.notes ?? []),

@@ -34,7 +34,7 @@ export const silentProcess = {
   zh: "运行 topology 的进程没有应答",
 };
 
-/** `what` has lasted too long. Only its processor time can show that the user's code is the cause. */
+/** The error for `what` exceeding its time limit. User code is blamed only if it was not starved of CPU time. */
 export function overrunError(what: Text, overrun: Overrun): StormLabError {
   if (overrun === "starved") return unfinishedError(what);
   const why = {
@@ -98,7 +98,7 @@ export const outsideRefusedError = defineError({
   }),
 });
 
-/** `functions`: those of the topology. `stranger`: the function of a call that is none of them. */
+/** `functions` are the topology's DRPC functions. `stranger` is a called function that is not among them. */
 export const noCallsError = defineError({
   code: "SL-CHECK-CALLS",
   meaning: {

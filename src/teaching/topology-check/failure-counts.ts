@@ -1,10 +1,10 @@
-/** Counts how often the messages of a run have failed, so that a runner can give the run up. This code is pure. */
+/** Counts how often the messages of a run have failed, so that a runner can abort the run. This code is pure. */
 import type { TaskEvent } from "./runner.ts";
 
 export class FailureCounts {
-  /** The failures of the message that has failed most often. Forced failures do not count. */
+  /** The highest failure count of any message, excluding injected failures. */
   greatest = 0;
-  /** By task and id. A spout may give several messages the same id, and they share its failures. */
+  /** The counts by task and message id. Messages that share an id also share their failures. */
   readonly #ids = new Map<string, { pending: number; messages: number; failures: number }>();
 
   add(event: TaskEvent): void {

@@ -1,4 +1,4 @@
-/** Chooses the faults of a check, and their moments, from the steps of the reference. This code is pure. */
+/** Plans which faults a check injects and when, based on the steps of the reference run. */
 import type { Baseline } from "./analysis/diagnosis.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
 import { type Execution, getTrace, listPath } from "./analysis/trace.ts";
@@ -7,18 +7,23 @@ import { listWrites } from "./analysis/write-causes.ts";
 import { listLastBolts, listSpouts, listUpstream } from "./graph.ts";
 import { type Fault, type MessageRef, nameState, type Scenario, stepKinds } from "./runner.ts";
 
-/** The faults of one run. They all strike the only task of one component. */
+/** The faults of one run. All of them target the single task of one component. */
 export type PlannedFaults = Pick<Scenario, "faults" | "pauses">;
 
-/** So many replays must be without an effect before that counts for a result that depends on order. */
+/** The number of out-of-order replays that must have no effect before an order-dependent result passes. */
 const overtakenLosses = 4;
 const lossesInRow = 20;
-/** A checkpoint writes twice. Those after the last tuple all look the same. */
+/**
+ * The number of checkpoint writes to consider after the last tuple. Each checkpoint writes twice, and idle ones are
+ * alike.
+ */
 const idleWritesMax = 4;
-/** One batch may have nothing for a state. */
+/** The number of commits to fail. One is not enough, because a batch may not update a given state. */
 const failedCommits = 2;
 
-/** Returns the faults that are always tried. The kills at rest come first, since they name their cause most surely. */
+/**
+ * Returns the faults that are always injected. Kills at rest come first, because they identify a cause most reliably.
+ */
 export function planDecisiveFaults(baseline: Baseline, pausesMax: number): PlannedFaults[] {
   const { reference, isTransactional } = baseline;
   const bolts = listWorkingBolts(reference).toReversed();
@@ -77,15 +82,14 @@ export function listEveryFault(baseline: Baseline): PlannedFaults[] {
 }
 
 /**
- * A value that a bolt changes without a `put` may matter only after one message.
- * So such a bolt dies at rest after each of them.
+ * Kills a bolt that mutates state without `put` after each message, because only one message may expose the mistake.
  */
 export function listKillsOfChangedStates(reference: RunSummary, countMax: number): PlannedFaults[] {
   const changing = reference.nodes.filter(({ id }) => reference.hasChangedValue(id));
   return changing.flatMap(({ id }) => spread(listKillsAtRest(id, getTrace(reference).messages), countMax));
 }
 
-/** Returns the same fault at all of its moments, or at `countMax` of them. */
+/** Returns the same fault at each possible point in time, up to `countMax`. */
 export function listOtherMoments(
   reference: RunSummary,
   fault: Fault,
@@ -99,14 +103,12 @@ export function listOtherMoments(
   return { plans: spread(faults, countMax).map(toPlan), isComplete: faults.length <= countMax };
 }
 
-/**
- * Loses some early messages as they leave their spout on the way to `last`, so that later ones overtake their replays.
- */
+/** Drops some early spout messages upstream of `last`, so that later messages overtake their replays. */
 export function listOvertakenLosses(reference: RunSummary, last: string): PlannedFaults[] {
   return spread(listEarlyLosses(reference, last), overtakenLosses).map(toPlan);
 }
 
-/** Loses the first messages together. A maximum of a window may do without one of them, but not without all. */
+/** Drops the first messages in one run, because a window's maximum may be unaffected by any single loss. */
 export function loseFirstMessages(reference: RunSummary, last: string): PlannedFaults {
   return { faults: listEarlyLosses(reference, last).slice(0, lossesInRow), pauses: [] };
 }
@@ -121,7 +123,7 @@ function listEarlyLosses(reference: RunSummary, last: string): Fault[] {
     .map(({ component, event }) => ({ kind: "loss", component, taskIndex: 0, tuple: event.input }));
 }
 
-/** The worker of a spout never dies if its input might be another one afterwards. */
+/** Lists the spouts that may be killed, which excludes those whose input could differ after a restart. */
 export function listMortalSpouts({ nodes, record, scenario }: RunSummary): string[] {
   return listSpouts(nodes).filter(
     (id) => !record.limitedSpouts.includes(id) && !Object.hasOwn(scenario.recordedInput, id),
@@ -154,15 +156,15 @@ function killAtRest(component: string, pauses: readonly number[], diesAtEnd: boo
   return { pauses, faults: moments.map((pause) => ({ kind: "kill-at-rest", component, taskIndex: 0, pause })) };
 }
 
-/** A kill at the end would leave a cache empty, and so hide what the earlier kills have done to it. */
+/** Returns true if the bolt may keep a cache. A final kill would empty it, hiding the effects of earlier kills. */
 function hasCache({ views, reference }: Baseline, component: string): boolean {
   const own = views.filter((view) => view.component === component);
   return own.some((view) => mayBeCache(view, reference)) && !own.some(({ kind }) => kind === "file");
 }
 
 /**
- * What a bolt remembers matters most just before a message for which it emits or prints,
- * such as the second payment of a fraud.
+ * Pauses just before messages that make the bolt emit or print, such as the second payment of a fraud, because lost
+ * state matters most there.
  */
 function choosePauses(reference: RunSummary, component: string, countMax: number): number[] {
   const own = getTrace(reference).executions.filter((execution) => execution.component === component);
@@ -181,7 +183,7 @@ function choosePauses(reference: RunSummary, component: string, countMax: number
   return spread(candidates.find((indexes) => indexes.length > 0) ?? [], countMax);
 }
 
-/** Loses the last tuple of each kind, so that a rare stream or a rare emit without an anchor is struck, too. */
+/** Drops the last tuple of each kind, so that rare streams and rare unanchored emits are also tested. */
 function listLastLosses(reference: RunSummary, component: string): Fault[] {
   const own = getTrace(reference).executions.filter((execution) => execution.component === component);
   const lastByKind = new Map(
@@ -190,7 +192,7 @@ function listLastLosses(reference: RunSummary, component: string): Fault[] {
   return [...lastByKind.values()].map((tuple) => ({ kind: "loss", component, taskIndex: 0, tuple }));
 }
 
-/** Loses the spout's last tuple, and then the first that the reference does not have, which is its replay. */
+/** Drops the spout's last tuple, and then its replay. */
 function loseReplay(reference: RunSummary, spout: string): PlannedFaults[] {
   const last = getTrace(reference).executions.findLast(
     ({ emit, event }) => emit?.component === spout && event.isTracked,
@@ -201,13 +203,13 @@ function loseReplay(reference: RunSummary, spout: string): PlannedFaults[] {
   return [{ faults: tuples.map((tuple) => ({ kind: "loss", component, taskIndex: 0, tuple })), pauses: [] }];
 }
 
-/** A stream without a repartitioning shows no tuples, but it has a first batch. */
+/** Plans commit failures. Batch 1 is always a candidate, because a stream without repartitioning records no tuples. */
 function listCommitFailures({ reference, coordinators }: Baseline, countMax: number): PlannedFaults[] {
   const txids = new Set([
     1,
     ...getTrace(reference).emits.flatMap(({ message, event }) => (message === null ? [] : (event.batch?.txid ?? []))),
   ]);
-  // The replay of an opaque batch from Kafka has all further records. That matters most for the first batch.
+  // The replay of an opaque Kafka batch includes all later records, which matters most for the first batch.
   const first = reference.record.topics?.length ? [1] : [];
   return coordinators.flatMap((component) =>
     [...new Set([...first, ...spread([...txids], countMax)])].map((txid) =>
@@ -216,7 +218,7 @@ function listCommitFailures({ reference, coordinators }: Baseline, countMax: num
   );
 }
 
-/** The message is the last of those that get furthest. A runner then knows which values the spout repeats. */
+/** Repeatedly fails the last message with the longest path. By then the runner knows which values the spout repeats. */
 function failRepeatedly(reference: RunSummary, component: string): Fault[] {
   const paths = getTrace(reference).executions.flatMap(({ emit }) => (emit === null ? [] : [listPath(emit)]));
   const own = paths.filter(([root]) => root?.component === component && root.event.messageId !== null);
@@ -225,9 +227,8 @@ function failRepeatedly(reference: RunSummary, component: string): Fault[] {
 }
 
 /**
- * Returns up to five steps: work that comes after its ack; an ack, whose work is done and will be done again;
- * and a tuple for which a bolt emits that does so only for some, as a join does.
- * The fourth follows the commit of one of Trident's states. The fifth lies between two writes for one tuple.
+ * Chooses up to five steps for kills: work after an ack, an ack, a selective emit (as in a join), the step after a
+ * Trident state's commit, and the point between two writes for one tuple.
  */
 function chooseSteps(reference: RunSummary, component: string): number[] {
   const { events } = reference.record;
@@ -270,7 +271,7 @@ function isWork(reference: RunSummary, at: number): boolean {
   return kind === "emit" || kind === "print" || kind === "write";
 }
 
-/** Returns up to `count` items at even distances, and always the last one. */
+/** Returns up to `count` evenly spaced items, always including the last. */
 function spread<T>(items: readonly T[], count: number): T[] {
   if (items.length <= count) return [...items];
   return Array.from({ length: count }, (_, at) => items[Math.ceil(((at + 1) * items.length) / count) - 1] as T);

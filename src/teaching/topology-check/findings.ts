@@ -1,4 +1,4 @@
-/** Gathers what the runs show about each property, and gives the verdicts. This code is pure. */
+/** Collects the findings for each property, and derives the verdicts. */
 
 import type { Text } from "../../platform/i18n/index.ts";
 import { chooseAdvice } from "./analysis/advice.ts";
@@ -9,7 +9,6 @@ import { findSite } from "./analysis/sites.ts";
 import { reasons } from "./reasons.ts";
 import type { Cause, CheckReport, Finding, Guarantee, PropertyName, PropertyResult, Verdict } from "./report.ts";
 
-/** What each property promises. */
 export const propertyTitles: Readonly<Record<PropertyName, Text>> = {
   "same-in-parallel": { en: "the same outcome in parallel", zh: "并行运行时结果相同" },
   "acked-or-failed": { en: "every tuple is acked or failed", zh: "每个 tuple 都被 ack 或 fail" },
@@ -24,7 +23,7 @@ const needs: ReadonlyMap<Guarantee, readonly PropertyName[]> = new Map([
   ["at-most-once", ["same-in-parallel", "nothing-twice"]],
 ]);
 
-/** Returns true if a topology has the guarantee only if this property holds. */
+/** Returns true if the guarantee requires this property. */
 export function isNeeded(property: PropertyName, guarantee: Guarantee): boolean {
   return needs.get(guarantee)?.includes(property) === true;
 }
@@ -51,7 +50,7 @@ export class Findings {
     for (const property of properties) this.#runs.set(property, (this.#runs.get(property) ?? 0) + 1);
   }
 
-  /** Unless a mistake is found, the check cannot tell whether these properties hold. The first reason stays. */
+  /** Marks the properties as inconclusive unless a mistake is found. Only the first reason is kept. */
   doubt(reason: Text, ...properties: PropertyName[]): void {
     for (const property of properties) if (!this.#reasons.has(property)) this.#reasons.set(property, reason);
   }
@@ -61,8 +60,7 @@ export class Findings {
   }
 
   /**
-   * Returns the first mistake that breaks the guarantee. One without a cause may still give way to another,
-   * so it does not count.
+   * Returns the first finding that violates the guarantee. Skips those with an unknown cause, which may be replaced.
    */
   findFirst(guarantee: Guarantee): Finding | undefined {
     return [...this.#found.values()].find(
@@ -78,7 +76,7 @@ export class Findings {
     return [...this.#found.values()].some((each) => each.component === component && each.property === "nothing-lost");
   }
 
-  /** `seed`: that of the run in which the mistake showed first. */
+  /** Adds a finding. `seed` identifies the run that first exposed it. */
   add(diagnosis: Diagnosis, seed: number, reference: RunSummary): void {
     const { property, cause, component, sentence } = diagnosis;
     const lab = labs[cause] ?? (property === "same-in-parallel" ? "parallelism" : "acking");

@@ -1,4 +1,4 @@
-/** Answers questions about the components of a topology. This code is pure. */
+/** Queries on a topology's component graph. */
 import { sortByFlow } from "../../storm/local/index.ts";
 import { isSystemId } from "../../storm/topology/index.ts";
 import type { ComponentNode, TopologyGraph } from "./runner.ts";
@@ -8,7 +8,7 @@ export function isInternalId(id: string): boolean {
   return isSystemId(id) || id.startsWith("$") || id.endsWith("/coord-stream");
 }
 
-/** Returns the components that carry the user's data, each after those that feed it, and with only such inputs. */
+/** Returns the components that carry user data, in topological order and without their internal inputs. */
 export function listUserComponents({ components }: TopologyGraph): ComponentNode[] {
   const nodes = components
     .filter(({ id }) => !isInternalId(id))
@@ -27,7 +27,7 @@ export function listSpouts(nodes: readonly ComponentNode[]): string[] {
   return nodes.filter(({ kind }) => kind === "spout").map(({ id }) => id);
 }
 
-/** Returns the bolts to which nobody subscribes. */
+/** Returns the terminal bolts, which have no subscribers. */
 export function listLastBolts(nodes: readonly ComponentNode[]): ComponentNode[] {
   const read = new Set(nodes.flatMap(({ inputs }) => inputs.map(({ componentId }) => componentId)));
   return nodes.filter(({ id, kind }) => kind === "bolt" && !read.has(id));

@@ -1,4 +1,4 @@
-/** Lets a check see the user's own names in place of the ids that Trident and the builder for DRPC make up. */
+/** Replaces the component ids that Trident and the DRPC builder generate with the user's own names. */
 
 import { ComponentNames } from "../../storm/topology/index.ts";
 import { isInternalId } from "./graph.ts";
@@ -8,7 +8,7 @@ import { nameState, type Runner, type RunRecord, type Scenario } from "./runner.
 export function applyLabels(runner: Runner): Runner {
   const { engine, topology } = runner;
   const labels = new Map<string, string>();
-  // The analysis recognizes Storm's own components by their ids.
+  // Keep the ids of Storm's internal components, because the analysis relies on them.
   const names = new ComponentNames(topology.components.filter(({ id }) => !isInternalId(id)));
   for (const { id } of topology.components)
     labels.set(id, names.getName(id)).set(nameState(id), nameState(names.getName(id)));

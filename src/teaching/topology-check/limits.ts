@@ -1,38 +1,38 @@
-/** The limits of a check, for TypeScript and for Java. None is a time, so a verdict does not depend on the machine. */
+/**
+ * The limits of a check, for TypeScript and for Java. They are counts, not durations, so that a verdict does not depend
+ * on the machine's speed.
+ */
 import type { Runner } from "./runner.ts";
 
 export const limits = {
   /** A spout is stopped after this many tuples. */
   tuples: 500,
-  /** A spout that has more than `tuples` is stopped anyway, so all further runs take only this many. */
+  /** The smaller limit for later runs of a spout that exceeded `tuples`, whose input is truncated anyway. */
   tuplesOfLimitedSpout: 100,
-  /** The same with `--exhaustive`, whose number of runs grows with the input. */
+  /** The tuple limit with `--exhaustive`, where the number of runs grows with the input. */
   tuplesOfExhaustive: 20,
-  /** Each run gets this many records of a topic of Kafka. */
+  /** The maximum number of records per Kafka topic. */
   records: 100,
-  /** The fault `failures` lets one message fail this often. */
+  /** The number of times that a `failures` fault fails one message. */
   forcedFailures: 10,
-  /**
-   * A run is given up when one message has failed this often, and once more for each fault.
-   * Forced failures do not count.
-   */
+  /** A run is aborted when one message fails this many times, plus once per fault. Injected failures do not count. */
   failures: 3,
-  /** If bolts fail tuples, a message may fail this often in addition. */
+  /** The additional failures allowed per message if bolts fail tuples explicitly. */
   retries: 20,
-  /** A run is given up when its code has thrown more often than this. */
+  /** A run is aborted when user code throws more than this many times. */
   errors: 5,
   /** A run with more events would take too long to judge. */
   events: 1_000_000,
-  /** Values that a spout has emitted more often than this are no sign of a replay. */
+  /** Equal values do not indicate a replay if the spout emitted them more than this many times. */
   repeats: 4,
 } as const;
 
 export interface RunCounts {
-  /** The runs whose faults a seed decides. */
+  /** The number of runs with random faults. */
   readonly seeds: number;
-  /** The pauses in a run with kills at rest. */
+  /** The number of pauses in a run with kills at rest. */
   readonly pauses: number;
-  /** The further runs after one whose lost tuple has not mattered. */
+  /** The number of additional runs after a dropped tuple did not affect the result. */
   readonly followUps: number;
 }
 
@@ -41,5 +41,5 @@ export function getRunCounts(engine: Runner["engine"]): RunCounts {
   return engine === "simulator" ? { seeds: 12, pauses: 4, followUps: 60 } : { seeds: 2, pauses: 1, followUps: 4 };
 }
 
-/** How much is read of the check's own Redis and MySQL after a run. */
+/** The limits for reading the check's private Redis and MySQL after a run. */
 export const storedLimits = { tables: 100_000, rows: 100_000, cellLength: 1_000_000 } as const;

@@ -7,8 +7,7 @@ import { isNeeded, propertyTitles } from "./findings.ts";
 import type { CheckReport, Finding } from "./report.ts";
 
 /**
- * Returns the path of each file. The name has the topology, the property, the cause and the component,
- * so a later check replaces it.
+ * Returns the path of each file. Names consist of topology, property, cause and component, so a rerun overwrites them.
  */
 export async function writePictures(
   fs: FileSystem,

@@ -1,4 +1,4 @@
-/** What the package `storm-lab` publishes of this module. Every worker loads it, so it imports little. */
+/** This module's exports in the `storm-lab` package. It imports little, because every worker loads it. */
 export type { CheckOptions } from "./check.ts";
 export { type CheckTopologyOptions, checkTopology } from "./check-topology.ts";
 export type {

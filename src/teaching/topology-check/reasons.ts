@@ -1,4 +1,4 @@
-/** Says why a check cannot tell, and what limits it. This code is pure. */
+/** The messages that explain an inconclusive verdict, and the limitations of a check. */
 
 import { escapeControls, pluralize, quoteTypedArg } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";

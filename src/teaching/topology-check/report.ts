@@ -9,7 +9,7 @@ import type { Run } from "../checker/index.ts";
  */
 export type Guarantee = "at-most-once" | "at-least-once" | "exactly-once";
 
-/** The properties of a report, in its order. */
+/** The checked properties, in report order. */
 export type PropertyName = "same-in-parallel" | "acked-or-failed" | "nothing-lost" | "nothing-twice";
 
 /** The likely cause of a property that does not hold. */
@@ -32,15 +32,15 @@ export type Cause =
   | "replay-counted"
   | "unknown";
 
-/** What a check has found out about a topology. */
+/** The result of checking a topology. */
 export interface CheckReport {
   /** The topology's name. */
   readonly topology: string;
-  /** What ran it: the simulator, real processes of Node, or Java's workers. */
+  /** The engine that ran the topology: the simulator, real Node processes, or Java workers. */
   readonly engine: "simulator" | "processes" | "java";
   /** The guarantee that was asked for. */
   readonly expected: Guarantee;
-  /** `holds`: each property that the expected guarantee needs holds. `fails`: one of them fails. */
+  /** `holds` if all properties of the expected guarantee hold, and `fails` if any of them fails. */
   readonly verdict: Verdict;
   /** The strongest guarantee whose properties all hold. Null means that none does. */
   readonly guarantee: Guarantee | null;
@@ -50,11 +50,11 @@ export interface CheckReport {
   readonly compared: readonly ComparedResult[];
   /** The outcome of the run with one task for each component, and without faults. */
   readonly outcome: Outcome;
-  /** What limits the check, such as a spout without an end. */
+  /** The limitations of this check, such as an endless spout. */
   readonly notes: readonly Text[];
   /** The number of tuples after which each spout was stopped. */
   readonly tuples: number;
-  /** The number of all runs. */
+  /** The total number of runs. */
   readonly runs: number;
   /** With `exhaustive`, the number of single faults that were tried. Otherwise null. */
   readonly singleFaults: number | null;
@@ -62,31 +62,31 @@ export interface CheckReport {
 
 /** A part of the result. */
 export interface ComparedResult {
-  /** The id of the bolt that has it. */
+  /** The id of the bolt that produces this result. */
   readonly component: string;
   /**
-   * A published value, a database or state, a file, a field, the tuples that reach the bolt,
-   * what it prints, or DRPC's answers.
+   * A published value, a database or state, a file, a field, the tuples that reach the bolt, printed output, or DRPC
+   * responses.
    */
   readonly kind: "published" | "stored" | "file" | "fields" | "tuples" | "printed" | "answers";
   /** The name of the value, the database, the file or the field. For the other kinds it is the bolt's id. */
   readonly name: string;
 }
 
-/** `unknown`: the check cannot tell. */
+/** The verdict on a property or guarantee. `unknown` means that the check was inconclusive. */
 export type Verdict = "holds" | "fails" | "unknown";
 
-/** One line of a report. */
+/** The result for one property. */
 export interface PropertyResult {
   /** Which property this is. */
   readonly name: PropertyName;
-  /** Whether it holds. */
+  /** Whether the property holds. */
   readonly verdict: Verdict;
-  /** The number of runs in which it was tried. */
+  /** The number of runs that tested the property. */
   readonly runs: number;
-  /** Why the check cannot tell. Null for the other verdicts. */
+  /** The reason for an `unknown` verdict. Null for other verdicts. */
   readonly reason: Text | null;
-  /** One entry for each mistake. Empty unless it fails. */
+  /** One entry for each mistake. Empty unless the property fails. */
   readonly findings: readonly Finding[];
 }
 
@@ -94,37 +94,29 @@ export interface PropertyResult {
 export interface Finding {
   /** The kind of the mistake. */
   readonly cause: Cause;
-  /**
-   * The id of the component that most likely has it.
-   * In Trident and DRPC it is the name of a stream, a state or a class.
-   */
+  /** The id of the component most likely at fault. For Trident and DRPC, the name of a stream, state or class. */
   readonly component: string;
   /** What went wrong and why, with the values of this run. */
   readonly sentence: Text;
-  /**
-   * The line of the emit, the ack or the grouping, or else the one that adds the component, as `file:line`.
-   * Null if none is known.
-   */
+  /** The `file:line` of the emit, ack or grouping, or else of the component's declaration. Null if unknown. */
   readonly site: string | null;
-  /** What to change. */
+  /** The suggested fix. */
   readonly advice: Text;
   /** `check --seed` repeats the run with this number. */
   readonly seed: number;
-  /** The id of the lab that teaches it. */
+  /** The id of the lab that covers this kind of mistake. */
   readonly lab: string;
   /** The shortest failing run that was found, for a diagram. */
   readonly run: Run;
 }
 
-/** What a run has produced. */
+/** The output of a run. */
 export interface Outcome {
   /** The merged value of each published name, as `local --output json` prints it. */
   readonly published: Readonly<Record<string, ResultValue>>;
-  /**
-   * The values of the tuples that have reached each last bolt, in order. A last bolt is one to which nobody subscribes.
-   */
+  /** The values of the tuples that reached each terminal bolt (a bolt without subscribers), in order. */
   readonly tuples: Readonly<Record<string, readonly (readonly ResultValue[])[]>>;
-  /** The maps of numbers in the fields of each last bolt, by `bolt.field`. */
+  /** The maps of numbers in the fields of each terminal bolt, by `bolt.field`. */
   readonly fields: Readonly<Record<string, ResultValue>>;
   /** `published` and `fields`, as they were before each bolt's first tuple. */
   readonly initial: Pick<Outcome, "published" | "fields">;

@@ -1,31 +1,33 @@
 /**
- * What a check asks of an engine: run the user's topology in one scenario, and record what each task does.
- * The simulator, real processes and Java's workers are such runners. All that judges a run works on these plain data.
+ * The interface between a check and its engines: the simulator, real processes and Java workers. A runner executes one
+ * scenario, and records each task's events as plain data for the analysis.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import type { GroupingSpec } from "../../storm/topology/index.ts";
 
 export interface Runner extends AsyncDisposable {
-  /** `simulator`: a run takes milliseconds, and repeats from its seed. The others use real processes and real kills. */
+  /**
+   * `simulator`: a run takes milliseconds, and is reproducible from its seed. The others use real processes and real
+   * kills.
+   */
   readonly engine: "simulator" | "processes" | "java";
   readonly topology: TopologyGraph;
   /**
-   * Each run starts from nothing: new workers, no saved state. Every wait is bounded.
-   * Rejects with the user's own first error.
+   * Runs a scenario with new workers and no saved state, within bounded time. Rejects with the user code's first error.
    */
   run(scenario: Scenario, signal: AbortSignal): Promise<RunRecord>;
 }
 
 export interface TopologyGraph {
   readonly name: string;
-  /** Without ackers and other components whose id begins with `__`. */
+  /** The components, except ackers and others whose id begins with `__`. */
   readonly components: readonly ComponentNode[];
-  /** True for Trident. The components are then the planner's, so only what they publish or store is judged. */
+  /** True for Trident, whose components are generated, so that only their published or stored values are judged. */
   readonly isTransactional: boolean;
-  /** What the code reaches outside its process, in a few words each, such as `node:net` or `java.sql`. */
+  /** Short names of the external systems that the code uses, such as `node:net` or `java.sql`. */
   readonly outside: readonly string[];
-  /** What a report must say about the way in which this topology runs. Default: nothing. */
+  /** Notes for the report about how this topology is run. Default: none. */
   readonly notes?: readonly Text[];
 }
 
@@ -34,7 +36,7 @@ export interface ComponentNode {
   readonly kind: "spout" | "bolt";
   /** The number of tasks that the topology asks for. */
   readonly tasks: number;
-  /** What the user calls a component whose id Trident or the builder for DRPC has made up. */
+  /** The user's name for a component whose id Trident or the DRPC builder generated. */
   readonly label?: string | undefined;
   /**
    * Where the user's code adds the component, as `file:line`.
@@ -44,7 +46,7 @@ export interface ComponentNode {
   /** Only for Trident: the line of its last filter, or else of its last function. */
   readonly operationSite?: string | undefined;
 
-  /** True for a windowed bolt, and so for a JoinBolt. */
+  /** True for a windowed bolt, including a JoinBolt. */
   readonly isWindowed?: boolean;
   /**
    * `calls`: the spout emits the calls of a check, as `args` and `return-info`. `answers`: the bolt gets their results.
@@ -67,9 +69,9 @@ export interface DrpcCall {
   readonly args: string;
 }
 
-/** One run, as plain data. */
+/** The parameters of one run. */
 export interface Scenario {
-  /** Decides the simulator's delays and the user's `Math.random`. */
+  /** Seeds the simulator's delays and the user's `Math.random`. */
   readonly seed: number;
   /**
    * The worker of each task of each component, from 0. The length of a list is the number of tasks.
@@ -77,47 +79,45 @@ export interface Scenario {
    */
   readonly placement: Readonly<Record<string, readonly number[]>>;
   /**
-   * `reversed`: each of the user's spouts holds its tuples until it is silent or at its limit,
-   * and then emits them from the last to the first. `slow`: it pauses now and then, for seconds in all.
-   * Both show what depends on order or time. Only `slow` may have a fault: a kill at rest.
-   * `irregular`: the seed decides short pauses. A runner may treat it as `unchanged`.
+   * How the input is varied, to find results that depend on order or timing:
+   * - `reversed`: each spout's tuples are held until it is idle or at its limit, and then emitted in reverse.
+   * - `slow`: spouts pause occasionally, for seconds in total. Unlike `reversed`, this allows a kill at rest.
+   * - `irregular`: short random pauses. A runner may treat this as `unchanged`.
    */
   readonly input: "unchanged" | "reversed" | "slow" | "irregular";
   /**
-   * A spout task emits no more than this many messages after each of its starts; further ones are dropped,
-   * and not recorded. A tuple with the message id or the values of a failed one is a replay, and still passes.
+   * The maximum number of messages per spout task and restart. Later ones are dropped without being recorded. Replays,
+   * recognized by the id or values of a failed message, are exempt.
    */
   readonly tuplesMax: number;
   /**
-   * Before its message with each of these indexes, ascending, a spout task pauses: it holds its further messages back,
-   * and only replays pass. When the run is at rest, the faults of that pause strike.
-   * When the run has recovered from them, all spouts go on. A run is at rest when nothing moves and nothing is pending,
-   * or when bolts go on holding tuples, as windows do. No tuple times out from a pause.
+   * The ascending message indexes before which each spout task pauses; only replays pass during a pause. Once the run
+   * is at rest, that pause's faults are triggered, and after recovery all spouts resume. A run is at rest when it is
+   * idle and nothing is pending, except tuples that bolts such as windows keep holding. A pause never causes a timeout.
    */
   readonly pauses: readonly number[];
   readonly faults: readonly Fault[];
   /**
-   * When the run would be complete, the runner emits these messages once more, in this order and with their
-   * first values and id. A message may be listed several times.
-   * The user's spout hears nothing of these copies, and one that fails is not emitted again.
+   * The messages to emit again at the end of the run, in this order and with their original values and id. A message
+   * may be listed repeatedly. The user's spout gets no ack or fail for these duplicates, and they are not retried.
    */
   readonly replays: readonly MessageRef[];
   /**
-   * These messages are neither sent nor recorded, and the user's spout hears their ack.
-   * A coordinator of Trident that is named here begins no batch.
+   * The messages that are acked to the spout without being sent or recorded. A listed Trident coordinator starts no
+   * batch.
    */
   readonly omissions: readonly MessageRef[];
   /**
-   * The `encoded` tuples of the reference, by a spout's id. Each message of such a spout, and each replay of it,
-   * gets the stream and the values with its index in place of its own. So a spout that invents its values gives the
-   * same input in each run. A value that the spout makes anew for a replay stays its own.
+   * The reference run's `encoded` tuples, by spout id. They replace the stream and values of the spout's messages and
+   * replays, by index, so that a spout with random values produces the same input in each run. A value that the spout
+   * regenerates for a replay is kept.
    */
   readonly recordedInput: Readonly<Record<string, readonly string[]>>;
-  /** The run does not see these files of the user, since they are the results of an earlier one. Default: none. */
+  /** The user's files to hide from the run, because they are output from an earlier run. Default: none. */
   readonly hiddenFiles?: readonly string[];
 }
 
-/** A message is a tuple of a spout that is no replay. `index` counts those of one task from 0. */
+/** Identifies a message, which is a spout tuple other than a replay. `index` is zero-based and per task. */
 export interface MessageRef {
   readonly component: string;
   readonly taskIndex: number;
@@ -125,33 +125,28 @@ export interface MessageRef {
 }
 
 /**
- * A fault strikes once, at one task. `step` counts that task's events of the kinds in `stepKinds` from 0,
- * and `tuple` counts the tuples that reach it from 0. Both count from the task's last start.
- * A fault whose moment never comes does nothing.
+ * A fault is triggered at most once, in one task. `step` indexes the task's events of the kinds in `stepKinds`, and
+ * `tuple` indexes its incoming tuples, both from 0 since the task's last start.
  */
 export type Fault = { readonly component: string; readonly taskIndex: number } & (
   | {
       /**
-       * The task's worker dies just before this step, and starts again.
-       * All that the worker has emitted and acked until then still arrives.
-       * `rebalance`: all workers die, and start again.
+       * `kill` restarts the task's worker just before this step; its earlier emits and acks are still delivered.
+       * `rebalance` restarts all workers.
        */
       readonly kind: "kill" | "rebalance";
       readonly step: number;
     }
   | {
       /**
-       * The task's worker dies at rest, and starts again. `pause` is one of the scenario's `pauses`.
-       * Null means that the run would be complete.
+       * Restarts the task's worker while the run is at rest. `pause` is one of `pauses`, or null for the end of the
+       * run.
        */
       readonly kind: "kill-at-rest";
       readonly pause: number | null;
     }
   | {
-      /**
-       * `loss`: the tuple never reaches the bolt.
-       * `timeout`: it and all later tuples of this task wait until it has timed out.
-       */
+      /** `loss` drops the tuple. `timeout` delays it, and all later tuples of this task, until it has timed out. */
       readonly kind: "loss" | "timeout";
       readonly tuple: number;
     }
@@ -165,7 +160,7 @@ export type Fault = { readonly component: string; readonly taskIndex: number } &
       readonly message: number;
     }
   | {
-      /** Trident's coordinator hears that the commit of this batch has failed, after all states have written it. */
+      /** Reports this batch's commit as failed to Trident's coordinator, after all states have written it. */
       readonly kind: "commit-failure";
       readonly txid: number;
     }
@@ -174,10 +169,7 @@ export type Fault = { readonly component: string; readonly taskIndex: number } &
 /** The seed of the run with one task for each component, and without faults. */
 export const referenceSeed = 0;
 
-/**
- * Returns true if the scenario has faults, copies or omissions.
- * So a timeout or an error of the user's code may be their result.
- */
+/** Returns true if the scenario has faults, duplicates or omissions, which may explain a timeout or an exception. */
 export function isDisturbed({
   faults,
   replays,
@@ -201,35 +193,35 @@ export interface RunRecord {
     readonly index: number;
     readonly worker: number;
   }[];
-  /** In the order in which they happened. Tuples of streams whose id begins with `__` or `$` have no events. */
+  /** The events in chronological order. Tuples of streams whose id begins with `__` or `$` have no events. */
   readonly events: readonly TaskEvent[];
   /**
-   * `complete`: the spouts are silent, and each tracked tuple was acked or has failed.
-   * `unfinished`: tuples still failed or flowed when the runner gave up.
-   * It gives up once one message id has failed too often (`limits`), or earlier if nothing disturbs the run.
+   * `complete`: the spouts are idle, and every tracked tuple was acked or failed. `unfinished`: the runner aborted
+   * while tuples were still failing or flowing. It aborts when a message fails too often (`limits`), or sooner without
+   * faults.
    */
   readonly ending: "complete" | "unfinished";
   /** The spouts that had more tuples than `tuplesMax`. */
   readonly limitedSpouts: readonly string[];
-  /** True means that the code reaches outside, and not each of its writes has an event. The check sets it. */
+  /** True if the code uses external systems, so that some writes may not be recorded. Set by the check. */
   readonly mayWriteUnseen?: boolean;
-  /** Only for Java code that uses databases. `unread`: `stored` lacks what it writes there. */
+  /** Set for Java code that uses databases. `unread` means that `stored` does not include their contents. */
   readonly databases?: "read" | "unread" | undefined;
-  /** When the run took place, since 1970. Default: unknown. */
+  /** The wall-clock start and end of the run, in epoch milliseconds. Default: unknown. */
   readonly interval?: { readonly startMs: number; readonly endMs: number };
-  /** What the databases hold at the end, by a name for people. */
+  /** The final contents of the databases, by display name. */
   readonly stored: Readonly<Record<string, ResultValue>>;
-  /** The text of each file that a task has written. Null means that it is no text, or too long. Default: none. */
+  /** The text of each file that a task wrote, or null if it is binary or too large. Default: none. */
   readonly files?: Readonly<Record<string, string | null>>;
-  /** Those of the opened files that the user has already. Default: none. */
+  /** The opened files that existed before the run. Default: none. */
   readonly existingFiles?: readonly string[];
-  /** The topics of Kafka that the spouts have read. Default: none. */
+  /** The Kafka topics that the spouts have read. Default: none. */
   readonly topics?: readonly TopicSummary[];
 }
 
 export interface TopicSummary {
   readonly name: string;
-  /** The number of its records that each run gets. */
+  /** The number of the topic's records that each run receives. */
   readonly records: number;
   readonly hasMore: boolean;
 }
@@ -246,27 +238,22 @@ export interface BatchRef {
  */
 export type TaskEvent = {
   readonly task: number;
-  /**
-   * The line of the user's code that has made the call, as `file:line`.
-   * A runner may leave it out where the reference has the same.
-   */
+  /** The `file:line` of the call in user code. A runner may omit it if the reference run has the same location. */
   readonly site?: string | undefined;
-  /** Only for a tuple of Trident, whose `values` are then those of the user, and for `commit-failure`. */
+  /** Set for `commit-failure` and for Trident tuples, whose `values` then contain only the user's fields. */
   readonly batch?: BatchRef;
-  /**
-   * Only for `write`: a state of Trident has just committed a batch. So a kill before this step comes after the write.
-   */
+  /** For `write`: a Trident state has already committed the batch, so a kill before this step comes after the write. */
   readonly isCommitted?: boolean;
-  /** True means that a map state of Trident has taken this step. */
+  /** True if this step happened inside a Trident map state. */
   readonly isInMapState?: boolean;
-} /** `subprocess`: the component is a program in another language, and starts it. */ & (
+} /** `subprocess`: a multilang component starts its subprocess. */ & (
   | { readonly kind: "commit-failure" | "subprocess" }
   /**
-   * The task opens a file. `replace` empties it, and `move` puts another in its place.
-   * Task 0 is the code that builds the topology.
+   * The task opens a file. `replace` truncates it, and `move` renames another over it. Task 0 is the code that builds
+   * the topology.
    */
   | { readonly kind: "open"; readonly text: string; readonly mode: "read" | "append" | "replace" | "move" }
-  /** A stream of Trident answers the call of the check with this index. */
+  /** A Trident stream responds to the DRPC call with index `call`. */
   | { readonly kind: "answer"; readonly call: number; readonly args: string; readonly text: string }
   | { readonly kind: "start" | "death" }
   | {
@@ -278,8 +265,8 @@ export type TaskEvent = {
       /** The inputs that the tuple is anchored to. */
       readonly anchors: readonly number[];
       /**
-       * Only for a spout's message in the reference: its stream and values for `recordedInput`,
-       * if the runner can restore them.
+       * Only for a spout's message in the reference run: its stream and values for `recordedInput`, if the runner can
+       * restore them.
        */
       readonly encoded?: string;
     }
@@ -300,7 +287,7 @@ export type TaskEvent = {
       readonly stream: string;
       readonly values: readonly ResultValue[];
     }
-  /** The spout's `ack` or `fail` was called. `isForced`: by the fault `failures`. */
+  /** The spout's `ack` or `fail` was called. `isForced` marks an injected failure. */
   | { readonly kind: "spout-ack" | "spout-fail"; readonly messageId: string; readonly isForced?: boolean }
   /**
    * `print`: a line of the task's standard output.
@@ -310,23 +297,22 @@ export type TaskEvent = {
       readonly kind: "print" | "write";
       readonly text: string;
       readonly isFile?: boolean;
-      /** The key or the table that it changes, if that is known. */
+      /** The key or table that the write modifies, if known. */
       readonly target?: string | null;
-      /** True means that it removes keys, rows or tables. */
+      /** True if the write deletes keys, rows or tables. */
       readonly isRemoval?: boolean;
     }
   /** The user's code threw after a fault. The worker dies, and starts again. */
   | { readonly kind: "error"; readonly text: string }
   /**
-   * What a bolt holds at the end of the run, before `cleanup`. The reference also has one before inputs 0, 1, 2, 4,
-   * 8 and so on. `fields` has those of the object's own fields that are maps of numbers, by their name.
-   * Java's static ones count too.
+   * A bolt's state at the end of the run, before `cleanup`. The reference run also takes snapshots before inputs 0, 1,
+   * 2, 4, 8 and so on. `fields` contains the bolt's fields that are maps of numbers, including static fields in Java.
    */
   | {
       readonly kind: "snapshot";
       readonly published: Readonly<Record<string, ResultValue>>;
       readonly fields: Readonly<Record<string, Readonly<Record<string, number>>>>;
-      /** Only in the reference: the key of a value in the bolt's state that the bolt has changed without a `put`. */
+      /** In the reference run: the key of a state value that the bolt mutated without calling `put`. */
       readonly changedKey?: string;
       /**
        * The field that has the state of a windowed bolt. It is a result even if each window writes its keys only once.

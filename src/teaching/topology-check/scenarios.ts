@@ -1,13 +1,11 @@
-/**
- * Makes the scenarios of a check: those with chosen moments for their faults, and those from a seed. This code is pure.
- */
+/** Builds a check's scenarios, with either targeted or random faults. */
 import { SeededRandom } from "../../runtime/index.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
 import { listMortalSpouts, type PlannedFaults } from "./fault-plans.ts";
 import { listSpouts } from "./graph.ts";
 import type { ComponentNode, Fault, Scenario, TopologyGraph } from "./runner.ts";
 
-/** The seeds below this one are those of the runs without faults. */
+/** Lower seeds are reserved for the fault-free runs. */
 export const firstFaultSeed = 10;
 const workersMax = 4;
 const faultsMax = 3;
@@ -29,8 +27,7 @@ export function placeTasks(
 }
 
 /**
- * The scenario has one task for each component, as the reference has, so its steps show the moments.
- * A component that dies is alone.
+ * Uses one task per component, so that step numbers match the reference run. A killed component gets its own worker.
  */
 export function toScenario(graph: TopologyGraph, reference: RunSummary, plan: PlannedFaults, seed: number): Scenario {
   const dying = plan.faults.find(({ kind }) => kind === "kill" || kind === "rebalance" || kind === "kill-at-rest");
@@ -42,7 +39,7 @@ export function toScenario(graph: TopologyGraph, reference: RunSummary, plan: Pl
   return { ...reference.scenario, ...plan, seed, placement };
 }
 
-/** `countTasks` gives the tasks with which the topology is right without faults. */
+/** `countTasks` returns task counts that are known to give correct results without faults. */
 export function createSeededScenario(
   graph: TopologyGraph,
   reference: RunSummary,

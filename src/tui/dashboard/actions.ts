@@ -1,7 +1,4 @@
-/**
- * Handles the keys that act on the cluster. Each gives a command, which runs, needs a confirmation, or is refused.
- * This code is pure.
- */
+/** Handles the keys that act on the cluster. Each maps to a command, which is run, confirmed first, or refused. */
 
 import { type KeyResult, withoutEffects } from "./key-result.ts";
 import type { ClusterModel } from "./model.ts";
@@ -27,10 +24,10 @@ const readOnlyCommands: Readonly<Record<string, readonly string[] | "all">> = {
   version: "all",
   zk: ["get", "ls", "stat"],
 };
-/** For these commands the person must type the first argument again. */
+/** The commands that the user must confirm by retyping the first argument. */
 const confirmed = new Set(["kill", "rebalance", "activate", "deactivate"]);
 
-/** A person often presses Ctrl-C once more than needed. So soon after a command's end, it does not quit. */
+/** Ctrl-C does not quit within this time after a command ends, because users often press it once too often. */
 const extraPressMs = 2000;
 
 /** Runs the command, asks for a confirmation, or refuses it. */
@@ -39,7 +36,7 @@ export function requestCommand(state: UiState, args: readonly string[], around: 
   const harmless = readOnlyCommands[verb] ?? [];
   if (state.isReadOnly && harmless !== "all" && !harmless.includes(name))
     return withoutEffects({ ...state, prompt: null, message: around.t("refusedReadOnly", { command: verb }) });
-  // A lab has the student kill its topology again and again.
+  // Skip the confirmation for a lab's topology, which the student has to kill repeatedly.
   const isOfLab = state.view === "lab" && around.model.lab?.activeLab?.topologies.includes(name) === true;
   if (confirmed.has(verb) && name !== "" && !isOfLab)
     return withoutEffects({ ...state, prompt: { kind: "confirm", text: "", name, args } });
@@ -64,7 +61,7 @@ function findSelectedTopology(state: UiState, { topologies, snapshot }: ClusterM
   return all.find(({ id }) => id === state.topology)?.name ?? all[0]?.name ?? null;
 }
 
-/** Returns the words after `storm-lab`. */
+/** Returns the available fault commands, without the leading `storm-lab`. */
 export function listFaultCommands(state: UiState, around: KeyContext): string[] {
   const { nodes } = around.model;
   const node = getSelectedRow(state, around)?.node ?? nodes.at(-1)?.name ?? "node1";

@@ -68,7 +68,7 @@ export class ClusterFeed {
     this.#changed();
   }
 
-  /** Sends the requests at once, because another view was opened. */
+  /** Polls immediately. Called when another view is opened. */
   refresh(): void {
     this.#poller.now();
     this.#resultsPoller.now();
@@ -120,14 +120,12 @@ export class ClusterFeed {
       this.patch({ ...answers, failure: null, lastReceivedMs: this.#runtime.clock.nowMs() });
     } catch (error) {
       const failure = describeFailedRequest(error);
-      // If the daemon is away, the state of the connection already says so.
+      // An unreachable daemon is shown as the connection state, not as a request error.
       this.patch(isStormLabError(error, "SL-UI-AWAY") ? { connection: "away", failure } : { failure });
     }
   }
 
-  /**
-   * A frozen worker makes this request slow, so it must not hold up the others. Without an answer, the pane is empty.
-   */
+  /** Polled separately, because a paused worker makes this request slow. On failure, the pane is empty. */
   async #pollResults({ view }: Focus): Promise<void> {
     const id = this.#model.topology?.id;
     if (id === undefined || !["overview", "topologies", "graph", "lab"].includes(view)) return;
@@ -135,7 +133,7 @@ export class ClusterFeed {
     if (this.#focus().view === view) this.patch({ results: results ?? undefined });
   }
 
-  /** A daemon that is frozen makes this request slow. It is also answered while nimbus is down. */
+  /** Polled separately, because a paused daemon makes this request slow, and it also works while nimbus is down. */
   async #pollHealth({ view }: Focus): Promise<void> {
     if (!graphViews.includes(view)) return;
     try {
@@ -145,7 +143,9 @@ export class ClusterFeed {
     }
   }
 
-  /** A Kafka that is away makes this request slow. Without an answer, the graph has Storm's names. */
+  /**
+   * Polled separately, because an unreachable Kafka makes this request slow. On failure, the graph shows component ids.
+   */
   async #pollPipeline({ view }: Focus): Promise<void> {
     const id = view === "component" ? this.#model.component?.topologyId : this.#model.topology?.id;
     if (id === undefined || ![...graphViews, "component"].includes(view)) return;
@@ -155,7 +155,7 @@ export class ClusterFeed {
   async #fetchViewData({ view, topology, component, znode, log }: Focus): Promise<Partial<ClusterModel>> {
     const client = this.#client;
     const { topologies } = await client.get("topology/summary");
-    // The chosen topology may have ended. Asking for it would fail, and its last numbers would stay on the screen.
+    // Fall back to another topology if the selected one has ended, or its stale metrics would stay on the screen.
     const id = (topologies.find((each) => each.id === topology) ?? topologies[0])?.id;
     // These views also work without the topology, which may have been killed meanwhile.
     const fetchPreview = () => this.#fetchTopology(id).catch(() => noTopology);
@@ -218,10 +218,7 @@ export class ClusterFeed {
     return { topology: page, graph, rates, curves, cores: metrics };
   }
 
-  /**
-   * Loads only the topologies that the overview has room for, and only when the data is old,
-   * because each answer is long.
-   */
+  /** Fetches only the topologies visible in the overview, and only when stale, because each response is large. */
   async #fetchLoads(): Promise<ClusterModel["loads"]> {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (nowMs - this.#loadsMs < loadsMs) return this.#model.loads;

@@ -3,12 +3,12 @@ import { getErrorMessage, quoteTypedArg } from "../../platform/base/index.ts";
 import { type Child, type Runtime, withTimeout } from "../../runtime/index.ts";
 import type { CommandRun } from "./model.ts";
 
-/** The newest lines are kept. */
+/** The maximum number of output lines per command. Older lines are dropped. */
 const outputLinesMax = 300;
 const commandsMax = 100;
-/** A lab lets a call wait while the student submits, or kills workers during a benchmark. */
+/** The maximum number of concurrent commands. Labs need several, for example to kill workers during a benchmark. */
 const runningMax = 8;
-/** A command exits at once at its second SIGINT, unless the user's code never returns. */
+/** The grace period after a second SIGINT, which ends a command immediately unless user code is blocking. */
 const killAfterMs = 1000;
 
 export class CommandRunner {
@@ -35,7 +35,7 @@ export class CommandRunner {
     return this.#children.size >= runningMax;
   }
 
-  /** `args` are the words after `storm-lab`. Resolves with the exit code. */
+  /** `args` are the arguments after `storm-lab`. Resolves with the exit code. */
   async run(args: readonly string[], cwd: string): Promise<number> {
     const { processes, clock } = this.#runtime;
     const id = ++this.#lastId;
@@ -74,7 +74,7 @@ export class CommandRunner {
       await withTimeout<unknown>(this.#runtime.timers, killAfterMs, child.exited, () => child.signal("SIGKILL"));
   }
 
-  /** Asks all commands to end, and gives them a moment for it. The end of this process kills the rest. */
+  /** Interrupts all commands and waits briefly. Any that remain are killed when this process exits. */
   async stop(): Promise<void> {
     const children = (await Promise.all(this.#children.values())).filter((child) => child !== null);
     for (const child of children) child.signal("SIGTERM");

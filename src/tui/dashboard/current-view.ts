@@ -1,7 +1,4 @@
-/**
- * Prepares the current view as the person wants it: zoomed, filtered and sorted, with the chosen row.
- * This code is pure.
- */
+/** Applies the user's zoom, filter, sort order and row selection to the current view. */
 import { compareText } from "../../platform/base/index.ts";
 import { type Span, span, toPlainText } from "../cells.ts";
 import { buildEventsView } from "./events-view.ts";
@@ -32,20 +29,19 @@ export function matchesFilter({ cells }: Row, filter: string): boolean {
 }
 
 /**
- * Returns the row that the person has chosen. Otherwise it is the row that the view proposes, or the last row if the
- * newest is last, or the first.
+ * Returns the selected row. Defaults to the view's proposed row, else the last row of a tailing view, else the first.
  */
 export function getSelectedRowIndex(view: View, state: UiState): number {
   const requested = state.rows[state.view] ?? view.proposed ?? (view.isTail === true ? view.rows.length - 1 : 0);
   return Math.max(0, Math.min(requested, view.rows.length - 1));
 }
 
-/** Returns the chosen row and the sorted column, for the table. */
+/** Returns the selected row and the sorted column, for the table. */
 export function getTableSelection(view: View, state: UiState) {
   return { chosen: getSelectedRowIndex(view, state), sortedBy: state.sorts[state.view] };
 }
 
-/** Returns what the feed must load. The list of topologies shows the graph of its chosen row. */
+/** Returns what the feed must load. The list of topologies shows the graph of its selected row. */
 export function getFocus(model: ClusterModel, state: UiState, t: DashboardTranslator): Focus {
   if (state.view !== "topologies") return state;
   const view = buildCurrentView(model, state, t);
@@ -92,14 +88,14 @@ function mergeSpans(line: readonly Span[]): Span {
   return span(toPlainText(line), line.find(({ text }) => text.trim() !== "")?.style);
 }
 
-/** Numbers are sorted by size, the largest first, and texts by their letters. */
+/** Sorts numbers in descending order, and text alphabetically. */
 function compare(a = "", b = ""): number {
   const first = Number.parseFloat(a);
   const second = Number.parseFloat(b);
   return Number.isNaN(first) || Number.isNaN(second) ? compareText(a, b) : second - first;
 }
 
-/** View 8 shows the same as `storm-lab class board`. If the chosen student has left, it shows all students again. */
+/** View 8 shows the same as `storm-lab class board`. If the selected student has left, it shows all students again. */
 function selectClassView({ classViews }: ClusterModel, student: string | null, t: DashboardTranslator): View {
   const connecting = { crumbs: [t("class")], columns: [], rows: [], empty: t("connecting") };
   return classViews?.students.get(student ?? "") ?? classViews?.board ?? connecting;

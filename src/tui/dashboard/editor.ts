@@ -4,20 +4,20 @@ import { splitWords } from "../keys.ts";
 
 export interface Editor {
   readonly program: string;
-  /** They stand before the file. */
+  /** The arguments before the file name. */
   readonly args: readonly string[];
-  /** True means that it opens a window, and leaves the terminal to the dashboard. */
+  /** True for a graphical editor, which does not take over the terminal. */
   readonly hasWindow: boolean;
 }
 
-/** nano shows its keys, so it suits a beginner best. A minimal CentOS has only vi. */
+/** The editors in order of preference. nano is easiest for beginners, and a minimal CentOS has only vi. */
 const terminalEditors = ["nano", "vim", "vi"];
 
-/** Returns the editor of VISUAL or EDITOR, or else one of the system. Null means that there is none. */
+/** Returns the editor from VISUAL or EDITOR, else an installed default, else null. */
 export async function findEditor(runtime: Runtime): Promise<Editor | null> {
   const { VISUAL, EDITOR } = runtime.processes.environment;
   const named = VISUAL || EDITOR || "";
-  // Best effort: a path with spaces often comes without quotes, but a command line need not be a valid path.
+  // The value may be an unquoted path with spaces, or a command line, for which `stat` may fail.
   const isPath = (await runtime.fs.stat(named).catch(() => null))?.kind === "file";
   const [program, ...args] = isPath ? [named] : splitWords(named);
   if (program !== undefined) return { program, args, hasWindow: false };

@@ -1,4 +1,4 @@
-/** Says in one line what has failed, in the language of the dashboard. */
+/** Formats an error as one line in the dashboard's language. */
 import { getErrorMessage, isStormLabError, verbatim } from "../../platform/base/index.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 
@@ -6,7 +6,7 @@ export function formatFailure(error: unknown, language: Language): string {
   return `✗ ${isStormLabError(error) ? error.messages.what[language] : getErrorMessage(error)}`;
 }
 
-/** A failed request also gives its reason, since that has the answer of the daemon. */
+/** Includes the error's cause, which contains the daemon's response. */
 export function describeFailedRequest(error: unknown): Text {
   if (!isStormLabError(error)) return verbatim(getErrorMessage(error));
   const { what, why } = error.messages;

@@ -1,4 +1,4 @@
-/** View 9 shows the cluster's events and the commands that were run from here. This code is pure. */
+/** View 9 shows the cluster's events and the commands that were run from the dashboard. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
 import type { UiClusterEvent } from "../../storm/client/index.ts";
 import { formatClockTime, formatClusterEvent } from "../../storm/client/ui-snapshot.ts";

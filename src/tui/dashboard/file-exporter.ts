@@ -1,4 +1,4 @@
-/** Writes the files that the person asks for: the current view, or a recording of the screen. */
+/** Exports the current view or a screen recording to a file. */
 
 import type { Runtime } from "../../runtime/index.ts";
 import type { Screen } from "../screen.ts";

@@ -1,7 +1,4 @@
-/**
- * Builds the whole screen from lines of cells: the head, the names of the views, the panes of the current view,
- * the last command, and the keys. This code is pure.
- */
+/** Lays out the whole screen: the header, the view tabs, the current view's panes, the last command and the key bar. */
 import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.ts";
@@ -19,15 +16,15 @@ export interface Frame {
   readonly cursor: { readonly x: number; readonly y: number } | null;
 }
 
-/** The rows for the head, the names of the views and the keys. */
+/** The rows for the header, the view tabs and the key bar. */
 const reservedRows = 3;
-/** An error takes at most this share of the rows. View 9 has all of it. */
+/** The maximum fraction of the rows for an error message. View 9 shows the full text. */
 const errorShareMax = 0.25;
-/** After this time, the error of a command gives its rows back to the panes. */
+/** How long a command's error stays expanded. */
 const errorShownMs = 60_000;
-/** If the data is older than this, the head says so. */
+/** The age at which the header marks the data as stale. */
 const staleMs = 5000;
-/** The width of the filter among the keys. */
+/** The width of the filter text in the key bar. */
 const filterWidth = 12;
 
 export function renderFrame(
@@ -55,7 +52,7 @@ export function renderFrame(
   return { lines: shown, cursor: state.prompt === null ? null : { x, y: shown.length - 1 } };
 }
 
-/** Returns the pane that covers the view. Null means that nothing covers it. */
+/** Returns the help or menu overlay, or null if neither is open. */
 function createCover({ isHelp, menu }: UiState, t: DashboardTranslator) {
   if (isHelp) return createHelpPane(t);
   return menu === null ? null : createMenuPane(menu, t);
@@ -83,7 +80,7 @@ function describeConnection({ connection, nowMs, lastReceivedMs }: ClusterModel,
 
 function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line {
   const names = Object.entries(viewKeys).map(([key, view]) => ({ key, view, text: t(view) }));
-  // If there is room, each name stands apart from its number. At 80 columns, only the current view's does.
+  // If there is room, put a space between each tab's number and name. At 80 columns, only the current tab gets one.
   const isRoomy = names.reduce((sum, { text }) => sum + displayWidth(text) + 3, 0) <= width;
   const isStepDone = lab?.activeLab?.isDone === true;
   const space = isRoomy ? " " : "";
@@ -95,10 +92,7 @@ function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: Das
   ]);
 }
 
-/**
- * Shows a request that has failed, or the last command with its result.
- * An error takes the lines that it needs for its cause.
- */
+/** Renders a failed request, or the last command with its result. An error expands to show its cause. */
 function renderStatus(model: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line[] {
   if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
   if (model.failure !== null) return wrapLine([span(`✗ ${escapeControls(model.failure[t.language])}`, "bad")], width);
@@ -113,7 +107,7 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
   const end = `  ${describeRunState(last, t)}`;
   const command = fit(`$ ${text}`, Math.min(displayWidth(text) + 2, width - displayWidth(end)));
   const line = [span(command, "accent"), span(end, hasFailed(last) ? "bad" : "plain")];
-  // The lab view and view 9 have the output itself.
+  // The lab view and view 9 already show the output.
   if (lab !== null) return [line];
   if (!hasFailed(last))
     return [[...line, span(`  ${escapeControls(output.at(exitCode === null ? 0 : -1)?.text ?? "")}`)]];
@@ -142,10 +136,7 @@ function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTransl
   return [span(t("confirm", { name, command: `storm-lab ${args.map(quoteTypedArg).join(" ")}` }), "warn"), span(text)];
 }
 
-/**
- * Shows the keys of this view. If there is not enough room, the least important ones are left out,
- * and only the help tells them.
- */
+/** Renders the view's key bar. If it does not fit, the least important keys are omitted; the help lists them all. */
 function renderKeyBar(
   { lab, commands }: ClusterModel,
   { filter, view }: UiState,
@@ -187,7 +178,7 @@ function renderKeyBar(
       width,
       { "C-c": "ctrl-c" },
     );
-  // A graph and a step have too few rows to need a filter.
+  // The graph and lab views have too few rows to need a filter.
   const idleFilter = filter === "" ? ["/"] : [];
   const spare = isInLab ? ["f", ...idleFilter] : [":", ...(view === "graph" ? idleFilter : [])];
   return (

@@ -35,7 +35,7 @@ export function handleKey(state: UiState, key: string, around: KeyContext): KeyR
   return handleViewKey(calm, key, around);
 }
 
-/** `key` is the key of the text under the pointer (`Span.press`). While the person types, clicks do nothing. */
+/** `key` is the key of the text under the pointer (`Span.press`). While the user types, clicks do nothing. */
 export function handleClick(state: UiState, key: string, around: KeyContext): KeyResult {
   return state.prompt !== null ? withoutEffects(state) : handleKey({ ...state, isHelp: false }, key, around);
 }
@@ -117,7 +117,7 @@ function handleDisplayKey(state: UiState, key: string, around: KeyContext): UiSt
   }
 }
 
-/** The first click chooses a row, and the next one opens it. */
+/** The first click selects a row, and the second opens it. */
 function handleRowClick(state: UiState, row: number, around: KeyContext): KeyResult {
   const view = buildCurrentView(around.model, state, around.t);
   return getSelectedRowIndex(view, state) === row && view.rows[row]?.target !== undefined

@@ -13,14 +13,14 @@ export type Effect =
   /** Writes the current view to a file, or starts and ends a recording of the screen. */
   | { readonly kind: "export"; readonly format: "text" | "json" }
   | { readonly kind: "record" }
-  /** Gives the terminal to a shell until the shell ends. */
+  /** Suspends the dashboard and runs a shell until it exits. */
   | { readonly kind: "shell" }
-  /** Opens a file of the lab's folder in the person's editor. */
+  /** Opens a file of the lab's folder in the user's editor. */
   | { readonly kind: "edit"; readonly file: string }
   | { readonly kind: "lab"; readonly action: LabAction }
   /** Ends the running command with this id. */
   | { readonly kind: "interrupt"; readonly id: number }
-  /** The words after `storm-lab`. */
+  /** Runs `storm-lab` with these arguments. */
   | { readonly kind: "run"; readonly args: readonly string[] };
 
 export interface KeyResult {

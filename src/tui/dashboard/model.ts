@@ -1,4 +1,4 @@
-/** What the dashboard knows about a cluster: the ui daemon's answers, and the commands that were run from here. */
+/** The dashboard's data model: the ui daemon's responses, and the commands run from the dashboard. */
 import { escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import {
@@ -26,15 +26,15 @@ import type { ClassViews } from "../class/class-views.ts";
 import type { LabSnapshot } from "./lab/snapshot.ts";
 import type { DashboardTranslator } from "./view.ts";
 
-/** A command that was run from here. */
+/** A command that was run from the dashboard. */
 export interface CommandRun {
   readonly id: number;
   readonly atMs: number;
   readonly text: string;
-  /** Null means that it is still running. */
+  /** Null while the command is running. */
   readonly exitCode: number | null;
   readonly endedMs?: number;
-  /** True means that the person has pressed Ctrl-C for it. */
+  /** True if the user interrupted the command with Ctrl-C. */
   readonly isInterrupted?: boolean;
   readonly output: readonly { readonly text: string; readonly atMs: number }[];
 }
@@ -43,7 +43,7 @@ export function hasFailed({ exitCode, isInterrupted }: CommandRun): boolean {
   return exitCode !== null && exitCode !== 0 && isInterrupted !== true;
 }
 
-/** Returns the output of a failed command from its error code on, or else all of it. */
+/** Returns a failed command's output starting at the error code, or all output if there is no code. */
 export function listErrorLines({ output }: CommandRun): string[] {
   const start = output.findIndex(({ text }) => /\bSL-[A-Z]/.test(text));
   return output.slice(Math.max(0, start)).map(({ text }) => escapeControls(text));
@@ -54,7 +54,7 @@ export function describeRunState({ exitCode, isInterrupted }: CommandRun, t: Das
   return exitCode === null ? t("running") : t("exited", { code: exitCode });
 }
 
-/** True for a command that leads through a lab. The lab view shows what it has done. */
+/** Returns true for a command that navigates a lab, whose result the lab view already shows. */
 export function isLabCommand({ text }: CommandRun): boolean {
   return /^storm-lab lab (start|next|hint|predict)\b/.test(text);
 }
@@ -62,7 +62,7 @@ export function isLabCommand({ text }: CommandRun): boolean {
 export interface TopologyLoad {
   /** The mean time in the last ten minutes from the spout's emit to the last ack. Null means that nothing was acked. */
   readonly latencyMs: string | null;
-  /** The bolt with the highest capacity. From 1 on, it cannot keep up. */
+  /** The bolt with the highest capacity. At 1 or above, it cannot keep up. */
   readonly busiest: { readonly bolt: string; readonly capacity: number } | null;
 }
 
@@ -74,46 +74,39 @@ export interface ClusterModel {
   /** When the daemon last sent something. */
   readonly lastReceivedMs: number;
   readonly nowMs: number;
-  /** The error of the last request, in the daemon's words. Null means that it was answered. */
+  /** The daemon's error message for the last request, or null on success. */
   readonly failure: Text | null;
   readonly snapshot: UiSnapshot;
   /** Newest first. */
   readonly events: readonly UiClusterEvent[];
   readonly commands: readonly CommandRun[];
   readonly health: HealthReport;
-  /** Why the last request for `health` has failed. Null means that it was answered. */
+  /** The error of the last `health` request, or null on success. */
   readonly healthFailure: Text | null;
   readonly supervisors: readonly UiSupervisor[];
   readonly topologies: readonly UiTopologySummary[] | null;
   /** The load of some topologies, by id. */
   readonly loads: ReadonlyMap<string, TopologyLoad>;
   readonly members: readonly UiMember[];
-  /**
-   * ZooKeeper's sessions. Undefined means that it was not requested yet. Null means that the servers do not tell them.
-   */
+  /** ZooKeeper's sessions. Undefined until requested; null if the servers do not expose them. */
   readonly sessions: UiSessions["sessions"] | undefined;
   readonly topology: UiTopology | null;
   readonly graph: UiGraph | null;
-  /** It may still be that of the topology that was shown before. */
+  /** The pipeline data, which may still belong to the previously shown topology. */
   readonly pipeline?: UiPipeline | null;
-  /** Tuples in a second, by `from stream to` (as JSON). */
+  /** Tuples per second, keyed by the JSON of `from stream to`. */
   readonly rates: ReadonlyMap<string, number>;
-  /** The curves of the topology that is shown. */
+  /** The chart data of the selected topology. */
   readonly curves: UiCurves | null;
-  /**
-   * The threads of the topology, and its bolts that one core holds back. Undefined means that it was not requested yet.
-   */
+  /** The topology's threads, and its bolts that are limited by a single core. Undefined until requested. */
   readonly cores?: Pick<UiTopologyMetrics, "threads" | "heldBack">;
-  /**
-   * The results of the topology that is shown. Undefined means that it was not requested yet.
-   * Null means that there is no topology.
-   */
+  /** The selected topology's results. Undefined until requested; null if there is no topology. */
   readonly results?: UiResults | null | undefined;
   readonly component: UiComponent | null;
-  /** Undefined means that it was not requested yet. Null means that there is no such node. */
+  /** The selected znode. Undefined until requested; null if it does not exist. */
   readonly znode: UiZnode | null | undefined;
   readonly logs: readonly UiLog[];
-  /** The hosts whose logs are missing in the list. Undefined means that it was not requested yet. */
+  /** The hosts whose logs could not be listed. Undefined until requested. */
   readonly unreachable?: readonly string[];
   readonly logLines: readonly string[];
   /** Null means that the labs were not read yet. */
@@ -156,7 +149,7 @@ export function findPipeline({ pipeline }: ClusterModel, topologyId: string): Ui
   return pipeline?.id === topologyId ? pipeline : null;
 }
 
-/** Returns the readable names of a topology's components. Until its pipeline has come, these are the ids. */
+/** Returns the readable names of a topology's components, or their ids until the pipeline data arrives. */
 export function findNames(model: ClusterModel, topologyId: string): ComponentNames {
   const coordinators = Object.keys(model.graph ?? {}).filter(isCoordinationId);
   return new ComponentNames([
@@ -165,12 +158,12 @@ export function findNames(model: ClusterModel, topologyId: string): ComponentNam
   ]);
 }
 
-/** Shows the exact number as long as it is easy to read. */
+/** Formats a count, abbreviating large numbers. */
 export function countText(value: number): string {
   return value < 1e7 ? String(value) : formatShortNumber(value);
 }
 
-/** Such as `node2:6700`, as `storm-lab ps` prints it. If no node has this host, the host itself is shown. */
+/** Formats an address as `storm-lab ps` does, such as `node2:6700`. Falls back to the host if it has no node name. */
 export function formatAddress({ nodes }: ClusterModel, host: string, port: number | null): string {
   const name = nodes.find((node) => node.host === host)?.name ?? host;
   return port === null ? name : `${name}:${port}`;
@@ -186,5 +179,5 @@ export function formatSlotUse({ snapshot }: ClusterModel, t: DashboardTranslator
   return t("used", { used: snapshot.topologies.reduce((sum, { slots }) => sum + slots.length, 0), total });
 }
 
-/** The number in the overview. Their own view shows all of them. */
+/** The maximum number of topologies in the overview. View 2 lists all of them. */
 export const topologiesShown = 5;

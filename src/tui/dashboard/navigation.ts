@@ -1,11 +1,11 @@
-/** Moves through the views: rows up and down, into a row and back, sorting and filtering. This code is pure. */
+/** Dashboard navigation: selecting and opening rows, going back, sorting and filtering. */
 import { getScrollStep } from "../keys.ts";
 import { buildCurrentView, getSelectedRowIndex, matchesFilter } from "./current-view.ts";
 import type { ClusterModel } from "./model.ts";
 import { type UiState, type ViewName, viewKeys, zooms } from "./state.ts";
 import type { DashboardTranslator, Row, Target } from "./view.ts";
 
-/** What the functions for keys need besides the state. */
+/** The context that key handlers need in addition to the UI state. */
 export interface KeyContext {
   readonly model: ClusterModel;
   readonly t: DashboardTranslator;
@@ -19,7 +19,7 @@ export function getSelectedRow(state: UiState, { model, t }: KeyContext): Row | 
   return view.rows[getSelectedRowIndex(view, state)];
 }
 
-/** Returns null if this key does not move. */
+/** Returns null if the key is not a movement key. */
 export function moveSelection(state: UiState, key: string, around: KeyContext): UiState | null {
   const step = getScrollStep(key, around.pageRows);
   const view = buildCurrentView(around.model, state, around.t);
@@ -34,14 +34,14 @@ export function selectRow(state: UiState, { model, t }: KeyContext, requested: n
   const view = buildCurrentView(model, state, t);
   const row = Math.max(0, Math.min(requested, view.rows.length - 1));
   const { [state.view]: _, ...others } = state.rows;
-  // At the end of a view that grows, the newest row stays chosen.
+  // At the end of a tailing view, the selection follows the newest row.
   return {
     ...state,
     rows: view.isTail === true && row === view.rows.length - 1 ? others : { ...others, [state.view]: row },
   };
 }
 
-/** Shows all rows again. The chosen row stays chosen, so that the person sees a match among its neighbours. */
+/** Clears the filter but keeps the selection, so that the user sees a match in context. */
 export function clearFilter(state: UiState, around: KeyContext): UiState {
   const { model, t } = around;
   const all = { ...state, filter: "" };
@@ -75,7 +75,7 @@ export function enterTarget(state: UiState, target: Target | undefined): UiState
   }
 }
 
-/** Lets the lab view choose its row again: the next command, or the newest text. */
+/** Resets the lab view's selection to its default: the next command, or the newest text. */
 export function releaseLabRow(state: UiState): UiState {
   const { lab: _, ...rows } = state.rows;
   return { ...state, rows, isHintNew: false };
@@ -97,7 +97,7 @@ export function openView(state: UiState, view: ViewName): UiState {
   return view === state.view ? state : { ...state, view, filter: "", zoom: "all" };
 }
 
-/** Opens the results of the chosen row's topology, or else of the one that was shown last. */
+/** Opens the results of the selected row's topology, or else of the one that was shown last. */
 export function openResults(state: UiState, around: KeyContext): UiState {
   const name = getSelectedRow(state, around)?.topology;
   const topology = around.model.topologies?.find((each) => each.name === name)?.id ?? state.topology;
@@ -109,11 +109,11 @@ export function getAdjacentView(view: ViewName, step: number): ViewName {
 }
 
 export function changeZoom(state: UiState, step: number): UiState {
-  // In a lab, the output is what needs room most often, so it comes first.
+  // In a lab, zoom to the output first, because it most often needs more room.
   return setZoom(state, next(zooms, state.zoom, state.view === "lab" ? -step : step));
 }
 
-/** A lab's rows are the same at each zoom, so its marked command stays. */
+/** The lab view keeps its selection, because its rows are the same at every zoom level. */
 function setZoom(state: UiState, zoom: UiState["zoom"]): UiState {
   return { ...state, zoom, rows: state.view === "lab" ? state.rows : { ...state.rows, [state.view]: 0 } };
 }
@@ -128,7 +128,7 @@ export function cycleSort(state: UiState, { model, t }: KeyContext): UiState {
   };
 }
 
-/** After the last element comes the first one again. */
+/** Returns the next element, wrapping around at the end. */
 export function next<Each>(all: readonly Each[], from: Each, step = 1): Each {
   return all[(all.indexOf(from) + step + all.length) % all.length] ?? from;
 }

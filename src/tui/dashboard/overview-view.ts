@@ -11,7 +11,7 @@ import { getDaemonMark, getTopologyMark, renderProblems, sortByUrgency } from ".
 import type { UiState } from "./state.ts";
 import { cell, type DashboardTranslator, type Row, renderNumbers, type View } from "./view.ts";
 
-/** Each of these roles has a column. The daemons of all others share one. */
+/** The roles that get their own column. All other daemons share one. */
 export const mainRoles = ["nimbus", "supervisor", "zookeeper"];
 
 export function buildOverviewView(model: ClusterModel, { zoom }: UiState, t: DashboardTranslator): View {
@@ -64,7 +64,7 @@ export function buildOverviewView(model: ClusterModel, { zoom }: UiState, t: Das
 
 const eventsShown = 30;
 
-/** Shows how long a topology takes for a whole tuple tree, and which bolt is nearest to its limit. */
+/** Shows each topology's complete latency, and the bolt with the highest capacity. */
 export function renderTopologies(model: ClusterModel, isAll: boolean, t: DashboardTranslator): Line[] {
   const topologies = sortByUrgency(model);
   if (topologies.length === 0) return [[span(t("noTopology"))]];
@@ -111,8 +111,8 @@ export function getMemberMark(mode: string): string {
 }
 
 /**
- * Shows a mark for each slot: used, silent (used, but without heartbeats) or free.
- * If there are many slots, they are counted, but silent ones are still named.
+ * Shows a symbol per slot: used, silent (used, without heartbeats) or free. Many slots are shown as counts, but silent
+ * ones are always listed.
  */
 export function renderSlotsCell(model: ClusterModel, host: string): Span {
   const { used, free } = listSlots(model, host);

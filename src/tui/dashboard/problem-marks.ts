@@ -21,7 +21,7 @@ export function toMark(severity: Severity): Mark {
   return [severityMarks[severity], styles[severity]];
 }
 
-/** Null means that the topology, or this component of it, has no problem. */
+/** Returns null if the topology, or the given component, has no problem. */
 export function findProblemMark(
   { health }: ClusterModel,
   subject: { topology: string; component?: string },
@@ -30,7 +30,7 @@ export function findProblemMark(
   return severity === null ? null : toMark(severity);
 }
 
-/** `◐` stands for a topology without a problem that is not active, or whose workers are starting. */
+/** `◐` marks a topology without a problem that is not active, or whose workers are starting. */
 export function getTopologyMark(
   model: ClusterModel,
   { name, status }: Pick<UiSnapshotTopology, "name" | "status">,
@@ -40,7 +40,7 @@ export function getTopologyMark(
   return findProblemMark(model, { topology: name }) ?? (runs ? ["●", "good"] : ["◐", "warn"]);
 }
 
-/** `○` stands for a daemon that does not lead, and `·` for one that the ui daemon cannot observe. */
+/** `○` marks a daemon that is not the leader, and `·` one that the ui daemon cannot observe. */
 export function getDaemonMark({ health }: ClusterModel, daemon: DescribedDaemon): Mark {
   const severity = findDaemonSeverity(health.problems, daemon);
   if (severity !== null) return toMark(severity);
@@ -55,7 +55,7 @@ export function sortByUrgency(model: ClusterModel): UiSnapshotTopology[] {
   return order.flatMap((mark) => groups.get(mark) ?? []);
 }
 
-/** Returns each problem's sentence, and below it the next step. Without `topology`, these are all problems. */
+/** Renders each problem with its suggested next step. If `topology` is omitted, includes all problems. */
 export function renderProblems(
   { health, healthFailure }: ClusterModel,
   t: DashboardTranslator,

@@ -1,4 +1,4 @@
-/** Handles keys while the person types a command, a filter, or a name as a confirmation. This code is pure. */
+/** Handles keys while the user types a command, a filter, or a name as a confirmation. This code is pure. */
 import { applyTypedKey, splitWords } from "../keys.ts";
 import { requestCommand } from "./actions.ts";
 import { type KeyResult, withoutEffects } from "./key-result.ts";
@@ -40,7 +40,7 @@ function splitArgs(text: string): string[] {
   return args[0] === "storm-lab" ? args.slice(1) : args;
 }
 
-/** Completes the last word as far as all candidates agree. */
+/** Completes the last word to the longest common prefix of the candidates. */
 function completeCommand(text: string, { commands, model }: KeyContext): string {
   const start = text.lastIndexOf(" ") + 1;
   const known =

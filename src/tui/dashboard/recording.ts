@@ -6,7 +6,7 @@ interface Size {
   readonly rows: number;
 }
 
-/** This is enough for more than an hour of a busy screen. */
+/** The maximum size of a recording: enough for more than an hour of a busy screen. */
 const bytesMax = 64 * 1024 * 1024;
 
 /**

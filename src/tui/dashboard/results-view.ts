@@ -5,7 +5,7 @@ import { formatResultsView } from "../../storm/results/format.ts";
 import type { ClusterModel } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
-/** Views do not know the terminal's width, and this fits into the usual one. */
+/** A fixed width that fits an 80-column terminal, because views do not know the actual width. */
 const width = 76;
 
 export function buildResultsView({ results, topologies }: ClusterModel, t: DashboardTranslator): View {
@@ -13,7 +13,7 @@ export function buildResultsView({ results, topologies }: ClusterModel, t: Dashb
     return { crumbs: [t("results")], columns: [], rows: [], empty: t(results === null ? "noTopology" : "connecting") };
   const name = topologies?.find(({ id }) => id === results.id)?.name ?? results.id;
   const rows = formatResultsView(results, { language: t.language, columns: width })
-    // Only notes and titles begin at the margin.
+    // Only notes and titles are not indented.
     .flatMap((line) =>
       /^\S/.test(line)
         ? wrapText(line, width).map((part) => cell(part, "heading"))

@@ -38,25 +38,25 @@ export interface DashboardOptions {
   readonly url: string;
   readonly nodes: ClusterModel["nodes"];
   readonly language: Language;
-  /** The view that is open at first. */
+  /** The initial view. */
   readonly view: ViewName;
   readonly theme: Theme;
   readonly isReadOnly: boolean;
   readonly onlyAscii: boolean;
   /** The folder in which commands run, and into which views are exported. */
   readonly folder: string;
-  /** The person's own shell. */
+  /** The user's own shell. */
   readonly shell: string;
-  /** An alias that makes `storm-lab` a command in that shell. Null means that it already is one. */
+  /** An alias that defines `storm-lab` in the user's shell. Null if it is already on the PATH. */
   readonly alias: string | null;
   readonly openLabs: () => Promise<LabSource>;
   /** Reads the class that this machine serves or has joined. Null means that there is none. */
   readonly readClass: () => Promise<ClassSnapshot | null>;
   /** The names of storm-lab's commands. */
   readonly commands: readonly string[];
-  /** Variables for the commands that the dashboard runs. No other process gets them. */
+  /** Environment variables for the commands that the dashboard runs. No other process gets them. */
   readonly environment: Readonly<Record<string, string>>;
-  /** Ends the dashboard in an orderly way. */
+  /** Stops the dashboard gracefully. */
   readonly signal: AbortSignal;
   /** Called once with a function that restores the terminal when the process ends, for whatever reason. */
   readonly onOpen: (restore: () => void) => void;
@@ -64,14 +64,14 @@ export interface DashboardOptions {
 
 /** Changes within this time are painted together. */
 const paintMs = 30;
-/** These commands of `lab` change the step, so keys wait for their end. */
+/** The `lab` subcommands that change the step. Key presses are buffered until they finish. */
 const stepCommands = ["start", "next", "reset"];
 const clockMs = 1000;
 const classMs = 1000;
 /** The rows of the screen that do not belong to a view's table. */
 const reservedPageRows = 8;
 
-/** Resolves when the person has left the dashboard, with a last message. */
+/** Resolves with a final message when the user quits. */
 export async function runDashboard(options: DashboardOptions): Promise<string> {
   using dashboard = new Dashboard(options);
   await dashboard.run();
@@ -139,7 +139,7 @@ class Dashboard implements Disposable {
       },
       onClick: (x, y) => {
         const key = findKeyAt(this.#frame.lines, x, y);
-        // A click means what is on the screen now, so it cannot wait for the next step.
+        // A click refers to the current screen, so it cannot be buffered for the next step.
         if (key !== null && !(this.#keys.isWaiting && dependsOnLab(this.#state, key)))
           this.#dispatch((state, around) => handleClick(state, key, around));
       },
@@ -194,7 +194,7 @@ class Dashboard implements Disposable {
     this.#dispatch((state, around) => handleKey(state, key, around));
   }
 
-  /** The lab's keys wait until the screen shows the change. */
+  /** Buffers the lab's key presses until the screen shows the change. */
   #changeLab(change: Promise<void>): void {
     void this.#keys.holdDuring(change.then(() => this.#paint()));
   }
@@ -265,7 +265,7 @@ class Dashboard implements Disposable {
 
   async #runCommand(args: readonly string[]): Promise<void> {
     const exitCode = await this.#commands.run(args, this.#getWorkingFolder(args[0] ?? ""));
-    // These keys were meant for a lab that has not begun.
+    // Discard the buffered keys, because the lab failed to start.
     if (args[0] === "lab" && args[1] === "start" && exitCode !== 0) this.#keys.clear();
     this.#feed.refresh();
     if (this.#feed.model.lab !== null) await this.#labs.refresh();
@@ -282,7 +282,7 @@ class Dashboard implements Disposable {
   #openShell(): Promise<void> {
     const { shell, cluster, alias } = this.#options;
     const greeting = this.#t("inShell", { cluster }) + (alias === null ? "" : `\n${this.#t("aliasFirst", { alias })}`);
-    // The shell covers the step, whose commands the student wants to type.
+    // Print the step again, because the shell hides the commands that the student needs to type.
     const lab = this.#state.view === "lab" ? this.#feed.model.lab?.activeLab : null;
     const task = lab == null ? [] : [...buildTextRows(lab.body).map(({ cells }) => toPlainText(cells)), ""];
     return this.#lendTerminal(shell, [], [...task, greeting].join("\n"));
@@ -297,14 +297,14 @@ class Dashboard implements Disposable {
     const args = [...editor.args, systemFeatures.hasDrives ? path.replaceAll("/", "\\") : path];
     const message = this.#t("inEditor", { file, editor: program });
     if (!editor.hasWindow) return this.#lendTerminal(program, args, message);
-    // The window may have unsaved text when the dashboard ends. With another `output`, Windows would hide it.
+    // The editor must outlive the dashboard, as it may have unsaved text. Any other `output` hides it on Windows.
     await runtime.processes.spawn({ program, args, output: "terminal", detached: true }).then(
       () => this.#updateState({ message }),
       (error: unknown) => this.#updateState({ message: formatFailure(error, language) }),
     );
   }
 
-  /** The terminal belongs to the program until it ends. */
+  /** Hands the terminal to a program until it exits. */
   async #lendTerminal(program: string, args: readonly string[], greeting: string): Promise<void> {
     const { runtime, cluster } = this.#options;
     if (this.#state.isRecording) await this.#files.endRecording("");

@@ -1,4 +1,4 @@
-/** The state of the dashboard: everything that the person has chosen. Nothing of it comes from the cluster. */
+/** The dashboard's UI state: the user's selections, without any cluster data. */
 import type { Theme } from "../cells.ts";
 import type { ClusterModel } from "./model.ts";
 
@@ -27,9 +27,7 @@ export const viewKeys: Readonly<Record<string, ViewName>> = {
   "9": "events",
 };
 
-/**
- * The row of views has no room for the results at 80 columns. They belong to a topology, so its graph names this key.
- */
+/** The key for the results view. The tab bar has no room for it at 80 columns, so the graph view lists it instead. */
 export const resultsKey = "o";
 
 export interface OpenLog {
@@ -38,7 +36,7 @@ export interface OpenLog {
   readonly isDaemon: boolean;
 }
 
-/** What the views show. Null means the first one. For a log: none. */
+/** The items that the views display. Null selects the first item, or no log. */
 export interface Focus {
   readonly view: ViewName;
   readonly topology: string | null;
@@ -49,7 +47,7 @@ export interface Focus {
   readonly student: string | null;
 }
 
-/** A list to choose from: faults, exports, files, commands to end, or the languages of the lab with this number. */
+/** A menu of faults, exports, files, commands to interrupt, or a lab's programming languages. */
 export type Menu = { readonly items: readonly string[]; readonly chosen: number } & (
   | { readonly kind: "fault" | "export" | "file" }
   | { readonly kind: "interrupt"; readonly ids: readonly number[] }
@@ -62,13 +60,13 @@ export const zooms = ["all", "rows", "below"] as const;
 export type Prompt =
   | { readonly kind: "command"; readonly text: string }
   | { readonly kind: "filter"; readonly text: string }
-  /** The person must type the name before the command runs. */
+  /** The user must type the name before the command runs. */
   | { readonly kind: "confirm"; readonly text: string; readonly name: string; readonly args: readonly string[] };
 
 export interface UiState extends Focus {
-  /** The chosen row of each view. */
+  /** The selected row of each view. */
   readonly rows: Readonly<Partial<Record<ViewName, number>>>;
-  /** The column by which rows are sorted. Without it, they have their original order. */
+  /** The sort column of each view. Views without an entry keep their original order. */
   readonly sorts: Readonly<Partial<Record<ViewName, number>>>;
   readonly filter: string;
   readonly prompt: Prompt | null;
@@ -81,11 +79,11 @@ export interface UiState extends Focus {
   readonly isHelp: boolean;
   /** True means that the lab's text is scrolled to the hint that the student has just asked for. */
   readonly isHintNew: boolean;
-  /** An older model that is shown instead of the newest. */
+  /** The model to display while updates are paused. */
   readonly frozen: ClusterModel | null;
   readonly theme: Theme;
   readonly isReadOnly: boolean;
-  /** One line for the person. */
+  /** A one-line status message. */
   readonly message: string;
 }
 

@@ -1,10 +1,10 @@
-/** Fits a view to a size: lines above, the rows around the chosen one, lines below. This code is pure. */
+/** Renders a view at a given size: the top lines, the rows around the selection, and the bottom lines. */
 import { findMax } from "../../platform/base/index.ts";
 import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import { fit, type Line, type Span, span, toPlainText } from "../cells.ts";
 import type { Column, Row, View } from "./view.ts";
 
-/** The maximum number of lines of a row that is too long for one. */
+/** The maximum number of lines for a wrapped row. */
 const rowLinesMax = 6;
 const wideMin = 6;
 const roomyGap = 2;
@@ -17,9 +17,9 @@ interface Layout {
 }
 
 export interface TableSelection {
-  /** The number of a row. */
+  /** The index of the selected row. */
   readonly chosen: number;
-  /** The number of a column, if the rows are sorted. */
+  /** The index of the sort column, if any. */
   readonly sortedBy?: number | undefined;
 }
 
@@ -27,7 +27,7 @@ export function renderView(view: View, { chosen, sortedBy }: TableSelection, wid
   const isHeaded = view.columns.some(({ title }) => title !== "");
   const { top = [], pinned = [], bottom = [], empty = "" } = view;
   const bodyHeight = Math.max(1, height - top.length - (isHeaded ? 1 : 0) - pinned.length);
-  // The lines below get the room that the rows leave, and at least half of it.
+  // The bottom lines get the space that the rows do not need, and at least half of the body.
   const left = Math.max(bodyHeight - view.rows.length, Math.floor(bodyHeight / 2));
   const below = bottom.length > 0 ? Math.min(bottom.length + 1, left) : 0;
   const layout = computeLayout(view, width, sortedBy);
@@ -54,7 +54,7 @@ export function computeNaturalWidth(view: View): number {
   );
 }
 
-/** Shows as many rows as there is room for. The chosen row is among them, and complete. */
+/** Renders as many rows as fit, always including the whole selected row. */
 function renderRows({ rows, columns }: View, chosen: number, layout: Layout, bodyHeight: number): Line[] {
   const render = (index: number): Line[] => {
     const row = rows[index];
@@ -123,7 +123,7 @@ function computeLayout(view: View, width: number, sortedBy: number | undefined):
   const getRemainingWidth = (gap: number) =>
     width - 2 - own.reduce((sum, each, index) => (index === wide ? sum : sum + each), (own.length - 1) * gap);
   const gap = getRemainingWidth(roomyGap) >= (own[wide] ?? 0) ? roomyGap : 1;
-  // The wide column's width changes only in steps. So numbers stay near their names, and do not move with every letter.
+  // Round the wide column's width to steps, so that the numbers stay close to the names without shifting constantly.
   const steady = Math.ceil((own[wide] ?? 0) / steadyStep) * steadyStep;
   const most = wide === own.length - 1 ? Number.POSITIVE_INFINITY : steady;
   const widths = own.map((each, index) =>

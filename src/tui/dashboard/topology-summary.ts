@@ -1,4 +1,4 @@
-/** Collects what the graph and the table show of one topology from several answers of the daemon. This code is pure. */
+/** Combines several daemon responses into the summary of a topology for the graph and the table. */
 import { escapeControls } from "../../platform/base/index.ts";
 import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
 import {
@@ -17,7 +17,7 @@ import { type DashboardTranslator, formatCountWithNoun } from "./view.ts";
 
 export interface ComponentSummary {
   readonly id: string;
-  /** The name that the user knows, and lines with its services, its lag and its watermark. */
+  /** The component's readable name, and lines with its services, lag and watermark. */
   readonly label: string;
   readonly details: readonly string[];
   readonly type: "spout" | "bolt";
@@ -26,7 +26,7 @@ export interface ComponentSummary {
   readonly executors: number;
   readonly emitted: number;
   readonly failed: number;
-  /** Null means that it is a spout. */
+  /** Null for a spout. */
   readonly capacity: string | null;
   readonly latencyMs: string | null;
 }
@@ -36,7 +36,7 @@ export interface StreamSummary {
   readonly to: string;
   /** The grouping, with the stream's name if it is not the default stream. */
   readonly label: string;
-  /** Tuples a second. Null means that the rate is unknown, since it needs two steps of a count. */
+  /** Tuples per second. Null until the count has been updated twice. */
   readonly rate: number | null;
   readonly rateText: string;
   /** All of the above in one line. */
@@ -49,13 +49,13 @@ export interface TopologySummary {
   /** The name, the status and the workers. */
   readonly title: Line;
   readonly facts: Line;
-  /** Each component comes after those that it reads from, as far as the graph has no cycle. */
+  /** The components in topological order, apart from cycles. */
   readonly components: readonly ComponentSummary[];
-  /** The components that coordinate Trident's batches. Only the table has them. */
+  /** The components that coordinate Trident's batches. They appear only in the table. */
   readonly coordinators: readonly ComponentSummary[];
   readonly watermarks: readonly string[];
   readonly streams: readonly StreamSummary[];
-  /** Its problems, the worst first, and a bolt that one core holds back. */
+  /** The topology's problems, most severe first, and any bolt that is limited by a single core. */
   readonly problems: readonly Line[];
 }
 
@@ -82,7 +82,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
     .filter((id) => isCoordinationId(id) && !isHiddenId(id))
     .map(summarize);
   const labelInput: InputLabeller = (from, stream, grouping) =>
-    // Trident makes up the names of its streams.
+    // Hide Trident's stream names, because they are generated.
     stream === "default" || coordinators.length > 0
       ? describeGrouping(pipeline, from, grouping, t.language)
       : `${stream}: ${grouping}`;
@@ -116,10 +116,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
   };
 }
 
-/**
- * Reverses the order in which a depth-first search from the spouts leaves the components.
- * Only edges of a cycle then lead backwards.
- */
+/** Sorts the components in reverse postorder from the spouts, so that only the edges of a cycle point backwards. */
 function sortComponents(graph: UiGraph): string[] {
   const ids = Object.keys(graph).reverse();
   const isSpout = (id: string) => graph[id]?.[":type"] === "spout";
@@ -171,7 +168,7 @@ function summarizeInputs(
   });
 }
 
-/** Names the lags that could not be read, and a bolt that would gain from more cores. */
+/** Reports Kafka lags that could not be read, and any bolt that would benefit from more cores. */
 function renderAdvice(model: ClusterModel, id: string, t: DashboardTranslator): Line[] {
   return [
     ...(findPipeline(model, id)?.problems ?? []).map((text) => [span(`? ${escapeControls(text[t.language])}`, "warn")]),

@@ -1,4 +1,4 @@
-/** The views of one topology: its components with their numbers, and one component. This code is pure. */
+/** The views of one topology: its components with their metrics, and one component. This code is pure. */
 import { escapeControls, getErrorHeadline, splitLines } from "../../platform/base/index.ts";
 import type { UiComponent } from "../../storm/client/index.ts";
 import { type Line, span } from "../cells.ts";
@@ -63,7 +63,7 @@ export function renderThreads(model: ClusterModel, t: DashboardTranslator): Line
     ]);
 }
 
-/** Shows the newest errors, each once: what went wrong, its cause, and the place in the code. */
+/** Shows the newest errors, each once: what went wrong, its cause, and its source location. */
 function renderErrors(model: ClusterModel, { componentErrors }: UiComponent, t: DashboardTranslator): Line[] {
   const newestFirst = componentErrors.toSorted((a, b) => a.errorLapsedSecs - b.errorLapsedSecs);
   const different = newestFirst.filter(

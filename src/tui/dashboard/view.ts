@@ -1,4 +1,4 @@
-/** Defines a view: lines above, a table of rows, lines below. */
+/** Defines a view: a table, with optional lines above and below it. */
 import { findMax } from "../../platform/base/index.ts";
 import type { Translator } from "../../platform/i18n/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
@@ -12,7 +12,7 @@ export type DashboardTranslator = Translator<typeof dashboardMessages>;
 export interface Column {
   readonly title: string;
   readonly align?: "left" | "right";
-  /** True means that the column takes the width that the others leave. */
+  /** True if the column takes the remaining width. */
   readonly isWide?: boolean;
 }
 
@@ -25,7 +25,7 @@ export type Target =
   | { readonly to: "lab"; readonly number: number; readonly language: LabLanguage | null }
   | { readonly to: "answer"; readonly answer: string }
   | { readonly to: "student"; readonly id: string }
-  /** The words after `storm-lab`. The person can change them before the command runs. */
+  /** The arguments for `storm-lab`, which the user can edit before running the command. */
   | { readonly to: "command"; readonly text: string };
 
 export interface Row {
@@ -39,7 +39,7 @@ export interface Row {
   readonly node?: string;
   /** The host whose slots belong to this row. */
   readonly host?: string;
-  /** True means that a long text continues in the next lines, also while the row is not chosen. */
+  /** Wraps long text even while the row is not selected. */
   readonly isWrapped?: boolean;
 }
 
@@ -49,7 +49,7 @@ export interface View {
   readonly top?: readonly Line[];
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
-  /** The totals of the rows, between the titles and the rows. */
+  /** Summary rows, pinned below the column titles. */
   readonly pinned?: readonly Row[];
   /** A text that is shown if there are no rows. */
   readonly empty?: string;
@@ -57,7 +57,7 @@ export interface View {
   readonly bottom?: readonly Line[];
   /** True means that the newest row is last, and the view scrolls to it. */
   readonly isTail?: boolean;
-  /** The row that is chosen until the person chooses one. */
+  /** The row that is selected by default. */
   readonly proposed?: number;
 }
 

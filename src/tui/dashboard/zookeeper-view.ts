@@ -21,7 +21,7 @@ export function buildZooKeeperView(model: ClusterModel, { znode: path }: UiState
     const facts = zxid === null ? "" : `  zxid ${zxid}  ${t("connections")} ${connections ?? 0}`;
     return [span(`${mark} ${server}  ${fit(mode, modeWidth)}`, mark === "✗" ? "bad" : "good"), span(facts)];
   });
-  // After a change of the path, the former node is no longer shown.
+  // Do not show the previous znode after the path has changed.
   const here = znode?.path === path ? znode : undefined;
   const prefix = path === "/" ? "/" : `${path}/`;
   const children = (here?.children ?? []).map(
@@ -62,14 +62,14 @@ function renderSessions(model: ClusterModel, t: DashboardTranslator): Line[] {
   );
 }
 
-/** A daemon's session is recognized by the ephemeral node that the daemon has registered. */
+/** Identifies a daemon's session by the ephemeral znode that the daemon registered. */
 function describeOwner({ ephemerals }: Session, model: ClusterModel, t: DashboardTranslator): string {
   const { snapshot } = model;
   const supervisor = snapshot.supervisors.find(({ id }) =>
     ephemerals.some((path) => path.endsWith(`/supervisors/${id}`)),
   );
   if (supervisor !== undefined) return `supervisor ${formatAddress(model, supervisor.host, null)}`;
-  // The node name of Apache Storm's nimbus has no port.
+  // The znode name of Apache Storm's nimbus has no port.
   const nimbus = snapshot.nimbuses.find(({ host, port }) =>
     [host, `${host}:${port}`].some((name) => ephemerals.some((path) => path.endsWith(`/nimbuses/${name}`))),
   );

@@ -30,7 +30,7 @@ export type FinalAction = "up" | "save" | "print";
 export interface Answers {
   readonly target: ClusterSpec["target"];
   readonly engine: ClusterSpec["engine"];
-  /** In the form of `formatHosts`. */
+  /** The hosts, in the format of `formatHosts`. */
   readonly hosts: string;
   readonly home: string;
   readonly name: string;
@@ -44,22 +44,22 @@ export interface Answers {
   readonly ui: number;
   /** The services, in the form of `formatServices`. */
   readonly with: string;
-  /** The user's own servers with the passwords that were typed. No flag and no saved answer has them. */
+  /** The user's own servers with the entered passwords, which never appear in flags or saved answers. */
   readonly logins?: readonly ExternalServer[];
-  /** Who may look, in the form of `formatViewers`. */
+  /** The machines that may view the cluster, in the format of `formatViewers`. */
   readonly allow: string;
   readonly ending: FinalAction;
 }
 
 export const noServices = "none";
 
-/** Returns a text such as `kafka,redis=node1:6379`, or `none`. It has no logins. */
+/** Returns a text such as `kafka,redis=node1:6379`, or `none`. Credentials are omitted. */
 export function formatServices(entries: readonly ServiceEntry[] = []): string {
   const words = entries.map((entry) => (typeof entry === "string" ? entry : `${entry.name}=${entry.address}`));
   return [...new Set(words)].join(",") || noServices;
 }
 
-/** Leaves out words that are no entries. A server has the login of the first of `known` with its name and address. */
+/** Skips invalid items. Each server takes its credentials from the first `known` server with its name and address. */
 export function parseServices(text: string, known: readonly ExternalServer[] = []): ServiceEntry[] {
   return text.split(",").flatMap((word): ServiceEntry[] => {
     const [name = "", address] = word.split("=");
@@ -90,7 +90,7 @@ export const defaultAnswers: Answers = {
   ending: "save",
 };
 
-/** `known` are hosts with more details than the answers hold. */
+/** `known` provides host details that the answers do not contain. */
 export function toClusterSpec(answers: Answers, known: ClusterSpec["hosts"] = []): ClusterSpec {
   const { target, engine, home, name, pace, ports, zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
   return {
@@ -130,9 +130,9 @@ export function mergeAnswers(before: Answers, changes: Partial<Answers>): Answer
   return { ...answers, ...fitting, ...changes };
 }
 
-/** The names in the tutorial. */
+/** The host names that the tutorial uses. */
 const usualHosts = "node1,node2,node3";
-/** With two servers, none may fail, so they are no better than one. */
+/** The smallest useful ensemble. Two servers tolerate no failure, so they are no better than one. */
 const majorityOfThree = 3;
 
 /** Returns the text of cluster.yaml. */
@@ -140,7 +140,7 @@ export function toClusterFileText(answers: Answers): string {
   return formatClusterFile(toClusterSpec(answers));
 }
 
-/** Returns the command that makes the same file without questions. Flags with default values are left out. */
+/** Returns the command that creates the same file non-interactively. Flags with default values are left out. */
 export function toCommandLine(answers: Answers): string[] {
   return ["storm-lab", "init", "--yes", ...toFlags(answers, defaultAnswers)];
 }
@@ -152,7 +152,7 @@ export function toFlags(answers: Answers, start: Answers): string[] {
   const usual = { ...mergeAnswers(start, { target, hosts }), target: start.target, hosts: start.hosts };
   const locationKeys = listLocationKeys(target);
   const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui", "with"] as const;
-  // Without --home, the users of the hosts would decide the folder.
+  // Without --home, the default folder would depend on the hosts' login users.
   const needsHome = target === "ssh" && start.target !== "ssh";
   const flags = (["target", "engine", ...locationKeys, ...rest] as const)
     .filter((key) => answers[key] !== usual[key] || (key === "home" && needsHome))

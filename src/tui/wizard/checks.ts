@@ -1,4 +1,4 @@
-/** Checks what an answer alone does not show: names and ports that are taken, memory, and open files. */
+/** Checks the answers against the environment: names and ports in use, memory, and the open-file limit. */
 import {
   findBusyPort,
   type Host,
@@ -14,20 +14,20 @@ import { type Answers, computeFootprint, toClusterSpec } from "./answers.ts";
 import type { QuestionKey } from "./questions.ts";
 import type { WizardTranslator } from "./texts.ts";
 
-/** Limits of this machine and this process. Null means that it is unknown. */
+/** Resource limits of this machine and process. Null means unknown. */
 export interface MachineLimits {
   readonly availableMb: number | null;
   readonly openFiles: number | null;
 }
 
-/** Returns why hosts and containers cannot get the program. Returns null if they can. */
+/** Returns why storm-lab cannot be installed on hosts or containers, or null if it can. */
 export async function checkProgram(context: ProvisionContext, language: Language): Promise<string | null> {
-  // `up` builds it.
+  // `up` will build the executable.
   if (context.buildExecutable !== undefined) return null;
   return describeFailure(requireProgram(context), language);
 }
 
-/** Returns why no container can be made now. Returns null if an engine answers. */
+/** Returns why containers cannot be created, or null if a container engine responds. */
 export async function checkEngine(
   context: ProvisionContext,
   answers: Answers,
@@ -100,7 +100,7 @@ async function checkHostPorts(
   return null;
 }
 
-/** Returns warnings about problems that may or may not happen. */
+/** Returns warnings about potential problems. */
 export function listWarnings(
   { availableMb, openFiles }: MachineLimits,
   answers: Answers,
@@ -117,5 +117,5 @@ export function listWarnings(
 
 /** The maximum length of a command line that is shown. */
 const commandMax = 60;
-/** This is enough for a server with some dozens of connections, its logs and its own code. */
+/** Enough for a server with some dozens of connections, its logs and its own code. */
 const openFilesMin = 1024;

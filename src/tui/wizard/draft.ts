@@ -27,14 +27,14 @@ import { formatHosts, parseHosts } from "./host-names.ts";
 import { formatViewers, nobody, withViewers } from "./viewers.ts";
 
 export interface Draft {
-  /** The existing file, as the person has named it. Null means a new file. */
+  /** The existing file, as the user has named it. Null means a new file. */
   readonly file: string | null;
-  /** The answers that Enter takes. */
+  /** The default answers. */
   readonly start: Answers;
   /** Returns the text of cluster.yaml. */
   readonly toFileText: (answers: Answers) => string;
   readonly toSpec: (answers: Answers) => ClusterSpec;
-  /** Returns the command that makes the same file without questions. */
+  /** Returns the command that creates the same file non-interactively. */
   readonly toCommand: (answers: Answers) => readonly string[];
 }
 
@@ -66,8 +66,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
           : edited;
       }, text);
       if (setsSupervisorCount || answers.supervisors !== start.supervisors) return written;
-      // If the number of supervisors followed from the hosts, it must now be written out when other
-      // hosts would change it.
+      // An implicit supervisor count must be written out if the new hosts would change it.
       const hosts = isRelevant("hosts", answers) ? resolveHosts(answers, spec).length : spec.hosts.length;
       const isSame = getDefaultSupervisorCount({ target: answers.target, hosts }) === answers.supervisors;
       return isSame ? written : editClusterFile(written, yamlPaths.supervisors, answers.supervisors);
@@ -105,7 +104,7 @@ function hasSupervisorCount(text: string): boolean {
   return supervisors?.count !== undefined;
 }
 
-/** If a person has looked at hosts but then chooses this machine, the file does not mention hosts. */
+/** Host settings are omitted if the user entered hosts but then chose this machine. */
 function isRelevant(key: keyof typeof yamlPaths, { target }: Answers): boolean {
   return key === "hosts" || key === "allow" ? target === "ssh" : key !== "home" || target !== "processes";
 }
@@ -126,7 +125,7 @@ function resolveHosts(answers: Answers, { hosts }: ClusterSpec): ClusterSpec["ho
   return parseHosts(answers.hosts, hosts) ?? hosts;
 }
 
-/** Checks whether each answer can be changed alone. YAML can tie values together (`&`, `*`, `<<`). */
+/** Checks that each answer can be edited independently, because YAML can link values (`&`, `*`, `<<`). */
 export async function canEditInPlace({ start, toFileText: write, toSpec: meant }: Draft): Promise<boolean> {
   const others: Omit<Answers, "ending"> = {
     target: start.target === "processes" ? "containers" : "processes",

@@ -7,7 +7,7 @@ import { type Answers, formatServices, noServices, parseServices } from "./answe
 import { formatHosts, parseHosts } from "./host-names.ts";
 import { parseViewers } from "./viewers.ts";
 
-/** The flags by their long names in camel case, as the command line was read. */
+/** The parsed flags, keyed by their long names in camel case. */
 export type Flags = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
 
 /** Returns only the answers whose flags were given. Throws SL-COMMAND-VALUE, or SL-USAGE for flags that conflict. */
@@ -71,7 +71,7 @@ function parseAllowFlag(text: string): string {
   });
 }
 
-/** PowerShell passes such a list to a script with blanks instead of commas. */
+/** Also accepts spaces, which PowerShell substitutes for the commas in a list. */
 function parseWithFlag(text: string): string {
   const names = text.toLowerCase().split(/[, ]+/);
   const entries = parseServices(names.join(","));

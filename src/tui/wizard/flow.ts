@@ -1,20 +1,17 @@
-/**
- * Knows the current question, and where an answer leads: to the next question, back, or to the same question with
- * an error. This code is pure.
- */
+/** The wizard's state machine: an answer advances, goes back, or repeats the question with an error. */
 import { type Answers, mergeAnswers } from "./answers.ts";
 import { getQuestion, isFault, type Question, type QuestionKey, questions } from "./questions.ts";
 import type { WizardTranslator } from "./texts.ts";
 
 export interface Flow {
   readonly answers: Answers;
-  /** The answers that flags have given. The person cannot change them. */
+  /** The answers from command-line flags, which the user cannot change in the wizard. */
   readonly given: Partial<Answers>;
   /** The questions that no flag has answered. */
   readonly asked: readonly QuestionKey[];
   /** An index into `asked`. If it is the length, all questions are answered. */
   readonly at: number;
-  /** Why the last answer was not accepted. Null means that it was. */
+  /** Why the last answer was rejected, or null. */
   readonly fault: string | null;
 }
 
@@ -25,7 +22,7 @@ export function beginFlow(before: Answers, given: Partial<Answers>): Flow {
   return { answers, given, asked: listOpenQuestions(answers, given), at: 0, fault: null };
 }
 
-/** Returns the questions that the answers so far leave open. */
+/** Returns the questions that apply, given the answers so far. */
 function listOpenQuestions(answers: Answers, given: Partial<Answers>): QuestionKey[] {
   return questions
     .filter(({ flags, isAsked }) => !flags.every((flag) => flag in given) && isAsked?.(answers) !== false)

@@ -1,7 +1,7 @@
 /**
- * Logs in to the hosts that the person has typed, and asks what a login needs. It shows the keys of new machines.
- * If a host accepts only a password, it copies the public key there, as the tutorial recommends.
- * It also writes missing host names to the hosts if the person agrees.
+ * Logs in to the entered hosts, prompting for credentials and for unknown host keys. If a host accepts only a password,
+ * it installs the public key there, as the tutorial recommends. With the user's consent, it also adds missing host
+ * names on the hosts.
  */
 import {
   canCreateFolder,
@@ -26,18 +26,18 @@ import type { WizardTranslator } from "./texts.ts";
 type LoginOptions = Required<Pick<SshHostOptions, "askSecret" | "acceptHostKey">>;
 type NewKey = Parameters<LoginOptions["acceptHostKey"]>[0];
 
-/** `left`: the person has gone back. */
+/** `left` means that the user went back to the previous question. */
 export type ConnectResult = "reached" | "left" | { readonly fault: string };
 
 export interface HostsOptions {
   readonly context: ProvisionContext;
   readonly localUser: SshHostOptions["localUser"];
   readonly language: Language;
-  /** Hosts with more details than a person can type. */
+  /** Host details that cannot be entered in the wizard. */
   readonly known: Parameters<typeof parseHosts>[1];
 }
 
-/** Each jump host on the way may also be new. */
+/** The maximum number of connection rounds, because each jump host may also have an unknown key. */
 const roundsMax = 8;
 
 export class HostLogins implements AsyncDisposable {
@@ -53,7 +53,7 @@ export class HostLogins implements AsyncDisposable {
     this.#t = t;
   }
 
-  /** The hosts that were reached last. */
+  /** The hosts of the last successful connection. */
   get hosts(): readonly Host[] {
     return this.#hosts;
   }
@@ -141,7 +141,7 @@ export class HostLogins implements AsyncDisposable {
     return { fault: this.#t("hostFault", { what, why, hint: fix }) };
   }
 
-  /** Closes the connections, since the person must change the answer. */
+  /** Closes the connections, since the user must change the answer. */
   async #closeAndReturn(opened: readonly unknown[], answer: ConnectResult): Promise<ConnectResult> {
     this.#hosts = opened.filter((one): one is Host => one !== null && !isStormLabError(one));
     await this[Symbol.asyncDispose]();
@@ -182,7 +182,7 @@ export class HostLogins implements AsyncDisposable {
     });
   }
 
-  /** All hosts of a classroom have the same password. If it is wrong on one of them, it is asked again. */
+  /** Reuses the password, because classroom hosts usually share one. Prompts again if a host rejects it. */
   async #enter(options: SshHostOptions, bringsKey: boolean): Promise<Host> {
     const askSecret: LoginOptions["askSecret"] = async ({ kind, of, attempt }) => {
       if (kind === "password" && attempt === 1 && this.#password !== null) return this.#password;
@@ -196,12 +196,10 @@ export class HostLogins implements AsyncDisposable {
     return openSshHost({ ...options, askSecret });
   }
 
-  /**
-   * Makes the hosts known to each other. It repeats this until all know all, or until the person goes on without it.
-   */
+  /** Makes the hosts resolve each other's names. Repeats until all do, or until the user skips this step. */
   async #shareHostNames(addresses: readonly string[]): Promise<ConnectResult> {
     const t = this.#t;
-    // A host that is called by its address needs no name, but may get the usual one.
+    // A host that is specified by IP address needs no name, but may get the default one.
     const isNeeded = addresses.some((address) => !isAddress(address));
     const named = this.#hosts.map((host, index) => {
       const address = addresses[index] ?? "";

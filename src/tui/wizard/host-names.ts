@@ -10,10 +10,7 @@ type HostSpec = ClusterSpec["hosts"][number];
 const typed = /^(?:([\w.%+-]+)@)?([\w][\w.-]*)(?::(\d{1,5}))?$/;
 const portMax = 65_535;
 
-/**
- * Returns null if one of them is not a host. `known` are hosts with more details than people can type.
- * A host with the same name keeps these details.
- */
+/** Returns null if any item is invalid. A host keeps the extra details of the `known` host with the same name. */
 export function parseHosts(text: string, known: readonly HostSpec[] = []): HostSpec[] | null {
   const hosts = text
     .split(/[\s,，、;]+/)

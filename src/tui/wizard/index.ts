@@ -6,7 +6,7 @@ export { findFreeName } from "./questions.ts";
 export type { WizardOptions } from "./run-wizard.ts";
 export { getWizardTranslator } from "./texts.ts";
 
-/** Returns null if it was interrupted, and the answers are saved. The code that draws is loaded only now. */
+/** Lazily loads and runs the wizard. If it is interrupted, saves the answers and returns null. */
 export async function runWizard(
   options: import("./run-wizard.ts").WizardOptions,
 ): Promise<import("./answers.ts").Answers | null> {

@@ -1,7 +1,4 @@
-/**
- * Passes keys from the terminal to the prompts. Esc, `?` and Ctrl-C end a prompt before it sees them.
- * Keys that are typed too early wait for their question.
- */
+/** Routes key presses to prompts. Esc, `?` and Ctrl-C are intercepted and close the prompt. Early keys are buffered. */
 import type { EventEmitter } from "node:events";
 import type { Timer, Timers } from "../../runtime/index.ts";
 
@@ -18,7 +15,7 @@ export interface TerminalInput {
 
 /** An arrow key begins with Esc, and its bytes may arrive separately over a slow connection. */
 const escapeMs = 40;
-/** Nobody types more than this ahead. */
+/** The maximum number of buffered key presses. */
 const waitingMax = 256;
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: keys are control characters
@@ -47,10 +44,7 @@ export class KeyRouter {
     input.resume();
   }
 
-  /**
-   * Passes keys to `prompt` as the data of a stream, until one of them ends it.
-   * Enter also ends it, after it was passed on.
-   */
+  /** Emits keys to `prompt` as stream data until a key closes it. Enter is forwarded first, and then closes it. */
   feed(prompt: EventEmitter, end: (how: PromptEnd) => void, kind: "plain" | "secret" = "plain"): void {
     this.#open = { prompt, end, kind };
     // A prompt listens only after it has been drawn.
@@ -63,7 +57,7 @@ export class KeyRouter {
     this.#pump();
   }
 
-  /** Says that the question must be drawn again. */
+  /** Requests a redraw of the question. */
   redraw(): void {
     this.#finish("redraw");
   }
@@ -118,14 +112,14 @@ export class KeyRouter {
 }
 
 const esc = "\u001b";
-/** The second question mark is the one of Chinese keyboards. */
+/** The keys that close a prompt. Chinese keyboards type the full-width question mark. */
 const ends: ReadonlyMap<string, PromptEnd> = new Map([
   [esc, "back"],
   ["?", "help"],
   ["？", "help"],
 ]);
 const ctrlC = "\u0003";
-/** Ctrl-D ends the input. A prompt would close and never answer. */
+/** Ctrl-D signals end of input, which would close a prompt without ever resolving it. */
 const ctrlD = "\u0004";
 /** Ctrl-Z would give the terminal to the shell without restoring it. */
 const ctrlZ = "\u001a";

@@ -27,11 +27,11 @@ export interface ChoicePrompt {
 
 export interface TextPrompt {
   readonly message: string;
-  /** The answer that Enter takes. */
+  /** The default answer. */
   readonly current: string;
-  /** True means that after an error, the text is already typed and can be corrected. */
+  /** Prefills the rejected text after an error, so that the user can correct it. */
   readonly mend: boolean;
-  /** Returns the text before the typed text. It may depend on the typed text. */
+  /** Returns the prefix to show before the user's input. */
   readonly lead: (typed: string) => string;
   readonly tip: string;
 }
@@ -90,7 +90,7 @@ function formatPrompt(promptStyle: PromptStyle, message: string, tip: string): s
   return `${promptStyle.style("ask", message)}\n${tipLines}\n${promptStyle.ascii ? ">" : "❯"}`;
 }
 
-/** Nobody sees the typed text. A question mark is part of it. */
+/** Prompts without echo. A question mark is ordinary input here, not the help key. */
 export function promptSecret(
   keys: KeyRouter,
   promptStyle: PromptStyle,
@@ -108,7 +108,7 @@ export function promptSecret(
   return ask(keys, promptStyle, question, "secret");
 }
 
-/** Breaks the text between words. The terminal would break it inside words. */
+/** Wraps at word boundaries, because the terminal would break lines inside words. */
 function wrapToWidth({ columns }: PromptStyle, text: string): string {
   return wrapText(text, columns).join("\n");
 }
@@ -173,5 +173,5 @@ function buildStyles(promptStyle: PromptStyle) {
   };
 }
 
-/** The spinner never turns, since nothing is waited for while a prompt is open. */
+/** The spinner interval is irrelevant, because prompts never wait for asynchronous work. */
 const spinnerMs = 1000;

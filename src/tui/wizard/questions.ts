@@ -1,6 +1,6 @@
 /**
- * The wizard's questions: the possible answers, what each answer changes, and the flags that do the same.
- * This code is pure, and knows no terminal.
+ * The wizard's questions: the possible answers, what each answer changes, and the flags that do the same. This code is
+ * independent of the terminal.
  */
 
 import { countNodes, needsMoreMachines } from "../../../provision/index.ts";
@@ -36,14 +36,14 @@ export type QuestionKey =
   | "ending";
 
 export interface Choice {
-  /** The answer as a person would type it. */
+  /** The answer as a user would type it. */
   readonly text: string;
   readonly label: string;
   /** An explanation that is shown while the choice is highlighted. */
   readonly note: string;
 }
 
-/** Why an answer is not accepted, in words. */
+/** The message that explains why an answer was rejected. */
 export interface AnswerProblem {
   readonly fault: string;
 }
@@ -52,13 +52,13 @@ export interface Question {
   readonly key: QuestionKey;
   /** The flags of `init`, as keys of the answers. If all of them are given, the question is not asked. */
   readonly flags: readonly (keyof Answers)[];
-  /** Returns whether the question makes sense after these answers. Without this function it always does. */
+  /** Returns whether the question applies, given the earlier answers. Default: always. */
   readonly isAsked?: (answers: Answers) => boolean;
   /** The top-level keys of cluster.yaml that the answer changes. */
   readonly yamlKeys: readonly string[];
-  /** An empty list means that the person types a text. */
+  /** Returns the choices, or an empty list for free-text input. */
   readonly choices: (surroundings: MachineState, answers: Answers, t: WizardTranslator) => readonly Choice[];
-  /** True means that the person may also type a text that is not among the choices. */
+  /** True means that the user may also type a text that is not among the choices. */
   readonly open: boolean;
   readonly getText: (answers: Answers) => string;
   readonly read: (text: string, answers: Answers, t: WizardTranslator) => Answers | AnswerProblem;
@@ -68,13 +68,13 @@ export interface Question {
 export interface MachineState {
   /** The first port of a free block. Null means that none was found. */
   readonly freeBlock: number | null;
-  /** Why the classic ports cannot be used. Null means that they are free. */
+  /** Why the default ports cannot be used. Null means that they are free. */
   readonly classicFault: string | null;
-  /** Why hosts and containers cannot get the program. Null means that they can. */
+  /** Why storm-lab cannot be installed on hosts or containers, or null if it can. */
   readonly programFault: string | null;
   /** The folders that can be created on every host, best first. */
   readonly homes: readonly string[];
-  /** True means that the cluster already exists on this machine. The files of the cluster change when it is started. */
+  /** True if the cluster already exists on this machine, so that starting it updates its files. */
   readonly clusterExists: boolean;
 }
 
@@ -222,7 +222,7 @@ const portsQuestion: Question = {
   },
 };
 
-/** Each is a list of what runs, or `none`. */
+/** The choices for optional daemons and services. */
 const extras = ["drpc ui", "ui", "drpc", "none", "drpc ui kafka redis", "drpc ui kafka redis mysql"];
 const extraTitles: Readonly<Record<string, string>> = { drpc: "DRPC", ui: "UI", ...serviceTitles };
 
@@ -255,7 +255,7 @@ function formatExtras({ drpc, ui, with: services }: Answers): string {
 function withExtras(text: string, answers: Answers): Answers {
   const names = text.split(" ");
   const count = (name: string) => (names.includes(name) ? 1 : 0);
-  // The user's own servers stay, whatever is chosen.
+  // Keep the user's own servers, regardless of the choice.
   const external = listExternalServers(parseServices(answers.with));
   const managed = names.filter(isService).filter((name) => !hasService(external, name));
   return { ...answers, drpc: count("drpc"), ui: count("ui"), with: formatServices([...managed, ...external]) };
@@ -321,7 +321,7 @@ export function getQuestion(key: QuestionKey): Question {
   return questions.find((question) => question.key === key) ?? targetQuestion;
 }
 
-/** Returns the answer as it is shown later. */
+/** Formats an answer for the summary. */
 export function formatAnswer(key: QuestionKey, answers: Answers, t: WizardTranslator): string {
   if (key === "target") return t(targetLabels[answers.target]);
   if (key === "sizes") return formatSizesLabel(answers, t);

@@ -37,7 +37,7 @@ export interface WizardOptions {
   readonly onResize: (listener: () => void) => () => void;
   readonly machine: MachineLimits;
   readonly draft: Draft;
-  /** The answers that flags have given. */
+  /** The answers from command-line flags. */
   readonly given: Partial<Answers>;
   /** True means that the cluster of the edited file exists on this machine. */
   readonly clusterExists: boolean;
@@ -45,7 +45,7 @@ export interface WizardOptions {
   readonly localUser: HostsOptions["localUser"];
 }
 
-/** Returns null if it was interrupted, and the answers are saved. */
+/** Runs the wizard. If it is interrupted, saves the answers and returns null. */
 export async function runWizard(options: WizardOptions): Promise<Answers | null> {
   const { context, input, terminal, interrupted } = options;
   const t = getWizardTranslator(options.language, options.ascii);
@@ -68,7 +68,7 @@ export async function runWizard(options: WizardOptions): Promise<Answers | null>
   }
 }
 
-/** The choice to type an answer instead. */
+/** The choice that switches to free-text input. */
 const other = "other";
 
 class Wizard implements AsyncDisposable {
@@ -80,7 +80,7 @@ class Wizard implements AsyncDisposable {
   #helps = false;
   /** The typed text that was not accepted. */
   #typed: string | null = null;
-  /** True means that the person types an answer instead of choosing one. */
+  /** True means that the user types an answer instead of choosing one. */
   #types = false;
   /** The highlighted choice, for when the question is drawn again. Null means that the question is new. */
   #pointed: string | null = null;
@@ -133,7 +133,7 @@ class Wizard implements AsyncDisposable {
     return this.#flow.answers;
   }
 
-  /** If a flag has chosen containers and no engine answers, the person is asked for the target after all. */
+  /** Asks for the target anyway if a flag selected containers but no container engine responds. */
   async #checkGivenTarget(): Promise<void> {
     const { answers, given } = this.#flow;
     const { target, ...others } = given;
@@ -142,7 +142,7 @@ class Wizard implements AsyncDisposable {
     if (fault !== null) this.#flow = { ...beginFlow(answers, others), fault };
   }
 
-  /** If the hosts of a flag cannot be reached, the person is asked for hosts after all. */
+  /** Asks for the hosts anyway if those from the flags are unreachable. */
   async #reachGiven(): Promise<void> {
     const { answers, given } = this.#flow;
     const { hosts, ...others } = given;
@@ -171,7 +171,7 @@ class Wizard implements AsyncDisposable {
     this.#types = types;
   }
 
-  /** Goes on to `next`, unless the person goes back. */
+  /** Offers any running servers, and then advances to `next` unless the user goes back. */
   async #offerServers(next: Flow): Promise<void> {
     const { context, draft } = this.#options;
     const { hosts } = this.#logins;
@@ -188,10 +188,7 @@ class Wizard implements AsyncDisposable {
     if (answers !== null) this.#flow = { ...next, answers };
   }
 
-  /**
-   * Returns why the answer does not work now. An empty text means that the person has gone back.
-   * Returns null if it works.
-   */
+  /** Validates an answer. Returns null if it works, "" if the user went back, and otherwise the error message. */
   async #tryAnswer({ key }: Question, answers: Answers): Promise<string | null> {
     const { context, language } = this.#options;
     // A file that is only printed or saved may be for another machine.
@@ -209,7 +206,7 @@ class Wizard implements AsyncDisposable {
     return checkAnswer(context, this.#logins.hosts, key, answers, this.#t);
   }
 
-  /** Finds out what the choices of a question depend on. */
+  /** Collects the machine state that a question's choices depend on. */
   async #inspectMachine({ key }: Question): Promise<void> {
     const { context } = this.#options;
     if (key === "target")
@@ -285,7 +282,7 @@ class Wizard implements AsyncDisposable {
     });
   }
 
-  /** Lets the person type an answer. Esc returns to the choices. */
+  /** Lets the user type an answer. Esc returns to the choices. */
   async #askTyped(question: Question): Promise<PromptResult> {
     this.#types = true;
     const message = { sizes: "sizesTyped", home: "homeTyped", allow: "allowTyped" } as const;
@@ -316,7 +313,7 @@ class Wizard implements AsyncDisposable {
     return answers;
   }
 
-  /** Returns null if it was interrupted. */
+  /** Asks whether to resume the saved answers. Returns null if interrupted. */
   async #askResume(): Promise<boolean | null> {
     const t = this.#t;
     const answer = await this.#subPrompt.choose({
@@ -330,7 +327,7 @@ class Wizard implements AsyncDisposable {
     return answer === null ? null : answer === "yes";
   }
 
-  /** Gives the saved answers again, up to the first one that is no longer accepted. */
+  /** Replays the saved answers, up to the first one that is no longer accepted. */
   async #replay(kept: SavedAnswers): Promise<void> {
     const texts = new Map(kept);
     for (;;) {

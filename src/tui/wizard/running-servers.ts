@@ -19,8 +19,8 @@ import type { SubPrompt, SubPromptQuestion } from "./sub-prompt.ts";
 import type { WizardTranslator } from "./texts.ts";
 
 /**
- * Looks at the usual ports of this machine, or of the `hosts` that were reached. It leaves out the `managed` services,
- * which a cluster runs, and those that already have an address.
+ * Probes the default ports on this machine or on `hosts`. Skips `managed` services, which a cluster runs, and services
+ * that already have an address.
  */
 export async function findRunningServers(
   runtime: Runtime,
@@ -43,7 +43,7 @@ export async function findRunningServers(
   });
 }
 
-/** Tries the login from node1. False means that it works, or that it cannot be tried from here. */
+/** Tests the credentials from node1. Returns false if they work or cannot be tested. */
 export async function isLoginFailing(
   runtime: Runtime,
   target: Answers["target"],
@@ -70,7 +70,7 @@ type LoginCheck = (server: ExternalServer) => Promise<boolean>;
 
 /**
  * Returns the answers with the accepted servers. A server that the answers already have can be kept, removed, or given
- * another password. Null means that the person has gone back.
+ * another password. Null means that the user has gone back.
  */
 export async function offerServers(
   prompt: Prompt,
@@ -117,7 +117,7 @@ function buildServerQuestion(
   return { message: t("serverAsk", values), choices: hasService(entries, name) ? [yes, no] : [no, yes] };
 }
 
-/** Returns the server with the typed password. Null means that the person has gone back. */
+/** Returns the server with the typed password. Null means that the user has gone back. */
 async function askLogin(
   prompt: Prompt,
   { password: _, ...server }: ExternalServer,

@@ -6,8 +6,7 @@ import { readTextIfExists } from "../../runtime/index.ts";
 export type SavedAnswers = ReadonlyArray<readonly [question: string, text: string]>;
 
 /**
- * `file` is the file that is edited. Null means a new file. An empty result means that there are no answers,
- * or none that this version understands.
+ * Reads the saved answers for `file` (null for a new file). Returns none if they are missing or in an unknown format.
  */
 export async function readKept({ runtime, home }: ProvisionContext, file: string | null): Promise<SavedAnswers> {
   const text = await readTextIfExists(runtime.fs, getAnswersPath(home));

@@ -47,7 +47,7 @@ export class Screen {
     this.#fit();
   }
 
-  /** True means that a new size of the terminal changes the picture. Output line by line is never drawn again. */
+  /** True if resizing the terminal requires a redraw. Line-by-line output is never redrawn. */
   get dependsOnSize(): boolean {
     return this.#wide || isWide(this.#terminal);
   }
@@ -171,7 +171,7 @@ const esc = "\u001b";
 const wideColumns = 100;
 const wideRows = 24;
 const gutter = 2;
-/** Enough rows for cluster.yaml, the resources that it needs, and the command. */
+/** Enough rows for cluster.yaml, the resource estimate, and the command. */
 const paneRows = 30;
 const nameColumns = 8;
 const answerIndent = nameColumns + 2;

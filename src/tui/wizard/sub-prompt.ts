@@ -1,7 +1,4 @@
-/**
- * Asks additional questions about what the wizard has found.
- * They belong to no line of cluster.yaml, and their answers are not saved.
- */
+/** Asks follow-up questions about what the wizard detected. Their answers are neither in cluster.yaml nor saved. */
 import type { Answers } from "./answers.ts";
 import type { KeyRouter } from "./key-router.ts";
 import { choose, type PromptResult, promptSecret } from "./prompts.ts";
@@ -14,11 +11,11 @@ export interface SubPromptQuestion {
   readonly choices: readonly Choice[];
   /** Lines above the question that explain it. */
   readonly notes?: readonly string[];
-  /** A text that the key `?` adds. */
+  /** Additional text that the `?` key shows. */
   readonly help?: string;
 }
 
-/** The text above the question that has led to this one. */
+/** The heading of the parent question. */
 export interface Heading {
   readonly title: string;
   readonly answered: readonly Question[];
@@ -43,10 +40,7 @@ export class SubPrompt {
     this.#above = above;
   }
 
-  /**
-   * Returns the text of the chosen answer. Returns null if the person has gone back or has interrupted it.
-   * Enter takes the first choice.
-   */
+  /** Returns the selected choice, or null if the user goes back or interrupts. The first choice is the default. */
   async choose({ message, choices, notes = [], help }: SubPromptQuestion): Promise<string | null> {
     let shownNotes = notes;
     let current = choices[0]?.text ?? "";
@@ -68,7 +62,7 @@ export class SubPrompt {
     );
   }
 
-  /** Null means that nothing was typed. `fault` says why the question is repeated. */
+  /** Returns null for empty input. `fault` is the error from the previous attempt. */
   async askSecret(message: string, fault: string | null): Promise<string | null> {
     const tip = this.#t("keysSecret");
     const text = await this.#ask(
@@ -80,7 +74,7 @@ export class SubPrompt {
     return text === "" ? null : text;
   }
 
-  /** Says what the wizard is doing while the person waits. */
+  /** Shows a progress message. */
   showStatus(text: string): void {
     this.#draw([text]);
   }

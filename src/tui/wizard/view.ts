@@ -1,4 +1,4 @@
-/** Makes the lines that the wizard shows next to its questions. This code is pure. */
+/** Renders the lines that the wizard shows next to its questions. This code is pure. */
 
 import { hideServicePasswords } from "../../../provision/index.ts";
 import { displayWidth, padEnd, truncateLine, wrapText } from "../../platform/i18n/index.ts";
@@ -9,11 +9,11 @@ import type { WizardTranslator } from "./texts.ts";
 
 export interface PaneLine {
   readonly text: string;
-  /** True means that the current question decides this line. */
+  /** True if the current question affects this line. */
   readonly marked: boolean;
 }
 
-/** Shows cluster.yaml without its comments, the command that makes it, and the resources that it needs. */
+/** Renders cluster.yaml without comments, the equivalent command, and the cluster's resource needs. */
 export function renderPaneLines(
   draft: Draft,
   answers: Answers,

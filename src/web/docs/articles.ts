@@ -1,6 +1,4 @@
-/**
- * Renders what stands in the middle of the window: a page, a source file, a folder, or the results of a search. Pure.
- */
+/** Renders the main content area: a page, a source file, a folder or search results. */
 
 import { basename, extname } from "../../platform/base/paths.ts";
 import { createTranslator, type Language } from "../../platform/i18n/index.ts";
@@ -13,7 +11,7 @@ import { formatUrl, getPageLanguage } from "./page-paths.ts";
 import { type SearchHit, selectSearchLanguage } from "./search.ts";
 import { texts } from "./texts.ts";
 
-/** A result shows about two lines of its section, and a few words before the first match. Both in characters. */
+/** The length of a search excerpt (about two lines), and of its context before the first match, in characters. */
 const excerptLength = 200;
 const excerptLead = 40;
 

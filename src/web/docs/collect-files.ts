@@ -33,10 +33,7 @@ async function listFolderFiles(fs: FileSystem, root: string, folder: string): Pr
   return paths.filter((_, index) => stats[index]?.kind === "file");
 }
 
-/**
- * Patterns find the links, because parsing all pages would delay the start.
- * A false match only names a file that does not exist.
- */
+/** Finds links with regular expressions, because parsing all pages would slow startup. False matches are harmless. */
 function listLinkedPaths(page: string, bytes: Uint8Array): string[] {
   const text = new TextDecoder().decode(bytes);
   const links = [...text.matchAll(/\]\(([\w./-]+)[#)\s]/g)].flatMap(

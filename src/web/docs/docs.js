@@ -2,7 +2,7 @@
 
 const root = document.documentElement;
 const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
-/** The server takes another port at each start. A cookie belongs to all ports of a host, and localStorage does not. */
+/** Uses a cookie because the server's port changes at each start, and localStorage is separate for each port. */
 const schemeCookie = "storm-lab-docs-scheme";
 const cookieSecs = 365 * 24 * 3600;
 const typingPauseMs = 150;
@@ -39,7 +39,7 @@ function enableSchemeSwitch(button) {
 function addCopyButton(block) {
   const button = document.querySelector("#copy-button").content.firstElementChild.cloneNode(true);
   const label = button.textContent;
-  // The button stands outside the block, so it stays in place when a long line is scrolled.
+  // The button is outside the block, so it stays in place when a long line is scrolled.
   const frame = document.createElement("div");
   frame.className = "copyable";
   block.replaceWith(frame);
@@ -65,7 +65,7 @@ function enableSuggestions(form) {
   const update = async () => {
     const query = input.value.trim();
     const found = query === "" ? null : await fetchSuggestions(form.action, query);
-    // The answer to an earlier query may come late.
+    // Ignore a late response to an earlier query.
     if (query !== input.value.trim()) return;
     panel.replaceChildren(found ?? "");
     panel.hidden = found === null;
@@ -85,10 +85,7 @@ function enableSuggestions(form) {
   });
 }
 
-/**
- * Returns the first results of the search's own page, or its note that there are none.
- * Returns null if the server has ended.
- */
+/** Returns the top results from the search page, or its "no results" note. Returns null if the server is down. */
 async function fetchSuggestions(searchUrl, query) {
   const html = await fetch(`${searchUrl}?${new URLSearchParams({ q: query })}`).then(
     (response) => response.text(),

@@ -1,7 +1,4 @@
-/**
- * Holds the files of the web site, and knows which page a reader gets in each language.
- * A page is parsed when it is first needed.
- */
+/** Holds the site's files, and selects each page's translation. Pages are parsed lazily. */
 import { must } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
@@ -47,8 +44,7 @@ export class Documents {
   }
 
   /**
-   * Returns the file or folder that is shown for `path`. A folder with a README shows that.
-   * Returns null if there is nothing.
+   * Resolves `path` to the file or folder to show, using a folder's README if it has one. Returns null if not found.
    */
   findPath(path: string): string | null {
     const file = [path, `${path}/README.md`].find((candidate) => this.files.has(candidate));
@@ -73,7 +69,7 @@ export class Documents {
   }
 
   #formatLinkUrl({ path, anchor }: LinkTarget, language: Language): string {
-    // GitHub marks a range of lines. Here the link leads to its first line.
+    // GitHub highlights a range of lines. This site links to the first line of the range.
     if (!isPage(path)) return formatUrl(language, { path, anchor: anchor.replace(/-L\d+$/, "") });
     const shown = this.selectTranslation(path, language);
     if (shown === path || anchor === "") return formatUrl(language, { path, anchor });
@@ -82,7 +78,7 @@ export class Documents {
     return formatUrl(language, { path, anchor: translated });
   }
 
-  /** A translation has the headings of its original in the same order. Returns undefined if this one has not. */
+  /** Maps an anchor to the heading at the same position in a translation. Returns undefined if the headings differ. */
   #translateAnchor(anchor: string, from: string, to: string): string | undefined {
     const original = this.getPage(from).sections;
     const translated = this.getPage(to).sections;

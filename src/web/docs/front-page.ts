@@ -1,4 +1,7 @@
-/** Renders the front page: what storm-lab is, the first command, and a way in for each kind of reader. Pure. */
+/**
+ * Renders the front page: what storm-lab is, the first command, and a starting point for each audience. This code is
+ * pure.
+ */
 
 import { type Catalogue, createTranslator, type Language, type Text } from "../../platform/i18n/index.ts";
 import { escapeHtml } from "./escape-html.ts";

@@ -1,4 +1,4 @@
-/** Colours code. Only this file uses sugar-high. */
+/** Highlights syntax. Only this file uses sugar-high. */
 import { highlight } from "sugar-high";
 import { lang } from "sugar-high/lang";
 import { escapeHtml } from "./escape-html.ts";

@@ -1,4 +1,4 @@
-/** Puts the header and the navigation around an article. A page can be read without its script. Pure. */
+/** Wraps an article in the header and navigation. Pages are readable without JavaScript. */
 
 import { createTranslator, type Language } from "../../platform/i18n/index.ts";
 import { escapeHtml } from "./escape-html.ts";
@@ -16,7 +16,7 @@ export interface Article {
 
 export interface PageRequest {
   readonly language: Language;
-  /** The path of the English page, of another file, or `search`. That of the front page is empty. */
+  /** The path of the English page, of another file, or `search`. Empty for the front page. */
   readonly path: string;
   /** The words in the search field. */
   readonly query: string;
@@ -56,7 +56,7 @@ function renderHeader({ language, path, query }: PageRequest): string {
 <button class="scheme">${t("dark")}</button></header>`;
 }
 
-/** Only the group of the page is open, so the page's own entry is in view. */
+/** Expands only the current page's group, so that its entry is visible. */
 function renderNavigation(request: PageRequest, navigation: readonly NavigationGroup[]): string {
   const t = createTranslator(texts, request.language);
   const open = navigation.find(({ entries }) => hasPage(entries, request.path)) ?? navigation[0];

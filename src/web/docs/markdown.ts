@@ -18,7 +18,7 @@ export interface Section {
   /** 1 for the title, up to 6. */
   readonly depth: number;
   readonly anchor: string;
-  /** Without markup, and without paragraphs that are only a link. */
+  /** The section's plain text, without paragraphs that consist only of a link. */
   readonly text: string;
   readonly links: readonly { readonly href: string; readonly text: string }[];
 }
@@ -28,13 +28,13 @@ export interface LinkResolver {
   resolveLink(href: string): string | null;
   /** Returns the URL of the file that a piece of code names. Returns null if it names none. */
   resolveCode(code: string): string | null;
-  /** Returns true if the link leads to this page in the other language. */
+  /** Returns true if the link points to this page in the other language. */
   isTranslation(href: string): boolean;
 }
 
-/** Any other text in angle brackets is shown, such as `<name>`. */
+/** The HTML tags that are passed through. Other text in angle brackets, such as `<name>`, is shown literally. */
 const allowedHtml = /^\s*<(!--|\/?(a|br|details|summary|kbd|sub|sup)[\s/>])/;
-/** Chinese has no spaces, so the end of a line in the source must not become one. */
+/** Matches line breaks within Chinese text, which must not be rendered as spaces. */
 const chineseLineBreak = /(?<=[\p{sc=Han}，。：；、）])\n(?=[\p{sc=Han}（])/gu;
 
 export function parsePage(markdown: string): Page {
@@ -71,7 +71,7 @@ export function renderMarkdown(markdown: string, resolver: LinkResolver): string
     if (token.tokens.length === 3 && image?.type === "image" && caption?.type === "em")
       return `<figure><div tabindex="0">${renderInline([image])}</div><figcaption>${renderInline(caption.tokens)}</figcaption></figure>\n`;
     const href = findOnlyLink(token);
-    // The header has a switch for the language.
+    // Omit the link to the translation, because the header has a language switch.
     return href !== undefined && resolver.isTranslation(href) ? "" : `<p>${renderInline(token.tokens)}</p>\n`;
   };
   renderer.link = ({ href, tokens }) => {

@@ -1,7 +1,6 @@
 /**
- * Builds the navigation from docs/README.md: each of its sections is a group, and each link an entry.
- * Below `NAME.md` or `NAME/README.md` stand the pages in the folder `NAME`, in the order of their names.
- * So a new chapter needs no entry anywhere.
+ * Builds the navigation from docs/README.md: each of its sections is a group, and each link an entry. The pages in the
+ * folder `NAME` are nested under `NAME.md` or `NAME/README.md`, sorted by name, so a new chapter appears automatically.
  */
 import { basename } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
@@ -39,7 +38,7 @@ export function listNavigationPaths(documents: Documents, language: Language): s
   return flattenEntries(buildNavigation(documents, language).flatMap(({ entries }) => entries)).map(({ path }) => path);
 }
 
-/** Returns the entries and all below them, in the order of reading. */
+/** Returns the entries and their descendants, in reading order. */
 export function flattenEntries(entries: readonly NavigationEntry[]): NavigationEntry[] {
   return entries.flatMap((entry) => [entry, ...flattenEntries(entry.children)]);
 }

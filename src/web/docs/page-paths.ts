@@ -1,18 +1,18 @@
 /**
- * The rules for the paths of documents.
- * Each path starts at the root of the repository, such as `docs/book/03-acking.md`. Pure.
+ * The rules for the paths of documents. Each path starts at the root of the repository, such as
+ * `docs/book/03-acking.md`. This code is pure.
  */
 import { dirname, join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 
-/** This page lists all others. The navigation is made from it. */
+/** The table of contents, from which the navigation is built. */
 export const contentsPath = "docs/README.md";
 export const stylesheetPath = "src/web/docs/docs.css";
 export const scriptPath = "src/web/docs/docs.js";
 
 export interface LinkTarget {
   readonly path: string;
-  /** Without `#`. An empty string means that the link leads to the top. */
+  /** The fragment without `#`, or "" for the top of the page. */
   readonly anchor: string;
 }
 
@@ -24,10 +24,7 @@ export function getPageLanguage(path: string): Language {
   return /[./]zh\.md$/.test(path) ? "zh" : "en";
 }
 
-/**
- * Returns where the page would be in `language`.
- * A document is `NAME.md` and `NAME.zh.md`; a lab is `en.md` and `zh.md`.
- */
+/** Returns the page's path in `language`. A document is `NAME.md` and `NAME.zh.md`; a lab is `en.md` and `zh.md`. */
 export function translatePath(path: string, language: Language): string {
   if (!isPage(path)) return path;
   if (/^labs\/.*[./](en|zh)\.md$/.test(path) && !path.includes("README"))
@@ -35,7 +32,7 @@ export function translatePath(path: string, language: Language): string {
   return path.replace(/(\.zh)?\.md$/, language === "zh" ? ".zh.md" : ".md");
 }
 
-/** `href` is a link in the page `from`. Returns null if it leads out of the repository. */
+/** `href` is a link in the page `from`. Returns null if it points outside the repository. */
 export function parseLink(from: string, href: string): LinkTarget | null {
   if (/^([a-z][a-z+.-]*:|\/)/i.test(href)) return null;
   const [file = "", anchor = ""] = href.split("#").map(decodeUrlPart);
@@ -53,7 +50,7 @@ export function formatUrl(language: Language, { path, anchor }: LinkTarget): str
   return encodeURI(`/${language}/${translatePath(path, "en")}${anchor === "" ? "" : `#${anchor}`}`);
 }
 
-/** Text that is no valid percent-encoding stays as it is. */
+/** Invalid percent-encoding is returned unchanged. */
 export function decodeUrlPart(text: string): string {
   try {
     return decodeURIComponent(text);

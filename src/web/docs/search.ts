@@ -18,14 +18,14 @@ export interface SearchHit extends LinkTarget {
 type IndexedSection = Omit<SearchHit, "terms">;
 
 const hitsMax = 30;
-/** Otherwise one long page of reference fills the list. */
+/** Limits the hits per page, so that one long reference page cannot fill the list. */
 const hitsPerPageMax = 3;
-/** Pages that explain come before those that list or record. Other pages have the weight 1. */
+/** Ranks explanatory pages above references and records. The default weight is 1. */
 const pageWeights: readonly (readonly [RegExp, number])[] = [
   [/^docs\/(book|topologies)/, 1.6],
   [/^docs\/(api|design|errors|soak)|^(bench|CHANGELOG)/, 0.4],
 ];
-/** The further weight of the chapter that explains a concept of the query. */
+/** The boost for the chapter that explains a concept in the query. */
 const chapterWeight = 5;
 const errorCodePattern = /\bSL-[A-Z]/i;
 
@@ -45,7 +45,7 @@ export class SearchIndex {
     this.#index.addAll(this.#sections);
   }
 
-  /** Returns the best sections first. Those with all words of the query stand before those with some of them. */
+  /** Returns the best sections first. Sections that match all query words rank above partial matches. */
   search(query: string): SearchHit[] {
     // A Chinese keyboard may type Latin letters in their full-width forms.
     const parts = splitAtSynonyms(query.normalize("NFKC")).filter(({ text }) => splitWords(text).length > 0);
@@ -82,16 +82,15 @@ export class SearchIndex {
 }
 
 /**
- * A page of a lower rank comes first, whatever its score. A query that is only a concept leads to its chapter.
- * The text of an error code is so short that any word scores high in it, so the codes stand last,
- * unless the reader has typed one.
+ * Returns a rank that takes precedence over the score; lower is better. A query for a concept puts its chapter first.
+ * Error codes come last unless the query is a code, because their short texts get inflated scores.
  */
 function rankPage(path: string, parts: readonly QueryPart[], isCode: boolean): number {
   if (path === "docs/errors.md") return isCode ? -1 : 1;
   return parts.length === 1 && isChapterOf(parts, path) ? -1 : 0;
 }
 
-/** A synonym finds itself, or its term. */
+/** Expands a synonym to match both itself and the concept's main term. */
 function toQuery({ text, concept }: QueryPart): Query {
   if (concept === undefined) return text;
   return {
@@ -116,17 +115,13 @@ export function selectSearchLanguage(query: string, language: Language): Languag
 }
 
 /**
- * Chinese has no spaces, so each two neighbouring characters are a term. That needs no dictionary.
- * Source: Lucene's CJKBigramFilter.
+ * Splits Chinese, which has no spaces, into bigrams, so that no dictionary is needed. Source: Lucene's CJKBigramFilter.
  */
 function tokenizeQuery(query: string): string[] {
   return splitWords(query).flatMap((word) => (isChinese(word) && word.length > 1 ? listBigrams(word) : [word]));
 }
 
-/**
- * A text has more terms than a query: the parts of `fieldsGrouping`, and the last Chinese character,
- * with which no pair begins.
- */
+/** Like `tokenizeQuery`, but also indexes the parts of camel-case names, and the last character of Chinese text. */
 function tokenizeText(text: string): string[] {
   return splitWords(text).flatMap((word) => {
     if (isChinese(word)) return [...listBigrams(word), word.slice(-1)];

@@ -31,7 +31,7 @@ import {
 import { SearchIndex, selectSearchLanguage } from "./search.ts";
 
 export interface DocumentServerOptions {
-  /** 0: any free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   /** The language for a URL that names none. */
   readonly language: Language;
@@ -39,14 +39,11 @@ export interface DocumentServerOptions {
 
 const connectionsMax = 100;
 const queryLengthMax = 200;
-/**
- * The browser may run no script that stands in a page, and load nothing from elsewhere.
- * Source: Content Security Policy Level 3.
- */
+/** Forbids inline scripts and external resources. Source: Content Security Policy Level 3. */
 const policy =
   "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; " +
   "form-action 'self'; base-uri 'none'";
-/** These files are sent as they are. Any other is shown as source. */
+/** The file types that are served raw. All others are rendered as source code. */
 const contentTypes = new Map([
   [".css", "text/css;charset=utf-8"],
   [".png", "image/png"],
@@ -81,9 +78,8 @@ export function serveDocuments(
 }
 
 /**
- * Returns the path of the URL for what a user has typed, such as `book/03-acking`, `docs/install.md#on-windows`
- * or `acking`. An empty name means the front page. Words that name no page lead to the search.
- * Throws SL-DOCS-PAGE for a path that does not exist.
+ * Resolves a name such as `book/03-acking`, `docs/install.md#on-windows` or `acking` to a URL path. An empty name gives
+ * the front page, and unknown words give a search. Throws SL-DOCS-PAGE for a path that does not exist.
  */
 export function findPageUrl(documents: Documents, name: string, language: Language): string {
   if (name === "") return `/${language}/`;
@@ -97,7 +93,7 @@ export function findPageUrl(documents: Documents, name: string, language: Langua
   return url === null || getPageLanguage(path) === "zh" ? formatUrl(getPageLanguage(path), { path, anchor }) : url;
 }
 
-/** An exact path comes first. The name of a page may have any case, and may lack its folder and its number. */
+/** Prefers an exact path. Otherwise matches page names case-insensitively, with optional folder and number. */
 function findNamedPath(documents: Documents, name: string): string | undefined {
   const exact = [`docs/${name}.md`, `docs/${name}`, `${name}.md`, name].flatMap(
     (path) => documents.findPath(path) ?? [],
@@ -122,7 +118,7 @@ class Router {
   }
 
   respond(target: string): HttpResponse | HttpBytes {
-    // The parser would take the `x` of `//x` for a host.
+    // Collapse leading slashes, or the URL parser would treat the `x` in `//x` as a host.
     const { pathname, searchParams } = new URL(target.replace(/^\/+/, "/"), "http://localhost");
     const segments = decodeUrlPart(pathname)
       .split("/")

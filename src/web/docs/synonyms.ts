@@ -1,12 +1,12 @@
 /**
- * The usual Chinese words for Storm's concepts. The Chinese pages keep many of these terms in English,
- * so the search needs both. Pure.
+ * The usual Chinese words for Storm's concepts. The Chinese pages keep many of these terms in English, so the search
+ * needs both. This code is pure.
  */
 
 export interface Concept {
   /** The term as the pages write it. */
   readonly term: string;
-  /** The number of the chapter of the book that explains it. */
+  /** The number of the book chapter that explains the concept. */
   readonly chapter: number;
   readonly synonyms: readonly string[];
 }
@@ -58,11 +58,11 @@ const synonymPattern = new RegExp(`(${longestFirst.join("|")})`);
 
 export interface QueryPart {
   readonly text: string;
-  /** Undefined means that the text is no synonym. */
+  /** Undefined means that the text is not a synonym. */
   readonly concept: Concept | undefined;
 }
 
-/** Cuts a query before and after each synonym. */
+/** Splits a query before and after each synonym. */
 export function splitAtSynonyms(query: string): QueryPart[] {
   return query.split(synonymPattern).map((text) => ({ text, concept: conceptsBySynonym.get(text) }));
 }

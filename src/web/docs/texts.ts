@@ -1,4 +1,4 @@
-/** The texts around the pages. */
+/** The interface texts of the documentation site. */
 import type { Catalogue } from "../../platform/i18n/index.ts";
 
 export const texts = {

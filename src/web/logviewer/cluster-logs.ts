@@ -14,7 +14,7 @@ export interface LogSources {
 
 export interface LogListing {
   readonly logs: readonly LogFile[];
-  /** The hosts whose logs are missing, because they could not be asked. */
+  /** The hosts whose logs are missing, because they were unreachable. */
   readonly unreachable: readonly string[];
 }
 
@@ -22,7 +22,7 @@ export interface FoundLog extends Pick<LogFile, "host" | "name" | "size"> {
   open(): Promise<LogHandle>;
 }
 
-/** A node could not be asked, so nobody knows whether it has a log. */
+/** Thrown when a node is unreachable, so that it is unknown whether the log exists. */
 export class UnreachableNodeError extends Error {
   constructor(host: string, cause?: unknown) {
     const reason = cause === undefined ? "" : ` (${getErrorMessage(cause)})`;
@@ -57,7 +57,7 @@ export class ClusterLogs {
     return { logs: logs.filter(({ host }) => onlyHost === null || host === onlyHost), unreachable: unreachable.sort() };
   }
 
-  /** Returns null if no node has the log. Rejects with `UnreachableNodeError` if it may be on a silent node. */
+  /** Returns null if no node has the log. Rejects with `UnreachableNodeError` if it may be on an unreachable node. */
   async find(name: string, isDaemon: boolean, onlyHost: string | null): Promise<FoundLog | null> {
     const own = await this.#locator.find(name, isDaemon, onlyHost);
     if (own !== null) return { ...own, name, open: () => this.#runtime.fs.open(own.path, "read") };

@@ -7,22 +7,16 @@ import { createGunzip, type Gunzip } from "node:zlib";
 import type { FileHandle } from "../../runtime/index.ts";
 
 export interface LogBytes extends AsyncDisposable {
-  /**
-   * For a compressed log, the size at its end, as in Storm:
-   * modulo 2³², and only of the last part when several were joined.
-   */
+  /** The text size. For gzip it is read from the trailer, as in Storm: modulo 2³², and only for the last member. */
   readonly size: number;
-  /**
-   * Returns fewer bytes at the end. A compressed log is read again from its start when `position` is far
-   * before an earlier one.
-   */
+  /** May return fewer bytes at the end of the log. Seeking far backwards decompresses the log again from its start. */
   read(position: number, length: number): Promise<Buffer>;
 }
 
-/** An open file, here or on another machine. */
+/** An open file, local or remote. */
 export type LogHandle = Pick<FileHandle, "read" | "size" | "close">;
 
-/** The result owns `file`. The name tells whether it is compressed. */
+/** Takes ownership of `file`. The extension of `name` determines whether it is compressed. */
 export async function openLog(file: LogHandle, name: string): Promise<LogBytes> {
   try {
     return name.endsWith(".gz")
@@ -35,7 +29,7 @@ export async function openLog(file: LogHandle, name: string): Promise<LogBytes> 
 }
 
 const chunkBytes = 64 * 1024;
-/** A search reads back less than this, for the text around a match. */
+/** The amount of text kept for backward reads. A search needs less than this for a match's context. */
 const lookBackBytes = 4 * 1024;
 /** Every gzip file ends with the length of its text (RFC 1952, ISIZE). */
 const sizeBytes = 4;
@@ -136,7 +130,7 @@ async function feed(file: LogHandle, gunzip: Gunzip): Promise<void> {
   }
 }
 
-/** Also resolves when nothing will drain it any more. */
+/** Also resolves if the stream is closed, and so will never drain. */
 function waitForDrain(gunzip: Gunzip): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   const onDone = (): void => {

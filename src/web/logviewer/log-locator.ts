@@ -1,17 +1,16 @@
 /**
- * Finds logs by name: `<topology id>/<port>/worker.log` and similar files under a node's workers-artifacts,
- * and daemons' logs in a node's log folder. A name never leads outside of these folders, even through a link
- * that a worker has made.
+ * Finds logs by name: `<topology id>/<port>/worker.log` and similar files under a node's workers-artifacts, and
+ * daemons' logs in a node's log folder. A name never resolves outside these folders, even through a symbolic link.
  */
 import { pushAll } from "../../platform/base/index.ts";
 import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 
-/** A node's folders of logs, by its host name in the UI. */
+/** The log folders of each node, keyed by its host name in the UI. */
 export type LogFolders = Readonly<Record<string, readonly string[]>>;
 
 export interface LogFile {
   readonly host: string;
-  /** The name by which a client requests it. */
+  /** The name by which clients request the log. */
   readonly name: string;
   readonly isDaemon: boolean;
   readonly size: number;
@@ -25,7 +24,7 @@ export interface LogLocation {
 }
 
 const artifacts = "workers-artifacts";
-/** File systems know no longer names. They would report an error, not a missing file. */
+/** The file system's limit for names. A longer name would cause an error instead of "not found". */
 const nameBytesMax = 255;
 /**
  * The files that workers and daemons write as logs.
@@ -105,7 +104,7 @@ export class LogLocator {
     return onlyName === undefined ? names : names.filter((name) => name === onlyName);
   }
 
-  /** Returns null when nothing is there, or when the real path lies elsewhere. */
+  /** Returns null if the path does not exist, or resolves outside `folder`. */
   async #resolveWithin(folder: string, inside: string): Promise<string | null> {
     const { fs } = this.#runtime;
     const [root, path] = await Promise.all([fs.realPath(folder), fs.realPath(`${folder}/${inside}`)]);
@@ -124,7 +123,7 @@ function toDaemonPath(name: string): string | null {
   return isName(name) && daemonLog.test(name) ? name : null;
 }
 
-/** True for one part of a path that does not lead upwards. */
+/** Returns true for a single path segment that cannot escape its folder. */
 function isName(part: string): boolean {
   return (
     part !== "" && Buffer.byteLength(part) <= nameBytesMax && !/[/\\\0]/.test(part) && part !== "." && part !== ".."

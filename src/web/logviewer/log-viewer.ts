@@ -1,7 +1,7 @@
 /**
- * Serves the paths of Storm's logviewer daemon: list, page, search, deep search, download. Storm answers with HTML.
- * This answers with plain text, since a log may contain anything and text cannot run in a browser.
- * Source of paths and fields: LogviewerResource and its handlers, Storm 2.8.
+ * Serves the paths of Storm's logviewer daemon: list, page, search, deep search, download. Unlike Storm, it responds
+ * with plain text instead of HTML, so that log contents cannot run in a browser. Source of paths and fields:
+ * LogviewerResource and its handlers, Storm 2.8.
  */
 
 import { errorResponse, type HttpBytes, type HttpResponse } from "../../network/http/index.ts";
@@ -14,7 +14,7 @@ import { grep, pageBytes, pageBytesMax, readPage } from "./pages.ts";
 import { type SearchResult, searchBytesMax, searchLog } from "./search.ts";
 
 export interface LogViewerOptions extends LogSources {
-  /** Returns the URL of the page that shows these bytes of a log in the middle. */
+  /** Returns the URL of a log page that is centred on the given bytes. */
   readonly getUrl: (location: { readonly host: string; readonly name: string; readonly isDaemon: boolean }) => string;
 }
 
@@ -24,7 +24,7 @@ type LogResponse = HttpResponse | HttpBytes;
 const usualMatches = 10;
 const matchesMax = 1000;
 const textBytesMax = 4 * 1024 * 1024;
-/** The most logs that a deep search reads; a classroom has fewer. */
+/** The maximum number of logs that a deep search reads. */
 const deepFilesMax = 2000;
 
 export class LogViewer {
@@ -74,19 +74,19 @@ export class LogViewer {
     }
   }
 
-  /** Returns every log that can be reached, for the page. */
+  /** Returns all reachable logs, for the web UI. */
   listAll(): Promise<LogListing> {
     return this.#logs.list(undefined, null);
   }
 
-  /** Returns the logs of workers: of all, or of one topology, port or host. Rejects if a node cannot be asked. */
+  /** Returns the worker logs, optionally filtered by topology, port or host. Rejects if a node is unreachable. */
   async listWorkerLogs(topologyId?: string, port?: string, host?: string): Promise<LogFile[]> {
     const { logs, unreachable } = await this.#logs.list(topologyId, host ?? null);
     if (unreachable.length > 0) throw new UnreachableNodeError(unreachable.join(", "));
     return logs.filter(({ name, isDaemon }) => !isDaemon && (port === undefined || name.split("/")[1] === port));
   }
 
-  /** Returns the end of a worker's log, at most 4 MB; empty: there is none. */
+  /** Returns up to the last 4 MB of a worker's log, or "" if it does not exist. */
   async readText(name: string, host: string): Promise<string> {
     const location = await this.#logs.find(name, false, host);
     if (location === null) return "";
@@ -100,7 +100,7 @@ export class LogViewer {
     const wantedStart = parseInteger(query, "start");
     return this.#with(query, isDaemon, async (log) => {
       const { size } = log;
-      // Storm refuses the very end, too. A client that follows a log asks for it.
+      // Unlike Storm, allow a start equal to the size, because a client that tails a log requests it.
       if (wantedStart !== null && wantedStart > size) throw new BadQueryError("Cannot start past the end of the file");
       const { start, text } = await readPage(log, wantedStart, length);
       const searchString = query.get("grep") ?? "";
@@ -142,7 +142,7 @@ export class LogViewer {
     return toJsonResponse([...new Set(logs.map(({ name }) => name))].sort());
   }
 
-  /** Workers here are no Java processes, so the list of each worker's dumps is empty. */
+  /** Returns an empty list of dumps, because storm-lab's own workers are not JVMs. */
   async #listDumps([topologyId = "", hostPort = "", file]: readonly string[]): Promise<LogResponse> {
     const [, host, port] = /^(.+):(\d+)$/.exec(hostPort) ?? [];
     const logs = port === undefined ? [] : await this.listWorkerLogs(topologyId, port, host);
@@ -164,7 +164,7 @@ export class LogViewer {
     });
   }
 
-  /** Searches the newest logs of each worker first. `search-archived`: also rotated ones. */
+  /** Searches the newest logs of each worker first. `search-archived` includes rotated logs. */
   async #deepSearch(topologyId: string, query: Query): Promise<LogResponse> {
     if ((query.get("search-string") ?? "") === "") return toJsonResponse([]);
     const searchString = parseSearchString(query);
@@ -263,7 +263,7 @@ function toJsonResponse(value: unknown): HttpResponse {
   return { status: 200, contentType: "application/json;charset=utf-8", body: JSON.stringify(value) };
 }
 
-/** Storm uses one of these texts for pages, and the other for searches. */
+/** Storm words this error differently for pages and for searches. */
 const describeBadPageParam = (name: string): string => `Could not make an integer out of the query parameter '${name}'`;
 const describeBadSearchParam = (name: string): string => `Could not parse ${name} to an integer`;
 

@@ -1,4 +1,4 @@
-/** Gives the logs of one machine to a log viewer on another. */
+/** Serves the logs of one machine to a log viewer on another. */
 import type { Runtime } from "../../runtime/index.ts";
 import { readAt } from "./log-bytes.ts";
 import { type LogFile, type LogFolders, LogLocator } from "./log-locator.ts";
@@ -6,7 +6,7 @@ import { type LogFile, type LogFolders, LogLocator } from "./log-locator.ts";
 export interface NodeLogs {
   /** With a topology's id, it lists only the logs of its workers. */
   listLogs(request: { readonly id?: string | undefined }): Promise<readonly Omit<LogFile, "host">[]>;
-  /** Returns at most 1 MiB. `size` is that of the whole file; without it, there is no such log. */
+  /** Returns at most 1 MiB. `size` is the size of the whole file, and is absent if the log does not exist. */
   readLog(
     request: Pick<LogFile, "name" | "isDaemon"> & { readonly position: number; readonly length: number },
   ): Promise<{ readonly size?: number | undefined; readonly bytes: Uint8Array }>;

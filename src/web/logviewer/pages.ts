@@ -1,4 +1,4 @@
-/** Cuts a page out of a log: a number of bytes, or whole lines when lines are requested. */
+/** Reads one page of a log: a number of bytes, or whole lines when lines are requested. */
 import { splitLines } from "../../platform/base/index.ts";
 import type { LogBytes } from "./log-bytes.ts";
 
@@ -11,7 +11,7 @@ export interface Page {
   readonly text: string;
 }
 
-/** `start` null: reads the end of the file. */
+/** Reads the end of the file if `start` is null. */
 export async function readPage(log: LogBytes, start: number | null, length: number): Promise<Page> {
   const { size } = log;
   const from = Math.min(start ?? Math.max(0, size - length), size);

@@ -1,6 +1,6 @@
 /**
- * Searches a log for a text from a position on, piece by piece, whatever its size. Offsets are bytes of the log's text.
- * Matches carry as much surrounding text as Storm's. Source: LogviewerLogSearchHandler of Storm 2.8.
+ * Searches a log of any size in chunks, starting at an offset. Offsets are bytes of the log's text. Matches carry as
+ * much surrounding text as Storm's. Source: LogviewerLogSearchHandler of Storm 2.8.
  */
 import type { LogBytes } from "./log-bytes.ts";
 
@@ -32,7 +32,7 @@ export async function searchLog(
   const matches: Match[] = [];
   let position = from;
   for (let isMore = true; isMore && matches.length < count; ) {
-    // A match may begin in this piece and end in the next one.
+    // A match may begin in this chunk and end in the next one.
     const piece = await log.read(position, chunkBytes + needle.length - 1);
     isMore = piece.length >= chunkBytes;
     let at = piece.indexOf(needle);
@@ -41,7 +41,7 @@ export async function searchLog(
       at = piece.indexOf(needle, at + needle.length);
     }
     const last = matches.at(-1)?.byteOffset ?? -1;
-    // The text of a match is not searched again.
+    // Continue after the last match, so that matches do not overlap.
     position = Math.max(position + chunkBytes, last < position ? 0 : last + needle.length);
   }
   const last = matches.at(-1);

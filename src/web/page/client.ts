@@ -6,13 +6,13 @@ import { useEffect, useState } from "./view.ts";
 const root = "/api/v1/";
 
 export interface QueryResult<T> {
-  /** Null means that there is no answer yet. */
+  /** Null until the first response. */
   readonly value: T | null;
-  /** The error of the last request. Null means that it was answered. */
+  /** The error of the last request, or null on success. */
   readonly failure: string | null;
 }
 
-/** Repeats a request while the part of the page is shown. Null means that nothing is requested. */
+/** Polls `path` while the component is mounted. A null path disables the request. */
 export function useQuery<T>(path: string | null, everyMs: number): QueryResult<T> {
   const [result, setResult] = useState<QueryResult<T> & { readonly path: string | null }>({
     path,
@@ -46,10 +46,7 @@ export function useQuery<T>(path: string | null, everyMs: number): QueryResult<T
   return result.path === path ? result : { value: null, failure: null };
 }
 
-/**
- * Returns the nodes that have a name. It asks again only when the cluster's hosts change, and keeps the array
- * while it is the same.
- */
+/** Returns the named nodes. Refetches only when the hosts change, and keeps the array's identity if it is unchanged. */
 export function useNodes({ snapshot: { nimbuses, supervisors }, isConnected }: LiveState): readonly UiNode[] {
   const [nodes, setNodes] = useState<readonly UiNode[]>([]);
   const hosts = [...new Set([...nimbuses, ...supervisors].map(({ host }) => host))].sort().join(" ");
@@ -58,7 +55,7 @@ export function useNodes({ snapshot: { nimbuses, supervisors }, isConnected }: L
     fetchJson<{ nodes: readonly UiNode[] }>("storm-lab/nodes", { signal: abort.signal }).then(
       (answer) =>
         setNodes((before) => (JSON.stringify(before) === JSON.stringify(answer.nodes) ? before : answer.nodes)),
-      // Without an answer, the page shows addresses.
+      // If the request fails, the page shows addresses instead of names.
       () => {},
     );
     return () => abort.abort();
@@ -71,7 +68,6 @@ export async function postAction(path: string, body?: unknown): Promise<void> {
   await fetchJson(path, { method: "POST", ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
 }
 
-/** Encodes one part of a path. */
 export function encodePathPart(text: string): string {
   return encodeURIComponent(text);
 }
@@ -92,7 +88,7 @@ export async function readLog(path: string): Promise<LogText> {
   return { text, start: getHeader("X-Log-Start"), size: getHeader("X-Log-Size") };
 }
 
-/** Calls a function that a topology answers. */
+/** Calls a DRPC function. */
 export function call(functionName: string, args: string): Promise<{ readonly result: string; readonly ms: number }> {
   return fetchJson("storm-lab/drpc", { method: "POST", body: JSON.stringify({ functionName, args }) });
 }
@@ -121,7 +117,7 @@ export interface LiveState {
 }
 
 const keptMax = 500;
-/** When many workers die at once, hundreds of events come one by one. Those within this time are drawn together. */
+/** Events within this time are rendered together, because many workers dying at once cause hundreds of events. */
 const batchDelayMs = 100;
 
 /** Receives the event stream while the page is open. */
@@ -146,7 +142,7 @@ export function useLive(): LiveState {
     source.onerror = () => patch(() => ({ isConnected: false }));
     source.addEventListener("picture", (event) => {
       const snapshot = JSON.parse((event as MessageEvent<string>).data) as UiSnapshot;
-      // The picture already contains all earlier events.
+      // The snapshot already contains all earlier events.
       window.clearTimeout(timer);
       flush();
       patch(() => ({ snapshot }));

@@ -4,10 +4,10 @@ import { ComponentNames } from "../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "./client.ts";
 import { useMemo } from "./view.ts";
 
-/** Names never change, but the daemon has none while nimbus is away. */
+/** Names never change, but they are polled because they are unavailable while nimbus is down. */
 const everyMs = 10_000;
 
-/** Returns null until the daemon has answered or failed, so that no view shows the ids for a moment. */
+/** Returns null until the request has completed, so that views do not briefly flash the raw ids. */
 export function useComponentNames(topologyId: string): ComponentNames | null {
   const { value, failure } = useQuery<UiNames>(`storm-lab/topology/${encodePathPart(topologyId)}/names`, everyMs);
   return useMemo(

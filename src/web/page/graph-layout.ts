@@ -29,20 +29,23 @@ export interface GraphLayout {
 
 export const nodeWidth = 290;
 export const nodeHeight = 42;
-/** The rate and the grouping stand on both sides of a vertical edge, and above and below a horizontal one. */
+/** The rate and the grouping are drawn on both sides of a vertical edge, and above and below a horizontal one. */
 const vertical = { graph: { rankdir: "TB", marginy: 8 }, label: { width: 130, height: 14 } } as const;
 const horizontal = { graph: { rankdir: "LR", marginy: 24 }, label: { width: 90, height: 40 } } as const;
-/** Pixels between two ranks, besides the label. Long edges show moving tuples best, but a long chain has no room. */
+/**
+ * The gap between ranks in pixels, excluding the label. Wide gaps show moving tuples best; long chains need narrow
+ * ones.
+ */
 const gaps = { wide: 56, narrow: 8 };
-/** The pixels that the graph has beside the results, on a screen of 1366 × 768. */
+/** The space for the graph next to the results, in pixels, on a 1366 × 768 screen. */
 const room = { width: 780, height: 510 };
 
-/** Returns the factor by which a layout fills its room on a laptop's first screen. */
+/** Returns the scale at which a layout fills the available space on a laptop without scrolling. */
 export function computeScale({ width, height }: GraphLayout): number {
   return Math.min(room.width / width, room.height / height);
 }
 
-/** Chooses the direction in which the graph is larger: downwards for a chain, and to the right for a wide fan. */
+/** Chooses the direction that allows the larger scale: vertical for a chain, and horizontal for a wide fan-out. */
 export function fitGraph(whole: UiGraph, withSystem: boolean, boxHeight = nodeHeight): GraphLayout {
   const wide = layoutGraph(whole, withSystem, true, boxHeight);
   if (computeScale(wide) >= 1) return wide;
@@ -74,7 +77,7 @@ function layoutGraph(
   );
   for (const { from, to, stream } of inputs) graph.setEdge(from, to, { ...direction.label, labelpos: "c" }, stream);
   layout(graph);
-  // Dagre aims at a box's centre. In a narrow gap, such a slanted end would cross the edge's texts.
+  // Dagre aims edges at a box's centre. In a narrow gap, the slanted end would cross the edge's labels.
   const straighten = (points: LayoutEdge["points"], from: string, to: string) =>
     points.map((point, index) => {
       if (!isVertical || from === to || (index > 0 && index < points.length - 1)) return point;

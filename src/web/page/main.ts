@@ -1,4 +1,6 @@
-/** The page: its frame, and the view that its address names. It talks with the ui daemon only over HTTP. */
+/**
+ * The web UI's entry point: renders the layout and the view for the current URL. It uses only the ui daemon's HTTP API.
+ */
 import { type LiveState, useLive, useNodes } from "./client.ts";
 import { createPageTranslator, type Translate } from "./messages.ts";
 import { formatRoute, parseRoute, type Route } from "./route.ts";
@@ -130,13 +132,13 @@ function getTitle(t: Translate, route: Route): string {
   return route.view === "topology" ? route.id : t(route.view);
 }
 
-/** The address names the view, so a link to a part of the page must not change it. */
+/** Jumps to the content without changing the URL fragment, which selects the view. */
 function toContent(event: Event): void {
   event.preventDefault();
   document.getElementById("content")?.focus();
 }
 
-/** The key `/` goes to the search field, as on many pages, unless the person is typing. */
+/** Focuses the search field when the user presses `/` outside a text input. */
 function toSearch(event: KeyboardEvent): void {
   const isWriting = event.target instanceof HTMLElement && event.target.matches("input, select, textarea");
   const box = document.querySelector<HTMLInputElement>("main input[type=search]");

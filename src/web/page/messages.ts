@@ -219,7 +219,7 @@ const texts = {
   partOfLog: { en: "Bytes {start} to {end} of {size}", zh: "第 {start} 到 {end} 字节，共 {size} 字节" },
 } as const satisfies Catalogue;
 
-/** The kinds of events in the filter. English shows the names of the REST API. */
+/** The Chinese names of the event kinds. English uses the names from the REST API. */
 const chineseEvents: Readonly<Record<string, string>> = {
   "nimbus-joined": "nimbus 加入",
   "nimbus-lost": "nimbus 离线",
@@ -237,7 +237,7 @@ const chineseEvents: Readonly<Record<string, string>> = {
   error: "错误",
 } satisfies Record<keyof typeof clusterEventTexts, string>;
 
-/** How a znode's data is shown. The names of formats, such as `thrift`, are the same in both languages. */
+/** The Chinese names of znode data encodings. Format names such as `thrift` are not translated. */
 const chineseEncodings: Readonly<Record<string, string>> = {
   none: "没有数据",
   "too long to show": "太长，无法显示",
@@ -245,9 +245,7 @@ const chineseEncodings: Readonly<Record<string, string>> = {
 
 export type MessageKey = TextKey<typeof texts>;
 export type Translate = Translator<typeof texts> & {
-  /**
-   * Such as `node2` or `node2:6700`, as `storm-lab ps` prints it. If no node has this host, the host itself is shown.
-   */
+  /** Formats an address as `storm-lab ps` does, such as `node2:6700`. Falls back to the host if it has no node name. */
   readonly formatAddress: (host: string, port?: number | null) => string;
 };
 

@@ -1,4 +1,4 @@
-/** Reads from the address which view it names: `#/topology/ID/component/NAME`. This code is pure. */
+/** Parses the URL fragment, such as `#/topology/ID/component/NAME`, into a view. */
 
 /** The tabs of a topology's page, as in `#/topology/ID/workers`. The first is the default. */
 export const topologyTabs = ["overview", "components", "charts", "workers", "tuples", "configuration"] as const;

@@ -5,7 +5,7 @@ export interface Settings {
   readonly language: Language;
   /** `auto` follows the system. */
   readonly theme: "auto" | "light" | "dark";
-  /** True means that everything is large, so that people at the far end of a room can read it. */
+  /** Enlarges everything, so that it is readable from the back of a room. */
   readonly projector: boolean;
 }
 
@@ -33,7 +33,7 @@ export function keepSettings(settings: Settings): void {
   try {
     localStorage.setItem(storageKey, JSON.stringify(settings));
   } catch {
-    // If the browser stores nothing, the page still works.
+    // The page also works if local storage is unavailable.
   }
 }
 

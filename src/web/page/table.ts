@@ -9,11 +9,11 @@ export interface Column<T> {
   readonly cell: (row: T) => View;
   /** True means that the column is right-aligned. */
   readonly isNumber?: boolean;
-  /** With this function, the column's title is a button that sorts. */
+  /** The sort key. If set, the column's title is a sort button. */
   readonly sortBy?: (row: T) => string | number;
 }
 
-/** Makes columns of numbers. The title of each is the word with the field's name. */
+/** Creates numeric columns. Each field name is also the message key of its title. */
 export function createNumberColumns(t: Translate, fields: readonly MessageKey[], isSorted = false): Column<object>[] {
   return fields.map((field) => {
     const getNumber = (row: object) => (row as Readonly<Record<string, number | string | undefined>>)[field];
@@ -28,7 +28,7 @@ export function createNumberColumns(t: Translate, fields: readonly MessageKey[],
 
 interface TableProps<T> {
   readonly caption: string;
-  /** Pass the same array while the columns stay the same. Then unchanged rows are not drawn again. */
+  /** Keep this array's identity stable, so that unchanged rows are not re-rendered. */
   readonly columns: readonly Column<T>[];
   readonly rows: readonly T[];
   readonly getKey: (row: T) => string;
@@ -48,7 +48,7 @@ export function renderTable<T>(
   return mount<TableProps<T>>(TableView, { caption, columns, rows, getKey });
 }
 
-/** Sorts as people do: node2 comes before node10. */
+/** Natural sort order: node2 comes before node10. */
 export const inOrder = new Intl.Collator("en", { numeric: true }).compare;
 
 function TableView<T>({ caption, columns, rows, getKey }: TableProps<T>): View {

@@ -1,4 +1,7 @@
-/** Tabs that are links, so the address has the chosen one. Source of the roles and keys: WAI-ARIA's tabs pattern. */
+/**
+ * Renders tabs as links, so that the URL contains the selected tab. Source of the roles and keys: WAI-ARIA's tabs
+ * pattern.
+ */
 import { h, type View } from "./view.ts";
 
 interface Tab {
@@ -7,7 +10,7 @@ interface Tab {
   readonly isChosen: boolean;
 }
 
-/** `panel` is the content of the chosen tab. The arrow keys, Home and End choose another one. */
+/** `panel` is the content of the selected tab. The arrow keys, Home and End choose another one. */
 export function renderTabs(label: string, tabs: readonly Tab[], panel: View): View {
   const links = tabs.map(({ title, href, isChosen }) =>
     h("a", { href, role: "tab", "aria-selected": `${isChosen}`, tabindex: isChosen ? 0 : -1 }, title),

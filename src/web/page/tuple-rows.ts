@@ -1,11 +1,11 @@
-/** Turns the tree of a followed tuple into rows, with each child below its anchor. This code is pure. */
+/** Turns the tree of a traced tuple into rows, with each child below its anchor. This code is pure. */
 import type { UiTreeTuple, UiTupleTree } from "../../storm/client/index.ts";
 
 export interface TupleRow {
   readonly tuple: UiTreeTuple;
-  /** 0: the spout has emitted it. */
+  /** The depth in the tree; 0 for the spout's tuple. */
   readonly depth: number;
-  /** True means that it has several anchors. It is shown below the first. */
+  /** True if the tuple has several anchors. It is shown below the first. */
   readonly isJoined: boolean;
 }
 

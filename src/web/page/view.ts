@@ -1,4 +1,4 @@
-/** Draws the page. Text stays text: nothing that comes from a cluster is ever read as HTML. */
+/** The rendering helpers of the web UI. Data from a cluster is always rendered as text, never as HTML. */
 import { Component, type ComponentChild, h as preactH, render } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 
@@ -8,19 +8,19 @@ export { render, useEffect, useMemo, useRef, useState };
 type Attributes = Readonly<Record<string, unknown>>;
 type ViewComponent<P> = (props: P) => View;
 
-/** Makes an element: `h("p", { class: "note" }, "text", other)`. */
+/** Creates an element: `h("p", { class: "note" }, "text", other)`. */
 export function h(tag: string, attributes?: Attributes | null, ...children: View[]): View {
   return preactH(tag, (attributes ?? null) as never, ...children);
 }
 
-/** Makes a part with a state of its own. `key` distinguishes it from similar parts. */
+/** Creates a stateful component. `key` distinguishes it from its siblings. */
 export function mount<P extends object>(drawn: ViewComponent<P>, props: P, key?: string): View {
   return preactH(drawn as never, { ...props, key } as never);
 }
 
 /**
- * Draws a part again only if its properties have changed. They are compared by identity.
- * Those that `data` names are compared by content, since each answer brings new objects that are mostly equal.
+ * Re-renders a component only if its props changed. Props are compared by identity, except those listed in `data`,
+ * which are compared by value because each response creates new objects.
  */
 export function memo<P extends object>(drawn: ViewComponent<P>, data: readonly (keyof P)[] = []): ViewComponent<P> {
   class Memo extends Component<P> {
@@ -54,6 +54,6 @@ export function useGrowing(total: number): number {
   return Math.min(drawn, total);
 }
 
-/** This is a full screen of rows, on a large screen too. */
+/** Enough rows to fill a large screen. */
 const firstRows = 30;
 const rowsAFrame = 20;

@@ -20,7 +20,7 @@ export function renderProblemBadge(severity: Severity, text: string): View {
   return renderBadge(getProblemLevel(severity), text, severityMarks[severity]);
 }
 
-/** `severity`: that of the topology's worst problem, or null. */
+/** `severity` is the severity of the topology's worst problem, or null. */
 export function renderStatusBadge(status: string, severity: Severity | null = null): View {
   if (severity !== null) return renderProblemBadge(severity, status);
   if (status === "ACTIVE") return renderBadge("good", status);
@@ -50,13 +50,13 @@ export function renderCheckbox(text: string, checked: boolean, set: (checked: bo
 }
 
 export interface SearchProps {
-  /** A description of what can be found here. */
+  /** Describes what the field searches. */
   readonly description?: string;
   /** The number of rows shown, and the number of all rows. */
   readonly found?: readonly [shown: number, total: number];
 }
 
-/** A search field. `/` goes to the first one of a view, and Escape empties it. */
+/** A search field. `/` focuses the first one in a view, and Escape clears it. */
 export function search(
   t: Translate,
   filter: string,

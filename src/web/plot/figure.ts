@@ -1,4 +1,4 @@
-/** Puts the charts of a topology on one sheet, and writes that as SVG. This code is pure. */
+/** Lays out a topology's charts in one figure, and renders it as SVG. */
 import { escapeControls, escapeMarkup } from "../../platform/base/index.ts";
 import { createTranslator, displayWidth, type Language } from "../../platform/i18n/index.ts";
 import type { UiCurves } from "../../storm/client/index.ts";
@@ -19,7 +19,7 @@ export interface Figure {
   readonly shapes: readonly ChartShape[];
 }
 
-/** A picture that begins with this text may be replaced by a new one. */
+/** The marker near the start of generated images. Only files with this marker may be overwritten. */
 export const madeBy = "storm-lab plot";
 export const ink = "#16202c";
 

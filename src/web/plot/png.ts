@@ -4,15 +4,15 @@ import type { ChartPoint, ChartShape } from "../../storm/client/ui-snapshot.ts";
 import { type BitmapFont, loadTerminusFont } from "../../tui/dashboard/index.ts";
 import { type Figure, ink, madeBy } from "./figure.ts";
 
-/** Tells how much of a pixel a shape covers, from 0 to 1. */
+/** Blends one pixel. `share` is the shape's coverage of it, from 0 to 1. */
 type BlendPixel = (x: number, y: number, share: number) => void;
 
-/** The rows of a letter above its baseline. */
+/** The number of pixel rows above a glyph's baseline. */
 const ascent = 12;
 
 export async function renderPng({ width, height, shapes }: Figure): Promise<Uint8Array> {
   const font = await loadTerminusFont();
-  // Each row begins with its filter, which is 0: none.
+  // Each row starts with a filter byte, here 0 (none).
   const rowBytes = 1 + 3 * width;
   const pixels = Buffer.alloc(rowBytes * height, 0xff);
   for (let y = 0; y < height; y++) pixels[y * rowBytes] = 0;
@@ -52,7 +52,7 @@ function write(
         cover(start + index * font.width + column, Math.round(y) - ascent + row, dot === " " ? 0 : 1);
 }
 
-/** Covers each pixel by its distance from the line, which makes the edges smooth. */
+/** Draws a line, anti-aliased by each pixel's distance from it. */
 function draw(
   [x0, y0]: ChartPoint,
   [x1, y1]: ChartPoint,

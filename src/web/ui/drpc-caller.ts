@@ -1,10 +1,9 @@
-/** Calls functions for people who try them out. The first call opens the connections. */
+/** Calls DRPC functions for the web UI. The connections are opened on the first call. */
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { DRPCClient, listDrpcServers } from "../../storm/client/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
 
-/** Nobody looks longer than this at a page that does nothing. */
 const timeoutMs = 60_000;
 const waitingMax = 100;
 

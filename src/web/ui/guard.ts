@@ -1,6 +1,6 @@
 /**
- * Decides who may change something. Each HTTP port has its own guard against foreign requests.
- * If the daemon can be reached from other machines, changes also need a token.
+ * Authorizes requests that modify the cluster: they need a token if other machines can reach the daemon. Each HTTP port
+ * separately rejects cross-site requests.
  */
 
 import { forbiddenResponse, type HttpResponse } from "../../network/http/index.ts";

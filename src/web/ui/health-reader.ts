@@ -1,4 +1,4 @@
-/** Diagnoses the cluster once for all viewers. While nobody looks, it sends no request. */
+/** Diagnoses the cluster on demand, and shares the result among all clients. */
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
 import {
@@ -12,18 +12,20 @@ import {
 import { throttle } from "../../storm/results/index.ts";
 import type { TransactionalState } from "../../storm/topology/index.ts";
 
-/** Describes the cluster as it is now. Null means that `up` has not made it, so only storm.yaml names its daemons. */
+/**
+ * Returns the cluster's current description. Null if `up` did not create it, so that only storm.yaml lists its daemons.
+ */
 export type HealthSourceOpener = () => Promise<HealthSource | null>;
 
-/** The daemons are asked during at most this share of the time. Most of that time is spent waiting for a silent one. */
+/** The maximum fraction of time spent querying the daemons, most of it waiting for unresponsive ones. */
 const timeShareMax = 0.8;
 const intervalMsMin = 900;
-/** Frozen daemons can delay a diagnosis beyond a viewer's own timeout. After this wait, it gets the one before. */
+/** After this wait a client gets the previous diagnosis, because paused daemons could make its request time out. */
 const viewerWaitMs = 5000;
 const reportFreshMs = 30_000;
 /**
- * Services log each connection, so those that have answered are left alone for this long. A stopped process shows at
- * once.
+ * How long a successful service probe is cached, because services log each connection. A stopped process is still
+ * detected immediately.
  */
 const servicesFreshMs = 30_000;
 

@@ -10,8 +10,8 @@ import { LocalState, localStateKeys } from "../../storm/cluster-state/index.ts";
 import type { LiveWorkers } from "../logviewer/index.ts";
 
 /**
- * `silentMs` is the age at which a heartbeat no longer counts: supervisor.worker.timeout.secs.
- * Rejects if the workers cannot be found out.
+ * `silentMs` is the age at which a heartbeat no longer counts: supervisor.worker.timeout.secs. Rejects if the workers
+ * cannot be determined.
  */
 export async function findLiveWorkers(runtime: Runtime, localDir: string, silentMs: number): Promise<LiveWorkers> {
   const ids = new Set<string>();

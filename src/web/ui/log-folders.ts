@@ -1,6 +1,6 @@
 /**
  * Finds the log folders that this daemon serves and cleans: those of its own node, or of all current nodes of a cluster
- * on this machine. The folders also tell the names of these nodes.
+ * on this machine. The folders also provide the names of these nodes.
  */
 import { listFolderIfExists, type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import type { UiNode } from "../../storm/client/index.ts";
@@ -9,7 +9,7 @@ import type { CleanedNode, LogFolders } from "../logviewer/index.ts";
 import { findLiveWorkers } from "./live-workers.ts";
 import type { UiSettings } from "./settings.ts";
 
-/** How long a result is used again. The commands that add or remove nodes take longer. */
+/** The cache lifetime, which is shorter than any command that adds or removes a node. */
 const freshMs = 1000;
 
 export function logFolders(runtime: Runtime, { clusterFolder, ownLogs }: UiSettings): () => Promise<LogFolders> {
@@ -23,10 +23,7 @@ export function logFolders(runtime: Runtime, { clusterFolder, ownLogs }: UiSetti
   };
 }
 
-/**
- * Returns the folders to clean. If a node's state folder is unknown, its logs are not cleaned, because nobody can tell
- * which of its workers are alive.
- */
+/** Returns the folders to clean. Skips nodes with an unknown state folder, whose live workers cannot be determined. */
 export async function listNodesToClean(runtime: Runtime, settings: UiSettings): Promise<CleanedNode[]> {
   const { clusterFolder, ownLogs, localDir, workerSilentMs } = settings;
   const toCleanedNode = (folder: string, local: string): CleanedNode => {
@@ -39,10 +36,7 @@ export async function listNodesToClean(runtime: Runtime, settings: UiSettings): 
   });
 }
 
-/**
- * Names the nodes that have a loopback address of their own.
- * A real host keeps its name, and a shared address names no node.
- */
+/** Returns names for the nodes with a unique loopback address. Real hosts and shared addresses are not renamed. */
 export async function listNodeNames(
   runtime: Runtime,
   { clusterFolder }: Pick<UiSettings, "clusterFolder">,
@@ -62,7 +56,7 @@ async function listClusterFolders(runtime: Runtime, folder: string): Promise<Log
   const nodes = await listNodes(runtime, folder);
   for (const { number, node, values } of nodes) {
     const host = values["storm.local.hostname"];
-    // A host has only its own node, and its own server.
+    // In a multi-host cluster, each host has only one node and one ZooKeeper server.
     const server = servers[nodes.length === 1 ? 0 : number - 1];
     const own = [`${node}/logs`, ...(server === undefined ? [] : [`${folder}/zk-cluster/${server}/logs`])];
     if (typeof host === "string") folders[host] = [...(folders[host] ?? []), ...own];
@@ -74,7 +68,7 @@ interface ClusterNode {
   readonly number: number;
   /** The node's folder. */
   readonly node: string;
-  /** The values of its storm.yaml. An empty value means that the file is missing or wrong. */
+  /** The values in the node's storm.yaml. Empty if the file is missing or invalid. */
   readonly values: Readonly<Record<string, unknown>>;
 }
 
@@ -91,7 +85,7 @@ async function listNodes(runtime: Runtime, folder: string): Promise<ClusterNode[
   return nodes;
 }
 
-/** A file that is missing or wrong has no values. */
+/** Returns no values if the file is missing or invalid. */
 async function readStormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
   const text = await readTextIfExists(fs, path);
   if (text === null) return {};

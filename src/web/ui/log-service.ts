@@ -1,4 +1,4 @@
-/** Makes the calls by which a supervisor gives the logs of its machine to the ui daemon. */
+/** The service through which a supervisor serves its machine's logs to the ui daemon. */
 import type { Runtime } from "../../runtime/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
 import { createNodeLogs, type NodeLogs } from "../logviewer/index.ts";

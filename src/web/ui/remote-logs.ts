@@ -1,4 +1,4 @@
-/** Reaches the logs of other machines through their supervisors. */
+/** Reads the logs of other machines through their supervisors. */
 import { connectThrift } from "../../network/rpc/index.ts";
 import { Supervisor } from "../../platform/wire/thrift/index.ts";
 import { isLoopback, type Runtime } from "../../runtime/index.ts";
@@ -8,8 +8,8 @@ import type { ClusterSnapshot } from "./events/cluster-snapshot.ts";
 const limits = { connectTimeoutMs: 2000, timeoutMs: 4000 } as const;
 
 /**
- * Returns the hosts that have a supervisor or a worker, and no folder here. A worker outlives its supervisor, and
- * the calls to such a host reject. `port` is `supervisor.thrift.port`, which is the same on all machines of a cluster.
+ * Returns the hosts with a supervisor or worker but no local log folder. Calls reject for a host whose supervisor is
+ * down. `port` is `supervisor.thrift.port`, which is the same across a cluster.
  */
 export function listRemoteNodes(
   runtime: Runtime,

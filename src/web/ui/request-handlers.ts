@@ -1,4 +1,4 @@
-/** Passes each request to the part of the daemon that answers it. */
+/** Routes each HTTP request to its handler. */
 
 import { errorResponse, type HttpHandler, type HttpResponse, type HttpStream } from "../../network/http/index.ts";
 import { getErrorMessage } from "../../platform/base/index.ts";
@@ -10,7 +10,7 @@ import { type Api, apiRoot } from "./rest/api.ts";
 import type { StaticFiles } from "./static-files.ts";
 import type { Znodes } from "./znodes.ts";
 
-/** The parts of the daemon that answer requests. */
+/** The parts of the daemon that handle requests. */
 export interface UiServices {
   readonly api: Api;
   readonly events: (request: HttpRequest) => HttpStream;
@@ -21,7 +21,7 @@ export interface UiServices {
   readonly znodes: Znodes;
 }
 
-/** Answers all paths of the daemon. */
+/** Handles all paths of the daemon. */
 export function createHandler(
   runtime: Runtime,
   { api, events, metrics, page, guard, logs, znodes }: UiServices,
@@ -54,7 +54,7 @@ function streamChanges(znodes: Znodes, { query }: Target): HttpStream | HttpResp
   }
 }
 
-/** Answers only the paths for logs, like Storm's logviewer daemon. */
+/** Handles only the paths for logs, like Storm's logviewer daemon. */
 export function createLogHandler({ logs }: UiServices): HttpHandler {
   return (request, answer) => {
     const target = parseTarget(request);

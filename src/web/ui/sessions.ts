@@ -1,4 +1,4 @@
-/** Lists ZooKeeper's sessions. The servers tell them by the four-letter words `cons` and `dump`. */
+/** Lists ZooKeeper's sessions, using the four-letter-word commands `cons` and `dump`. */
 import type { Runtime } from "../../runtime/index.ts";
 import type { UiSessions } from "../../storm/client/index.ts";
 import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
@@ -8,8 +8,7 @@ type Sessions = NonNullable<UiSessions["sessions"]>;
 const responseTimeoutMs = 2000;
 
 /**
- * Returns null if no server tells them. `4lw.commands.whitelist` in zoo.cfg must permit it.
- * `servers` is ZooKeeper's connect string.
+ * Returns null if no server lists its sessions; `4lw.commands.whitelist` must allow it. `servers` is a connect string.
  */
 export async function fetchSessions(runtime: Runtime, servers: string): Promise<Sessions | null> {
   const query = (host: ReturnType<typeof parseConnectString>[number], word: string) =>
@@ -26,10 +25,7 @@ export async function fetchSessions(runtime: Runtime, servers: string): Promise<
   return answered.flatMap(({ server, cons }) => parseSessions(server, cons, ephemerals));
 }
 
-/**
- * Reads the answer of `cons`, with one connection in each line.
- * A connection without a session only asks a four-letter word.
- */
+/** Parses `cons` output, one connection per line. Connections without a session are just four-letter-word commands. */
 export function parseSessions(
   server: string,
   cons: string,
@@ -46,7 +42,7 @@ export function parseSessions(
   );
 }
 
-/** Reads the answer of `dump`: the id of each session, then its nodes, indented. Each server knows all of them. */
+/** Parses `dump` output: each session id, followed by its indented znodes. Every server lists all sessions. */
 export function parseEphemerals(dump: string): [string, readonly string[]][] {
   const [, text = ""] = dump.split(/^Sessions with Ephemerals.*\n/m);
   const [own = ""] = text.split(/^Connections dump/m);

@@ -5,7 +5,7 @@ import type { CleanerSettings } from "../logviewer/index.ts";
 import type { GuardSettings } from "./guard.ts";
 
 export interface UiSettings {
-  /** Null means every address of the machine. */
+  /** The listen address, or null for all interfaces. */
   readonly host: string | null;
   readonly port: number;
   /** Null means that logs are served only on `port`. */
@@ -19,7 +19,7 @@ export interface UiSettings {
   /** The age at which a worker's heartbeat no longer counts. */
   readonly workerSilentMs: number;
   readonly cleaner: CleanerSettings;
-  /** The host names that the daemon may have. */
+  /** The host names under which the daemon may be reached. */
   readonly names: readonly string[];
   readonly guard: GuardSettings;
 }

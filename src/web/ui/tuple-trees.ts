@@ -1,7 +1,4 @@
-/**
- * Puts the trees of followed tuples together from the steps that the workers have written.
- * Apart from the reading, this code is pure.
- */
+/** Builds the trees of traced tuples from the steps that the workers recorded. */
 import type { UiTupleTree } from "../../storm/client/index.ts";
 import { parseTupleStep, type TupleStep, tupleStepsFile } from "../../storm/cluster-state/index.ts";
 import type { LogViewer } from "../logviewer/index.ts";
@@ -12,7 +9,7 @@ export interface WorkerSteps {
   readonly steps: readonly TupleStep[];
 }
 
-/** The page shows this many. */
+/** The maximum number of trees that the web UI shows. */
 const treesMax = 50;
 
 /** Newest first. A tree is left out if its beginning is no longer in the files. */

@@ -1,7 +1,4 @@
-/**
- * Looks once a second for followed tuples of debugged topologies.
- * It reports the newest one of each topology as an event.
- */
+/** Polls once a second for traced tuples of topologies in debug mode, and reports the newest of each as an event. */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { UiTupleTree } from "../../storm/client/index.ts";

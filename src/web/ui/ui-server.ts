@@ -1,5 +1,5 @@
 /**
- * The ui daemon. It serves the page, Storm's REST API from nimbus' answers, the event stream from ZooKeeper's data,
+ * The ui daemon. It serves the page, Storm's REST API from nimbus' responses, the event stream from ZooKeeper's data,
  * and logs from folders. It writes no data, so any number of these daemons may run.
  */
 
@@ -35,7 +35,7 @@ export interface RunningUi extends RunningDaemon {
   readonly ports: Readonly<Record<"port" | "logviewerPort", number>>;
 }
 
-/** The headers of every answer. */
+/** The headers of every response. */
 const headers = {
   "X-Content-Type-Options": "nosniff",
   "Cache-Control": "no-cache, no-store",
@@ -48,7 +48,7 @@ export interface UiOptions {
   readonly conf: StormConf;
   /** The folder with the page's files. Null means that there is only the API. */
   readonly pageFolder: string | null;
-  /** Results are read from them if nimbus is Apache's. Default: the cluster has none. */
+  /** The cluster's services, from which results are read when nimbus is Apache's. Default: none. */
   readonly services?: ClusterServices;
   readonly openHealthSource?: HealthSourceOpener;
   /** Stops the daemon, also while it starts. */
@@ -59,10 +59,10 @@ const bodyBytesMax = 1024 * 1024;
 const connectionsMax = 1000;
 /** The number of past events that a new page gets. */
 const recentEventsMax = 500;
-/** The most rows of a published value. */
+/** The maximum number of rows per published value. */
 const resultRowsMax = 20;
 
-/** Resolves when it listens. Throws SL-HTTP-LISTEN. */
+/** Resolves when the daemon is listening. Throws SL-HTTP-LISTEN. */
 export async function startUi(options: UiOptions): Promise<RunningUi> {
   const scope = new Scope(options.runtime, options.signal);
   const ports = await scope.start(() => openPorts(scope, options));
@@ -135,7 +135,7 @@ function openServices(
   const drpc = scope.use(createDrpcCaller(runtime, conf));
   const store = scope.own(new TransactionalZnodes(runtime, getTransactionalSettings(conf)), (own) => own.close());
   let pipelines: PipelineReader | undefined;
-  // Most daemons are never asked, so they do not load the connectors.
+  // Load the connectors lazily, because most daemons never get such a request.
   const loadPipelines = async () => {
     const loaded = await import("./pipeline/pipeline-reader.ts");
     pipelines ??= new loaded.PipelineReader({ runtime, nimbus: nimbus.calls, results, store });
@@ -152,7 +152,7 @@ function openServices(
     readTupleTrees: (topologyId) => readTrees(logs, topologyId),
     names,
     findCurves: (topology) => curves.find(topology),
-    // The graph shows the watermarks.
+    // Omit the watermarks here, because the graph shows them.
     fetchResults: async (topologyId) =>
       buildResultsView({ ...(await results.fetchById(topologyId)), watermarks: [] }, resultRowsMax),
     displaysResources: conf.getBoolean("scheduler.display.resource"),

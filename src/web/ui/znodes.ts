@@ -1,4 +1,4 @@
-/** Reads ZooKeeper's nodes for people: a node with its children, once, or again each time one of its watches fires. */
+/** Reads a znode and its children for display, either once or whenever one of its watches fires. */
 
 import type { HttpStream } from "../../network/http/index.ts";
 import { hiddenText, isSecretName } from "../../platform/base/index.ts";
@@ -8,11 +8,11 @@ import { toDataJson, toStatJson, watchZnodes } from "../../storm/cluster-state/i
 import { redactNested } from "../../storm/conf/index.ts";
 import { checkPath, openZooKeeper, type ZooKeeperClient, type ZooKeeperClientOptions } from "../../zookeeper/index.ts";
 
-/** How often it also reads without a watch event. */
+/** The polling interval, as a fallback for watch events. */
 const pollMs = 10_000;
 /** The maximum number of children that are shown. */
 const childrenMax = 5000;
-/** More than this is too much for a person to read. */
+/** The maximum amount of znode data to display. */
 const dataBytesMax = 256 * 1024;
 
 export class Znodes implements AsyncDisposable {
@@ -45,7 +45,7 @@ export class Znodes implements AsyncDisposable {
     }
     const isShown = (node.data?.length ?? 0) <= dataBytesMax;
     const { data, encoding } = toDataJson(path, isShown ? node.data : null, false);
-    // The path itself says that the data is secret, such as /storm/credentials/ID.
+    // The path may indicate that the data is secret, as in /storm/credentials/ID.
     const isSecret = isSecretName(path) && data !== null;
     return {
       path,
@@ -73,7 +73,7 @@ export class Znodes implements AsyncDisposable {
           read: (watch) => this.read(path, watch),
           onValue: (node) => {
             const text = JSON.stringify(node);
-            // If a poll finds nothing new, this line shows that the stream still works.
+            // If nothing changed, send a keep-alive comment.
             write(text === lastSent ? ": still here\n\n" : `event: znode\ndata: ${text}\n\n`);
             lastSent = text;
           },

@@ -10,7 +10,7 @@ import { askForProgram, prepareJavaProgram } from "../java-build.ts";
 import { withJavaOutput } from "../java-traces.ts";
 import { listSettingWords, type ProgramSettings } from "../program-options.ts";
 
-/** `args`: the class with `main`, which sources may leave out, and its arguments. */
+/** Checks a Java program. `args` is the main class (optional for sources), followed by its arguments. */
 export async function checkJava(
   context: CommandContext,
   { file, args, ...settings }: ProgramSettings & { readonly file: string; readonly args: readonly string[] },
@@ -28,7 +28,7 @@ export async function checkJava(
       runtime,
       labHome: getLabHome(),
       onEvent: (event) => {
-        // The line of the progress may stand there.
+        // Erase the progress line first.
         if (event.type === "output" && context.stderr.interactive) context.stderr.write("\r\u001b[K");
         print(event);
       },

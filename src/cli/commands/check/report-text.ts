@@ -14,23 +14,23 @@ import { getShellCommand } from "../../shell.ts";
 import type { CheckTranslator } from "./texts.ts";
 
 export interface ReportOptions {
-  /** The lab in whose folder the user is. It needs no advice to begin it. */
+  /** The lab whose folder is the working directory. The report does not suggest starting this lab. */
   readonly presentLab: string | null;
   readonly t: CheckTranslator;
   readonly seconds: number;
-  /** True means that only one run with faults was repeated, which shows no guarantee. */
+  /** True if only one fault run was replayed, which is not enough to establish a guarantee. */
   readonly isRepeat: boolean;
   /** Returns the command that repeats a seed. */
   readonly formatRepeat: (seed: number) => string;
-  /** The file of each finding's picture. */
+  /** The path of each finding's diagram. */
   readonly pictures: ReadonlyMap<Finding, string>;
 }
 
 const marks = { holds: ["✓", "+", "green"], fails: ["✗", "x", "red"], unknown: ["?", "?", "yellow"] } as const;
 
 /**
- * It begins with what was compared, or with a guarantee that holds.
- * Any other verdict comes last, since a terminal shows the end.
+ * Formats the report. It starts with the compared results, or with a guarantee that holds. Any other verdict comes
+ * last, because the end of the output stays visible in a terminal.
  */
 export function renderReport(context: CommandContext, report: CheckReport, options: ReportOptions): string[] {
   const { stdout } = context;
@@ -76,7 +76,7 @@ export function renderReport(context: CommandContext, report: CheckReport, optio
   ];
 }
 
-/** A property that nobody has asked for gets only its line. */
+/** Formats one property. A failed property that the expected guarantee does not require gets only a summary line. */
 function renderProperty(
   { stdout, globals }: CommandContext,
   { expected, singleFaults }: CheckReport,

@@ -35,7 +35,7 @@ import { type CheckTranslator, checkMessages } from "./texts.ts";
 type Input = CommandInput<typeof checkCommand>;
 
 const codes = { holds: exitCodes.done, fails: exitCodes.labNotMet, unknown: exitCodes.partlyDone } as const;
-/** Without a terminal, the progress gets a new line this often. */
+/** The interval between progress lines when the output is not a terminal. */
 const plainLineMs = 10_000;
 
 export async function runCheckCommand(context: CommandContext, input: Input): Promise<number> {
@@ -134,7 +134,7 @@ async function readTopicFile(runtime: Runtime, value: string): Promise<[string, 
   return [name, await readLines(runtime, "--topic", path)];
 }
 
-/** Leaves out empty lines. */
+/** Reads the non-empty lines of a file. */
 async function readLines({ fs }: Runtime, option: string, path: string): Promise<string[]> {
   const bytes = await readBytesIfExists(fs, resolve(path));
   if (bytes === null) throw badOptionError(option, path, { en: "a file that exists", zh: "一个存在的文件" });

@@ -1,4 +1,4 @@
-/** What commands say about who can reach a cluster, and how. */
+/** Messages about who can connect to a cluster, and how. */
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 

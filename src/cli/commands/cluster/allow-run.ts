@@ -84,7 +84,7 @@ function printAllowList(context: CommandContext, layout: ClusterLayout): void {
   );
 }
 
-/** Without the firewall, the printed list does not hold for Apache's daemons. */
+/** Warns that the allow list does not protect Apache's daemons unless the firewall is enabled. */
 async function warnOfUncheckedPorts(
   context: CommandContext,
   provisionContext: ProvisionContext,

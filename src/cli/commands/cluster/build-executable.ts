@@ -16,7 +16,7 @@ const announcement = {
 const linesShown = 3;
 
 /**
- * Returns the path. Does nothing if the file is newer than the last build of the sources. Throws SL-HOST-EXECUTABLE.
+ * Builds the executable, unless it is newer than the compiled sources, and returns its path. Throws SL-HOST-EXECUTABLE.
  */
 export async function buildExecutable(
   context: CommandContext,
@@ -37,7 +37,7 @@ export async function buildExecutable(
   const lines: string[] = [];
   using progress = createDownloadProgress(context);
   child.onOutput((_stream, line) => {
-    // The build marks what it says about the download of its libraries.
+    // The build script reports the download progress of its libraries in this format.
     const bytes = /^bytes (\d+) (\d+)$/.exec(line);
     if (bytes !== null) progress.show(Number(bytes[1]), Number(bytes[2]));
     else if (line.startsWith("· ")) context.stderr.write(`${line}\n`);

@@ -1,4 +1,4 @@
-/** Asks questions of one line on a terminal. */
+/** Single-line prompts on a terminal. */
 
 import { createInterface } from "node:readline/promises";
 import { PassThrough, Writable } from "node:stream";
@@ -8,7 +8,7 @@ import { raiseSignal } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { confirmError } from "../errors.ts";
 
-/** Returns true if a person reads the output on a terminal. */
+/** Returns true if a user reads the output on a terminal. */
 export function canPrompt({ globals, stdout }: CommandContext): boolean {
   return stdout.interactive && globals.output === "text";
 }
@@ -18,7 +18,7 @@ export function canPromptAtKeyboard(context: CommandContext): boolean {
   return canPrompt(context) && process.stdin.isTTY === true;
 }
 
-/** Returns true if the answer is y or yes, and `usual` if nothing is typed. An interrupted command gives false. */
+/** Asks a yes/no question. Returns `usual` for an empty answer, and false if the command is interrupted. */
 export async function confirm(context: CommandContext, question: string, usual = false): Promise<boolean> {
   const answer = (await readAnswer(context, `${question} ${usual ? "[Y/n]" : "[y/N]"} `))?.trim();
   return answer === "" ? usual : /^y(es)?$/i.test(answer ?? "");
@@ -30,7 +30,7 @@ export async function promptLine(context: CommandContext, question: string, usua
   return answer === "" ? usual : answer;
 }
 
-/** Does not show the answer. Returns null if nothing is typed, or if the command is interrupted. */
+/** Prompts without echo. Returns null for an empty answer, or if the command is interrupted. */
 export async function promptSecret(context: CommandContext, question: string): Promise<string | null> {
   if (context.interrupted.aborted) return null;
   context.stdout.write(`${question} `);
@@ -45,14 +45,14 @@ async function readAnswer(
   question: string,
   output: Writable = process.stdout,
 ): Promise<string | null> {
-  // readline leaves its decoder on a stream. On stdin itself, a dashboard would later get each key twice.
+  // readline never removes its key decoder. If it were attached to stdin, a later dashboard would get each key twice.
   const { stdin } = process;
   const input = Object.assign(new PassThrough(), {
     setRawMode: (isRaw: boolean) => stdin.isTTY && stdin.setRawMode(isRaw),
   });
   stdin.pipe(input);
   const terminal = createInterface({ input, output, terminal: true });
-  // The terminal gives Ctrl-C to whoever asks, and it is meant for the whole command.
+  // readline intercepts Ctrl-C, but the user wants to interrupt the whole command.
   terminal.on("SIGINT", () => raiseSignal("SIGINT"));
   try {
     return await terminal.question(question, { signal: interrupted });
@@ -77,7 +77,7 @@ export function notConfirmedError(
   });
 }
 
-/** The error when nobody can be asked. `actions` are the things that would be stopped or deleted. */
+/** The error for a confirmation without a terminal. `actions` lists what would be stopped or deleted. */
 export function needsYesError(actions: readonly Text[]): StormLabError {
   return confirmError({
     what: {

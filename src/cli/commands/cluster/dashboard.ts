@@ -48,7 +48,7 @@ async function run(context: CommandContext, input: CommandInput<typeof dashboard
   await showDashboard(context, provisionContext, layout, { theme, readOnly, view: "overview" });
 }
 
-/** Fills the terminal until the person leaves. `view` is open at first. */
+/** Shows the dashboard in full screen until the user quits. `view` is the initial view. */
 export async function showDashboard(
   context: CommandContext,
   provisionContext: ProvisionContext,
@@ -62,7 +62,7 @@ export async function showDashboard(
   const { listClusterNames, toInternalLayout } = await import("../../../../provision/index.ts");
   if (!canUseFullScreen(context)) return runPlainDashboard(context, provisionContext, layout);
   const url = await findUiUrl(provisionContext, layout);
-  // Questions of a login must come first, since the dashboard would overwrite them.
+  // Log in first, because the dashboard would overwrite the login prompts.
   await provisionContext.hosts.enter(layout.spec);
   const [{ runDashboard }, { commandTable }, { createClassReader }] = await Promise.all([
     import("../../../tui/dashboard/index.ts"),

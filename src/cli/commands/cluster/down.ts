@@ -66,7 +66,7 @@ async function run(context: CommandContext, input: CommandInput<typeof downComma
   for (const name of names) await takeDown(context, options, provisionContext, name);
 }
 
-/** Removes everything without asking. It is for a cluster that the command has made for its own topologies. */
+/** Removes a cluster without confirmation. For temporary clusters that the command created itself. */
 export async function removeCluster(
   context: CommandContext,
   provisionContext: ProvisionContext,
@@ -111,8 +111,8 @@ async function takeDown(
 }
 
 /**
- * If the cluster could not be asked, only the default files of a cluster on this machine are known.
- * The host of such a file is null.
+ * Lists the files that `down` keeps. If the cluster is unreachable, only the default files of a local cluster are
+ * listed, with a null host.
  */
 async function listKeptFiles(
   { runtime, home }: ProvisionContext,

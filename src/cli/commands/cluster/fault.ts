@@ -1,4 +1,4 @@
-/** `storm-lab fault …` breaks something on purpose, and says how to repair it. */
+/** `storm-lab fault …` injects a fault, and prints the command that undoes it. */
 
 import type { ClusterLayout, NetworkFault, ProcessRow, ProvisionContext, Site } from "../../../../provision/index.ts";
 import type { ArgumentSpec, CommandSpec, ValueType } from "../../command.ts";
@@ -14,7 +14,7 @@ interface FaultContext {
   readonly layout: ClusterLayout;
   readonly site: Site;
 }
-/** What was done, and the command that undoes it. */
+/** A description of the fault, and the command that undoes it. */
 interface FaultResult {
   readonly text: string;
   readonly undo: string | null;
@@ -38,7 +38,7 @@ const others = {
   },
 } as const satisfies ArgumentSpec;
 
-/** The unit may be written too, as in `200ms`. */
+/** A duration in milliseconds, with an optional unit, as in `200ms`. */
 const milliseconds: ValueType<number> = {
   parse: (text, name) => integer(1, 999_999).parse(text.replace(/ms$/, ""), name),
 };
@@ -223,7 +223,7 @@ async function heal(
   };
 }
 
-/** What `stop` has ended is no fault. */
+/** A process that the user stopped with `stop` does not count as faulty. */
 function isFaulty({ state, hasDied }: ProcessRow): boolean {
   return state === "paused" || hasDied === true;
 }

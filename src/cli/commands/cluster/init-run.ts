@@ -57,10 +57,7 @@ export async function runInit(context: CommandContext, input: CommandInput<typeo
   return (input.options.edit ? edit : create)(context, input, provisionContext, given);
 }
 
-/**
- * Tells a missing Java at once, not after all questions.
- * The file may be for another machine, so only `up` insists on Java.
- */
+/** Warns before the first question. It is not an error, because the file may be meant for another machine. */
 async function warnIfJavaMissing(context: CommandContext, provisionContext: ProvisionContext): Promise<void> {
   await requireJava(provisionContext).catch((error: unknown) => {
     if (!isStormLabError(error)) throw error;
@@ -71,7 +68,7 @@ async function warnIfJavaMissing(context: CommandContext, provisionContext: Prov
   });
 }
 
-/** `given`: the answers of the flags. */
+/** Creates a new cluster.yaml. `given` contains the answers from the command-line flags. */
 async function create(
   context: CommandContext,
   input: CommandInput<typeof initCommand>,
@@ -98,7 +95,7 @@ async function create(
   });
   if (answers === null) return exitCodes.interrupted;
   const exitCode = await finish(context, provisionContext, target, answers);
-  // The dashboard and the checks of labs ask the ui daemon.
+  // The dashboard and the lab checks need the ui daemon.
   if (answers.ending === "up" && newDraft.toSpec(answers).ui.count > 0) await offerLabs(context, answers.name);
   return exitCode;
 }
@@ -141,7 +138,8 @@ async function edit(
 }
 
 /**
- * Returns the answers when nobody is asked. If the file gets its first hosts and names no home, their users decide it.
+ * Completes the answers of a non-interactive run. If hosts are added for the first time and no home folder is set, the
+ * default depends on the hosts' login users.
  */
 async function withDefaultHome(
   context: CommandContext,
@@ -166,7 +164,7 @@ export interface InitTarget {
   readonly file: string | null;
   /** True means that the cluster exists on this machine. */
   readonly clusterExists: boolean;
-  /** True means that daemons of the cluster are stopped without a question. */
+  /** Stops the cluster's daemons without confirmation. */
   readonly yes: boolean;
 }
 
@@ -210,7 +208,7 @@ function printSaved(
   const stopAll = `${folder}/stop-all${extension}`;
   const t = getWizardTranslator(context.globals.language, context.globals.ascii);
   const written = (isThere ? [file] : [file, startAll, stopAll]).map((path) => `${t("wrote", { file: path })}\n`);
-  // Hosts need `up` first, since it brings them the program and their own scripts.
+  // Remote hosts need `up` first, because it installs storm-lab and the scripts on them.
   const other = sharesMachine ? `   ${t("or")}   ${startAll}` : "";
   const next = isThere ? `storm-lab up --file ${quoteTypedArg(file)}` : `storm-lab up --cluster ${name}${other}`;
   printResult(context, { file, name, folder, startAll, stopAll }, `${written.join("")}\n${t("next")}  ${next}\n`);

@@ -17,11 +17,11 @@ import {
 type MessageKey = CommandTextKey<"ids">;
 
 interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "examples">> {
-  /** The answer, and the answer when no process was concerned. */
+  /** The success message, and the message for when no process matched. */
   readonly messageKeys: readonly [done: MessageKey, nothing: MessageKey];
-  /** True means that it may end a worker, and with it a state in memory. Default: false. */
+  /** True if the action may terminate a worker, and so lose in-memory state. Default: false. */
   readonly endsProcesses?: boolean;
-  /** Returns the ids of the processes that it acted on. */
+  /** Performs the action, and returns the ids of the affected processes. */
   readonly action: (site: Site, rows: readonly ProcessRow[]) => Promise<string[]>;
 }
 

@@ -1,4 +1,4 @@
-/** `storm-lab logs` shows what the daemons and workers of a cluster have written, and what they write now. */
+/** `storm-lab logs` prints and follows the logs of a cluster's daemons and workers. */
 
 import { defineCommand } from "../../define-command.ts";
 import { integer } from "../option-values.ts";

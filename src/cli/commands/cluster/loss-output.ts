@@ -1,4 +1,4 @@
-/** Shows what a plan would lose. Null stands for a cluster that could not be asked. */
+/** Formats the data that a plan would lose. A null list of losses means that the cluster was unreachable. */
 import { describeLoss, type Loss, needsConsent } from "../../../../provision/index.ts";
 import { type Catalogue, createTranslator, type Language } from "../../../platform/i18n/index.ts";
 
@@ -14,7 +14,7 @@ const texts = {
   },
 } as const satisfies Catalogue;
 
-/** Returns whole lines. `isDryRun`: they also say which option the real run needs. */
+/** Formats the losses as complete lines. A dry run also names the option that the real run requires. */
 export function formatLosses(language: Language, losses: readonly Loss[] | null, isDryRun: boolean): string {
   const t = createTranslator(texts, language);
   if (losses === null) return `${t("unknown")}\n`;

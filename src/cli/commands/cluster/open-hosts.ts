@@ -1,6 +1,6 @@
 /**
- * Opens the connections to a cluster's hosts, and asks the questions that a login may need.
- * Without a terminal nobody is asked, and no unknown host key is accepted.
+ * Connects to a cluster's hosts, and prompts for login details. Without a terminal there are no prompts, and unknown
+ * host keys are rejected.
  */
 import { userInfo } from "node:os";
 import { HostPool, type SshHostOptions } from "../../../../provision/index.ts";
@@ -11,15 +11,15 @@ import { getCommandTranslator, warn } from "../texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, promptSecret } from "./confirm.ts";
 
-/** After this time the kernel reports that no machine in its own network has the address. */
+/** The time after which the kernel reports an address in the local network as unreachable. */
 const offAfterMs = 3000;
 
-/** What the person has typed, by its login or key. A later connection of this process does not ask again. */
+/** Caches the user's answers by login or key, so that later connections do not prompt again. */
 const answers = new Map<string, { readonly isPassword: boolean; readonly secret: string | null }>();
 
 /**
- * `isReadOnly` is for commands that change nothing. A host that does not answer soon then counts as off,
- * and Ctrl-C ends the wait, since there is no work to finish.
+ * Opens the hosts. With `isReadOnly`, a host that does not respond quickly is treated as powered off, and Ctrl-C
+ * cancels the wait, because there is no change to complete.
  */
 export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOnly: boolean): HostPool {
   const t = getCommandTranslator(context);
@@ -55,14 +55,13 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOn
   });
 }
 
-/** Returns the variable by which a child command logs in. It is absent unless all hosts have one password. */
+/** Returns the environment variable with the SSH password for a child command, if all hosts share one password. */
 export function getSshPasswordEnv(): Readonly<Record<string, string>> {
   const typed = new Set([...answers.values()].flatMap(({ isPassword, secret }) => (isPassword ? (secret ?? []) : [])));
   const password = process.env.STORM_LAB_SSH_PASSWORD ?? (typed.size === 1 ? [...typed][0] : undefined);
   return password === undefined ? {} : { STORM_LAB_SSH_PASSWORD: password };
 }
 
-/** The user of this machine, as SSH needs it. */
 export function getLocalUser(): SshHostOptions["localUser"] {
   const { username: name, homedir } = userInfo();
   const { SSH_AUTH_SOCK: agentSocket = "", HOME: home = homedir } = process.env;

@@ -44,7 +44,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
   const { forwardPort, getTraits } = await import("../../../../provision/index.ts");
   if (print && getTraits(layout.spec).usesHostList) context.stderr.write(`${t("onlyAllowed")}\n`);
   if (print || !(await provisionContext.hosts.enter(layout.spec))) return show(url);
-  // A page that reloads fails again and again, and one warning is enough.
+  // Warn only once, because a page that keeps reloading repeats the same failure.
   const warned = new Set<string>();
   const onError = (error: unknown): void => {
     const message = getErrorMessage(error);
@@ -54,7 +54,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
   const host = layout.nodes[0]?.address ?? "";
   await using forward = await forwardPort(provisionContext.runtime.net, host, layout.ports.ui, onError);
   context.stderr.write(`${t("forwarding", { url })}\n`);
-  // Some browsers end only when their window is closed.
+  // Do not wait, because some browsers exit only when their window is closed.
   void show(`http://${loopbackAddress}:${forward.port}/`);
   await waitForAbort(context.interrupted);
 }
@@ -62,7 +62,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
 /** Returns the URL of the cluster's first UI. Throws SL-CLUSTER-TARGET and SL-CLUSTER-OTHER. */
 export async function findUiUrl(context: ProvisionContext, layout: ClusterLayout): Promise<string> {
   const { findOtherNimbus, getTraits, listUiUrls, otherClusterError } = await import("../../../../provision/index.ts");
-  // Hosts may be reached only after a login, which checks them by their keys.
+  // Skip remote hosts: they may be reachable only over SSH, which already verifies their host keys.
   const other = getTraits(layout.spec).usesHostList ? null : await findOtherNimbus(context.runtime, layout);
   if (other !== null) throw otherClusterError(other, layout.spec.name);
   const [url] = listUiUrls(layout);

@@ -1,4 +1,4 @@
-/** Finds the cluster that a command means, and its folder. */
+/** Determines which cluster a command applies to, and finds its folder. */
 
 import { existsSync } from "node:fs";
 import { hostname } from "node:os";
@@ -67,8 +67,8 @@ export const portsOption = {
 } as const satisfies OptionSpec;
 
 /**
- * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names.
- * Returns null if there is none.
+ * Returns the path of the single executable: this process, the output of `npm run build:binary`, or the file that an
+ * environment variable specifies. Returns null if there is none.
  */
 export function findOwnExecutable(): string | null {
   const { STORM_LAB_EXECUTABLE: named = "" } = process.env;
@@ -78,7 +78,7 @@ export function findOwnExecutable(): string | null {
   return existsSync(built) ? built : null;
 }
 
-/** Only a clone has the scripts. */
+/** The build scripts exist only in a git clone. */
 function canBuildExecutable(): boolean {
   if (process.env.STORM_LAB_EXECUTABLE || isSingleFile()) return false;
   return existsSync(join(getPackageFolder(), "scripts", "binary.ts"));
@@ -86,9 +86,9 @@ function canBuildExecutable(): boolean {
 
 export interface ProvisionContextOptions {
   readonly links?: Links;
-  /** True means that the command changes nothing on the hosts. So it does not wait long for a host that is off. */
+  /** True if the command changes nothing on the hosts, and so uses a short timeout for unreachable hosts. */
   readonly isReadOnly?: boolean;
-  /** True means that others may read the files that it writes, such as a student's own files. */
+  /** True if other users may read the files that the command writes, such as a student's lab files. */
   readonly sharesFiles?: boolean;
 }
 
@@ -110,7 +110,7 @@ function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: 
   };
 }
 
-/** `own` is the runtime of this process. The runtime of the returned place reaches clusters on hosts through SSH. */
+/** `own` is this process's runtime. The runtime of the returned context reaches remote clusters through SSH. */
 export function createProvisionContext(
   context: CommandContext,
   own: Runtime,
@@ -158,9 +158,9 @@ export function openProvisionContext(
 }
 
 /**
- * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is.
- * A cluster that this machine does not know is looked for on the hosts of its cluster.yaml.
- * Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
+ * Selects the cluster for a command: the named cluster, else the cluster of `--file`, else the only existing one. A
+ * cluster that is not registered on this machine is looked up on the hosts in its cluster.yaml. Throws SL-CLUSTER-NONE,
+ * SL-CLUSTER-WHICH and host errors.
  */
 export function resolveTargetCluster(place: ProvisionContext, input: ClusterInput, file?: string): Promise<string> {
   return resolveCluster(place, getClusterOption(input), file ?? null);
@@ -200,7 +200,7 @@ export async function formatClusterCommand(
   return context.formatCommand(commandLine, (await listClusterNames(provisionContext)).length > 1 ? cluster : null);
 }
 
-/** Returns the name that the option or the environment gives. Returns null if neither does. */
+/** Returns the cluster name from `--cluster` or the environment, or null. */
 export function getClusterOption({ options }: ClusterInput): string | null {
   return resolveClusterName(options.cluster);
 }

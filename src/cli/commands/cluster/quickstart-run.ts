@@ -1,6 +1,6 @@
 /**
- * Does the work of `storm-lab quickstart`: it starts a cluster, submits a topology and watches it until it is done.
- * It removes the cluster again unless a person may want to look around.
+ * Runs `storm-lab quickstart`: starts a cluster, submits a topology and watches it until it finishes. The cluster is
+ * removed afterwards, unless the session is interactive.
  */
 
 import {
@@ -54,12 +54,10 @@ import { canRunWizard, promptForCluster } from "./wizard.ts";
 
 const usualName = "quickstart";
 const usualTopology = "word-count";
-/**
- * A key in the conf of the topologies that this command submits. It tells a later run which topologies it may replace.
- */
+/** The conf key that marks topologies submitted by quickstart, so that a later run can replace them. */
 const runKey = "storm-lab.quickstart";
 const plainLineMs = 2000;
-/** The bundled text takes seconds. A machine that needs this long is stuck. */
+/** Counting the bundled text takes seconds, so a run that reaches this timeout is stuck. */
 const timeoutMs = 90_000;
 
 const isOwnTopology: ReplaceFilter = (conf) => conf[runKey] !== undefined;
@@ -87,15 +85,12 @@ export async function runQuickstart(
   const mayOffer = input.options.ask && canRunWizard(context, input.options) && !isUserCommand();
   const pathNote = mayOffer ? await offerUserCommand(context) : null;
   if (keeps) printText(context, await nextCommands(context, provisionContext, name, pathNote !== null));
-  // This stands last, because none of the commands above works without it.
+  // Print this note last, because none of the commands above works until the user follows it.
   if (pathNote !== null && pathNote !== "") printText(context, `\n${pathNote}`);
   return exitCodes.done;
 }
 
-/**
- * Returns what to start. If the command was interrupted, or the person does not want a cluster,
- * it returns the exit code.
- */
+/** Returns the cluster to start, or an exit code if the user interrupts the wizard or declines. */
 async function runWizardFirst(context: CommandContext, provisionContext: ProvisionContext): Promise<Answers | number> {
   const ports = await findFreePortBlock(provisionContext.runtime);
   const name = findFreeName(await listClusterNames(provisionContext), usualName);
@@ -117,10 +112,7 @@ async function canCount(provisionContext: ProvisionContext): Promise<boolean> {
   return createSite(provisionContext, layout).localLayout !== null && layout.spec.engine === "storm-lab";
 }
 
-/**
- * Returns true if this run has made the cluster.
- * An existing cluster stays as it is, and only its stopped daemons are started.
- */
+/** Returns true if the cluster was newly created. In an existing cluster, only stopped daemons are started. */
 async function ensureClusterUp(
   context: CommandContext,
   provisionContext: ProvisionContext,
@@ -151,7 +143,7 @@ async function buildClusterFileText(
   return formatClusterFile({ ...spec, ports: await findFreePortBlock(provisionContext.runtime) });
 }
 
-/** Removes the cluster that this run has made, unless somebody else has submitted a topology to it meanwhile. */
+/** Removes the cluster that this run created, unless another topology was submitted to it in the meantime. */
 async function removeIfUnused(
   context: CommandContext,
   provisionContext: ProvisionContext,
@@ -188,7 +180,7 @@ async function count(
   // The topologies of a user's file have names that are known only after the submit.
   const names = input.args.file === undefined ? { name: findFreeName(others, usualTopology) } : {};
   const source = { path: file, args: input.rest, workingDirectory: resolve() };
-  // On a terminal, the cluster and the topology stay.
+  // On a terminal, the cluster and the topology keep running after the command exits.
   exitAtHangup(process);
   try {
     const [submitted] = await submitFile(
@@ -199,7 +191,7 @@ async function count(
     if (submitted.info.executors.length === 0 && !context.interrupted.aborted) throw noSlotsError(submitted.name, name);
     await watch(context, provisionContext, layout, submitted, submitted.info.id);
   } finally {
-    // This also runs after Ctrl-C, when the client above no longer answers.
+    // This also runs after Ctrl-C, when the client above is no longer usable.
     if (!context.stdout.interactive)
       await callAnyNimbus(runtime, layout, (calls) => killMatching({ calls }, (running) => running[runKey] === run));
   }

@@ -45,7 +45,7 @@ async function run(context: CommandContext, input: CommandInput<typeof sshComman
   return code ?? exitCodes.access;
 }
 
-/** Keys are passed on unchanged, also Ctrl-C. */
+/** Returns this terminal for the remote shell. All keys are forwarded unchanged, including Ctrl-C. */
 function getLocalTerminal(): UserTerminal {
   const { stdin: input, stdout: output } = process;
   return {

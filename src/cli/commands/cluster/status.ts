@@ -1,4 +1,4 @@
-/** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
+/** `storm-lab status` reports whether a cluster is healthy, and what runs on it. */
 
 import type { ClusterStatus } from "../../../../provision/index.ts";
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
@@ -30,7 +30,7 @@ export const statusCommand = defineCommand({
   run: (context, input): Promise<number> => run(context, input),
 });
 
-/** A single thread is shown from this load on. */
+/** The minimum load at which a single-threaded worker is listed. */
 const shownPercent = 50;
 
 async function run(context: CommandContext, input: CommandInput<typeof statusCommand>): Promise<number> {
@@ -85,7 +85,7 @@ async function show(context: CommandContext, status: ClusterStatus): Promise<voi
   for (const topology of status.topologies) showThreads(context, topology);
 }
 
-/** A topology whose workers each have one thread with time to spare needs no lines. */
+/** Prints the load of each thread. Prints nothing if every worker has one lightly loaded thread. */
 function showThreads(context: CommandContext, { name, threads, heldBack }: ClusterStatus["topologies"][number]): void {
   if (!threads.some(({ thread, busyPercent }) => thread > 0 || busyPercent >= shownPercent)) return;
   const t = getCommandTranslator(context);

@@ -1,4 +1,4 @@
-/** Shows a plan and its progress: ticked lines for people, and one event in a line for programs. */
+/** Prints a plan and its progress, as a checklist or as one JSON event per line. */
 import { type Loss, listSteps, type Plan, type PlanStep } from "../../../../provision/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -16,7 +16,7 @@ export function showPlan(context: CommandContext, plan: Plan, isDryRun = false):
     ...steps.flatMap(({ host, action, text }) => {
       if (host === null) return action.kind === "folder" ? [] : [text[globals.language]];
       if (!isFile(action)) return [text[globals.language]];
-      // One line stands for all files on a host.
+      // Print one line per host, not one per file.
       if (printed.has(host)) return [];
       printed.add(host);
       const count = steps.filter((other) => other.host === host && isFile(other.action)).length;
@@ -31,12 +31,12 @@ export function showPlan(context: CommandContext, plan: Plan, isDryRun = false):
 interface ShownPlan {
   readonly summary: Text;
   readonly actions: readonly Text[];
-  /** Null means that the cluster could not be asked. */
+  /** Null if the cluster was unreachable. */
   readonly losses: readonly Loss[] | null;
   readonly isDryRun: boolean;
 }
 
-/** Shows any plan. Programs get all `actions`; people get `lines`, which may be fewer. */
+/** Prints a plan. JSON output contains all `actions`; text output contains `lines`, which may summarize them. */
 export function showLines(
   context: CommandContext,
   { summary, actions, losses, isDryRun }: ShownPlan,
@@ -64,8 +64,8 @@ const eraseBelow = "\u001b[J";
 const moveCursorUp = (lines: number) => `\u001b[${lines}A`;
 
 /**
- * Steps that only write files, or delete them again, share one line.
- * Below the finished steps a terminal shows the current ones. After Ctrl-C these no longer change.
+ * Prints finished steps, merging those that only write or delete files into one line. On a terminal, the running steps
+ * appear below them, and stop updating after Ctrl-C.
  */
 export class StepPrinter {
   readonly #context: CommandContext;
@@ -122,7 +122,7 @@ export class StepPrinter {
     stdout.write(`${stdout.style(colour, globals.ascii ? plain : mark)} ${text}\n`);
   }
 
-  /** Replaces the lines that it showed before. */
+  /** Redraws the lines of the running steps. */
   #show(texts: Iterable<string>): void {
     const { globals, stdout, interrupted } = this.#context;
     if (!stdout.interactive || interrupted.aborted) return;

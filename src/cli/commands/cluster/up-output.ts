@@ -1,7 +1,4 @@
-/**
- * Connects the typed functions that bring a cluster up to the terminal:
- * it asks their questions, and prints their progress and results.
- */
+/** The terminal interface of `up`: prompts, progress and results. */
 
 import { createPreflight } from "../../../../provision/doctor/preflight.ts";
 import {
@@ -33,7 +30,7 @@ import { formatLosses } from "./loss-output.ts";
 import { formatClusterCommand } from "./provision-context.ts";
 import { StepPrinter, showPlan } from "./steps.ts";
 
-/** The callbacks can serve several runs, one after the other. */
+/** Creates the prompt and progress callbacks. They can be reused for consecutive runs. */
 export function createUpCallbacks(context: CommandContext): UpCallbacks {
   const { globals, stdout } = context;
   const lines = new StepPrinter(context);
@@ -85,7 +82,7 @@ export function printUpResult(context: CommandContext, { outcome, layout, plan, 
   printOpenPorts(context, layout, plan);
 }
 
-/** Offers the firewall for Apache's daemons where storm-lab has root, or says that it is in force. */
+/** Offers a firewall for Apache's daemons if storm-lab has root access, or reports that it is already enabled. */
 export async function offerFirewall(
   context: CommandContext,
   provisionContext: ProvisionContext,
@@ -110,7 +107,7 @@ export async function nextCommands(
   return `\n${getCommandTranslator(context)("next")}  ${lines.join("   ")}\n`;
 }
 
-/** Tells the person who pressed Ctrl-C what was done, and how to continue. */
+/** Tells the user who pressed Ctrl-C what was done, and how to continue. */
 function printInterrupted({ interrupted, globals, stderr }: CommandContext, error: unknown): void {
   if (!interrupted.aborted || !stderr.interactive || !isStormLabError(error)) return;
   const { what, hint } = error.messages;
@@ -170,8 +167,7 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
 }
 
 /**
- * Tells people which ports other machines can reach, when that is news.
- * Ports that are open to everybody are named each time.
+ * Prints the ports that other machines can reach, if they changed. Ports that are open to everyone are always printed.
  */
 function printOpenPorts(context: CommandContext, layout: ClusterLayout, plan: Plan): void {
   const lines = opensPorts(plan, layout) ? openPortLines(layout) : [describeUncheckedPorts(layout)];

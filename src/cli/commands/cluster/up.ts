@@ -1,4 +1,4 @@
-/** `storm-lab up` makes a whole cluster on this machine, or changes it to what its file describes. */
+/** `storm-lab up` creates a cluster, or updates it to match its cluster.yaml. */
 
 import type { ClusterRequest, UpOptions } from "../../../../provision/index.ts";
 import { isOnPath, type Runtime } from "../../../runtime/index.ts";
@@ -147,7 +147,7 @@ async function parseRequest(runtime: Runtime, input: CommandInput<typeof upComma
   };
 }
 
-/** A text that is no number is passed on, so that the schema of cluster.yaml explains what is wrong with it. */
+/** Non-numeric text is returned unchanged, so that the schema of cluster.yaml reports the error. */
 function parseNumberOrText(text: string | undefined): number | string | undefined {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : text;
 }

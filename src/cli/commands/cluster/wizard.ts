@@ -4,7 +4,7 @@ import type { ProvisionContext } from "../../../../provision/index.ts";
 import type { Answers, WizardOptions } from "../../../tui/wizard/index.ts";
 import type { CommandContext } from "../../command.ts";
 
-/** Returns true if a person who can answer sits at the terminal. */
+/** Returns true if the terminal is interactive. */
 export function canRunWizard(
   { globals, stdout }: CommandContext,
   options: { readonly yes?: boolean; readonly nonInteractive?: boolean } = {},
@@ -15,7 +15,7 @@ export function canRunWizard(
   return stdout.interactive && process.stdin.isTTY === true && !isCi && TERM !== "dumb" && !asksNot;
 }
 
-/** Returns null if it was interrupted, and has said so. */
+/** Runs the wizard. If it is interrupted, prints a message and returns null. */
 export async function promptForCluster(
   context: CommandContext,
   provisionContext: ProvisionContext,

@@ -89,7 +89,7 @@ class LoadFailure {
   }
 }
 
-/** If the component threw while it was made, the error names it and its task. */
+/** If the component's constructor threw, the error names the component and its task. */
 function loadError(thrown: unknown, componentId: string, handshake: Handshake | null): unknown {
   if (isStormLabError(thrown) || handshake === null) return thrown;
   return componentError({ componentId, taskId: handshake.context.taskid, thrown });
@@ -100,8 +100,8 @@ function isProcess(component: AnyComponent): component is ShellBolt | ShellSpout
 }
 
 /**
- * The component is a program of its own. It inherits this process's input and output, so the worker talks with
- * it directly. Nothing of the worker's input has been read yet.
+ * Runs a component that is a separate program. It inherits this process's stdin, which is still unread, and stdout, so
+ * the worker communicates with it directly.
  */
 async function runAsSubprocess(context: CommandContext, runtime: Runtime, loaded: LoadedComponent): Promise<number> {
   const { args: commandLine, env, inResources } = (loaded.component as ShellBolt | ShellSpout).command;
@@ -120,7 +120,7 @@ function createErrorFormatter(mapToUserSource: (text: string) => string): ErrorF
   };
 }
 
-/** Makes a text for the worker's log and for Storm's UI, which have room for a few lines. */
+/** Formats an error in a few lines, for the worker's log and Storm's UI. */
 function describeThrown(thrown: unknown): string {
   if (!isStormLabError(thrown)) return getErrorMessage(thrown);
   const { message, why, trace } = thrown;

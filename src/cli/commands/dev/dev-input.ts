@@ -1,4 +1,4 @@
-/** What `dev` and the processes of its runs both read from their command line and environment. */
+/** Parses the options and environment variables that `dev` shares with its child processes. */
 import { suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { refusedOptionError } from "../../refused-options.ts";
@@ -8,9 +8,9 @@ import type { ConfSource } from "../storm-conf.ts";
 
 export type DevInput = CommandInput<typeof devCommand>;
 
-/** Holds the id that all runs of one `dev` share. */
+/** The environment variable with the id of the `dev` session. */
 export const sessionVariable = "STORM_LAB_DEV_SESSION";
-/** Holds the program that all runs of one `dev` run. The user may have named its project's folder. */
+/** The environment variable with the resolved program path, because the user may have named a project folder. */
 export const fileVariable = "STORM_LAB_DEV_FILE";
 
 /** Returns null for runs on this machine, without a cluster. Throws SL-USAGE. */

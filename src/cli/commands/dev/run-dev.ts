@@ -17,9 +17,9 @@ import { warn } from "../texts.ts";
 import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 import { getDevTranslator, printNote } from "./texts.ts";
 
-/** About the time that a run needs until its first result. */
+/** Approximately how long a run takes to produce its first result. */
 const standbyAfterMs = { node: 1500, java: 6000 };
-/** The time for killing the topology at the end. */
+/** The timeout for killing the topology on exit. */
 const killMs = 10_000;
 const namedFilesMax = 3;
 
@@ -33,9 +33,9 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   if (!isJava) await checkModuleFile(runtime, resolve(file));
   if (isJava && !file.endsWith(".jar")) await requireJdk(runtime);
   if (opened !== null) await prepareCluster(context, opened, isJava ? { isAgreed: input.options.fetchJdk } : null);
-  // Only a run knows the database of a Java program, so the first run loads the files.
+  // A Java program's database is known only once it runs, so the first run loads the SQL files.
   const request = { ...settings.request, ...(isJava ? { sqlFiles: [] } : {}) };
-  // The services outlast the runs, so a save costs no start of Kafka.
+  // The services stay up between runs, so that saving a file does not restart Kafka.
   await using _services =
     request.services.length === 0
       ? null
@@ -54,7 +54,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   try {
     await runDevLoop(runtime, {
       args: argv.with(argv.indexOf("dev"), "dev-run"),
-      // If this cluster is removed, a run must not go to another one, such as the one on Storm's default port.
+      // If this cluster is removed, a run must not fall back to another cluster, such as one on Storm's default port.
       env: {
         [sessionVariable]: sessionId,
         [fileVariable]: file,
@@ -72,7 +72,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   }
 }
 
-/** Null means that `up` did not make the cluster, or it is removed by now. */
+/** Returns the cluster's name, or null if `up` did not create it or it has since been removed. */
 function findOwnCluster(opened: ClientContext | null): string | null {
   return opened === null || opened.file === null ? null : findClusterByFile(opened.file);
 }
@@ -85,13 +85,13 @@ async function listSources({ fs }: Runtime, path: string, isJava: boolean): Prom
   return [...(path.endsWith(".java") ? [path] : []), ...(await listJavaSources(fs, path).catch(() => []))];
 }
 
-/** No save mends a cluster that is down, so the command ends with that error. */
+/** Throws if the cluster is down, because editing a file cannot fix that. */
 async function prepareCluster(context: CommandContext, opened: ClientContext, jdk: NodeJdkOffer | null): Promise<void> {
   const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   await client.calls.getLeader();
-  // The runs do not have the keyboard, so they cannot make this offer.
+  // Offer the JDK here, because the child processes cannot read the keyboard.
   if (jdk !== null) await (await import("../node-jdk-offer.ts")).offerJdkIfMissing(context, opened, client, jdk);
 }
 
@@ -128,7 +128,7 @@ function printDevEvent(context: CommandContext, event: DevEvent): void {
   stdout.resetCursor();
 }
 
-/** Only this process has the keyboard, so only its error can lead to the offer of a JDK. */
+/** Checks for a JDK in the parent process, because only the parent can prompt for a download. */
 async function requireJdk(runtime: Runtime): Promise<void> {
   const { readLocalJavaFacts, requireJava } = await import("../../../tools/index.ts");
   await requireJava(runtime, await readLocalJavaFacts(runtime, []));

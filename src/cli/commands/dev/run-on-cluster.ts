@@ -23,7 +23,7 @@ export interface ClusterRun {
   readonly args: readonly string[];
   readonly isJava: boolean;
   readonly settings: ProgramSettings;
-  /** True means that it also replaces a topology that this session has not submitted. */
+  /** Also replaces a topology of the same name that this session did not submit. */
   readonly replacesAny: boolean;
 }
 
@@ -40,7 +40,7 @@ export async function runOnCluster(context: CommandContext, run: ClusterRun): Pr
   await watchResults(context, runtime, createResultsClient(context, opened, client), first);
 }
 
-/** The hint of `submit` names --name, which `dev` would pass on to the topology. */
+/** Replaces the hint of `submit`, because it suggests --name, which `dev` would pass on to the topology. */
 function rethrowWithDevHint(error: unknown): never {
   if (!isStormLabError(error, "SL-TOPOLOGY-NAME-TAKEN")) throw error;
   throw new StormLabError({

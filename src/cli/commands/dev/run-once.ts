@@ -10,7 +10,7 @@ import type { LocalArgs } from "../local/run-local.ts";
 import { readProgramSettings } from "../program-options.ts";
 import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 
-/** A run that is started within this time is in a hurry, and a rehearsal would only delay it. */
+/** The delay before the warm-up. A run that is requested sooner skips the warm-up, which would only delay it. */
 const rehearsalAfterMs = 500;
 
 export async function runOnce(given: CommandContext, input: DevInput): Promise<void> {
@@ -42,7 +42,7 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   if (context.interrupted.aborted) return;
   observeSources(control.reportSource);
   await run(context, standby).catch((error: unknown) => {
-    // The error of a run that was stopped is only a result of that.
+    // Ignore errors that result from stopping the run.
     if (!control.stopped.aborted) throw error;
   });
 }

@@ -1,4 +1,4 @@
-/** Applies the safe fixes, after it has shown them and asked. */
+/** Lists the safe fixes, asks for confirmation, and applies them. */
 
 import { applyFix, type Finding, type SafeFix } from "../../../../provision/doctor/index.ts";
 import type { ProvisionContext } from "../../../../provision/index.ts";

@@ -1,4 +1,4 @@
-/** Runs the doctor: it collects facts, checks them, shows the findings, and applies safe fixes if told to. */
+/** Runs the doctor: it collects facts, checks them, shows the findings, and applies safe fixes on request. */
 
 import * as doctor from "../../../../provision/doctor/index.ts";
 import type * as provision from "../../../../provision/index.ts";

@@ -1,4 +1,4 @@
-/** The doctor's texts around its findings. */
+/** The messages of `storm-lab doctor`, other than the findings themselves. */
 import type { Catalogue, Translator } from "../../../platform/i18n/index.ts";
 
 export const doctorMessages = {

@@ -18,7 +18,7 @@ export function renderHosts(inspections: readonly HostInspection[], t: DoctorTra
   return formatLeftTable([heads, ...rows]);
 }
 
-/** The same data for a program. */
+/** Converts the inspections for JSON output. */
 export function toHostsJson(inspections: readonly HostInspection[]): object[] {
   return inspections.map(({ node, address, home, found }) =>
     isStormLabError(found) ? { node, address, home, error: found.code } : { node, address, home, ...found },

@@ -1,4 +1,4 @@
-/** Tries out a component and prints the result. */
+/** Test-runs a multilang component and prints the result. */
 
 import { examineComponent, localizeFinding, resolveCommand } from "../../../../provision/doctor/index.ts";
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
@@ -12,7 +12,7 @@ import { doctorMessages } from "./doctor-texts.ts";
 import type { doctorMultilangCommand } from "./multilang.ts";
 import { showFindings } from "./show-findings.ts";
 
-/** At most this many of its tuples are shown. */
+/** The maximum number of emitted tuples to print. */
 const shownMax = 5;
 const msPerSecond = 1000;
 
@@ -49,7 +49,7 @@ export async function runDoctorMultilang(
   return findings.some(({ severity }) => severity === "error") ? exitCodes.preflight : exitCodes.done;
 }
 
-/** YAML includes JSON, and needs no inner quotes, which each shell passes on in another way. */
+/** Parses the tuple as YAML, a superset of JSON that needs no inner quotes, which shells escape differently. */
 function parseTuple(text: string): readonly unknown[] {
   const { value, faults } = parseYaml(text);
   if (faults.length === 0 && Array.isArray(value)) return value;

@@ -1,4 +1,4 @@
-/** `storm-lab doctor multilang FILE` shows what a worker will meet when it starts a component in another language. */
+/** `storm-lab doctor multilang FILE` tests a component in another language by starting it as a worker would. */
 
 import { defineCommand } from "../../define-command.ts";
 import { positiveNumber } from "../option-values.ts";

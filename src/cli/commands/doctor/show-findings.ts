@@ -1,4 +1,4 @@
-/** Shows findings to people, each with its cause, its place and its fix. */
+/** Prints the doctor's findings, each with its cause, location and fix. */
 
 import { type FileVerdict, isCondition, type LocalizedFinding } from "../../../../provision/doctor/index.ts";
 import { escapeControls } from "../../../platform/base/index.ts";

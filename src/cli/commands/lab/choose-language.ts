@@ -1,4 +1,4 @@
-/** Decides in which programming language a lab begins. A student is asked once, and later labs follow the answer. */
+/** Selects a lab's programming language. The student is asked once, and later labs reuse the answer. */
 
 import { findJavaLab, findLabLanguage, type Lab, type LabLanguage } from "../../../teaching/lab-engine/index.ts";
 import { canPromptAtKeyboard, promptLine } from "../cluster/confirm.ts";
@@ -6,11 +6,9 @@ import { badOptionError } from "../option-values.ts";
 import type { LabContext } from "./lab-context.ts";
 
 export interface LanguageChoice {
-  /** The lab in that language. */
+  /** The lab's variant in the selected language. */
   readonly lab: Lab;
-  /**
-   * `chosen`: the student has said so just now. `default`: nobody could be asked. `known`: there was nothing to ask.
-   */
+  /** `chosen`: the student just chose it. `default`: prompting was impossible. `known`: no choice was needed. */
   readonly how: "chosen" | "default" | "known";
 }
 

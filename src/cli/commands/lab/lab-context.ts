@@ -1,4 +1,4 @@
-/** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
+/** The context shared by all lab commands: the catalog, the student's progress and the cluster. */
 
 import {
   type ClusterLayout,
@@ -70,10 +70,7 @@ export async function openLabContext(context: CommandContext, cluster?: string):
   };
 }
 
-/**
- * Returns the session of the lab that the student means in the working directory.
- * Throws SL-LAB-NONE and SL-LAB-DEFINITION.
- */
+/** Returns the session of the current lab for the working directory. Throws SL-LAB-NONE and SL-LAB-DEFINITION. */
 export function getCurrentSession(labContext: LabContext): LabSession {
   const current = findLabAt(labContext.file.progress, resolve());
   if (current !== null) return createSession(labContext, labContext.catalog.require(current));
@@ -91,7 +88,7 @@ export function findNextUnfinishedLab({ file, catalog }: LabContext, after: numb
     .find(({ id, number }) => number > after && file.progress.labs.get(id)?.finishedMs == null);
 }
 
-/** The session has the lab in the language in which the student has begun it. */
+/** Creates a session for the lab, in the programming language that the student started it in. */
 export function createSession(labContext: LabContext, lab: Lab): LabSession {
   const chosen = labContext.file.progress.labs.get(lab.id)?.isJava === true ? (lab.java ?? lab) : lab;
   return new LabSession(labContext.runtime, chosen, labContext.file, () => openCluster(labContext, lab));
@@ -116,7 +113,7 @@ export async function loadLabLayout(
   return loadCluster(provisionContext, namedCluster ?? own ?? (await resolveCluster(provisionContext, null, null)));
 }
 
-/** The texts of a lab that has begun fit its cluster. */
+/** Loads a lab's texts. Once the lab is started, they contain the ports and addresses of its cluster. */
 export async function loadLabTexts(
   labContext: LabContext,
   lab: Lab,
@@ -128,7 +125,7 @@ export async function loadLabTexts(
   try {
     if (progress !== undefined && lab.needs !== null) layout = await loadLabLayout(labContext, lab);
   } catch (error) {
-    // The student can still read the step. Its check shows this error.
+    // Ignore the error so that the student can still read the step. The step's check reports it.
     if (!isStormLabError(error)) throw error;
   }
   return readLabTexts(runtime, root, lab, progress?.move, toLabEnvironment(layout, screen));
@@ -164,7 +161,7 @@ export function printLabResult({ context }: LabContext, text: string, data: Read
   printResult(context, { v: 1, ...data }, text);
 }
 
-/** Returns a context that prints nothing and asks nobody. */
+/** Returns a context without output or prompts. */
 export function createMutedContext({ context }: LabContext): CommandContext {
   const silence = { write: { value: () => {} }, interactive: { value: false } };
   return { ...context, stdout: Object.create(context.stdout, silence) };

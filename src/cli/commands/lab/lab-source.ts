@@ -15,7 +15,7 @@ export async function openLabSource(context: CommandContext, cluster: string): P
   const problems = new ProblemWatch();
   let { catalog } = labContext;
   let catalogFor = labContext.file.progress.current;
-  // Commands in other processes change the progress, too, and a start may add a teacher's lab.
+  // Reload, because other processes also update the progress, and `lab start` may add a teacher's lab.
   const reopen = async () => {
     const file = await ProgressFile.open(labContext.runtime, getLabsHome());
     if (file.progress.current !== catalogFor) catalog = await openLabCatalog(labContext.runtime);
@@ -39,7 +39,7 @@ export async function openLabSource(context: CommandContext, cluster: string): P
         current: lab === undefined ? null : createSession(fresh, lab),
         getSession: (each) => createSession(fresh, each),
         loadText: (each) => {
-          // A text gets its ports and addresses when the lab begins.
+          // The cache key changes when the lab starts, because the text then gets its ports and addresses.
           const key = `${each.id} ${each.in} ${labs.get(each.id)?.move}`;
           const text =
             texts.get(key) ?? loadLabTexts(fresh, each, "dashboard").then((all) => all[context.globals.language]);

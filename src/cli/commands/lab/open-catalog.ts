@@ -1,4 +1,4 @@
-/** Finds the labs of this machine. */
+/** Finds the labs that are installed on this machine. */
 
 import { labFolders, labTable } from "../../../../labs/lab-table.ts";
 import { join } from "../../../platform/base/paths.ts";

@@ -1,4 +1,4 @@
-/** Formats a lab's pages for a terminal: Markdown, wrapped to its width, evidence and choices. */
+/** Formats a lab's pages for a terminal: wrapped Markdown, check results and multiple-choice questions. */
 
 import { padEnd, wrapText } from "../../../platform/i18n/index.ts";
 import { toAsciiDiagram } from "../../../teaching/checker/index.ts";
@@ -25,7 +25,7 @@ export function stepPage({ context, t, text }: Page, session: LabSession): strin
   return `\n${stdout.style("dim", `${head} · ${position}`)}\n${title}\n\n${renderMarkdown(stepText?.body ?? "", stdout)}\n`;
 }
 
-/** `shell` holds the commands that the student types first, in the terminal for the lab's commands. */
+/** Formats the introduction. `shell` contains the setup commands that the student must run first. */
 export function renderIntroPage({ context, t, text }: Page, session: LabSession, shell: readonly string[]): string {
   const { stdout } = context;
   const { lab, progress } = session;
@@ -45,7 +45,7 @@ export function renderIntroPage({ context, t, text }: Page, session: LabSession,
   return `${stdout.style("bold", head)} · ${minutes}\n\n${about}\n\n${t("goals")}\n${goals}\n\n${locations}\n\n${t("terminal")}\n${first}`;
 }
 
-/** Shows what the lab expected, and what the cluster has shown. */
+/** Formats the expected and the observed result of a check. */
 export function renderEvidence({ context, t }: Page, evidence: Evidence): string {
   const { met, expected, seen, where } = evidence;
   const { stdout, globals } = context;
@@ -63,7 +63,7 @@ export function renderDiagram({ globals }: CommandContext, { diagram }: Evidence
   return globals.ascii ? toAsciiDiagram(text) : text;
 }
 
-/** Tells what a check has seen, while it is repeated. */
+/** Formats the latest observation of a check that is still being retried. */
 export function renderEvidenceStatus({ context, t }: Page, evidence: Evidence): string {
   const { stdout, globals } = context;
   const first = `${renderCheckMark({ context, t }, evidence)}: `;

@@ -4,7 +4,7 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { SharedProblem } from "../../../teaching/classroom/index.ts";
 import { getCurrentSession, type LabContext, loadLabLayout } from "./lab-context.ts";
 
-/** On hosts, each diagnosis starts a process on every one of them. */
+/** The interval between diagnoses. It is long because each diagnosis starts a process on every host. */
 const intervalMs = 15_000;
 
 export class ProblemWatch {

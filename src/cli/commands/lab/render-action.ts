@@ -1,4 +1,4 @@
-/** Shows the actions of a lab's proof to a student who wants to see the solution. */
+/** Formats the actions of a lab's reference solution for the student. */
 
 import { formatKillCommand, quoteTypedArg } from "../../../platform/base/index.ts";
 import type { Language } from "../../../platform/i18n/index.ts";

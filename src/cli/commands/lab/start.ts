@@ -1,6 +1,6 @@
 /**
- * `storm-lab lab start` writes the files, starts or borrows a cluster, and shows the first step.
- * On a terminal it stays and watches.
+ * `storm-lab lab start` writes the lab's files, starts or reuses a cluster, and shows the first step. On a terminal it
+ * then enters watch mode.
  */
 
 import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";

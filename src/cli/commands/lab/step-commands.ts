@@ -1,4 +1,4 @@
-/** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
+/** `storm-lab lab show|check|next|predict|hint` guides the student through a lab, one command at a time. */
 
 import { labReadings } from "../../../../labs/lab-table.ts";
 import { defineError, exitCodes, suggest, suggestCommand } from "../../../platform/base/index.ts";
@@ -40,7 +40,7 @@ export async function runCheck(labContext: LabContext): Promise<number> {
   return printEvidence(labContext, page, session, evidence);
 }
 
-/** Checks the step if that was not done yet, and goes on if it is solved. */
+/** Checks the step if necessary, and advances to the next step if it is solved. */
 export async function runNext(labContext: LabContext): Promise<number> {
   const session = getCurrentSession(labContext);
   const page = await loadPage(labContext, session.lab);

@@ -1,7 +1,4 @@
-/**
- * `storm-lab simulate --step failure` goes through the failing run of the student's lab,
- * and shows what the processes hold.
- */
+/** `storm-lab simulate --step failure` steps through the failing run of a lab, and shows each process's state. */
 
 import { type StormLabError, stepRecordError, suggestCommand } from "../../../platform/base/index.ts";
 import { localize, type Text, wrapText } from "../../../platform/i18n/index.ts";
@@ -42,7 +39,7 @@ export async function stepFailure(context: CommandContext): Promise<undefined> {
     );
     return;
   }
-  // The former content of the screen moves up, so that the person can scroll back to it.
+  // Scroll the existing screen content into the scrollback, so that it is not overwritten.
   stdout.write("\n".repeat(stdout.rows));
   using keys = new KeyReader(interrupted);
   for (let step = 0; ; ) {

@@ -1,7 +1,4 @@
-/**
- * Runs a lab on a terminal. It checks every two seconds and whenever a file is saved, and goes on
- * when a key is pressed.
- */
+/** Runs a lab in watch mode: checks the step every two seconds and on each save, and advances on a key press. */
 
 import { pause } from "../../../runtime/index.ts";
 import { diagramColumns } from "../../../teaching/checker/index.ts";
@@ -30,7 +27,7 @@ const checkMs = 2000;
 const filePollMs = 300;
 const clearLine = "\r\u001b[K";
 
-/** Takes these lines away again, in the last of which the cursor stands. */
+/** Returns the escape codes that erase `lines`. The cursor must be on the last of them. */
 function eraseLines(lines: string): string {
   const above = lines.split("\n").length - 1;
   return above === 0 ? clearLine : `\u001b[${above}A\r\u001b[J`;
@@ -62,14 +59,14 @@ export async function watchLab(labContext: LabContext, page: Page, session: LabS
   stdout.write(`${clearLine}${page.t("left")}\n`);
 }
 
-/** Returns true if the student wants the next step and may have it. */
+/** Watches one step. Returns true if the student asks for the next step and is allowed to advance. */
 async function watchStep({ labContext, page, session, keys, classLink }: WatchContext): Promise<boolean> {
   const { context, runtime } = labContext;
   const { stdout, interrupted } = context;
   let checkedMs = Number.NEGATIVE_INFINITY;
   let changeMs = 0;
   let editMs: number | null = null;
-  /** The evidence that has finished the step, and the answer to a later save. */
+  /** The check result that completed the step, and the result after a later save. */
   let first: Evidence | null = null;
   let later: Evidence | null = null;
   const { status, print, show } = createFooter(page);
@@ -97,14 +94,14 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
     const isDue = change !== changeMs || runtime.clock.monotonicMs() - checkedMs >= checkMs;
     if (session.isWatched && isDue) {
       const edit = await findLastEditMs(runtime, session.progress?.folder ?? "");
-      // A check may take a minute, and the verdict on the screen is about the file before.
+      // A check may take a minute, and the verdict on the screen refers to the previous version of the file.
       if (edit !== editMs) status(stdout.style("dim", page.t("checking")));
       editMs = edit;
       changeMs = change;
       const wasDone = session.isDone;
       const evidence = await session.check();
       checkedMs = runtime.clock.monotonicMs();
-      // The same files get the same evidence.
+      // Unchanged files return the same evidence object.
       if (wasDone) later = evidence === first ? null : evidence;
       else if (evidence?.met === true) {
         first = evidence;
@@ -117,7 +114,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
   }
 }
 
-/** Writes below the step's text. The next `status` replaces the last one, and what is told stays. */
+/** Creates the area below the step's text. Each `status` replaces the previous one; other messages remain. */
 function createFooter(page: Page) {
   const { stdout } = page.context;
   let shown = "";
@@ -133,7 +130,7 @@ function createFooter(page: Page) {
   const show = (evidence: Evidence, foot = "") => {
     const drawn = renderDiagram(page.context, evidence);
     const sentence = `${renderEvidenceStatus(page, evidence)}${foot}`;
-    // Lines that wrap, or that have left the screen, cannot be taken away again.
+    // Lines that wrap or have scrolled off the screen cannot be erased.
     const fits = stdout.columns > diagramColumns && `${drawn}${sentence}`.split("\n").length <= stdout.rows;
     if (!fits && drawn !== diagram) print(drawn);
     setStatus(fits ? `${drawn}${sentence}` : sentence);

@@ -1,4 +1,4 @@
-/** Tells of user code that does not return, and lets Ctrl-C end the run all the same. */
+/** Reports user code that blocks the event loop, and lets Ctrl-C stop the run anyway. */
 import { isatty } from "node:tty";
 import { startLoopWatchdog, type Timers } from "../../../runtime/index.ts";
 import { hangSecs } from "../../../storm/local/index.ts";
@@ -7,12 +7,10 @@ import { createHangDetector, type Hang, hangError } from "../../../storm/worker/
 import type { CommandContext } from "../../command.ts";
 import type { Screen } from "./screen.ts";
 
-/**
- * Ctrl-C does not wait for a call that the watchdog has seen for this long. A run of shorter calls ends in good order.
- */
+/** Ctrl-C exits immediately once a call has blocked for this long. With shorter calls, the shutdown is graceful. */
 const interruptibleSecs = 0.25;
 
-/** Watches the first thread of a run in this process. `conf` returns the topology's conf, once it is known. */
+/** Watches the main thread of a run in this process. `conf` returns the topology's conf, once it is known. */
 export function watchLocalRun(
   context: CommandContext,
   screen: Screen,
@@ -33,7 +31,7 @@ export function watchLocalRun(
   const allowInterrupt = (): void => {
     suspendSignalListeners(timers);
     screen.live?.restore();
-    // The signal of a closed terminal may have come while it had a listener, and nobody sends it again.
+    // The hangup signal may have arrived while a listener was installed, and it is not sent again.
     if (process.stdout.isTTY && !isatty(process.stdout.fd)) process.kill(process.pid, "SIGHUP");
   };
   const find = createHangDetector(hangSecs, reportHang, () => conf()?.["storm-lab.executor.hang.secs"]);
@@ -50,10 +48,7 @@ export function showHang({ globals }: CommandContext, screen: Screen, { text }: 
   for (const line of `! ${text[globals.language]}`.split("\n")) screen.printed("stderr", line);
 }
 
-/**
- * Listeners of signals need the event loop. Without them a signal ends the process.
- * They come back when the loop runs again.
- */
+/** Removes the signal listeners until the event loop runs again, so that a signal can terminate the blocked process. */
 export function suspendSignalListeners(timers: Timers): void {
   for (const signal of ["SIGINT", "SIGTERM", ...(process.stdout.isTTY ? (["SIGHUP"] as const) : [])] as const) {
     for (const listener of process.listeners(signal)) {

@@ -1,4 +1,4 @@
-/** Draws a table again and again in the same place on a terminal. Lines that are printed meanwhile scroll above it. */
+/** Redraws a table in place on a terminal. Other output scrolls above it. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { truncateLine, wrapText } from "../../../platform/i18n/index.ts";
 import type { Timer, Timers } from "../../../runtime/index.ts";
@@ -7,7 +7,7 @@ import type { Terminal } from "../../command.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { type Components, countHandled, renderComponentTable, renderResults, renderWatermarks } from "./report-text.ts";
 
-/** Drawing is slow, so lines that come fast are collected for this time and shown together. */
+/** Printed lines are buffered for this long, because redrawing is slow. */
 const printMs = 50;
 const printedMax = 16 * 1024;
 const clearBelow = "\u001b[J";
@@ -33,14 +33,14 @@ export class LiveTable {
     this.#options = options;
   }
 
-  /** Prints lines above the table. They appear a little later, many at once. */
+  /** Buffers lines for printing above the table. */
   print(text: string): void {
     this.#printed += text;
     if (this.#printed.length > printedMax) this.#flush();
     else this.#flushing ??= this.#options.timers.after(printMs, () => this.#flush());
   }
 
-  /** Rates are measured since the last drawing. */
+  /** Redraws the table, with the rates since the previous draw. */
   draw({ components, ...values }: TopologyReport, seconds: number): void {
     const before = this.#before;
     const spanSeconds = Math.max(0.001, seconds - before.seconds);
@@ -51,7 +51,7 @@ export class LiveTable {
     this.#show(this.#renderTable(components, getRate, seconds), [...watermarks, ...renderResults(values, t)]);
   }
 
-  /** The last table stays on the screen, with the mean rates of the whole run. */
+  /** Draws the final table, with the mean rates of the whole run. */
   end({ components, ...values }: TopologyReport, seconds: number): void {
     const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
     this.#show(this.#renderTable(components, getRate, seconds), renderResults(values, this.#options.t));

@@ -6,7 +6,7 @@ import { describeAttaching } from "../debugger-option.ts";
 import { suspendSignalListeners } from "./blocked-loop.ts";
 import type { Screen } from "./screen.ts";
 
-/** IDEs propose these ports. */
+/** The default debugger ports of IDEs. */
 const usualPorts = { java: 5005, node: 9229 } as const;
 const anyPort = { host: loopbackAddress, port: 0 } as const;
 
@@ -22,13 +22,13 @@ export function chooseDebuggerPort(runtime: Runtime, kind: keyof typeof usualPor
   return tryListen(runtime, { ...anyPort, port: usualPorts[kind] }).catch(() => tryListen(runtime, anyPort));
 }
 
-/** `port` is null if the user's own option of Java opens one. */
+/** `port` is null if the user's own JVM option opens the debugger port. */
 export function announceJavaDebugger(screen: Screen, port: number | null): void {
   screen.printNote(createTranslator(texts, screen.t.language)("stays"));
   if (port !== null) printPort(screen, port, true);
 }
 
-/** Resolves when a debugger has attached to this process. `workers`: how many the user has asked for. */
+/** Resolves when a debugger has attached to this process. `workers` is the requested worker count. */
 export async function waitForNodeDebugger(runtime: Runtime, screen: Screen, workers: number): Promise<void> {
   const t = createTranslator(texts, screen.t.language);
   if (workers > 1) screen.printNote(t("oneProcess"));

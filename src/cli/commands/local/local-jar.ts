@@ -1,4 +1,4 @@
-/** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
+/** Runs `storm-lab local APP.jar CLASS`, and displays the program's progress. */
 
 import { findWorkingFolder } from "../../../java/build/index.ts";
 import { TraceFilter } from "../../../java/index.ts";
@@ -30,15 +30,12 @@ import { printStayEvent } from "./waiting.ts";
 /** The slots of Storm's LocalCluster. */
 const localSlots = 6;
 
-/**
- * Starts Java for a `runLocalJar` that follows.
- * Returns null if that has to start Java itself, and reports what is wrong.
- */
+/** Starts the JVM early for a later `runLocalJar`. Returns null if `runLocalJar` must start it and report any error. */
 export async function startStandby(
   context: CommandContext,
   { file: path, args: argv, overrides, request, libraries, until, opensDebugger }: LocalArgs,
 ): Promise<LocalStandby | null> {
-  // Such a run needs options of Java that depend on its program.
+  // Such a run needs JVM options that depend on the program.
   if (request.services.length > 0 || until === "ctrl-c") return null;
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const options = {
@@ -52,8 +49,8 @@ export async function startStandby(
 }
 
 /**
- * `file`: a jar, a source file or a folder. `args`: the class with `main`, which sources may leave out,
- * and its arguments. Without `given`, Java starts while sources are compiled. Returns the exit code.
+ * Runs a jar, source file or folder, and returns the exit code. `args` is the main class (optional for sources) and its
+ * arguments. Unless a standby is `given`, the JVM starts while the sources compile.
  */
 export async function runLocalJar(
   context: CommandContext,
@@ -105,7 +102,7 @@ export async function runLocalJar(
       },
     );
     program = prepared.program;
-    // Ctrl-C has ended the command while this went on.
+    // The user pressed Ctrl-C during startup.
     if (context.interrupted.aborted) return program.stop().then(() => null);
     screen.printNote(screen.t("startsStorm", { program: prepared.mainClass }));
     const folder = relative(".", built.workingFolder ?? ".");
@@ -123,7 +120,7 @@ export async function runLocalJar(
     await printLastWarnings(context, program);
   } catch (error) {
     traces?.noteError(error);
-    // That no spout has emitted, for example, then follows from the time limit.
+    // After a lab's timeout, errors such as "no spout has emitted" are only a consequence of the timeout.
     if (!(isRunByLab && hasGivenUp)) throw error;
   } finally {
     // Ctrl-C may come before there is a topology.

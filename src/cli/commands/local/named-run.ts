@@ -1,4 +1,4 @@
-/** Shows a local run to a person, under the readable names of its components. */
+/** Replaces component ids with readable names when a local run is displayed. */
 import { isHiddenId } from "../../../storm/client/ui-snapshot.ts";
 import type { LocalRun } from "../../../storm/local/index.ts";
 

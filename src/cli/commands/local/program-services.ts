@@ -1,4 +1,4 @@
-/** Says what a Java program needs, offers what is missing, and starts the services before Java starts. */
+/** Reports a Java program's requirements, offers missing services, and starts them before the JVM. */
 
 import { checkNeeds, type Mapping, type Needs } from "../../../java/index.ts";
 import { escapeControls, quoteTypedArg } from "../../../platform/base/index.ts";
@@ -31,13 +31,13 @@ export interface ProvisionJob {
   readonly runtime: Runtime;
   readonly screen: Screen;
   readonly needs: Needs;
-  /** That of the project. Null means that there is none. */
+  /** The project folder, or null if there is no project. */
   readonly folder: string | null;
-  /** Is called before the user is asked, or services start. */
+  /** Called before prompting the user or starting services. */
   readonly onBusy: () => void;
 }
 
-/** Disposing ends the services. */
+/** The services of one run. Disposing stops them. */
 export class ProgramServices implements AsyncDisposable {
   readonly #context: CommandContext;
   readonly #args: LocalArgs;
@@ -79,7 +79,7 @@ export class ProgramServices implements AsyncDisposable {
       await this.#start(runtime, request, needs.databases);
     }
     this.isKafkaHere = [...services, ...running].includes("kafka");
-    // Best effort: the user's own MySQL may ask for a kind of login that the client does not know.
+    // Best effort: the user's own MySQL may require an authentication method that the client does not support.
     const ownsMysql =
       services.includes("mysql") &&
       (await (await loadServices()).isOwnMysql(runtime, getLocalEndpoint("mysql")).catch(() => false));
@@ -87,11 +87,11 @@ export class ProgramServices implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    // Ctrl-C may have come during the start. Its error has been thrown there.
+    // Startup may have been interrupted by Ctrl-C. Its error was already thrown to the caller.
     await (await this.#started?.catch(() => null))?.[Symbol.asyncDispose]();
   }
 
-  /** A run of `dev` does not have the keyboard. */
+  /** A child process of `dev` cannot read the keyboard. */
   get #canAsk(): boolean {
     return this.#args.isDev !== true && canPromptAtKeyboard(this.#context);
   }
@@ -101,7 +101,7 @@ export class ProgramServices implements AsyncDisposable {
     return confirm(this.#context, question, true);
   }
 
-  /** `dev` has started its services for all runs, before the program was known. */
+  /** Starts the services, except under `dev`, which has already started them for all runs. */
   async #start(runtime: Runtime, request: ServiceRequest, databases: readonly string[]): Promise<void> {
     if (this.#args.isDev !== true) {
       this.#started = import("../run-services.ts").then((each) =>
@@ -121,12 +121,12 @@ export class ProgramServices implements AsyncDisposable {
   }
 }
 
-/** Most programs use no service. */
+/** Imports the service code lazily, because most programs use no service. */
 function loadServices() {
   return import("../../../services/servers.ts");
 }
 
-/** Returns those that listen on this machine. */
+/** Returns the services that are listening on this machine. */
 async function listRunning(runtime: Runtime, services: readonly Service[]): Promise<Service[]> {
   const answers = await Promise.all(
     services.map(async (each) => (await loadServices()).isListening(runtime, getLocalEndpoint(each))),

@@ -1,6 +1,5 @@
 /**
- * Puts a topology's report into words. This code does not know what the topology computes,
- * and formats results by their type.
+ * Formats a topology's report. Results are formatted by their type, without knowledge of what the topology computes.
  */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth, formatLeftTable, formatTable, type Row } from "../../../platform/i18n/index.ts";
@@ -41,7 +40,7 @@ const columns: readonly Column[] = [
   { head: "capacityHead", formatCell: (metrics) => (metrics.kind === "spout" ? "" : metrics.capacity.toFixed(2)) },
 ];
 
-/** `flow` holds the component ids in the order of the rows. `getRate` returns a component's tuples in a second. */
+/** `flow` lists the component ids in row order. `getRate` returns a component's tuples per second. */
 export function renderComponentTable(
   components: Components,
   flow: readonly string[],
@@ -100,7 +99,7 @@ export function renderResults(
   return formatValues(results, { language: t.language }, omitted);
 }
 
-/** Returns a line for each operation in event time, as `storm-lab results` does. */
+/** Returns a line for each event-time operation, as `storm-lab results` does. */
 export function renderWatermarks(components: Components, t: CommandTranslator): string[] {
   return Object.entries(components).flatMap(([id, { watermarks = [], counters }]) => {
     const late = counters["late-tuples"] ?? 0;

@@ -36,32 +36,32 @@ export interface LocalArgs extends ProgramSettings {
   readonly args: readonly string[];
   /** True means that `file` is a jar, a Java source or a folder of them. Default: false. */
   readonly isJava?: boolean;
-  /** True means that states in a database start anew. Default: false. */
+  /** Resets the states that are stored in a database. Default: false. */
   readonly fresh?: boolean;
-  /** True means that this is a run of `dev`. Its last lines name no further commands. Default: false. */
+  /** True for a run started by `dev`, which suggests no further commands at the end. Default: false. */
   readonly isDev?: boolean;
-  /** Default: a run stays if it reads Kafka. */
+  /** When the run ends. By default, a topology that reads Kafka keeps running. */
   readonly until?: Until | undefined;
   /** True means that the run first waits for a debugger. Default: false. */
   readonly opensDebugger?: boolean;
 }
 
-/** Starts what runs. Null means that it has already ended. After `onBusy`, nobody says that this takes long. */
+/** Starts the run, or returns null if it has already ended. Calling `onBusy` suppresses the slow-start notice. */
 export type RunLoader = (screen: Screen, runtime: Runtime, onBusy: () => void) => Promise<LocalRun | null>;
 
 const redrawMs = 500;
-/** How often results are read, since they may be large. */
+/** The interval between reads of the results, which may be large. */
 const resultsMs = 2000;
-/** The last table is exact while no task has more entries than this. JSON has all entries. */
+/** The maximum entries per task for which the final table is exact. JSON output contains all entries. */
 const finalEntriesMax = 100_000;
 const plainLineMs = 2000;
-/** Trident finds the ends of its topics just after `open`. */
+/** The delay before a run is announced as ready, because Trident reads its topics' end offsets just after `open`. */
 const readyMs = 500;
-/** After this time, storm-lab says what it is waiting for. Java takes longer to start. */
+/** The delay before the slow-start notice. It is longer for Java. */
 const slowMs = 5000;
 const slowJavaMs = 20_000;
 
-/** `load`: for programs that are no topology files. */
+/** Runs a topology locally. `load` starts programs that are not topology files. */
 export async function runLocal(context: CommandContext, localArgs: LocalArgs, load?: RunLoader): Promise<void> {
   const runtime = context.openRuntime({
     name: "local",
@@ -78,7 +78,7 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
   if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
   const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
   const slow = warnWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
-  // A program that steers its own LocalCluster has been loaded, although it goes on.
+  // A program that controls its own LocalCluster counts as loaded, although its top-level code is still running.
   void waitForLocalRun().then(() => slow.cancel());
   // The module's top-level code may wait for something that never comes.
   // Without this timer, Node would then end the process.
@@ -164,7 +164,7 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
     ...(globals.output === "text" ? { entriesMax: finalEntriesMax } : {}),
     onOpen: () => {
       slow.cancel();
-      // A run whose component has failed in `open` must not be called ready.
+      // Do not announce a run as ready if a component failed in `open`.
       announcement = runtime.timers.after(readyMs, () => announceWaiting(run, screen));
     },
     onFailure: abandon,
@@ -181,7 +181,7 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
         for (const kind of lossKinds) warnOfLoss(context, { kind, component, count: counters[kind] ?? 0 });
     }
     if (closeError === null) return;
-    // After an interruption, errors of the command are not shown. This one is the user's, so it is shown here.
+    // Errors are normally suppressed after an interruption, but this one comes from user code, so print it.
     if (interrupted.aborted) screen.printError(closeError);
     throw closeError;
   } catch (error) {
@@ -217,7 +217,7 @@ function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
     resultsIntervalMs: null,
     onProgress: ({ components }, seconds) => {
       const counts = renderProgress(components, flow, 0, screen.t);
-      // The same line again and again would push away the command that the user must type.
+      // Repeating an unchanged line would scroll away the command that the user must type.
       if (!screen.isWaiting || counts !== lastCounts)
         screen.printNote(renderProgress(components, flow, seconds, screen.t));
       lastCounts = counts;

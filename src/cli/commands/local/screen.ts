@@ -11,7 +11,7 @@ import { type CommandTranslator, getCommandTranslator } from "../texts.ts";
 import { LiveTable } from "./live-table.ts";
 import { countHandled, renderComponentTable, renderMetrics, renderResults } from "./report-text.ts";
 
-/** The same reported error is shown at most this often. */
+/** The maximum number of times that the same error is printed. */
 const sameErrorMax = 3;
 
 export class Screen {
@@ -20,7 +20,7 @@ export class Screen {
   readonly #seen = new Map<string, number>();
   readonly t: CommandTranslator;
   live: LiveTable | null = null;
-  /** True once the run waits for the user's records. */
+  /** True once the run is waiting for the user to send records. */
   isWaiting = false;
 
   constructor(context: CommandContext, timers: Timers) {
@@ -78,10 +78,7 @@ function renderPrintedLine(line: string): string {
   return sanitizeOutputLine(line.split("\r").findLast((part) => part !== "") ?? "");
 }
 
-/**
- * Prints the outcome of a run: for a person the last table, the results, the metrics and `lastLines`;
- * for a program one object.
- */
+/** Prints the final table, the results, the metrics and `lastLines`, or a single object for JSON output. */
 export function endRun(
   context: CommandContext,
   { live, flow }: { readonly live: LiveTable | null; readonly flow: readonly string[] },

@@ -1,6 +1,6 @@
 /**
- * User code runs in this process. This class catches its uncaught errors, its attempts to end the process,
- * and what it prints. So these are shown as the user's, and do not damage the screen or the result.
+ * Intercepts the uncaught errors, `process.exit` calls and output of user code that runs in this process, so that they
+ * are attributed to the user and do not corrupt the screen or the result.
  */
 import { exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import { userCodeExitError } from "../../../storm/user-code/index.ts";
@@ -9,16 +9,13 @@ import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
 
 export class UserCodeGuard<Run extends { fail(error: StormLabError): void }> {
-  /** Rejects with an error that came before there was a `run`. */
+  /** Rejects with any error that occurs before `run` is set. */
   readonly failed: Promise<never>;
-  /** Once it is set, it gets the errors. */
+  /** Once set, the run receives the uncaught errors. */
   run: Run | null = null;
-  /**
-   * True means that the run has failed and is being closed.
-   * An error of storm-lab's own must not replace the first one then.
-   */
+  /** True while a failed run is closing. An internal error must not replace the original error at that point. */
   hasFailed = false;
-  /** Ends the catching of what is printed. */
+  /** Stops intercepting the output. */
   releasePrints: () => void = () => {};
   readonly #context: CommandContext;
 

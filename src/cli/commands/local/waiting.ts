@@ -1,4 +1,4 @@
-/** Says why a run stays, and how the user gives it a record. */
+/** Explains why a run keeps waiting for input, and how to send it a record. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import type { StayEvent } from "../../../storm/java/local/index.ts";

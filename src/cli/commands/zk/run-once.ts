@@ -62,7 +62,7 @@ async function runInSession(
   await waitForAbort(ended.signal);
 }
 
-/** The package speaks the protocol of ZooKeeper 3.4, and its `setData` needs data. See docs/design/zookeeper.md. */
+/** The npm client uses the protocol of ZooKeeper 3.4, and its `setData` needs data. See docs/design/zookeeper.md. */
 function isOldProtocol(name: ActionName, { args, options }: ZkInputs[ActionName]): boolean {
   if ("container" in options) return !options.container && options.ttl === undefined;
   if (name === "set") return "data" in args && args.data !== undefined;
@@ -79,7 +79,7 @@ function createEventPrinter(context: CommandContext, count: number, onLast: () =
   };
 }
 
-/** A single command has the cluster's password, so it could delete the state of the whole cluster. */
+/** Asks for confirmation, because a one-shot command is authenticated and could delete the whole cluster's state. */
 async function confirmDelete(context: CommandContext, path: string, count: number): Promise<void> {
   const { canPrompt, confirm, needsYesError, notConfirmedError } = await import("../cluster/confirm.ts");
   const action = {

@@ -1,4 +1,4 @@
-/** Gives the `zk` shell its lines: from a terminal, with a prompt, a history and completion, or from a pipe. */
+/** Reads input for the `zk` shell from a pipe, or from a terminal with a prompt, history and completion. */
 
 import { clearScreenDown, moveCursor } from "node:readline";
 import { createInterface, type Interface } from "node:readline/promises";
@@ -15,11 +15,11 @@ const welcome = {
   zh: "这个 shell 的命令与 zkCli 相同。help 列出命令，Tab 补全路径，quit 结束会话。\n",
 };
 
-/** Returns 0 for a person. For a pipe it returns the exit code of the last command, as zkCli does. */
+/** Returns 0 on a terminal. With piped input, returns the exit code of the last command, as zkCli does. */
 export async function runShell(context: CommandContext, input: ConnectionInput, spec: CommandSpec): Promise<number> {
   const { stdout, interrupted } = context;
   const isTyped = process.stdin.isTTY === true && stdout.interactive;
-  /** It is set while the prompt is shown. */
+  /** Non-null while the prompt is shown. */
   let prompting: Interface | null = null;
   const notify = (text: string) =>
     prompting === null ? stdout.write(text) : printAbovePrompt(context, prompting, text, shell.prompt);
@@ -42,7 +42,7 @@ export async function runShell(context: CommandContext, input: ConnectionInput, 
     if (prompting !== null) stdout.write("\n");
     prompting = null;
   });
-  /** Pasted lines arrive together, and wait for their turn. */
+  /** The number of queued lines. Pasted lines arrive all at once. */
   let waitingLines = 0;
   reader.on("line", () => waitingLines++);
   const showPrompt = () => {
@@ -56,7 +56,7 @@ export async function runShell(context: CommandContext, input: ConnectionInput, 
   let exitCode = 0;
   showPrompt();
   for await (const typed of reader) {
-    // A line that has waited is shown again, so that each result stands below its command.
+    // Echo a queued line again, so that each result appears below its command.
     if (isTyped && prompting === null) stdout.write(`${shell.prompt}${typed}\n`);
     prompting = null;
     waitingLines--;
@@ -101,12 +101,12 @@ function openTerminalReader(shell: ZkShell, interrupted: AbortSignal): Interface
   return reader;
 }
 
-/** Keeps what the user has typed so far, also if it takes several rows. */
+/** Prints above the prompt and preserves the user's partial input, even if it spans several rows. */
 function printAbovePrompt({ stdout }: CommandContext, reader: Interface, text: string, prompt: string): void {
   const { rows, cols } = reader.getCursorPos();
   moveCursor(process.stdout, -cols, -rows);
   clearScreenDown(process.stdout);
-  // The reader goes up these rows again before it draws the line.
+  // readline moves the cursor up by this many rows before it redraws the line.
   stdout.write(`${text}${"\n".repeat(rows)}`);
   reader.setPrompt(prompt);
   reader.prompt(true);

@@ -1,4 +1,4 @@
-/** The texts of the `zk` shell: how a line is split, its help, and zkCli's words for errors. Pure. */
+/** Text handling for the `zk` shell: line splitting, help, and zkCli's error messages. */
 
 import {
   type ErrorCode,
@@ -13,9 +13,8 @@ import type { CommandSpec } from "../../command.ts";
 import { connectionOptions } from "./zk-options.ts";
 
 /**
- * Splits a line as zkCli does: quotes count only at the start of a word, so `{"a":1}` keeps its own,
- * and a backslash means nothing. A line that was copied from a lab may begin with `storm-lab zk`.
- * Throws SL-USAGE if a quote is not closed.
+ * Splits a line as zkCli does: quotes are special only at the start of a word, so `{"a":1}` is unchanged, and
+ * backslashes are literal. Accepts a leading `storm-lab zk`. Throws SL-USAGE for an unclosed quote.
  */
 export function splitLine(line: string): string[] {
   const words = line.replace(/^\s*storm-lab\s+zk(?=\s|$)/, "").match(/"[^"]*"|'[^']*'|\S+/g) ?? [];
@@ -54,7 +53,7 @@ function formatUsage({ name, args = [], options = [] }: CommandSpec): string {
   return [name, ...flags, ...args.map((arg) => arg.name.replaceAll(/[<>]/g, ""))].join(" ");
 }
 
-/** Lessons and search engines know a refusal by these words. */
+/** zkCli's error messages, which are the ones that tutorials quote and users search for. */
 const zkCliMessages: ReadonlyMap<ErrorCode, string> = new Map([
   ["SL-ZK-NO-NODE", "Node does not exist: "],
   ["SL-ZK-NODE-EXISTS", "Node already exists: "],
@@ -66,7 +65,7 @@ const zkCliMessages: ReadonlyMap<ErrorCode, string> = new Map([
   ["SL-ZK-QUOTA", "Quota has exceeded : "],
 ]);
 
-/** The shell does not know the cluster's password, and it has a command of its own to log in. */
+/** Hints specific to the shell, which does not use the cluster's password and has its own login command. */
 const shellHints: ReadonlyMap<ErrorCode, Text> = new Map([
   [
     "SL-ZK-NO-AUTH",
@@ -85,7 +84,7 @@ const shellHints: ReadonlyMap<ErrorCode, Text> = new Map([
   ],
 ]);
 
-/** Gives a server's refusal zkCli's first line. The cause and the hint stay in the user's language. */
+/** Replaces the first line of a server error with zkCli's. The cause and the hint stay in the user's language. */
 export function toShellError(error: unknown): unknown {
   if (!isStormLabError(error)) return error;
   const data = toErrorData(error);

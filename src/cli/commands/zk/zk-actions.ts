@@ -1,4 +1,4 @@
-/** What each `zk` command does with the nodes, and what it prints. The shell and the single commands share this. */
+/** Implements the `zk` commands, for both the shell and one-shot use. */
 
 import { wrongUsageError } from "../../../platform/base/index.ts";
 import type { Acl, Stat } from "../../../platform/wire/zookeeper/index.ts";
@@ -20,15 +20,12 @@ import {
 import { badOptionError } from "../option-values.ts";
 import type { ShellOnlyName, ZkInputs, ZkName } from "./zk-subcommands.ts";
 
-/** What differs between the shell and a single command. */
+/** The behaviour that differs between the shell and a one-shot command. */
 export interface ZkCall {
   readonly zk: ZooKeeperOperations;
-  /**
-   * The shell prints `zkCliText`. A single command prints `text`, which is easier to use in a script.
-   * A program gets `data`.
-   */
+  /** Prints `zkCliText` in the shell, the script-friendly `text` in a one-shot command, or `data` as JSON. */
   print(data: object, text: string, zkCliText?: string): void;
-  /** Returns the handler for a watch. A single command ends after `count` events. */
+  /** Returns the handler for a watch. A one-shot command exits after `count` events. */
   expectEvents(count: number): WatchHandler;
   /** Rejects if the user wants to keep these nodes. */
   confirmDelete(path: string, count: number): Promise<void>;
@@ -201,7 +198,7 @@ function toReadOptions(call: ZkCall, watches: boolean): { readonly watch?: Watch
 
 function toBytes(text: string | undefined, isBase64: boolean): Buffer | null {
   if (text === undefined) return null;
-  // Node skips what is not Base64, so it would store other bytes than were meant.
+  // Node ignores invalid Base64 characters, so the wrong bytes would be stored.
   if (isBase64 && !/^[A-Za-z0-9+/]*={0,2}$/.test(text))
     throw badOptionError("data", text, { en: "Base64", zh: "Base64" });
   return Buffer.from(text, isBase64 ? "base64" : "utf8");

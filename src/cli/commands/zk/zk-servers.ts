@@ -1,4 +1,4 @@
-/** Finds the servers that a `zk` command means, connects to them, and asks them four-letter words. */
+/** Finds the servers for a `zk` command, connects to them, and sends four-letter-word commands. */
 
 import { exitCodes, fromErrorData, isStormLabError, suggest, toErrorData } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -19,14 +19,14 @@ export type ConnectionInput = OptionsInput<(typeof connectionOptions)[number]>;
 
 export interface ZkServers {
   readonly runtime: Runtime;
-  /** True means that only the runtime's sockets reach them. */
+  /** True if the servers are reachable only through the runtime's sockets. */
   readonly isForwarded: boolean;
   readonly servers: string;
-  /** The password of the cluster whose servers they are. Null means that the user has named them. */
+  /** The credentials of the cluster that owns the servers. Null if the user specified the servers. */
   readonly clusterAuth: readonly AuthInfo[] | null;
 }
 
-/** A person is waiting, so a missing server is reported soon. */
+/** The connection timeout, which is short because a user is waiting. */
 const timeoutMs = 3000;
 const refusalTimeoutMs = 1000;
 /** This is zkCli's default. */
@@ -51,16 +51,16 @@ export function toClientOptions(
   return { servers, auth, sessionTimeoutMs: options.timeout ?? sessionTimeoutMs, connectionTimeoutMs: timeoutMs };
 }
 
-/** Returns a more exact error if no server has served. Other errors stay as they are. */
+/** Returns a more specific error if no server accepted a session. Other errors are returned unchanged. */
 export async function explainSilence({ runtime, servers, clusterAuth }: ZkServers, error: unknown): Promise<unknown> {
   if (!isStormLabError(error) || error.exitCode !== exitCodes.noCluster) return error;
-  // A server that refuses this machine can say so only in the answer to a four-letter word.
+  // A server can report that it refuses this machine only in response to a four-letter-word command.
   const answer = await askEachServer(runtime, parseConnectString(servers), "ruok", refusalTimeoutMs).catch(
     (thrown: unknown) => thrown,
   );
   if (isStormLabError(answer, "SL-NOT-ALLOWED")) return answer;
   if (clusterAuth !== null || error.code !== "SL-ZK-UNREACHABLE") return error;
-  // The usual hint is to start a cluster, but the user means other servers.
+  // The default hint to start a cluster does not apply, because the user specified the servers.
   const hint = suggest(
     {
       en: "check the address, and start the server, or most servers of its ensemble; {0}   checks a server's file",
@@ -71,7 +71,7 @@ export async function explainSilence({ runtime, servers, clusterAuth }: ZkServer
   return fromErrorData({ ...toErrorData(error), hint });
 }
 
-/** It opens no session, so servers without a quorum answer too. */
+/** Sends a four-letter-word command. It needs no session, so servers without a quorum respond too. */
 export async function askFourLetterWord(
   context: Pick<CommandContext, "globals" | "stdout">,
   { runtime, servers }: ZkServers,

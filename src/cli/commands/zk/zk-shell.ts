@@ -1,6 +1,4 @@
-/**
- * The state of the `zk` shell, and what each line does: one session at a time, the history, and the events of watches.
- */
+/** The `zk` shell: runs input lines, and manages the session, the history and watch events. */
 
 import { wrongUsageError } from "../../../platform/base/index.ts";
 import {
@@ -28,11 +26,11 @@ import {
 import type { ShellOnlyName, ZkInputs, ZkName } from "./zk-subcommands.ts";
 
 export interface ShellOptions {
-  /** The command `zk`, by whose table the lines are read. */
+  /** The spec of the `zk` command, used to parse input lines. */
   readonly spec: CommandSpec;
   readonly input: ConnectionInput;
   readonly servers: ZkServers;
-  /** Prints what no command has asked for. It may come while the user types. */
+  /** Prints an asynchronous notification, possibly while the user is typing. */
   readonly notify: (text: string) => void;
 }
 
@@ -40,9 +38,9 @@ export interface ShellOptions {
 type SessionState = "CONNECTING" | "CONNECTED" | "CLOSED" | "AUTH_FAILED";
 type Print = (data: object, text: string) => void;
 
-/** `history` lists so many lines, its own included, as zkCli does. */
+/** The number of lines that `history` lists, including its own, as in zkCli. */
 const historyShown = 11;
-/** `redo` reaches back so far. */
+/** The number of lines kept for `redo`. */
 export const historyMax = 1000;
 
 const removalEvents: Readonly<Record<WatchType, string>> = {
@@ -78,8 +76,7 @@ export class ZkShell implements AsyncDisposable {
   }
 
   /**
-   * Like zkCli, the shell has only the identities that the user gives it.
-   * With the cluster's password, no ACL would ever refuse it.
+   * Connects with only the user's credentials, like zkCli. With the cluster's password, no ACL would ever deny access.
    */
   async connect(auth: readonly AuthInfo[]): Promise<void> {
     await this.close();
@@ -109,7 +106,7 @@ export class ZkShell implements AsyncDisposable {
     return this.close();
   }
 
-  /** Throws the error of the line's command. */
+  /** Runs one input line, and throws if its command fails. */
   async runLine(line: string): Promise<void> {
     this.#history.set(this.#lineNumber, line);
     this.#history.delete(this.#lineNumber - historyMax);
@@ -122,7 +119,7 @@ export class ZkShell implements AsyncDisposable {
     }
   }
 
-  /** Returns what the last word of a line could become, and that word: a command's name, or a path. */
+  /** Returns the completions (command names or paths) for the last word of a line, and that word. */
   async complete(line: string): Promise<[string[], string]> {
     const word = /\S*$/.exec(line)?.[0] ?? "";
     const isName = /^\s*(help\s+)?\S*$/.test(line);
@@ -155,7 +152,7 @@ export class ZkShell implements AsyncDisposable {
 
   async #dispatch({ spec: { name }, globals: asked }: Invocation, input: ZkInputs[ZkName]): Promise<void> {
     const { stdout } = this.#context;
-    // One line may ask for JSON.
+    // An individual line may request JSON output.
     const globals: GlobalOptions = asked.output === "text" ? this.#context.globals : asked;
     const print: ZkCall["print"] = (data, text, zkCliText = text) => printResult({ globals, stdout }, data, zkCliText);
     if (name === "four-letter")
@@ -177,7 +174,7 @@ export class ZkShell implements AsyncDisposable {
     addauth: async ({ args }) => {
       const client = this.#requireClient();
       client.addAuth(args.scheme, args.auth);
-      // The server answers in order, so a refusal arrives before this.
+      // The server responds in order, so an authentication failure arrives before this response.
       await client.sync("/");
     },
     getEphemerals: async ({ args }, print) => {
@@ -219,7 +216,7 @@ export class ZkShell implements AsyncDisposable {
 
   #redo(number: number): Promise<void> {
     const line = this.#history.get(number);
-    // A line is replaced by the one that it repeats, so only the current line and failed ones still say redo.
+    // A successful `redo` is stored as the command that it repeated, so only current or failed lines contain `redo`.
     if (line === undefined || splitLine(line).includes("redo"))
       throw badOptionError("number", `${number}`, {
         en: "that of an earlier command, as history shows it",
@@ -238,7 +235,7 @@ export class ZkShell implements AsyncDisposable {
     });
   }
 
-  /** A line that was copied from a lab may name the servers. It must not run on others than it names. */
+  /** Rejects connection options, so that a line pasted from a lab cannot run on different servers than it specifies. */
   #refuseConnectionOptions({ options: { server, auth, timeout, config, cluster } }: ConnectionInput): void {
     const isSameServer = server === undefined || server === this.#servers.servers;
     if (isSameServer && auth.length === 0 && (timeout ?? config ?? cluster) === undefined) return;
@@ -282,7 +279,7 @@ export class ZkShell implements AsyncDisposable {
     const text = isText
       ? `\nWATCHER::\n\nWatchedEvent state:${state} type:${type} path:${path}\n`
       : `${JSON.stringify({ state, type, path })}\n`;
-    // Without a text, the prompt still shows the new state.
+    // Notify even with empty text, so that the prompt shows the new state.
     this.#options.notify(this.#printsWatches ? text : "");
   }
 }

@@ -1,7 +1,4 @@
-/**
- * The language of `storm-lab zk`: zkCli's commands from ZooKeeper 3.4 on, and a few of our own.
- * The shell uses this table, too.
- */
+/** The subcommands of `storm-lab zk` and its shell: those of zkCli since ZooKeeper 3.4, and a few additions. */
 
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { ArgumentSpec, ExampleSpec, OptionSpec } from "../../command.ts";

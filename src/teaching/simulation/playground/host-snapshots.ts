@@ -1,4 +1,4 @@
-/** Describes the hosts of a simulated cluster as they are now. */
+/** Takes snapshots of a simulated cluster's hosts. */
 import type { SimulatedProcess } from "../../../runtime/simulated/index.ts";
 import { parseTopologyName } from "../../../storm/topology/index.ts";
 import type { FaultInjector } from "../fault-injector.ts";

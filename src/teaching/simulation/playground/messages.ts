@@ -1,32 +1,32 @@
 /**
- * The playground's page and its simulated world run on two threads of a browser.
- * The page sends an order, and the world answers it. This file imports no code of the world, so the page may import it.
+ * The requests and responses between the playground's page and the simulation, which run on separate browser threads.
+ * This file imports no simulation code, so that the page can import it.
  */
 import type { Language } from "../../../platform/i18n/index.ts";
 
-/** Everything that decides a run. The page's address holds it. */
+/** All parameters that determine a run. They are stored in the page's URL. */
 export interface Setup {
   readonly seed: number;
   readonly nodes: number;
   /** True means that the seed causes faults, and submits and kills topologies, as `storm-lab simulate` does. */
   readonly isRandom: boolean;
-  /** The length of the time of faults. After it everything is healed, and the cluster's promises are checked. */
+  /** The length of the fault phase. Afterwards all faults are healed, and the invariants are checked. */
   readonly durationSecs: number;
-  /** What a person has done, as `storm-lab simulate --do` takes it. */
+  /** The user's actions, in the format of `storm-lab simulate --do`. */
   readonly actions: string;
 }
 
 export type ClusterRequest =
-  /** Begins the run anew, and goes on to this time. */
+  /** Restarts the run, and advances to the given time. */
   | { readonly order: "open"; readonly setup: Setup; readonly language: Language; readonly untilMs: number }
   | { readonly order: "run"; readonly untilMs: number }
-  /** Goes on to the next line of the timeline. */
+  /** Advances to the next line of the timeline. */
   | { readonly order: "step" }
-  /** Does this now, for example `kill zk1`. Acts that were still to come are dropped. */
+  /** Performs an action now, such as `kill zk1`, and discards any later actions. */
   | { readonly order: "act"; readonly action: string };
 
 export interface ProcessSnapshot {
-  /** The process's name in acts: `zk1`, `node2:6700`. */
+  /** The process's name in actions: `zk1`, `node2:6700`. */
   readonly name: string;
   readonly state: "runs" | "leads" | "looking" | "paused" | "down";
   /** The topology of a worker; empty for a daemon. */
@@ -38,30 +38,30 @@ export interface HostSnapshot {
   readonly role: "zookeeper" | "nimbus" | "supervisor";
   /** The host's daemon, then its workers. */
   readonly processes: readonly ProcessSnapshot[];
-  /** The hosts that it does not reach, or that do not reach it. */
+  /** The hosts that this host is partitioned from, in either direction. */
   readonly cutFrom: readonly string[];
   readonly canHeal: boolean;
 }
 
 export interface TaskSnapshot {
   readonly task: number;
-  /** The name of its worker, such as `node2:6700`. */
+  /** The name of the task's worker, such as `node2:6700`. */
   readonly worker: string;
   readonly isPaused: boolean;
-  /** The last sentence that it has emitted or split. An empty string means that there is none. */
+  /** The last sentence that the task emitted or split, or "". */
   readonly lastText: string;
-  /** The words that it has counted, the most frequent first. */
+  /** The task's word counts, most frequent first. */
   readonly counts: readonly (readonly [word: string, count: number])[];
 }
 
 export interface ComponentSnapshot {
   readonly id: string;
   readonly type: "spout" | "bolt";
-  /** How it reads from the component before it. */
+  /** The grouping of the component's input. */
   readonly grouping: string;
-  /** A task is there twice if a worker that is frozen or cut off was replaced. */
+  /** A task appears twice if its paused or partitioned worker was replaced. */
   readonly tasks: readonly TaskSnapshot[];
-  /** The number of its tasks that no worker runs now. */
+  /** The number of the component's tasks that are not running on any worker. */
   readonly missing: number;
 }
 
@@ -81,21 +81,21 @@ export interface ClusterSnapshot {
   readonly hosts: readonly HostSnapshot[];
   /** Oldest first. */
   readonly topologies: readonly TopologySnapshot[];
-  /** The pairs of hosts between which something has arrived since the last picture. */
+  /** The pairs of hosts that exchanged messages since the last snapshot. */
   readonly messages: readonly (readonly [from: string, to: string])[];
-  /** The lines of the timeline since the last picture. */
+  /** The lines of the timeline since the last snapshot. */
   readonly lines: readonly TimelineLine[];
   readonly acked: number;
-  /** When the time of faults began. Null means that nobody can act now. */
+  /** The start of the fault phase. Null outside that phase, when actions are not allowed. */
   readonly faultySinceMs: number | null;
   readonly actions: string;
   /** The command that prints the same timeline. */
   readonly command: string;
-  /** The checks at the end of the run. Null means that it goes on. */
+  /** The results of the final checks. Null while the run is in progress. */
   readonly verdict: readonly string[] | null;
 }
 
-/** Asks for a stepped world after these choices, as `storm-lab simulate --step` shows it. */
+/** Requests the state of a step-by-step simulation after the given choices, as in `storm-lab simulate --step`. */
 export interface WalkRequest {
   readonly order: "walk";
   readonly scene: "election" | "ack";
@@ -109,19 +109,19 @@ export type Tone = "plain" | "good" | "warn" | "bad";
 /** A server or a task. */
 export interface DiagramNode {
   readonly name: string;
-  /** It stands beside the name. */
+  /** The state label shown next to the name. */
   readonly state: string;
   readonly lines: readonly string[];
   readonly tone: Tone;
 }
 
-/** The oldest message on its way from one node to another. */
+/** The oldest in-flight message from one node to another. */
 export interface DiagramMessage {
   readonly from: string;
   readonly to: string;
   readonly lines: readonly string[];
   readonly tone: Tone;
-  /** The number of later messages on the same way. */
+  /** The number of messages queued behind this one. */
   readonly behind: number;
 }
 
@@ -129,7 +129,7 @@ export interface DiagramTuple {
   readonly title: string;
   readonly lines: readonly string[];
   readonly tone: Tone;
-  /** The index of the tuple that it is anchored to. The root has -1. */
+  /** The index of this tuple's anchor, or -1 for the root. */
   readonly parent: number;
 }
 
@@ -137,7 +137,7 @@ export interface WalkDiagram {
   readonly nodes: readonly DiagramNode[];
   readonly links: readonly { readonly from: string; readonly to: string; readonly kind: "plain" | "stream" | "cut" }[];
   readonly messages: readonly DiagramMessage[];
-  /** An election has no tuples. */
+  /** The tuple tree. Empty for an election. */
   readonly tree: readonly DiagramTuple[];
 }
 
@@ -147,6 +147,6 @@ export interface WalkSnapshot {
   readonly lines: readonly string[];
   /** The last step and its results. */
   readonly events: readonly string[];
-  /** The next choices. The first is what would happen by itself. */
+  /** The available choices. The first is the default. */
   readonly possible: readonly string[];
 }

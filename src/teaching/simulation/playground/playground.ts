@@ -1,7 +1,4 @@
-/**
- * The playground's world takes orders from a page. It runs a simulation only as far as it is told,
- * and answers with pictures.
- */
+/** Handles the playground page's requests: advances a simulation as far as requested, and responds with snapshots. */
 import { defineError, must } from "../../../platform/base/index.ts";
 import { createTranslator, type Language } from "../../../platform/i18n/index.ts";
 import { type Action, formatActions, parseActions } from "../actions.ts";
@@ -24,7 +21,7 @@ const stepMsMax = 30_000;
 /** This is the default of `storm-lab simulate --topologies`. */
 const randomTopologies = 2;
 
-/** Give it the next order when it has answered the last one. */
+/** Handles one request at a time. Callers must wait for each response. */
 export class Playground {
   #run: PausedRun | null = null;
 
@@ -46,10 +43,7 @@ export class Playground {
   }
 }
 
-/**
- * A simulation that stands still between orders.
- * One that gets no further order never ends, and is collected as garbage.
- */
+/** A simulation that is paused between requests. An abandoned one never finishes, and is garbage-collected. */
 class PausedRun {
   readonly #run: Run;
   readonly #actions: Action[];
@@ -88,7 +82,7 @@ class PausedRun {
     return this.#runUntil(() => this.#lines.length > 0 || this.#nowMs >= endMs);
   }
 
-  /** The act gets a time that is still to come. So a later run from the same text does it in the same turn. */
+  /** Schedules the action slightly in the future, so that a replay performs it at exactly the same point. */
   async perform(text: string): Promise<void> {
     if (this.#simulation.faultySinceMs === null) return;
     const atMs = (Math.floor(this.#nowMs / pollIntervalMs) + 1) * pollIntervalMs;

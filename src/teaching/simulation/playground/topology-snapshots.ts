@@ -1,7 +1,4 @@
-/**
- * Describes the word counts of a simulated cluster as they are now:
- * where each task runs, and what it has in its memory.
- */
+/** Takes snapshots of a simulated cluster's word-count topologies: each task's location and in-memory state. */
 import type { StormBase } from "../../../platform/wire/thrift/index.ts";
 import { parseTopologyName } from "../../../storm/topology/index.ts";
 import type { WorkerProcess } from "../simulated-cluster.ts";

@@ -1,7 +1,4 @@
-/**
- * Describes a stepped world as boxes with messages between them, in the reader's language. The page draws it.
- * This code is pure.
- */
+/** Converts a step-by-step simulation into a localized diagram of nodes and messages, for the page to draw. */
 import type { AckView } from "../stepping/ack-events.ts";
 import type { ElectionView } from "../stepping/election.ts";
 import { createIdFormatter, kindKeys } from "../stepping/pages/ack-page.ts";

@@ -1,11 +1,10 @@
-/** Describes the messages of one sentence, and what each step has changed. This code is pure. */
+/** Describes the messages of one sentence's tuple tree, and the changes after each step. */
 import type { TupleStep } from "../../../storm/topology/index.ts";
 import type { Envelope } from "./mailbox.ts";
 
 /**
- * `tuple` goes from task to task; `init`, `ack` and `fail` go to the acker; with `complete` and `failed`
- * the acker answers the spout. `xor` has 16 hexadecimal digits:
- * the tuple's own id, or the number that the acker XORs into its ledger.
+ * A message between tasks. `tuple` carries data; `init`, `ack` and `fail` go to the acker; `complete` and `failed` go
+ * from the acker to the spout. `xor` is 16 hex digits: the tuple's id, or the value that the acker XORs in.
  */
 export interface Message {
   readonly kind: "tuple" | "init" | "ack" | "fail" | "complete" | "failed";
@@ -21,7 +20,7 @@ export interface TupleView {
   readonly from: string;
   readonly to: string;
   readonly values: string;
-  /** How many tuples are above it in its tree. */
+  /** The tuple's depth in its tree. */
   readonly depth: number;
   readonly state: "emitted" | "executed" | "acked" | "failed";
 }
@@ -31,11 +30,11 @@ export interface AckView {
   readonly atMs: number;
   /** The root id of the sentence's last emit. */
   readonly root: string;
-  /** The tuples of that emit, in the order in which they were emitted. */
+  /** The tuples of the current tree, in emit order. */
   readonly tree: readonly TupleView[];
-  /** The acker's value for this tree, 16 hexadecimal digits. Null means that it has none yet, or no longer. */
+  /** The acker's XOR value for this tree, as 16 hex digits. Null while the acker is not tracking the tree. */
   readonly ledger: string | null;
-  /** Messages on their way, oldest first. */
+  /** In-flight messages, oldest first. */
   readonly messages: readonly (Message & { readonly from: string; readonly to: string })[];
   /** The counting bolt's count for each word. */
   readonly counts: Readonly<Record<string, number>>;
@@ -45,13 +44,13 @@ export interface AckView {
 }
 
 export type AckEvent =
-  /** `emitted`: the tuples that the bolt has emitted for it. */
+  /** A bolt executed a tuple. `emitted` lists the tuples that it emitted as a result. */
   | { readonly news: "executed"; readonly by: string; readonly text: string; readonly emitted: number }
-  /** A bolt has executed a tuple of a tree that the spout has given up, so it is processed twice. */
+  /** A bolt executed a tuple of a tree that the spout has already failed, so the tuple is processed twice. */
   | { readonly news: "executed-twice"; readonly by: string; readonly text: string }
-  /** `ledger`: the acker's new value. Null means that it became zero, and the acker has forgotten the tree. */
+  /** The acker updated its XOR value. `ledger` is null if the value reached zero and the tree was removed. */
   | { readonly news: "told"; readonly by: string; readonly ledger: string | null }
-  /** The acker heard of a tree that the spout has given up. */
+  /** The acker received a message for a tree that the spout has already failed. */
   | { readonly news: "told-too-late"; readonly by: string }
   | { readonly news: "acked" | "emitted-again" }
   | { readonly news: "lost"; readonly from: string; readonly to: string }
@@ -63,14 +62,14 @@ const kinds: Readonly<Record<string, Message["kind"]>> = {
   __ack_fail: "fail",
 };
 
-/** The acker's answers to the spout use streams of the same names. */
+/** `isAnswer` marks the acker's messages to the spout, which use the same stream ids as messages to the acker. */
 export function createMessage(streamId: string, isAnswer: boolean, fields: Omit<Message, "kind">): Message {
   const kind = kinds[streamId] ?? "tuple";
   if (!isAnswer) return { ...fields, kind };
   return { ...fields, kind: kind === "ack" ? "complete" : "failed" };
 }
 
-/** Returns the tree that was begun last. */
+/** Returns the most recent tuple tree. */
 export function buildTree(steps: readonly TupleStep[]): {
   readonly root: string;
   readonly tuples: readonly TupleView[];
@@ -91,7 +90,7 @@ export function buildTree(steps: readonly TupleStep[]): {
   return { root, tuples: [...tuples.values()] };
 }
 
-/** Returns the ids whose XOR is `xor`, or null when no choice of them fits. */
+/** Returns a subset of `ids` whose XOR is `xor`, or null if there is none. */
 export function findXorIds(xor: string, ids: readonly string[]): readonly string[] | null {
   const target = BigInt(`0x${xor}`);
   for (let chosen = 0; chosen < 2 ** ids.length; chosen++) {

@@ -1,6 +1,6 @@
 /**
- * Sends one sentence through a topology, step by step. The spout, two bolts and the acker have a worker each,
- * so everything that they tell each other is a message that can be delivered or lost.
+ * Sends one sentence through a topology, step by step. The spout, two bolts and the acker have a worker each, so all
+ * communication between them is a message that can be delivered or lost.
  */
 import type { Runtime } from "../../../runtime/index.ts";
 import { SimulatedWorld } from "../../../runtime/simulated/index.ts";
@@ -21,7 +21,7 @@ const conf: Conf = {
   // Most of the time the spout has nothing to emit.
   "topology.sleep.spout.wait.strategy.time.ms": 250,
 };
-/** This is longer than the spout waits for its acks, which is one to two timeouts. */
+/** The maximum wait. It exceeds the spout's ack timeout, which takes one to two message timeouts. */
 const waitMsMax = 90_000;
 
 export class AckScene implements Scene<AckView, AckEvent> {

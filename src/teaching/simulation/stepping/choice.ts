@@ -1,10 +1,10 @@
-/** A choice is one step in a simulated world, written as a file keeps it: `deliver zk3 zk1`. */
+/** A choice is one step of a step-by-step simulation. Its text form is, for example, `deliver zk3 zk1`. */
 
 export type Verb = "deliver" | "drop" | "wait" | "kill" | "start" | "partition" | "heal";
 
 export interface Choice {
   readonly verb: Verb;
-  /** The hosts that the verb is about: from and to, two partners, or one. */
+  /** The hosts that the verb applies to: sender and receiver, the two ends of a link, or a single host. */
   readonly names: readonly string[];
 }
 

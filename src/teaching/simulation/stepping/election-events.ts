@@ -1,4 +1,4 @@
-/** Says what a step has changed between servers that elect a leader, and why. This code is pure. */
+/** Describes what changed in a leader election after each step, and why. */
 import type { ElectionStatus, Vote } from "../../../zookeeper/index.ts";
 import type { Notification } from "./held-votes.ts";
 
@@ -18,7 +18,7 @@ export type Reason = "earlier-round" | "later-round" | "epoch" | "zxid" | "id" |
 
 export type ElectionEvent =
   | { readonly news: "started" | "ended" | "looking" | "decides-soon" | "serves"; readonly server: string }
-  /** The server heard of a better candidate, or of one that is no better than its own. */
+  /** The server received a vote, which is either better than its own or not. */
   | {
       readonly news: "changed-vote" | "kept-vote";
       readonly server: string;
@@ -27,7 +27,7 @@ export type ElectionEvent =
     }
   | { readonly news: "leading" | "following"; readonly server: string; readonly leader: string }
   | { readonly news: "lost" | "cut" | "healed"; readonly from: string; readonly to: string }
-  /** No server answered, so they have sent their votes again. */
+  /** The servers resent their votes, because none received a response. */
   | { readonly news: "voted-again" }
   | { readonly news: "nothing"; readonly forMs: number };
 

@@ -1,5 +1,5 @@
 /**
- * Three ZooKeeper servers elect a leader, vote by vote. The seed decides which of them was away when the last
+ * Three ZooKeeper servers elect a leader, vote by vote. The seed decides which of them was down when the last
  * transactions were written, so their histories differ like those of real servers.
  */
 import { SeededRandom } from "../../../runtime/index.ts";
@@ -23,16 +23,16 @@ export interface ElectionView {
   /** Virtual time since the servers were started. */
   readonly atMs: number;
   readonly servers: readonly ServerView[];
-  /** Votes on their way, oldest first. */
+  /** In-flight votes, oldest first. */
   readonly votes: readonly VoteView[];
 }
 
 const size = 3;
 /** ZooKeeper's default tickTime. */
 const tickMs = 2000;
-/** This is longer than any server waits for another. */
+/** The maximum wait, which exceeds all of the servers' own timeouts. */
 const waitMsMax = 60_000;
-/** All servers have connected to each other after this time. */
+/** The time that the servers need to connect to each other. */
 const firstVotesMs = 20;
 
 export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
@@ -47,7 +47,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
   #startMs = 0;
 
   private constructor(seed: number) {
-    // Each vote must be a message of its own, and the network must add no chance.
+    // Use a fixed delay without faults, so that each vote arrives as a separate message, deterministically.
     const network = { ...noFaults, delayMs: { min: 0.1, max: 0.1 } };
     this.world = new SimulatedWorld({ seed, logLevel: "error", profile: { network } });
     this.#zooKeeper = new SimulatedZooKeeper(this.world, {
@@ -123,7 +123,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
     return { servers, votes };
   }
 
-  /** Begins a choice. Returns the news that no server can tell. */
+  /** Applies a choice. Returns the events that cannot be derived from the servers' state. */
   #begin(verb: Verb, a: string, b: string): ElectionEvent[] {
     switch (verb) {
       case "deliver":

@@ -1,7 +1,6 @@
 /**
- * Holds back the votes that reach a ZooKeeper server's election port:
- * each waits in the mailbox until somebody delivers it. To the server this looks like a slow network.
- * The simulated network must deliver each write by itself, neither cut nor merged.
+ * Holds the votes that reach a ZooKeeper server's election port in a mailbox until the user delivers them. To the
+ * server this looks like a slow network. The simulated network must not split or merge writes.
  */
 
 import { decodeNotification, notificationStates } from "../../../platform/wire/zookeeper/quorum/index.ts";
@@ -24,10 +23,9 @@ export interface Notification {
 }
 
 export interface VoteHoldOptions {
-  /** The host of the server. */
   readonly host: string;
   readonly mailbox: Mailbox<Notification>;
-  /** False means that votes pass at once. */
+  /** If this returns false, votes are delivered immediately. */
   readonly isHeld: () => boolean;
   readonly hostAt: (address: string) => string;
 }
@@ -51,7 +49,7 @@ class HeldVotes extends ForwardingSocket {
   readonly #holding: VoteHoldOptions;
   readonly #waiting = new Set<Envelope<Notification>>();
   #handlers: SocketHandlers | null = null;
-  /** True means that the other side has closed after the votes that wait. */
+  /** True if the peer closed the connection after sending the held votes. */
   #closedBehind = false;
 
   constructor(socket: Socket, runtime: Runtime, holding: VoteHoldOptions) {
@@ -92,14 +90,14 @@ class HeldVotes extends ForwardingSocket {
           this.#handlers?.data(bytes);
           this.#settle();
         }),
-      // TCP knows no gaps, so a connection that loses a message breaks.
+      // TCP cannot skip data, so dropping a message breaks the connection.
       drop: () => this.#runInProcess(() => this.destroy()),
     };
     this.#waiting.add(letter);
     mailbox.put(letter);
   }
 
-  /** Runs `callback` in a turn of the server's process. */
+  /** Runs `callback` on the event loop of the server's simulated process. */
   #runInProcess(callback: () => void): void {
     this.#runtime.timers.soon(callback);
   }
@@ -120,7 +118,7 @@ class HeldVotes extends ForwardingSocket {
     this.#handlers?.close();
   }
 
-  /** Takes one waiting vote away, or all of them. */
+  /** Removes one held vote from the mailbox, or all of them. */
   #withdraw(only?: Envelope<Notification>): void {
     const gone = only === undefined ? new Set(this.#waiting) : new Set([only]);
     this.#holding.mailbox.withdraw((letter) => gone.has(letter));

@@ -1,6 +1,6 @@
 /**
- * Messages of a simulated world wait in the mailbox until somebody delivers them.
- * Messages from one place to another keep their order, as on a connection: only the first can be delivered.
+ * Holds simulated messages until the user delivers them. Messages with the same sender and receiver are delivered in
+ * order, as on a connection.
  */
 
 export interface Envelope<What> {
@@ -8,7 +8,7 @@ export interface Envelope<What> {
   readonly to: string;
   readonly payload: What;
   deliver(): void;
-  /** Loses the message for good. */
+  /** Discards the message. */
   drop(): void;
 }
 

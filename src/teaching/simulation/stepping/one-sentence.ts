@@ -10,7 +10,7 @@ import {
 } from "../../../storm/topology/index.ts";
 import { CountBolt, SplitBolt } from "../word-count.ts";
 
-/** Shows what the topology's tasks know. */
+/** Exposes the state of the topology's tasks. */
 export class TopologyProbe {
   /** How often the spout's `ack` and `fail` were called. */
   acked = 0;

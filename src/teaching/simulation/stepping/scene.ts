@@ -1,4 +1,4 @@
-/** A scene is a part of a cluster in a simulated world. Time stands still in it between two choices. */
+/** A scene is a part of a cluster in a simulated world. Virtual time is paused between the user's choices. */
 import { isStormLabError } from "../../../platform/base/index.ts";
 import type { SimulatedWorld } from "../../../runtime/simulated/index.ts";
 import type { Choice } from "./choice.ts";
@@ -10,20 +10,20 @@ export interface Scene<View, Event> {
   readonly view: View;
   /** The changes that the last choice made. */
   readonly news: readonly Event[];
-  /** The possible choices. The first is what would happen by itself. */
+  /** The available choices. The first is the default, which involves no fault. */
   readonly possible: readonly Choice[];
   /** `choice` is one of `possible`. */
   take(choice: Choice): Promise<void>;
 }
 
-/** Time that passes after a message has arrived: the receiver can answer, but no timeout ends. */
+/** The time that passes after a delivery: enough for the receiver to respond, but not for any timeout. */
 const responseTimeMs = 2;
 
 export function runUntilAnswered(world: SimulatedWorld): Promise<void> {
   return world.run({ forMs: responseTimeMs });
 }
 
-/** Lets time pass until `inspect` returns something else, or for `longestMs`. */
+/** Advances time until the result of `inspect` changes, for at most `longestMs`. */
 export async function runUntilChange(world: SimulatedWorld, inspect: () => unknown, longestMs: number): Promise<void> {
   const takeSnapshot = () => JSON.stringify(inspect());
   const before = takeSnapshot();

@@ -1,6 +1,6 @@
 /**
- * A walk is one way through a stepped world. The same seed and the same choices lead to the same end,
- * so a file keeps only these. The file's first line is the command that begins the walk.
+ * A walk is a sequence of choices in a step-by-step simulation. It is deterministic, so its file stores only the
+ * starting command (with the seed) and the choices.
  */
 import { defineError, exitCodes, type StormLabError, stepRecordError } from "../../../platform/base/index.ts";
 import { AckScene } from "./ack.ts";
@@ -45,7 +45,7 @@ export class Walk {
     return { scene: this.scene.name, seed: this.seed, choices: this.#choices };
   }
 
-  /** `next` takes what would happen by itself. Throws SL-STEP-CHOICE. */
+  /** Applies a choice; `next` selects the default. Throws SL-STEP-CHOICE. */
   async take(choiceText: string): Promise<void> {
     const { possible } = this.scene;
     const requested = choiceText.trim().replaceAll(/\s+/g, " ");

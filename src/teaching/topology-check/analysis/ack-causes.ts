@@ -1,4 +1,4 @@
-/** Finds the tuples that nobody tracks, and those that a bolt neither acks nor fails. This code is pure. */
+/** Finds untracked tuples, and tuples that a bolt neither acks nor fails. */
 import { listSpouts } from "../graph.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -37,7 +37,7 @@ export function listSilentBolts(run: RunSummary): string[] {
 
 /** Returns one diagnosis for each bolt that still holds a tuple whose message has failed. */
 export function findMissingAcks(run: RunSummary): Diagnosis[] {
-  // After a fault, a bolt may rightly wait for a tuple that was lost.
+  // After a fault, a bolt may legitimately wait for a tuple that was lost.
   if (run.hasFault && run.record.ending === "complete") return [];
   if (!run.record.events.some(({ kind }) => kind === "spout-fail")) return [];
   const trace = getTrace(run);
@@ -52,8 +52,7 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
   );
   if (held.length === 0 && !run.hasFault) return findEmitAfterAck(run);
   return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, own]) => {
-    // After a fault, the run may have been given up just before an ack.
-    // A bolt that holds a message's replay, too, will never ack it.
+    // A fault run may have been aborted just before an ack, so require that the bolt also holds the message's replay.
     const byMessage = Map.groupBy(own, ({ emit }) => emit && listPath(emit)[0]?.message);
     const isStuck = (all: typeof own) => new Set(all.map(({ emit }) => emit && listPath(emit)[0])).size > 1;
     const [witness] = run.hasFault ? ([...byMessage.values()].find(isStuck) ?? []) : own;
@@ -64,7 +63,8 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
 }
 
 /**
- * The acker never hears of such a tuple from its parent. If the tree still has other tuples, it never becomes complete.
+ * Finds tuples anchored to an input that was already acked. The acker is never told about them, so a tree that is still
+ * pending can never complete.
  */
 function findEmitAfterAck(run: RunSummary): Diagnosis[] {
   const late = getTrace(run).emits.find(

@@ -1,4 +1,4 @@
-/** Says what to change for each mistake. docs/check.md has the same table. This code is pure. */
+/** The suggested fix for each kind of mistake. docs/check.md contains the same table. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Cause } from "../report.ts";
 import type { Diagnosis } from "./diagnosis.ts";

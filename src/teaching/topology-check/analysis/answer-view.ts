@@ -1,21 +1,21 @@
-/** The view of the answers that the clients of a DRPC function get. This code is pure. */
+/** Reads the responses that DRPC clients receive, as a view of a run's result. */
 import { type Entries, formatValue, setEntry, type Values } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import type { View } from "./view.ts";
 
 /**
- * `component` returns the results. A DRPC server takes the first answer to a request, and none that
- * comes after its failure.
+ * `component` is the bolt that returns results. Like a DRPC server, the view keeps only the first response to a
+ * request, and ignores responses after the request failed.
  */
 export function createAnswerView(component: string): View {
   return { component, kind: "answers", name: component, trend: 0, read: (run) => readAnswers(run, component) };
 }
 
-/** `component` answers for a stream of Trident. An answer is a list of tuples, whose order may depend on the tasks. */
+/** The view for a Trident DRPC stream. Each response is a list of tuples, whose order may depend on the tasks. */
 export function createBatchAnswerView(component: string): View {
   const read = ({ record }: RunSummary): Entries => {
     const answers: Entries = new Map();
-    // A client takes the first answer.
+    // Iterate backwards, so that the first response wins, as it does for a client.
     for (const event of record.events.toReversed()) {
       if (
         event.kind !== "answer" ||
@@ -39,7 +39,7 @@ interface Request {
 
 function readAnswers(run: RunSummary, component: string): Entries {
   const callers = run.nodes.filter(({ drpcRole }) => drpcRole === "calls").map(({ id }) => id);
-  /** The requests that wait for their answer, by their `return-info`. */
+  /** The pending requests, keyed by `return-info`. */
   const open = new Map<string, Request>();
   const answers: Entries = new Map();
   const close = (isOver: (request: Request) => boolean): void => {
@@ -61,7 +61,7 @@ function readAnswers(run: RunSummary, component: string): Entries {
       const [answer = null, returnInfo] = event.values;
       const request = open.get(String(returnInfo));
       open.delete(String(returnInfo));
-      // A client that has its answer does not call again.
+      // A client that already received a response does not retry.
       if (request !== undefined && !answers.has(JSON.stringify(request.path)))
         setEntry(answers, request.path, formatValue(answer));
     }

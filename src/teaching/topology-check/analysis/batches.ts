@@ -1,22 +1,19 @@
-/** Says which batches a run of Trident has replayed, and who has left tuples out of a replay. This code is pure. */
+/** Finds the batches that a Trident run replayed, and components that omitted tuples from a replay. */
 import { listSpouts, listUpstream } from "../graph.ts";
 import type { Evidence } from "./diagnosis.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
-/** Returns the id of each batch that has had more attempts than in the reference. */
+/** Returns the id of each batch that has had more attempts than in the reference run. */
 export function listReplayedBatches(reference: RunSummary, run: RunSummary): number[] {
   const usual = findLastAttempts(reference);
   return [...findLastAttempts(run)].filter(([txid, attempt]) => attempt > (usual.get(txid) ?? 0)).map(([txid]) => txid);
 }
 
-/**
- * Looks for the first component on the way to `last` that has emitted less in the last attempts of all batches
- * than in the reference.
- */
+/** Finds the first component upstream of `last` whose final batch attempts emitted less than in the reference run. */
 export function findShortenedBatch(reference: RunSummary, run: RunSummary, last: string): Evidence | null {
   const [txid] = listReplayedBatches(reference, run);
-  // Each task emits its own partial sums.
+  // Parallel runs are not comparable, because each task emits its own partial sums.
   if (txid === undefined || Object.values(run.scenario.placement).some((tasks) => tasks.length > 1)) return null;
   const upstream = listUpstream(run.nodes, last).slice(1);
   for (const { id: component, kind, operationSite } of run.nodes.filter(({ id }) => upstream.includes(id))) {
@@ -36,10 +33,7 @@ export function findShortenedBatch(reference: RunSummary, run: RunSummary, last:
   return null;
 }
 
-/**
- * Returns a spout that has died, and has then put tuples into more batches than in the reference.
- * It has read its input again.
- */
+/** Returns a spout that reread its input after a crash, and so filled more batches than in the reference run. */
 export function findRestartedSpout(reference: RunSummary, run: RunSummary): string | undefined {
   const findLastTxid = (each: RunSummary, spout: string) =>
     getTrace(each).emits.reduce(
@@ -51,16 +45,15 @@ export function findRestartedSpout(reference: RunSummary, run: RunSummary): stri
   );
 }
 
-/**
- * Returns true if the only task of a component has emitted more in the last attempts of all batches
- * than in the reference.
- */
+/** Returns true if a single-task component's final batch attempts emitted more than in the reference run. */
 export function hasLongerBatches(reference: RunSummary, run: RunSummary, component: string): boolean {
   if (!run.hasBatches || Object.values(run.scenario.placement).some((tasks) => tasks.length > 1)) return false;
   return measureEmits(run, component).tuples > measureEmits(reference, component).tuples;
 }
 
-/** A fault makes a further attempt certain, even if that has no tuple. */
+/**
+ * Returns the last attempt number of each txid. A fault implies another attempt, even if that attempt has no tuples.
+ */
 function findLastAttempts({ record }: RunSummary): Map<number, number> {
   const attempts = new Map<number, number>();
   for (const { kind, batch } of record.events) {
@@ -71,7 +64,10 @@ function findLastAttempts({ record }: RunSummary): Map<number, number> {
   return attempts;
 }
 
-/** A component that counts emits as many tuples for fewer inputs, but with smaller numbers at their end. */
+/**
+ * Counts a component's emits and sums their last values, because with less input a counter emits as many tuples but
+ * smaller counts.
+ */
 function measureEmits(run: RunSummary, component: string): { readonly tuples: number; readonly sum: number } {
   const attempts = findLastAttempts(run);
   const emits = getTrace(run).emits.filter(

@@ -1,6 +1,6 @@
 /**
- * Takes the time of day and random ids out of a result. Times and ids of the input stay, such as the end of a window
- * in event time. This code is pure.
+ * Masks wall-clock times and random ids in a result. Times and ids from the input, such as the end of an event-time
+ * window, are kept.
  */
 import type { RunRecord } from "../runner.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -19,10 +19,12 @@ export const timeOrId = new RegExp(
 );
 
 const minuteMs = 60_000;
-/** A time may be rounded to the bounds of a window. */
+/** The tolerance for timestamps that were rounded to a window boundary. */
 const roundingMs = 10 * minuteMs;
 
-/** `read` returns the text of a run's result. The mask puts "…" in the place of what differs without any fault. */
+/**
+ * Returns a mask that replaces values that vary between fault-free runs with "…". `read` returns a run's result text.
+ */
 export function createClockMask(
   reference: RunSummary,
   { chance, time }: Variations,
@@ -44,7 +46,9 @@ function toForm(text: string): string {
   return text.length <= "yyyyMMddHHmmss".length ? `${text.length} digits` : "id";
 }
 
-/** The runs without faults may all fall into one minute, so only the clock tells such a time from one of the input. */
+/**
+ * Returns true if `text` is a time during the run. Comparing runs is not enough, as all may fall in the same minute.
+ */
 function isWithin(text: string, { startMs, endMs }: NonNullable<RunRecord["interval"]>): boolean {
   if ([Number(text), 1000 * Number(text)].some((ms) => ms > startMs - roundingMs && ms < endMs + roundingMs))
     return true;

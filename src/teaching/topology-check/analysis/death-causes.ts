@@ -1,4 +1,4 @@
-/** Looks for evidence that a killed component has caused a loss. Its death alone is none. This code is pure. */
+/** Looks for evidence that a killed component caused a loss. The kill alone is not evidence. */
 import { isWindowed, listSpouts, listUpstream } from "../graph.ts";
 import { type Baseline, type Evidence, findWitnesses } from "./diagnosis.ts";
 import { isMissing, isRepeated, type Place } from "./entries.ts";
@@ -6,13 +6,15 @@ import { compareEmits } from "./loss-causes.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
-/** A bolt that has emitted just what it should has forgotten nothing. Trident's tuples depend on their batches. */
+/**
+ * Returns false if a bolt's emits show that it lost no state. Trident's emits depend on batching, so they show nothing.
+ */
 export function mayHaveForgotten(baseline: Baseline, run: RunSummary, id: string): boolean {
   if (baseline.isTransactional || listSpouts(run.nodes).includes(id)) return true;
   return !compareEmits(baseline, run, id).every(isRepeated);
 }
 
-/** A bolt that has lost nothing at rest is not at fault for tuples that an earlier bolt has never sent it. */
+/** Blames an upstream component instead of the killed bolt if that component never emitted the missing tuples. */
 export function findEarlierLoss(baseline: Baseline, run: RunSummary, dead: string, place: Place): Evidence | null {
   if (run.killsOnlyAtRest || run.hasBatches) return null;
   const component = listUpstream(run.nodes, dead)
@@ -23,11 +25,11 @@ export function findEarlierLoss(baseline: Baseline, run: RunSummary, dead: strin
   return { cause, component, listWitnesses: () => findWitnesses(getTrace(run), component, place) };
 }
 
-/** Returns true if the bolt emits or prints between its tuples, holds none of them, and saves nothing. */
+/** Returns true if the bolt emits or prints outside `execute`, keeps no tuple unacked, and persists nothing. */
 export function acksBeforeItsWork({ reference }: Baseline, component: string): boolean {
   const { deferring, executions } = getTrace(reference);
   if (reference.get(component).isSubprocess) {
-    // All its steps may come after `execute`, so their order tells.
+    // The bolt may do everything after `execute` returns, so compare the order of its output and its acks.
     const own = reference.record.events.filter(({ task }) => reference.getComponent(task) === component);
     return (
       own.findLastIndex(({ kind }) => kind === "print" || kind === "emit") >

@@ -1,4 +1,4 @@
-/** What the analysis of one run finds: a mistake, and the tuples that show it. This code is pure. */
+/** The result of analysing one run: a mistake, and the tuples that demonstrate it. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Cause, PropertyName } from "../report.ts";
 import { formatValue, type Place } from "./entries.ts";
@@ -13,7 +13,7 @@ export interface Diagnosis extends Evidence {
   readonly run: RunSummary;
 }
 
-/** What the trace of a run says about a mistake. */
+/** The evidence for a mistake in a run's trace. */
 export interface Evidence {
   readonly cause: Cause;
   readonly component: string;
@@ -23,15 +23,15 @@ export interface Evidence {
   readonly file?: string | undefined;
   /** The database whose writes are lost. */
   readonly database?: string | undefined;
-  /** The emit that has the mistake. */
+  /** The faulty emit. */
   readonly emit?: Emit | undefined;
-  /** The line that has it. Default: it follows from the cause and the emit. */
+  /** The faulty source line. Default: derived from the cause and the emit. */
   readonly site?: string | undefined;
-  /** A diagram shows these, and the tuples from which they came. */
+  /** Returns the events that the diagram shows, along with their ancestor tuples. */
   listWitnesses(): readonly (Emit | Execution)[];
 }
 
-/** What a run is compared with. */
+/** The reference data that other runs are compared with. */
 export interface Baseline {
   readonly reference: RunSummary;
   readonly views: readonly ComparedView[];
@@ -44,7 +44,7 @@ export interface Baseline {
 
 const witnessesMax = 4;
 
-/** Returns the first and the last executions at the bolt that concern the place. */
+/** Returns the bolt's first and last executions that relate to the given result entry. */
 export function findWitnesses(trace: Trace, component: string, place: Place): Execution[] {
   const all = trace.executions.filter((execution) => execution.component === component);
   const item = formatValue(place.item ?? null);

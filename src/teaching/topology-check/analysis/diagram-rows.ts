@@ -1,4 +1,4 @@
-/** Chooses the events of a run that show a mistake, and makes the rows of a diagram of them. This code is pure. */
+/** Selects the events that demonstrate a mistake, and converts them to diagram rows. */
 
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Run, RunEvent } from "../../checker/index.ts";
@@ -9,9 +9,9 @@ import { formatValue } from "./entries.ts";
 import { shorten } from "./sentences.ts";
 import { type Emit, type Execution, getTrace } from "./trace.ts";
 
-/** A diagram shows this many printed lines and writes of one execution. */
+/** The maximum number of printed lines and writes that a diagram shows per execution. */
 const outputsMax = 1;
-/** These mistakes lie in one bolt. The way of a tuple to it, and what the spout hears, add nothing. */
+/** Mistakes within a single bolt. Their diagrams omit the tuple's upstream path and the spout's ack or fail. */
 const localCauses: readonly Cause[] = [
   "key-split",
   "shared-variable",
@@ -64,7 +64,7 @@ class RowChooser {
     for (const [at, event] of run.record.events.entries()) {
       const isShown = this.#tasks.has(event.task) || run.getComponent(event.task) === this.#diagnosis.component;
       if (event.kind === "death" && (isShown || witnesses.length === 0)) {
-        // A further death adds nothing unless a tuple has come since the last one.
+        // Skip a repeated crash unless a tuple arrived since the previous one.
         const lastAt = lastDeaths.get(event.task);
         if (lastAt === undefined || tupleRows.some((row) => row > lastAt && row < at)) dead.add(event.task);
         else dead.delete(event.task);
@@ -108,7 +108,7 @@ class RowChooser {
     else this.#addNote(at);
   }
 
-  /** Also adds the way of the tuple from its spout, and what the spout has heard of it. */
+  /** Adds an arrow, along with the tuple's path from its spout and the spout's ack or fail. */
   #addArrow(at: number, kind: "message" | "lost", source: number, target: number, emit: Emit | null): void {
     if (this.#rows.has(at)) return;
     const event = this.#diagnosis.run.record.events[at];
@@ -149,7 +149,7 @@ class RowChooser {
     if (event === undefined) return;
     const kind = event.kind === "death" || event.kind === "start" ? event.kind : "note";
     const { run, component } = this.#diagnosis;
-    // Trident's coordinator has no line in a diagram.
+    // Trident's coordinator has no lane in a diagram.
     const blamed =
       event.kind === "commit-failure" ? run.record.tasks.find((task) => task.component === component) : undefined;
     this.#rows.set(at, { kind, at: this.#name(blamed?.id ?? event.task), text: describeEvent(event) });

@@ -1,23 +1,22 @@
 /** Flattens values into entries, and compares them. This code is pure. */
 import { isObject, type ResultValue } from "../../../storm/results/values.ts";
 
-/** The values of a tuple. */
 export type Values = readonly ResultValue[];
 
-/** A place in a result. */
+/** The location of one entry in a result. */
 export interface Place {
-  /** The keys that lead to it, such as `["counts", "storm"]`. */
+  /** The key path, such as `["counts", "storm"]`. */
   readonly path: readonly string[];
-  /** An item of the list at `path`, a tuple or a line. The value of such a place is the number of its copies. */
+  /** A list item, tuple or line under `path`. The entry's value is then the number of occurrences. */
   readonly item?: ResultValue | Values;
 }
 
 export interface Entry extends Place {
-  /** A value that is no number is JSON. */
+  /** A number, or the JSON text of any other value. */
   readonly value: number | string;
 }
 
-/** The entries of a result, by a key that is equal for equal places. Nothing reads a key. */
+/** The entries of a result, by an opaque key that identifies their location. */
 export type Entries = Map<string, Entry>;
 
 export interface Difference extends Place {
@@ -27,7 +26,7 @@ export interface Difference extends Place {
   readonly actual: number | string | undefined;
 }
 
-/** Sums of fractions depend on their order in the last digits. */
+/** The precision of comparisons, because the last digits of a floating-point sum depend on the order of addition. */
 const significantDigits = 9;
 
 /** Returns JSON in which fractions are rounded. */
@@ -39,7 +38,7 @@ export function formatValue(value: ResultValue | Values): string {
   return `{${members.sort().join(",")}}`;
 }
 
-/** The items of a list count in any order, since the lists of tasks are joined. */
+/** Flattens a value into entries. List order is ignored, because the lists of several tasks are concatenated. */
 export function flatten(value: ResultValue, path: readonly string[], entries: Entries = new Map()): Entries {
   if (isObject(value)) for (const [key, item] of Object.entries(value)) flatten(item, [...path, key], entries);
   else if (Array.isArray(value)) countItems(value, path, entries);
@@ -51,7 +50,7 @@ export function setEntry(entries: Entries, path: readonly string[], value: numbe
   entries.set(JSON.stringify(path), { path, value });
 }
 
-/** Counts the copies of each tuple, line or other item. */
+/** Counts the occurrences of each tuple, line or other item. */
 export function countItems(
   items: readonly (ResultValue | Values)[],
   path: readonly string[] = [],
@@ -80,12 +79,12 @@ export function areEqual(a: Entries, b: Entries): boolean {
   return a.size === b.size && [...a].every(([key, { value }]) => b.get(key)?.value === value);
 }
 
-/** Returns true if the entry is gone, or it has fewer copies. */
+/** Returns true if the entry is absent, or occurs less often than expected. */
 export function isMissing({ item, expected, actual }: Difference): boolean {
   return actual === undefined || (item !== undefined && Number(actual) < Number(expected ?? 0));
 }
 
-/** Returns true if the entry has further copies. */
+/** Returns true if the entry occurs more often than expected. */
 export function isRepeated({ item, expected, actual }: Difference): boolean {
   return item !== undefined && expected !== undefined && Number(actual ?? 0) > Number(expected);
 }

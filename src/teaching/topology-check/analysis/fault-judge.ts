@@ -1,6 +1,6 @@
 /**
- * Judges a run with faults, as docs/check.md specifies it. Further runs show whether something is lost or counts
- * twice, and the trace shows why. This code is pure, but asks for those runs.
+ * Judges a run with faults, as docs/check.md specifies it. Additional runs, requested through a callback, show whether
+ * data was lost or counted twice, and the trace shows why.
  *
  * A smaller number need not be a loss. A bolt adds up the messages +10 and −3, and a fault makes the spout replay −3:
  *
@@ -14,7 +14,7 @@
  *
  * - The second and the third run have no fault. Each is made only when it is needed, and at most once for a verdict.
  * - After replays, a loss needs evidence: from the trace (`loss-causes.ts`), or from the values
- *   (`loss-or-duplicate.ts`). A difference without evidence is a duplicate or a doubt.
+ *   (`loss-or-duplicate.ts`). A difference without evidence counts as a duplicate or as inconclusive.
  * - Trident has no third run, since no run can leave a batch out.
  * - The duplicates of replays are reported only if the views have shown no other mistake.
  */
@@ -56,19 +56,16 @@ import { explainLostWrites, findInterruptedWrites, findLostTotals } from "./writ
 
 export interface FaultVerdict {
   readonly diagnoses: Diagnosis[];
-  /** Why the run leaves it open whether a property holds. */
+  /** The properties for which this run is inconclusive, with the reasons. */
   readonly doubts: { readonly property: PropertyName; readonly reason: Text }[];
-  /**
-   * The trace shows a mistake, but this tuple does not matter to the result.
-   * The same fault may show it with another one.
-   */
+  /** A mistake in the trace that did not affect the result. The same fault on another tuple may expose it. */
   suspicion: Evidence | null;
 }
 
 export interface JudgeContext {
-  /** The bolts whose death is known to lose something. */
+  /** The bolts already known to lose data when they crash. */
   readonly forgetful: ReadonlySet<string>;
-  /** The components whose death is known to repeat something. Default: none. */
+  /** The components already known to produce duplicates when they crash. Default: none. */
   readonly repeating?: ReadonlySet<string>;
   run(scenario: Scenario): Promise<RunSummary>;
 }
@@ -78,7 +75,7 @@ export function judgeFaultRun(baseline: Baseline, run: RunSummary, context: Judg
   return new FaultJudge(baseline, run, context).judge();
 }
 
-/** Returns the run without the faults of `run`, and without the messages that it has replayed. */
+/** Returns the scenario of `run` without its faults and without the messages that it replayed. */
 export function toThirdScenario(reference: RunSummary, run: RunSummary): Scenario {
   return { ...run.scenario, faults: [], omissions: listReplays(reference, run) };
 }
@@ -111,17 +108,17 @@ class FaultJudge {
     const { views } = this.#baseline;
     for (const view of views) {
       if (this.#verdict.diagnoses.length > 0) break;
-      // The decisive faults have struck a single task, whose report is whole.
+      // Skip per-task reports. The single-task fault runs have already checked the complete report.
       if (hasTaskReports(view, this.#run)) continue;
       const differences = listDifferences(view, this.#run);
       if (differences.length === 0 || this.#isOthersDifference(view)) continue;
-      // Each task of Trident keeps the id of its last batch.
+      // Per-task summary lines may differ, because each Trident task stores its last batch id.
       if (this.#run.hasBatches && differsOnlyInSummaries(view, this.#run)) continue;
       if (view.instability === null) await this.#judgeStable(view, differences);
       else await this.#judgeUnstable(view, differences);
     }
     if (this.#verdict.diagnoses.length === 0) {
-      // A batch bolt rightly emits without anchors, since the coordination counts its tuples.
+      // Skip DRPC responses: a batch bolt needs no anchors, because batch coordination counts its tuples.
       const traced = views
         .filter(({ kind, instability }) => kind !== "answers" && instability !== "chance")
         .map(({ component }) => component);
@@ -131,7 +128,10 @@ class FaultJudge {
     return this.#verdict;
   }
 
-  /** An answer shows what its state has. Of two bolts that write one file, the one behind the fault has changed it. */
+  /**
+   * Returns true if another view explains this difference: the state behind a DRPC response, or another bolt that
+   * writes the same file and is downstream of the fault.
+   */
   #isOthersDifference(view: View): boolean {
     const { views } = this.#baseline;
     const { nodes, scenario } = this.#run;
@@ -144,14 +144,14 @@ class FaultJudge {
 
   async #judgeStable(view: ComparedView, differences: readonly ViewDifference[]): Promise<void> {
     const [first] = differences;
-    // A call that is made again is a new request, which cannot count twice.
+    // A retried DRPC call is a new request, so a difference cannot be a duplicate.
     if (view.kind === "answers" && first !== undefined && !this.#baseline.isTransactional)
       return this.#addLoss(this.#explainLoss(first), first);
     if (!this.#hasReplays) return this.#judgeWithoutReplays(view);
     const restarted = findRestartedSpout(this.#baseline.reference, this.#run);
     if (restarted !== undefined && first !== undefined && this.#run.killsOnlyAtRest)
       return this.#addRepeat(restarted, first);
-    // The kill at rest has named that spout. Its duplicates hide what else this run might show.
+    // An earlier run already blamed this spout, and its duplicates mask any other mistake in this run.
     if (restarted !== undefined && this.#context.repeating?.has(restarted) === true) return;
     if (differences.every(isRepeated)) return this.#addDuplicates(differences);
     if (this.#baseline.isTransactional) return this.#judgeBatches(view, differences);
@@ -172,16 +172,16 @@ class FaultJudge {
     if (totals !== null) return this.#addLoss(totals, shown);
     if (provesLoss(unexplained, differences, view.trend) || (await this.#lacksReplayedMessages(view, unexplained)))
       return this.#addLoss(this.#explainLoss(shown), shown);
-    // A kill may take what a bolt knows its duplicates by, and a replay may have a new id.
-    // Then the second run has no duplicates.
+    // A kill may erase a bolt's deduplication state, and a replay may have a new id. In both cases there are duplicates
+    // that the second run does not show.
     const isRecognized = this.#listDead(view).length === 0 && !hasChangedReplays(this.#run);
     if (!isRecognized || !areEqual(second, view.expected)) return this.#addDuplicates(differences);
     this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
   }
 
   /**
-   * The second run writes the same batches twice.
-   * No run can leave a batch out, so a smaller number is taken for a loss.
+   * Judges a Trident run. The second run commits the same batches twice. No run can omit a batch, so a smaller number
+   * is treated as a loss.
    */
   async #judgeBatches(view: ComparedView, differences: readonly ViewDifference[]): Promise<void> {
     const isGreater = ({ expected, actual }: ViewDifference) =>
@@ -199,10 +199,12 @@ class FaultJudge {
     this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
   }
 
-  /** Nothing was replayed, so what the fault has changed is lost. The second run has the same pauses and workers. */
+  /**
+   * Judges a run without replays, in which a change indicates a loss. The second run has the same pauses and workers.
+   */
   async #judgeWithoutReplays(view: ComparedView): Promise<void> {
     const all = listDifferences(view, this.#run, view.read(await this.#runSecond()));
-    // Ticks and windows begin anew with their worker, so a report may come more or less often.
+    // Ticks and windows restart with their worker, so the number of periodic reports may differ.
     const differences = all.filter(
       (each) =>
         view.instability !== "time" ||
@@ -222,7 +224,7 @@ class FaultJudge {
     );
     if (repeater !== undefined) return this.#addRepeat(repeater, shown);
     if (losses.length === 0) return this.#addDuplicates(differences);
-    // These may be replays that have kept nothing of their message.
+    // The extra emits may be replays that are unrecognizable because both id and values changed.
     if (hasMoreEmits(this.#baseline.reference, this.#run) && this.#findDropped(view.component) === null)
       return this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
     const evidence = this.#explainLoss(shown);
@@ -235,14 +237,14 @@ class FaultJudge {
     else this.#doubtView(view, "nothing-lost", "nothing-twice");
   }
 
-  /** Such a view can only be compared between runs of the same order and pace. */
+  /** Judges a view that varies even without faults, and so is comparable only at the same order and timing. */
   async #judgeUnstable(view: ComparedView, [first]: readonly ViewDifference[]): Promise<void> {
     const { placement, input, pauses } = this.#run.scenario;
     const dropped = this.#findDropped(view.component);
     if (dropped?.message != null) return this.#addDropped(dropped);
     if (first !== undefined && this.#isStateGone(view)) return this.#addLoss(this.#explainLoss(first), first);
     if (view.instability === "chance") return this.#doubtView(view, "nothing-lost", "nothing-twice");
-    // Several tasks deliver in another order in each run.
+    // With several tasks, the delivery order differs from run to run.
     if (first === undefined || Object.values(placement).some((tasks) => tasks.length > 1)) return;
     if (!this.#hasReplays) return this.#judgeWithoutReplays(view);
     if (this.#findMissingAnchor(view) !== null) this.#doubtView(view, "nothing-lost");
@@ -254,17 +256,17 @@ class FaultJudge {
     else this.#doubt(explainReplayedOrder(view), "nothing-twice");
   }
 
-  /**
-   * Returns true if a state of Trident has committed batches, and holds nothing after its death.
-   * No chance explains that.
-   */
+  /** Returns true if a Trident state committed batches but is empty after a crash, which randomness cannot explain. */
   #isStateGone(view: View): boolean {
     const { written, died } = this.#run.get(view.component);
     const hasDied = this.#run.hasBatches && written.includes(view.name) && died.size > 0;
     return view.kind === "stored" && hasDied && this.#run.killsOnlyAtRest && view.read(this.#run).size === 0;
   }
 
-  /** A spout that leaves out one tuple would leave out any. Whether a bolt's mistake matters depends on the tuple. */
+  /**
+   * Looks for dropped tuples in the trace. A spout that drops one is reported, because it would drop any. A bolt is
+   * only suspected, because its mistake may not affect the result.
+   */
   #judgeTrace(last: string): void {
     if (this.#baseline.isTransactional || this.#verdict.diagnoses.length > 0) return;
     const dropped = this.#findDropped(last);
@@ -276,7 +278,7 @@ class FaultJudge {
       this.#addDropped(dropped);
       return;
     }
-    // After a kill, the trace cannot tell equal tuples apart, so it may lose sight of a replay.
+    // Skip kills, after which the trace cannot distinguish equal tuples and may miss a replay.
     const ignored = fault?.kind === "loss" ? findIgnoredReplay(this.#baseline.reference, this.#run, last) : null;
     this.#verdict.suspicion ??= dropped ?? findMissingAnchor(this.#run, last) ?? ignored;
   }
@@ -318,7 +320,7 @@ class FaultJudge {
         : { ...evidence, cause: "no-replay" };
     const isInMemory = reference.get(component).snapshots.at(-1)?.windowState === view.name;
     if (node?.isWindowed === true && this.#hasReplays && !isInMemory) return { ...evidence, cause: "late-replay" };
-    // The death of one stateful bolt rolls back all of them, so an earlier one may be the one that lacks changes.
+    // A crash of one stateful bolt rolls back all of them, so the unsaved changes may belong to an upstream bolt.
     const saving = reference.get(component).written.length > 0 ? listUpstream(run.nodes, component) : [];
     const changing = saving.find((id) => reference.hasChangedValue(id));
     const earlier = this.#context.forgetful.has(component)
@@ -328,7 +330,7 @@ class FaultJudge {
     return { cause: "state-not-put", component: changing, listWitnesses: listWitnesses(changing) };
   }
 
-  /** Picks the difference that tells most. A bolt that gets a tuple again and leaves it out has not counted it. */
+  /** Reports the most informative duplicate. A duplicate tuple that a bolt ignores is not a mistake. */
   #reportDuplicate(): void {
     const run = this.#run;
     const counted = this.#duplicates.filter(({ view }) => {
@@ -352,7 +354,7 @@ class FaultJudge {
       for (const { view } of counted.slice(0, 1)) this.#doubt(explainOutsideWriter(view.component), "nothing-twice");
       return;
     }
-    // A filter that has forgotten what it had seen lets more pass, and the state behind it rightly counts that.
+    // If a deduplicating filter lost its state, blame the filter and not the downstream state that counts its output.
     const repeater = this.#listDead(shown.view).findLast(
       (id) =>
         id !== shown.view.component &&
@@ -376,7 +378,7 @@ class FaultJudge {
     });
   }
 
-  /** A bolt that only takes over the totals of an earlier one has no part in the mistake. */
+  /** Returns the bolt that counted twice, rather than a downstream bolt that only receives its totals. */
   #findCounter(view: View): string {
     const { reference } = this.#baseline;
     if (view.kind === "tuples" || view.kind === "output") return view.component;
@@ -419,21 +421,18 @@ class FaultJudge {
     return this.#baseline.isTransactional ? null : findMissingAnchor(this.#run, component);
   }
 
-  /** A bolt that is known to forget may write less for that reason. */
+  /** Skips a bolt that is known to lose state, which already explains why it writes less. */
   #findInterruptedWrites(view: ComparedView): Evidence | null {
     if (this.#context.forgetful.has(view.component)) return null;
     return findInterruptedWrites(this.#baseline.reference, this.#run, view);
   }
 
-  /** Returns the components on the way to the view whose worker has died, the nearest first. */
+  /** Returns the crashed components at or upstream of the view's component, nearest first. */
   #listDead(view: View): string[] {
     return listUpstream(this.#run.nodes, view.component).filter((id) => this.#run.get(id).died.size > 0);
   }
 
-  /**
-   * Returns true if the bolt has emitted what it does in the reference, and some of that twice.
-   * It has forgotten what it had passed on.
-   */
+  /** Returns true if the bolt emitted the same tuples as in the reference run, but some of them twice. */
   #onlyRepeatsEmits(component: string): boolean {
     const count = (run: RunSummary) => countItems(run.get(component).emitted);
     const differences = compareEntries(count(this.#baseline.reference), count(this.#run));
@@ -477,7 +476,7 @@ class FaultJudge {
     for (const difference of differences) this.#duplicates.push(difference);
   }
 
-  /** The sums of a bolt's tuples are judged in place of the tuples. */
+  /** Returns true if a `sums` view is judged instead of this timing-dependent view. */
   #hasSums({ component, instability }: ComparedView): boolean {
     return (
       instability === "time" &&

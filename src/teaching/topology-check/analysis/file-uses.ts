@@ -1,4 +1,4 @@
-/** Says how a component uses its files, and which mistake that is if lines are lost. This code is pure. */
+/** Classifies how a component uses its files, and derives the cause of lost lines from that. */
 import type { Evidence } from "./diagnosis.ts";
 import { maskFileName, splitRecords } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -7,16 +7,16 @@ import type { View } from "./view.ts";
 
 export interface FileUse {
   readonly name: string;
-  /** The task of each call that has emptied the file. */
+  /** The task id of each call that truncated the file. */
   readonly emptiedBy: number[];
   writes: number;
   isRead: boolean;
   isChanged: boolean;
-  /** True means that another file has taken its place. */
+  /** True if another file was renamed over this one. */
   isMoved: boolean;
   isOpenedInCleanup: boolean;
   isWrittenInCleanup: boolean;
-  /** The line that empties it, or else the first that opens it for writing. */
+  /** The source line that truncates the file, or else the first that opens it for writing. */
   site: string | undefined;
 }
 
@@ -76,7 +76,7 @@ export function explainLostLines(
   if (use === undefined || isSnapshot(use) || run.get(component).died.size === 0) return null;
   const lines = splitRecords(reference.record.files?.[use.name] ?? "").length;
   const tuples = reference.get(component).executed.length;
-  // A few lines at the end are totals, which no other way of writing would save.
+  // A few lines written in `cleanup` are in-memory totals, so the way of writing is not the cause.
   const isSummary = use.isWrittenInCleanup && 2 * lines < tuples;
   if (isSummary || listFieldViews(reference, component).length > 0) return null;
   if (listUsesOfView(run, view).some(({ emptiedBy }) => emptiedBy.length > 1))
@@ -85,7 +85,7 @@ export function explainLostLines(
   return isBuffered ? { cause: "early-ack", component, file } : null;
 }
 
-/** Returns a file of the view that several tasks have emptied. */
+/** Returns a file of the view that several tasks have truncated. */
 export function findSharedFile(run: RunSummary, view: View): FileUse | undefined {
   if (view.kind !== "file") return undefined;
   return listUsesOfView(run, view).find(({ emptiedBy }) => new Set(emptiedBy).size > 1);

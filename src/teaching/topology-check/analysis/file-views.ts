@@ -8,7 +8,7 @@ import type { RunSummary } from "./run-summary.ts";
 import { mergeTasks } from "./value-views.ts";
 import type { Variations, View } from "./view.ts";
 
-/** Returns one name for each kind of file that the component leaves with some text in it. */
+/** Returns one name for each group of non-empty files that the component writes. */
 export function listResultFiles(reference: RunSummary, component: string): string[] {
   const uses = listFileUses(reference, component).filter(
     ({ name, isChanged }) => isChanged && Boolean(reference.record.files?.[name]),
@@ -18,7 +18,7 @@ export function listResultFiles(reference: RunSummary, component: string): strin
   );
 }
 
-/** Returns the views of one of `listResultFiles`, the one that tells most first. */
+/** Returns the views of a file from `listResultFiles`, most informative first. */
 export function listFileViews(reference: RunSummary, component: string, name: string, { order }: Variations): View[] {
   const view = { component, kind: "file", name, trend: 0 } as const;
   const readTexts = (run: RunSummary) => listUsesOfView(run, view).flatMap((use) => run.record.files?.[use.name] ?? []);
@@ -26,7 +26,7 @@ export function listFileViews(reference: RunSummary, component: string, name: st
   const uses = listUsesOfView(reference, view);
   const { finals } = reference.get(component);
   const own = texts.flatMap(splitRecords);
-  // Each start of each task may write it.
+  // Detect a header line, because every task may write it again at each start.
   const heading = findHeading(own, readTexts(order).flatMap(splitRecords));
   const [task = 0] = finals.keys();
   const clean = createCleaner(
@@ -58,7 +58,7 @@ export function listFileViews(reference: RunSummary, component: string, name: st
   ];
 }
 
-/** Returns nothing for any text but an object or a list. */
+/** Returns an empty list unless the text is a JSON object or array. */
 function parseJson(text: string): ResultValue[] {
   try {
     const value = JSON.parse(text) as ResultValue;

@@ -1,13 +1,10 @@
-/**
- * All that a check takes for granted about a user's program, since no experiment shows it. Each guess can be wrong.
- * This code is pure.
- */
+/** The heuristics that a check applies to a user's program where no experiment can decide. Any of them can be wrong. */
 import { findMax } from "../../../platform/base/index.ts";
 import type { ResultValue } from "../../../storm/results/values.ts";
 import { limits } from "../limits.ts";
 import { compareEntries, type Entries, formatValue, type Place, type Values } from "./entries.ts";
 
-/** An average may rise a few times in a row by chance. */
+/** The minimum number of changes for a trend, because an average may rise a few times in a row by chance. */
 const changesMin = 6;
 /**
  * Dates, times of day, UUIDs, long numbers, Java's identity hashes and names of threads,
@@ -26,9 +23,7 @@ const volatileText = new RegExp(
   "g",
 );
 
-/**
- * A published number that equals the number of the bolt's tuples is for debugging. So is one that is 0 without faults.
- */
+/** Treats a published number as a debug counter if, without faults, it is 0 or equals the bolt's tuple count. */
 export function isMetric(value: ResultValue, tuples: number): boolean {
   return value === 0 || value === tuples;
 }
@@ -44,7 +39,7 @@ export function findTrend(history: readonly Entries[]): -1 | 0 | 1 {
   return changes.every((change) => change < 0) ? -1 : 0;
 }
 
-/** A map has totals if the number of a key changes. A cache only adds keys. */
+/** Treats a map as totals if the value of an existing key changes. A cache only adds keys. */
 export function hasTotals(history: readonly Readonly<Record<string, number>>[]): boolean {
   const last = history.at(-1) ?? {};
   return history.some((map) =>
@@ -52,30 +47,30 @@ export function hasTotals(history: readonly Readonly<Record<string, number>>[]):
   );
 }
 
-/** A windowed bolt fills a map anew for each window if a key goes, or its number shrinks. */
+/** Assumes that a map is rebuilt for each window if a key disappears or its value decreases. */
 export function isRefilled(history: readonly Readonly<Record<string, number>>[]): boolean {
   return history.some((map, at) =>
     Object.entries(history[at - 1] ?? {}).some(([key, was]) => !(Number(map[key]) >= was)),
   );
 }
 
-/** Numbers are running totals if some of a series change, and no series ever shrinks. */
+/** Treats the series as running totals if at least one changes and none ever decreases. */
 export function areRunningTotals(series: readonly (readonly number[])[]): boolean {
   const grows = (numbers: readonly number[]) => numbers.every((each, at) => each >= (numbers[at - 1] ?? each));
   return series.some((numbers) => new Set(numbers).size > 1) && series.every(grows);
 }
 
-/** The key of a tuple is its first value, and all that are no numbers. */
+/** Treats the first column and all non-numeric columns as a tuple's key. */
 export function isKeyColumn(values: Values, column: number): boolean {
   return typeof values[column] !== "number" || (column === 0 && values.length > 1);
 }
 
-/** A key with the id or the index of its task in it is what the bolt keeps for itself. */
+/** Treats a key that contains its task's id or index as the bolt's internal bookkeeping. */
 export function namesTask({ path }: Place, task: { readonly id: number; readonly index: number }): boolean {
   return path.slice(1).some((key) => listNumbers(key).some((number) => number === task.id || number === task.index));
 }
 
-/** Lines begin with the number of their task if the first number in each is the task's id, or in each its index. */
+/** Returns true if the first number in every line is the task's id, or in every line the task's index. */
 export function beginWithTask(
   lines: readonly string[],
   task: { readonly id: number; readonly index: number },
@@ -84,40 +79,35 @@ export function beginWithTask(
   return lines.length > 0 && [task.id, task.index].some((number) => firsts.every((first) => first === number));
 }
 
-/** A number behind the word "task" and the name of a thread say who prints, if one task prints no other. */
+/** Returns a mask for task numbers ("task 7") and thread names, provided that `lines` contain only one such value. */
 export function createTaskMask(lines: readonly string[]): (line: string) => string {
   const task = /(?<=(?:\btask|任务)[ _]?(?:id|index)?[-#=:：[( ]{0,3})\d+|\bThread-\d+-\S+\[\d+, \d+\]/gi;
   const isOwn = new Set(lines.flatMap((line) => line.match(task) ?? [])).size === 1;
   return (line) => (isOwn ? line.replaceAll(task, "…") : line);
 }
 
-/** "window #3" counts the windows of one task since its start. */
+/** Masks text such as "window #3", because that counter is per task and resets on restart. */
 export function maskWindowNumber(line: string): string {
   return line.replaceAll(/(?<=(?:window|窗口) ?#?)\d{1,3}(?![:./-]?\d)|(?<=第 ?)\d+(?= ?个?窗口)/gi, "…");
 }
 
-/** Times and random ids in a printed line are no part of the result. */
+/** Masks times and random ids in a printed line, because they are not part of the result. */
 export function maskVolatileText(line: string): string {
   return line.replaceAll(volatileText, "…");
 }
 
-/** Files whose names differ only in numbers or random ids are parts of one result, such as one for each task. */
+/** Masks numbers and random ids in a file name, so that per-task files are treated as one result. */
 export function maskFileName(name: string): string {
   return maskVolatileText(name).replaceAll(/[\d…]+/g, "*");
 }
 
-/**
- * The records of a file are its lines, or the entries of a map as Java prints it.
- * The date above Java's properties is none.
- */
+/** Splits a file into lines, or into the entries of a printed Java map. Skips the date header of Java properties. */
 export function splitRecords(text: string): string[] {
   const lines = text.split(/\r?\n/).filter((line) => line.trim() !== "" && !/^#\w{3} \w{3} \d\d /.test(line));
   return lines.flatMap((line) => (/^\{[^{}"]*=[^{}"]*\}$/.test(line) ? line.slice(1, -1).split(", ") : [line]));
 }
 
-/**
- * The first line of a file is a heading if it has no number, comes once, and is the first with a reversed input, too.
- */
+/** Treats the first line as a header if it has no number, occurs once, and stays first when the input is reversed. */
 export function findHeading([first, ...rest]: readonly string[], reversed: readonly string[]): string | undefined {
   return first !== undefined &&
     first === reversed[0] &&
@@ -128,12 +118,14 @@ export function findHeading([first, ...rest]: readonly string[], reversed: reado
     : undefined;
 }
 
-/** A line that has one of the tuple's values is about that tuple, whichever task prints it. */
+/** Assumes that a line refers to a tuple if it contains one of the tuple's values. */
 export function isAboutTuple(line: string, values: Values): boolean {
   return values.some((value) => value !== "" && typeof value !== "object" && line.includes(String(value)));
 }
 
-/** A place concerns a tuple if it is that tuple, or has the tuple's first value or one of its texts. */
+/**
+ * Assumes that a result entry relates to a tuple if it equals the tuple, or contains its first value or a string of it.
+ */
 export function concernsTuple({ path, item }: Place, values: Values): boolean {
   if (typeof item === "string") return isAboutTuple(item, values);
   const parts: readonly unknown[] = [
@@ -151,7 +143,7 @@ export function splitKey(key: string): string[] {
   return key.match(/[\p{L}\p{N}_-]+/gu) ?? [];
 }
 
-/** Of several tuples that concern a place, it is about those whose values have most words of its keys. */
+/** Keeps the items whose values share the most words with the result entry's key path. */
 export function keepClosest<T>({ path }: Place, items: readonly T[], getValues: (item: T) => Values): T[] {
   const words = [...new Set(path.flatMap(splitKey))];
   const countWords = (own: readonly string[]) => words.filter((word) => own.includes(word)).length;
@@ -161,9 +153,9 @@ export function keepClosest<T>({ path }: Place, items: readonly T[], getValues: 
 }
 
 /**
- * After a failure, a tuple with a new id is the replay if it has the same values, unless the spout often emits these.
- * One value may be new, such as the number of the attempt, if the others are those of no other message.
- * `messages`: the values of all messages so far.
+ * Treats a tuple with a new id as the replay of a failed one if the values are equal, unless the spout emits those
+ * values often. One value, such as an attempt counter, may differ if the rest match no other message. `messages`
+ * contains the values of all messages so far.
  */
 export function isReplayWithNewId(failed: Values, emitted: Values, messages: readonly Values[]): boolean {
   const isSameAt = (values: Values, column: number) =>
@@ -174,20 +166,22 @@ export function isReplayWithNewId(failed: Values, emitted: Values, messages: rea
   return copies <= (same.length === failed.length ? limits.repeats : 1);
 }
 
-/** An input is a part of a batch's tuple if they share a text, or if that tuple has none, as a sum of all has. */
+/**
+ * Assumes that an input contributed to an emitted tuple if they share a string, or the tuple has none (a grand total).
+ */
 export function mayBePartOf(input: Values, emitted: Values): boolean {
   const texts = emitted.filter((value) => typeof value === "string" && value !== "");
   return texts.length === 0 || texts.some((text) => input.includes(text));
 }
 
-/** A spout that repeats a few tuples is a generator. It has no input that its tasks could share. */
+/** Treats a spout that repeats a few tuples as a generator, which has no input to divide among its tasks. */
 export function isGenerator(tuples: number, distinct: number): boolean {
   return 2 * distinct < tuples;
 }
 
 /**
- * A spout reads an input and only adds a time or an id, if half of its columns are the same in each run,
- * and these are no lone counter.
+ * Assumes that a spout only adds timestamps or ids to a fixed input if at least half of its columns are stable across
+ * runs, and the stable part is more than a single counter.
  */
 export function onlyAddsStamps(values: Values, isStable: readonly boolean[]): boolean {
   const stable = values.filter((_, column) => isStable[column]);

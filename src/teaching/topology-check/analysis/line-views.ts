@@ -1,4 +1,4 @@
-/** The views of what a last bolt prints. This code is pure. */
+/** The views of a terminal bolt's printed output. */
 import type { ResultValue } from "../../../storm/results/values.ts";
 import { isWindowed } from "../graph.ts";
 import { createClockMask } from "./clock-mask.ts";
@@ -15,14 +15,14 @@ import type { PrintedLine, RunSummary } from "./run-summary.ts";
 import { mergeTasks } from "./value-views.ts";
 import type { Variations, View } from "./view.ts";
 
-/** A row of hyphens is no sign. A Chinese unit may follow without a blank, but 1号 is a name. */
+/** Matches a number. A run of hyphens is not a minus sign. A Chinese unit may follow directly, but 1号 is a name. */
 const number = /(?<![\p{L}\p{N}.])(?:(?<!-)-)?\d+(?:\.\d+)?(?![\p{LC}\p{N}号楼])/gu;
-/** A word or a phrase, and the number behind it. */
+/** Matches a label followed by a number. */
 const labelledNumber = new RegExp(`(?<label>.*?)(?<number>${number.source})`, "gu");
 
 /**
- * Returns the views of the lines that the bolt prints while it runs, or in `cleanup`, the one that tells most first.
- * `areTuplesExact`: the same tuples reach it in each run, so it may print the same lines.
+ * Returns the views of the lines that the bolt prints while running or in `cleanup`, most informative first.
+ * `areTuplesExact` means that the bolt receives the same tuples in every run.
  */
 export function listLineViews(
   reference: RunSummary,
@@ -50,7 +50,7 @@ export function listLineViews(
       return { component, kind, name: "printed", trend: 0, isByTask, read: (run) => readAll(select(run)), readLines };
     };
     const all = createView("lines", countItems);
-    // No window takes the place of an earlier one.
+    // All lines count, because a window's output does not supersede that of earlier windows.
     if (isFinal || hasWindows) return [all];
     const last = [
       createView("last-lines", readLastOfEachForm),
@@ -66,7 +66,7 @@ function toLines(entries: Entries): string[] {
   );
 }
 
-/** Returns true if the bolt prints one line for each tuple, and the tuple alone decides it. */
+/** Returns true if the bolt prints one line for each tuple, which depends only on that tuple. */
 export function printsEachTuple(reference: RunSummary, component: string, variations: Variations): boolean {
   const { printed, executed } = reference.get(component);
   if (printed.length !== executed.length) return false;
@@ -83,7 +83,7 @@ export function printsEachTuple(reference: RunSummary, component: string, variat
   return true;
 }
 
-/** Returns true if all lines have a number in common. It may be that of the bolt's task, thread or worker. */
+/** Returns true if all lines share a number, which may be the id of the bolt's task, thread or worker. */
 export function mayPrintOwnId(reference: RunSummary, component: string): boolean {
   const lines = reference.get(component).lines.filter(({ isFinal }) => !isFinal);
   const numbers = lines.map(({ text }) => new Set(text.match(/\d+/g)));
@@ -91,8 +91,8 @@ export function mayPrintOwnId(reference: RunSummary, component: string): boolean
 }
 
 /**
- * Finds totals that no field shows, in what the bolt prints. A number is a total if it grows to the same end in all
- * runs without faults, or if `cleanup` prints it. The totals of several tasks are added up.
+ * Finds totals in a bolt's printed output. A number is a total if it grows to the same final value in all fault-free
+ * runs, or if `cleanup` prints it. The totals of several tasks are summed.
  */
 export function listPrintedTotalViews(reference: RunSummary, component: string, variations: Variations): View[] {
   const readOnlyTask = (run: RunSummary) => [...readSeries(run, component).values()][0] ?? new Map<string, Series>();
@@ -119,7 +119,7 @@ export function listPrintedTotalViews(reference: RunSummary, component: string, 
 
 interface Series {
   readonly numbers: number[];
-  /** True means that `cleanup` has printed it first. */
+  /** True if the series first appears during `cleanup`. */
   readonly isFinal: boolean;
 }
 
@@ -140,10 +140,7 @@ function readSeries(run: RunSummary, component: string): Map<number, Map<string,
   return byTask;
 }
 
-/**
- * The function takes the task's number out of a line, and rounds fractions, whose last digits depend
- * on the order of a sum.
- */
+/** Returns a function that removes the task number from a line, and rounds floating-point numbers. */
 export function createCleaner(
   reference: RunSummary,
   lines: readonly Pick<PrintedLine, "task" | "text">[],
@@ -158,7 +155,7 @@ export function createCleaner(
     );
 }
 
-/** Lines have the same form if they differ only in their numbers. */
+/** Keeps the last line of each group of lines that differ only in their numbers. */
 export function readLastOfEachForm(lines: readonly string[]): Entries {
   const entries: Entries = new Map();
   for (const line of lines) setEntry(entries, [line.replaceAll(number, "#")], JSON.stringify(line));
@@ -166,8 +163,8 @@ export function readLastOfEachForm(lines: readonly string[]): Entries {
 }
 
 /**
- * Reads a table whose rows have a key and numbers. The path has the row with `?` for one number.
- * Other lines are counted.
+ * Creates an entry for each number, keyed by its line with `?` in the number's place. Lines without numbers are
+ * counted.
  */
 export function readNumbers(lines: readonly string[]): Entries {
   const entries: Entries = new Map();

@@ -1,4 +1,4 @@
-/** Looks in the trace of a run for the way in which something was lost. This code is pure. */
+/** Searches a run's trace for the cause of a data loss. */
 import { isWindowed, listUpstream } from "../graph.ts";
 import type { Baseline, Evidence } from "./diagnosis.ts";
 import { compareEntries, countItems, type Difference, formatValue } from "./entries.ts";
@@ -8,27 +8,27 @@ import type { RunSummary } from "./run-summary.ts";
 import { type Emit, type Execution, getTrace, listPath, type Trace } from "./trace.ts";
 import { keepColumns } from "./tuple-views.ts";
 
-/** A tuple that was not processed, and whose message its spout has not emitted again. */
+/** A tuple that was never processed, and whose spout did not replay its message. */
 export interface DroppedTuple extends Evidence {
   readonly tuple: Emit | Execution;
-  /** Null means that a timer or a tick has caused the tuple, so a later one may make up for it. */
+  /** The spout message. Null if a timer or tick caused the tuple, in which case a later tuple may replace it. */
   readonly message: Message | null;
   /**
-   * True means that it has no message, and the same or a newer one has arrived.
-   * A bolt may send all that it knows at each tick.
+   * True if the tuple has no spout message and an equal or newer one arrived, as when a bolt emits its state at each
+   * tick.
    */
   readonly isRepeated: boolean;
 }
 
-/** Fewer equal tuples in a row may be chance. */
+/** The minimum number of consecutive equal tuples that is not considered a coincidence. */
 const repeatsMin = 3;
 
-/** Looks for one on the way to `last`. One that comes from a message comes first. */
+/** Finds a dropped tuple upstream of `last`, preferring one that descends from a spout message. */
 export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | null {
   const trace = getTrace(run);
   const upstream = listUpstream(run.nodes, last);
   const unreached = trace.emits.filter((emit) => upstream.some((id) => emit.unreached.includes(id)));
-  // A bolt need not ack a tuple that has no tree. But a window acks each one when it no longer needs it.
+  // An untracked tuple needs no ack, except in a windowed bolt, which acks each tuple when it expires.
   const isFinished = ({ component, event, hasReturned, isSettled }: Execution) =>
     hasReturned && (isSettled || (!event.isTracked && !isWindowed(run.nodes, component)));
   const unfinished = trace.executions.filter(
@@ -51,8 +51,8 @@ export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | 
 }
 
 /**
- * Looks for a lost tuple on the way to `last` that has only some inputs of its batch as anchors:
- * its bolt has held further ones, and has acked them right after it, although no emit has them as anchors.
+ * Finds a lost tuple upstream of `last` that is anchored to only part of its batch: the bolt held other inputs and
+ * acked them right after the emit, without ever anchoring to them.
  */
 export function findMissingAnchor(run: RunSummary, last: string): Evidence | null {
   const { emits, executions } = getTrace(run);
@@ -64,7 +64,7 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
   const anchors = new Set(emits.flatMap(({ event, parents }) => (event.anchors.length > 0 ? parents : [])));
   const holding = executions.filter((each) => each.ackedAt !== null && !each.isSettledOnReturn && !anchors.has(each));
   for (const lost of holding.length === 0 ? [] : lostEmits) {
-    // A stateful bolt acks each input at the next checkpoint, and a window anchors by itself.
+    // Skip stateful bolts, which ack at the next checkpoint, and windowed bolts, which anchor automatically.
     if (run.get(lost.component).written.length > 0 || isWindowed(run.nodes, lost.component)) continue;
     const own = executions.filter(({ event }) => event.task === lost.event.task);
     const nextAt = own.find(({ at }) => at > lost.at)?.at ?? Number.POSITIVE_INFINITY;
@@ -85,8 +85,7 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
 }
 
 /**
- * Looks for a failed message whose replay a bolt on the way to `last` takes without an emit, although it has
- * one in the reference.
+ * Finds a replayed message for which a bolt upstream of `last` emits nothing, although it does in the reference run.
  */
 export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: string): Evidence | null {
   const upstream = listUpstream(run.nodes, last);
@@ -106,8 +105,8 @@ export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: 
 }
 
 /**
- * Names the bolt for a replay that has had no effect on the result of `last`: a window on its way,
- * or else the last bolt that got it.
+ * Blames a replay that did not affect the result of `last` on an upstream window, or else on the last bolt to receive
+ * it.
  */
 export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | null {
   const upstream = listUpstream(run.nodes, last);
@@ -149,7 +148,10 @@ export function compareEmits({ reference, stableColumns }: Baseline, run: RunSum
   return compareEntries(count(reference), count(run));
 }
 
-/** A bolt that ends with the same tuple for a key again and again sends all that it knows each time. */
+/**
+ * Returns true if the lost tuple was resent, or its key ends with repeated equal tuples, as when a bolt emits full
+ * state.
+ */
 function isSentAgain({ emits }: Trace, lost: Emit): boolean {
   const toKey = ({ event: { values } }: Emit) => formatValue(values.filter((_, column) => isKeyColumn(values, column)));
   const key = toKey(lost);
@@ -167,9 +169,7 @@ function listFailedAndReplayed(run: RunSummary): Message[] {
   return getTrace(run).messages.filter(({ emits }) => emits.at(-2)?.response?.isAck === false);
 }
 
-/**
- * A bolt that has died since the first emit may have forgotten what the replay needs, such as the other half of a pair.
- */
+/** Determines why a bolt ignored a replay. After a crash it may have lost state, such as the other half of a pair. */
 function explainIgnored(run: RunSummary, message: Message, ignored: Execution): Evidence {
   const { component } = ignored;
   const listWitnesses = () => {
@@ -186,7 +186,7 @@ function explainIgnored(run: RunSummary, message: Message, ignored: Execution): 
   };
 }
 
-/** Finds the first place on the path at which the tuple left its tree. */
+/** Finds the first point on the tuple's path at which it was no longer tracked. */
 function explainDrop(
   trace: Trace,
   tuple: Emit | Execution,

@@ -1,14 +1,13 @@
 /**
- * Tells a loss from a duplicate, by the values of one view in several runs.
- * The second run has the same replays and no fault, so its differences are duplicates.
- * The third run leaves the replayed messages out, so its differences are losses. This code is pure.
+ * Distinguishes a loss from a duplicate by comparing the values of one view in several runs. The second run has the
+ * same replays and no fault, so its differences are duplicates. The third run leaves the replayed messages out, so its
+ * differences are losses. This code is pure.
  */
 import { areEqual, type Difference, type Entries, isMissing, isRepeated, round } from "./entries.ts";
 import type { View } from "./view.ts";
 
 /**
- * Returns true if the replays explain the difference. A fault may have repeated only a part of their work,
- * so a number may lie halfway.
+ * Returns true if the replays explain the difference. A number may be in between, because work can be partly repeated.
  */
 export function isDuplicate(difference: Difference, secondRun: Entries): boolean {
   const { key, item, expected, actual } = difference;
@@ -22,8 +21,8 @@ export function isDuplicate(difference: Difference, secondRun: Entries): boolean
 }
 
 /**
- * Returns true if one of the `unexplained` differences is a loss in any case. An entry is missing,
- * and none of `all` has taken its place, as in a ranking. Or a number has not come as far as each tuple moves it.
+ * Returns true if an `unexplained` difference must be a loss: an entry is missing and no new entry displaced it (as in
+ * a ranking), or a monotonic number fell short of its expected value.
  */
 export function provesLoss(
   unexplained: readonly Difference[],
@@ -37,27 +36,24 @@ export function provesLoss(
   });
 }
 
-/** The values of one view. */
+/** The values of one view in the runs being compared. */
 export interface Experiment {
   readonly faultRun: Entries;
   readonly secondRun: Entries;
   readonly thirdRun: Entries;
-  /** The number of the messages that were replayed. */
+  /** The number of replayed messages. */
   readonly messages: number;
   /**
-   * True means that a part of them has reached the result before its replay, so only chance can make it
-   * look like the third run.
+   * True if some first attempts partly reached the result, so that a match with the third run would be a coincidence.
    */
   readonly hasPartlyArrived: boolean;
 }
 
-/**
- * Returns true if the run with the fault lacks what the third run lacks, or a part of what one message adds to a sum.
- */
+/** Returns true if the fault run is missing the same data as the third run, or part of one message's share of a sum. */
 export function lacksReplayedMessages(unexplained: readonly Difference[], experiment: Experiment): boolean {
   const { faultRun, secondRun, thirdRun, messages, hasPartlyArrived } = experiment;
   if (!hasPartlyArrived && areEqual(faultRun, thirdRun)) return true;
-  // One message may add to a sum, and another may take from it.
+  // With several messages, positive and negative contributions could cancel out.
   if (messages > 1) return false;
   return unexplained.some(({ key, expected, actual }) => {
     const share = round(Number(secondRun.get(key)?.value) - Number(expected));

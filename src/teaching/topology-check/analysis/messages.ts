@@ -9,18 +9,15 @@ export interface Message extends MessageRef {
   readonly emits: Emit[];
 }
 
-/** The messages of one spout task, through all of its starts. */
+/** The messages of one spout task, across restarts. */
 export class TaskMessages {
   readonly all: Message[] = [];
   readonly #task: Omit<MessageRef, "index">;
-  /** The messages whose last emit has failed, or came before the task's last death. */
+  /** The messages whose last emit has failed, or came before the task's last crash. */
   readonly #replayable = new Set<Message>();
   readonly #byId = new Map<string, Message>();
   readonly #values: Values[] = [];
-  /**
-   * The number of tuples since the last start, as long as they are those of the first start.
-   * Null means that they are not.
-   */
+  /** The number of tuples since the last restart, while they repeat the original sequence. Null once they diverge. */
   #readAgain: number | null = null;
 
   constructor(task: Omit<MessageRef, "index">) {

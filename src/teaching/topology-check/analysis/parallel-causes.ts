@@ -2,8 +2,8 @@
  * Finds out why a run with several tasks or workers differs from the reference, the run with one task for each
  * component. This code is pure.
  *
- * Take the word count `lines → split → count` on the input "a a a", whose reference has a = 3. Each mistake leaves
- * another sign:
+ * Take the word count `lines → split → count` on the input "a a a", whose reference has a = 3. Each mistake has a
+ * different symptom:
  *
  * | the mistake                        | the parallel run                             | cause            | blamed |
  * |------------------------------------|----------------------------------------------|------------------|--------|
@@ -17,18 +17,18 @@
  *
  * 1. What differs? It compares each view of the result (`views.ts`) with the reference.
  * 2. Where? `findFirstDeviation` looks upstream for a bolt whose emits differ already.
- * 3. Why? `chooseCause` tells that from the order of the bolt's tuples, and from the placement of its tasks.
+ * 3. Why? `chooseCause` infers the cause from the order of the bolt's tuples, and from the placement of its tasks.
  *
  * In the second row no view need differ, since the tasks' totals are added up: 2 + 1 = 3. So `findSplitTotal` looks at
  * each task in the end.
  *
  * Invariants:
  *
- * - The run has no fault. In `judgeParallelRun`, its spouts have emitted what they emit in the reference.
- * - Several workers are tried only after the same tasks were right in one. So what differs then had relied on the
- *   memory of one process.
- * - A correct topology must not be blamed. A difference that chance, the pace or a permitted order may explain gives
- *   at most a doubt, which the report shows as "cannot tell".
+ * - The run has no fault. In `judgeParallelRun`, its spouts have emitted what they emit in the reference run.
+ * - Several workers are tried only after the same tasks passed in one worker, so any new difference
+ *   comes from relying on shared process memory.
+ * - A correct topology must not be blamed. A difference that randomness, timing or a valid order may explain is
+ *   at most inconclusive, which the report shows as "cannot tell".
  * - A run gets at most one diagnosis, since further differences may only follow from the first.
  */
 
@@ -60,12 +60,12 @@ import { findBuffering } from "./write-causes.ts";
 
 export interface ParallelVerdict {
   readonly diagnosis: Diagnosis | null;
-  /** Why the run leaves it open: a view differs, but it may do so without any mistake. */
+  /** The reason why the run is inconclusive: a view differs, but a correct topology could cause that too. */
   readonly doubt: Text | null;
 }
 
 const property = "same-in-parallel";
-/** A spout may emit a few tuples that depend on its task, such as a last one. */
+/** The minimum share of duplicated tuples. Below 1 because a few, such as an end marker, may be task-specific. */
 const doubledShareMin = 0.9;
 
 /**
@@ -98,7 +98,7 @@ export function findReadTwice(
   return { property, cause: "input-read-twice", component, sentence, run, listWitnesses: () => witnesses };
 }
 
-/** Call it for a run whose spouts emit what they emit in the reference. */
+/** Judges a parallel run. Its spouts must have emitted the same tuples as in the reference run. */
 export function judgeParallelRun(baseline: Baseline, run: RunSummary, engine: Runner["engine"]): ParallelVerdict {
   const { views } = baseline;
   let doubt: Text | null = null;
@@ -125,11 +125,11 @@ export function judgeParallelRun(baseline: Baseline, run: RunSummary, engine: Ru
       return { diagnosis: { ...found, sentence, file: shared.name, site }, doubt: null };
     }
     if (component === view.component && differsOnlyInSummaries(view, run)) {
-      // Each task of Trident keeps the id of its last batch.
+      // Per-task summary lines may differ in Trident, because each task stores its last batch id.
       if (!baseline.isTransactional) doubt ??= explainSplitReport(component);
       continue;
     }
-    // Java's windows do not go by the machine's clock, either.
+    // Timing is exact in the simulator, and also for Java windows, which do not use the machine's clock here.
     const isTimeExact =
       engine === "simulator" || (engine === "java" && !run.hasBatches && followsWindow(run.nodes, view.component));
     const isComparable = view.instability !== "time" || (isTimeExact && hasOneWorker(run));
@@ -182,15 +182,12 @@ function diagnose(
   };
 }
 
-/**
- * Returns null if the view depends on the order, and the bolt has got its tuples in another one,
- * which may be all that differs.
- */
+/** Returns the cause of a difference, or null if a different tuple order alone may explain it. */
 function chooseCause(view: ComparedView, run: RunSummary, component: string): Diagnosis["cause"] | null {
   const { executions } = getTrace(run);
   const own = executions.filter((execution) => execution.component === component);
   if (view.dependsOnOrder && !areInOrder(own, ({ event }) => `${event.task}`)) {
-    // A window by count has other tuples in any other order, whichever grouping comes before it.
+    // A count-based window's contents change with any reordering, regardless of the grouping.
     if (isWindowed(run.nodes, component) && view.kind === "lines") return null;
     const isNear = listUpstream(run.nodes, view.component).slice(0, 2).includes(component);
     const isCause =
@@ -198,7 +195,7 @@ function chooseCause(view: ComparedView, run: RunSummary, component: string): Di
       (isNear && (view.kind === "tuples" || view.kind === "lines" || view.kind === "file"));
     return isCause && findShuffledFeeder(run, component) !== undefined ? "order-changed" : null;
   }
-  // A run with several workers comes only after the same tasks were right in one.
+  // The same tasks already passed in a single worker, so a difference must come from shared memory.
   if (!hasOneWorker(run) || sharesValue(view, run)) return "shared-variable";
   return (run.scenario.placement[component]?.length ?? 1) > 1 ? "key-split" : "unknown";
 }
@@ -215,8 +212,7 @@ function areInOrder(executions: readonly Execution[], toGroup: (execution: Execu
 }
 
 /**
- * Returns the shuffled bolt through whose tasks the tuples of a key have come, if one task of a spout feeds
- * `component` by its key.
+ * Returns the shuffle-grouped bolt that reorders a key's tuples between a single spout task and the keyed `component`.
  */
 function findShuffledFeeder(run: RunSummary, component: string): string | undefined {
   const [input, ...others] = run.nodes.find(({ id }) => id === component)?.inputs ?? [];
@@ -235,7 +231,7 @@ function findShuffledFeeder(run: RunSummary, component: string): string | undefi
   )?.id;
 }
 
-/** Tasks that each have their own keys may each write a line about all of them, such as their sum. */
+/** Returns true if only lines that mention no key differ, such as a sum that each task writes over its own keys. */
 export function differsOnlyInSummaries(view: ComparedView, run: RunSummary): boolean {
   if (view.kind !== "file" || !isKeyedOverTasks(run, view.component)) return false;
   const keys = run
@@ -251,7 +247,7 @@ function hasOneWorker(run: RunSummary): boolean {
   return Object.values(run.scenario.placement).every((workers) => workers.every((worker) => worker === 0));
 }
 
-/** storm-lab adds up what tasks publish, and that hides it when no task of a last bolt knows the total of a key. */
+/** Finds a key whose total is split across a terminal bolt's tasks, which summing their values would hide. */
 function findSplitTotal(
   views: readonly ComparedView[],
   run: RunSummary,
@@ -267,7 +263,8 @@ function findSplitTotal(
         .map((entries) => entries.get(key)?.value)
         .filter((part) => typeof part === "number" && part !== 0) as number[];
       if (parts.length < 2 || parts.includes(expected as number) || item !== undefined) continue;
-      // The key of a printed total is the words before it, and that of a field may join two keys.
+      // Split compound keys: a printed total's key is the preceding words, and a field's key may join two keys with a
+      // dot.
       const words = path.slice(1).flatMap((each) => [each, ...each.split(view.kind === "printed" ? " " : ".")]);
       if (executed.some((values) => concernsTuple({ path: words }, values)))
         return { view, key, path, expected, actual: parts[0], parts };
@@ -276,17 +273,14 @@ function findSplitTotal(
   return undefined;
 }
 
-/** Returns true if two tasks each publish the whole value, so it is one variable. */
+/** Returns true if two tasks each publish the whole value, which indicates a shared variable. */
 function sharesValue(view: ComparedView, run: RunSummary): boolean {
   if (view.kind !== "published") return false;
   const values = [...(view.readTasks?.(run).values() ?? [])];
   return values.filter((value) => areEqual(view.expected, flatten(value, [view.name]))).length > 1;
 }
 
-/**
- * Returns the first bolt on the way to `last` that emits other tuples than in the reference.
- * One with several tasks comes first.
- */
+/** Returns the first bolt upstream of `last` whose emits differ from the reference run, preferring multi-task bolts. */
 function findFirstDeviation(baseline: Baseline, run: RunSummary, last: string): string {
   const upstream = listUpstream(run.nodes, last);
   const deviating = run.nodes.filter(({ id, kind }) => {

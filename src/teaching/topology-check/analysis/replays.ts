@@ -1,16 +1,16 @@
-/** Says which messages a run has replayed. This code is pure. */
+/** Finds the messages that a run replayed. */
 import { listSpouts } from "../graph.ts";
 import type { MessageRef } from "../runner.ts";
 import { compareEntries, countItems, formatValue, isMissing } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
-/** Returns a message once for each replay that the reference does not have, in the order of these replays. */
+/** Lists the message of each replay that does not occur in the reference run, in replay order. */
 export function listReplays(reference: RunSummary, run: RunSummary): MessageRef[] {
   const replays = getTrace(run).messages.flatMap((message) => {
     const { component, taskIndex, index, emits } = message;
     const ref = { component, taskIndex, index };
-    // A bolt may fail a tuple without any fault. With several tasks, the index is not that of the reference.
+    // Subtract replays that also occur without faults. Message indexes match the reference run only for a single task.
     const isSingle = run.scenario.placement[component]?.length === 1;
     const usual = (isSingle ? getTrace(reference).findMessage(ref)?.emits.length : undefined) ?? 1;
     return emits.slice(usual).map(({ at }) => ({ ref, at }));
@@ -18,17 +18,14 @@ export function listReplays(reference: RunSummary, run: RunSummary): MessageRef[
   return replays.sort((a, b) => a.at - b.at).map(({ ref }) => ref);
 }
 
-/** Returns true if a replay has other values than its message had at first. */
+/** Returns true if a replay's values differ from those of the original emit. */
 export function hasChangedReplays(run: RunSummary): boolean {
   return getTrace(run).messages.some(
     ({ emits }) => new Set(emits.map(({ event }) => formatValue(event.values))).size > 1,
   );
 }
 
-/**
- * Returns true if a part of the first attempt of a replayed message has reached a task of the bolt
- * that has not died since.
- */
+/** Returns true if part of a replayed message's first attempt reached a task of the bolt that has not crashed since. */
 export function hasFirstAttemptArrived(run: RunSummary, bolt: string): boolean {
   const trace = getTrace(run);
   return trace.messages.some(
@@ -39,7 +36,7 @@ export function hasFirstAttemptArrived(run: RunSummary, bolt: string): boolean {
   );
 }
 
-/** Returns true if the spout has heard an ack for each tuple that it emits in the reference. */
+/** Returns true if the spout received an ack for each tuple that it emits in the reference run. */
 export function hasDeliveredAll(reference: RunSummary, run: RunSummary, spout: string): boolean {
   const acked = getTrace(run).emits.filter(
     ({ component, response }) => component === spout && response?.isAck === true,
@@ -54,7 +51,7 @@ export function hasMoreEmits(reference: RunSummary, run: RunSummary): boolean {
   return listSpouts(run.nodes).some((id) => run.get(id).emitted.length > reference.get(id).emitted.length);
 }
 
-/** Returns null if no spout has given a message up that it had replayed before. */
+/** Returns after how many failures a spout stopped replaying a message, or null if no spout did. */
 export function countFailuresUntilGivenUp(
   run: RunSummary,
 ): { readonly spout: string; readonly failures: number } | null {

@@ -1,4 +1,4 @@
-/** Sorts the events of a run by component. This code is pure. */
+/** Groups the events of a run by component. */
 
 import { mergeByName } from "../../../storm/results/values.ts";
 import { listLastBolts } from "../graph.ts";
@@ -14,29 +14,29 @@ export interface PrintedLine {
   readonly text: string;
   /** The tuple that the task was executing. Null means that a tick, a timer or `cleanup` has printed the line. */
   readonly values: Values | null;
-  /** True means that `cleanup` has printed it. */
+  /** True if the line was printed during `cleanup`. */
   readonly isFinal: boolean;
 }
 
 export interface ComponentSummary {
   readonly emitted: Values[];
-  /** A tuple of an all grouping counts once, and so does what is printed or written for it. */
+  /** The executed tuples. A tuple that an all grouping broadcasts counts once, as does its output. */
   readonly executed: Values[];
-  /** What its tasks print and write between `prepare` and `cleanup`. */
+  /** The component's printed lines and writes between `prepare` and `cleanup`. */
   readonly printed: string[];
   readonly written: string[];
-  /** The keys or tables that its tasks change after `prepare`, as far as they are known, by their database or state. */
+  /** The known keys or tables that the component modifies after `prepare`, by database or state. */
   readonly targets: Map<string, Set<string>>;
   /** The databases from which `prepare` removes something. */
   readonly clearedAtStart: Set<string>;
-  /** Its tasks open and write these files. `written` does not have them. `isFinal`: in `cleanup`. */
+  /** The component's file opens and writes, which `written` excludes. `isFinal` marks those in `cleanup`. */
   readonly fileEvents: {
     readonly event: TaskEvent & { readonly kind: "open" | "print" | "write" };
     readonly isFinal: boolean;
   }[];
-  /** True means that it is a program in another language. */
+  /** True for a multilang component. */
   isSubprocess: boolean;
-  /** What its tasks print after their first tuple, and in `cleanup`. */
+  /** The lines that the component's tasks print after their first tuple, and in `cleanup`. */
   readonly lines: PrintedLine[];
   readonly snapshots: Snapshot[];
   /** The last snapshot of each task. */
@@ -50,14 +50,14 @@ export class RunSummary {
   readonly scenario: Scenario;
   readonly record: RunRecord;
   readonly nodes: readonly ComponentNode[];
-  /** True means that at least one fault has struck. */
+  /** True if at least one fault was triggered. */
   hasFault = false;
-  /** True for a run of Trident. */
+  /** True for a Trident run. */
   hasBatches = false;
   readonly #components = new Map<string, ComponentSummary>();
   readonly #lastSnapshots = new Map<number, number>();
   readonly #tasks: ReadonlyMap<number, RunRecord["tasks"][number]>;
-  /** The indexes of the emits that the fault `failures` has not sent. */
+  /** The indexes of the emits that a `failures` fault suppressed. */
   readonly #forcedEmits = new Set<number>();
 
   /** `nodes`: the user's components. */
@@ -107,19 +107,19 @@ export class RunSummary {
     return this.#tasks.get(task)?.component ?? "";
   }
 
-  /** Returns true if `cleanup` has printed or written this, after the run had ended. */
+  /** Returns true if the event at this index is output from `cleanup`. */
   isInCleanup(at: number): boolean {
     const event = this.record.events[at];
     if (event?.kind !== "print" && event?.kind !== "write" && event?.kind !== "open") return false;
     return at > (this.#lastSnapshots.get(event.task) ?? at);
   }
 
-  /** Returns true if the fault `failures` has kept the spout's emit with this index from being sent. */
+  /** Returns true if a `failures` fault suppressed the spout's emit at this index. */
   isForcedToFail(at: number): boolean {
     return this.#forcedEmits.has(at);
   }
 
-  /** Returns true if the bolt has changed a value of its state without a `put`. Only the reference shows that. */
+  /** Returns true if the bolt mutated a state value without calling `put`. Recorded only in the reference run. */
   hasChangedValue(component: string): boolean {
     return this.get(component).snapshots.some(({ changedKey }) => changedKey !== undefined);
   }
@@ -220,7 +220,7 @@ export class RunSummary {
 interface TaskState {
   hasStarted: boolean;
   hasWorked: boolean;
-  /** True means that its last tuple is a copy from an all grouping. */
+  /** True if the task's last tuple is a broadcast copy from an all grouping. */
   hasCopy: boolean;
   executing: Values | null;
 }

@@ -1,7 +1,4 @@
-/**
- * Says in one sentence what a run shows. Each names the component and the cause, and then the effect.
- * This code is pure.
- */
+/** The one-sentence description of each finding: the component, the cause, and then the effect. */
 
 import { escapeControls, pluralize } from "../../../platform/base/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
@@ -15,7 +12,7 @@ import { readsTuples, type ViewDifference } from "./view.ts";
 
 const valueWidthMax = 60;
 
-/** Makes the user's data fit into a line. */
+/** Truncates user data to fit on a line. */
 export function shorten(text: unknown): string {
   return truncateLine(escapeControls(String(text)), valueWidthMax);
 }
@@ -32,7 +29,7 @@ export function describeDifference(difference: ViewDifference): Text {
   return { en: `${subject.en} is ${is} instead of ${was}`, zh: `${subject.zh}是 ${is}，而不是 ${was}` };
 }
 
-/** Says that a number is the sum over a bolt's tasks. */
+/** Adds a note that a number is the sum over a bolt's tasks. */
 export function mentionSum({ en, zh }: Text): Text {
   return { en: `${en}, added up over the tasks`, zh: `${zh}（各个 task 相加）` };
 }
@@ -338,7 +335,7 @@ export function describeRepeat(component: string, effect: Text): Text {
   );
 }
 
-/** Says that the numbers in a sentence are those of a shorter input. */
+/** Adds a note that the sentence's numbers refer to a shortened input. */
 export function mentionInput({ en, zh }: Text, tuples: number): Text {
   const first = tuples === 1 ? "the first tuple" : `the first ${tuples} tuples`;
   return { en: `${en.slice(0, -1)} (input: ${first}).`, zh: `${zh.slice(0, -1)}（输入：前 ${tuples} 个 tuple）。` };

@@ -6,10 +6,7 @@ import { formatValue } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
-/**
- * Returns `file:line`: that of the emit, the ack or the grouping, or else the one that adds the component.
- * Null if none is known.
- */
+/** Returns the `file:line` of the emit, ack or grouping, or else of the component's declaration. Null if unknown. */
 export function findSite(diagnosis: Diagnosis, reference: RunSummary): string | null {
   const { cause, component, run } = diagnosis;
   const { site, operationSite, inputs = [] } = run.nodes.find(({ id }) => id === component) ?? {};
@@ -25,7 +22,7 @@ function findCall({ cause, component, emit }: Diagnosis, reference: RunSummary):
     events.find(
       (event) => event.kind === kind && event.site !== undefined && reference.getComponent(event.task) === component,
     )?.site;
-  // Only the reference is sure to have lines, so its most similar emit stands in.
+  // Only the reference run always records source lines, so use its most similar emit.
   const similar = getTrace(reference).emits.filter(
     ({ component: id, event }) =>
       id === component &&

@@ -1,4 +1,4 @@
-/** The views of what a bolt leaves in a database or a state. This code is pure. */
+/** The views of the data that a bolt stores in a database or state. */
 import { copyObject, isObject, mergeByName, type ResultValue } from "../../../storm/results/values.ts";
 import { createClockMask, type Mask } from "./clock-mask.ts";
 import { type Entries, flatten, formatValue } from "./entries.ts";
@@ -15,7 +15,7 @@ export function listStores(reference: RunSummary, component: string): string[] {
   return [...names].filter((name) => Object.hasOwn(reference.record.stored, name));
 }
 
-/** Returns the views of one of `listStores`, the one that tells most first. */
+/** Returns the views of a store from `listStores`, most informative first. */
 export function listStoredViews(
   reference: RunSummary,
   component: string,
@@ -48,7 +48,9 @@ function selectOwn(run: RunSummary, component: string, name: string): ResultValu
   return isObject(value) ? Object.fromEntries(Object.entries(value).filter(([key]) => isOwn(key))) : value;
 }
 
-/** Entries whose keys have become equal are added up if they are counters, and otherwise listed. */
+/**
+ * Masks a stored value. If masking makes keys collide, counters are summed and other values are collected in a list.
+ */
 function maskValue(
   value: ResultValue,
   mask: Mask,
@@ -89,7 +91,7 @@ function listTables(value: ResultValue): [string, ResultValue[]][] {
   );
 }
 
-/** Returns the columns that differ from run to run, of the tables that have others, too. */
+/** Returns each table's columns that vary between runs, provided that the table also has stable columns. */
 function findRandomColumns(value: ResultValue, other: ResultValue): Map<string, string[]> {
   const others = new Map(listTables(other));
   const toCells = (rows: ResultValue[] = []) => rows.map((row) => Object.values(row ?? {}));
@@ -97,7 +99,7 @@ function findRandomColumns(value: ResultValue, other: ResultValue): Map<string, 
     listTables(value).map(([table, rows]) => {
       const isStable = findStableColumns(toCells(rows), toCells(others.get(table)));
       const unstable = Object.entries(rows[0] ?? {}).filter((_, at) => !isStable[at] && isStable.includes(true));
-      // Any other number may be the result itself.
+      // Keep comparing numeric columns other than ids, because they may be the actual result.
       return [table, unstable.flatMap(([name, cell]) => (typeof cell !== "number" || idColumn.test(name) ? name : []))];
     }),
   );
@@ -108,7 +110,7 @@ function omitColumns(rows: ResultValue[], columns: readonly string[] = []): Resu
   return rows.map((row) => Object.entries(row ?? {}).flatMap(([name, cell]) => (columns.includes(name) ? [] : [cell])));
 }
 
-/** A table may get a row for each running total. The key of such a row is all but its last number. */
+/** Keeps the last row per key, for tables that append running totals. The key is the row without its last number. */
 function keepLastOfEachKey(rows: ResultValue[]): ResultValue[] {
   const toKey = (row: ResultValue) => {
     const cells = Object.values(row ?? {});

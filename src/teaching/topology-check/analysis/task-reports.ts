@@ -1,8 +1,8 @@
 /**
- * Compares what the tasks of a bolt print together with what one task prints. This code is pure.
+ * Compares the combined output of a bolt's parallel tasks with the output of a single task.
  *
- * Each task rightly prints a report of its own, with its heading and its keys. So the lines are split into rows: keys
- * from the bolt's tuples, and the numbers behind them. `{east=3, west=5}` has the rows of `{east=3}` and `{west=5}`.
+ * Each task prints its own report, with a heading and its own keys. Lines are therefore split into rows: a key from the
+ * bolt's tuples, and the numbers after it. `{east=3, west=5}` has the same rows as `{east=3}` plus `{west=5}`.
  */
 import { isWindowed } from "../graph.ts";
 import { timeOrId } from "./clock-mask.ts";
@@ -18,8 +18,8 @@ interface Row {
 }
 
 /**
- * Returns null if the reports agree, and a difference if the grouping has split what belongs together.
- * `unknown`: they differ, and may still add up.
+ * Returns null if the reports agree, a difference if the grouping split a key across tasks, and `unknown` if they
+ * differ but may still add up.
  */
 export function compareTaskReports(
   reference: RunSummary,
@@ -41,20 +41,20 @@ export function compareTaskReports(
   const rows = [...after, ...before].filter((row) => changed.has(toText(row)));
   const split = findSplitRow(run, view.component, rows);
   if (split !== undefined) return show(split.line);
-  // Each task may list the keys of the others with a zero.
+  // Ignore zero rows, because a task may list other tasks' keys with a count of zero.
   const further = rows.find(({ numbers }) => numbers.some((each) => Number(each) !== 0));
   if (differences.some(isMissing)) return "unknown";
-  // Each task has ranked its own keys.
+  // Extra rows appear when each task ranks only its own keys.
   if (further !== undefined) return differences.every(isRepeated) ? "unknown" : show(further.line);
   const wanted = listOtherNumbers(before);
   const printed = listOtherNumbers(after);
   const isWhole = isWindowed(run.nodes, view.component) && count(before).size === 0;
   if ([...wanted].every((each) => printed.has(each)) && (!isWhole || printed.size === wanted.size)) return null;
-  // Windows by count rightly have other tuples in each task.
+  // Count-based windows legitimately contain different tuples in each task.
   return isWhole && !view.dependsOnOrder ? show() : "unknown";
 }
 
-/** A bolt may take its keys out of a line, so each word counts. */
+/** Lists a tuple's possible keys, including single words, because a bolt may extract keys from a line. */
 function listKeys(values: Values): string[] {
   const words = values.flatMap((value) => (typeof value === "string" ? (value.match(/[\p{L}\p{N}]+/gu) ?? []) : []));
   return words.filter((word) => /\p{L}/u.test(word));
@@ -62,7 +62,7 @@ function listKeys(values: Values): string[] {
 
 function splitRows(lines: readonly string[], keys: ReadonlySet<string>): Row[] {
   const longestFirst = [...keys].sort((a, b) => b.length - a.length);
-  // Chinese has no blanks between its words.
+  // Chinese has no spaces between words, so word boundaries do not apply.
   const bounded = longestFirst.map((key) =>
     key.replace(/^(?=\w)/, "(?<![A-Za-z0-9])").replace(/(?<=\w)$/, "(?![A-Za-z0-9])"),
   );
@@ -74,7 +74,7 @@ function splitRows(lines: readonly string[], keys: ReadonlySet<string>): Row[] {
       if (last === undefined || (keys.has(text) && last.numbers.length > 0)) rows.push({ keys: [], numbers: [], line });
       rows.at(-1)?.[keys.has(text) ? "keys" : "numbers"].push(text);
     }
-    // A number before the first key is a rank or a window, unless it is all that the key has.
+    // Drop a number before the first key as a rank or window number, unless the key has no other number.
     const [first, second, ...rest] = rows;
     if (first === undefined || second === undefined || first.keys.length > 0) return rows;
     return [second.numbers.length === 0 ? { ...second, numbers: first.numbers } : second, ...rest];

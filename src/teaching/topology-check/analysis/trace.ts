@@ -7,7 +7,7 @@ import type { MessageRef, TaskEvent } from "../runner.ts";
 import { type Message, TaskMessages } from "./messages.ts";
 import type { RunSummary } from "./run-summary.ts";
 
-/** `at` is always the index of an event. */
+/** An emit in the trace. In this file, `at` is always an index into the run's events. */
 export interface Emit {
   readonly at: number;
   readonly event: TaskEvent & { readonly kind: "emit" };
@@ -18,7 +18,7 @@ export interface Emit {
   readonly parents: readonly Execution[];
   /** The components that subscribe to the stream, and that the tuple has not reached. */
   unreached: readonly string[];
-  /** Null means that a bolt has emitted it. */
+  /** The spout message, or null for a bolt's emit. */
   message: Message | null;
   /** Only for a spout's message: its ack or its failure. */
   response: { readonly at: number; readonly isAck: boolean } | null;
@@ -29,14 +29,14 @@ export interface Execution {
   readonly event: TaskEvent & { readonly kind: "execute" };
   readonly component: string;
   readonly emit: Emit | null;
-  /** The index of each event that belongs to it: emits, prints, writes, and its ack or fail. */
+  /** The indexes of this execution's events: emits, prints, writes, and the ack or fail. */
   readonly steps: number[];
   ackedAt: number | null;
   isSettled: boolean;
   hasReturned: boolean;
-  /** True means that it was acked or failed when `execute` returned. */
+  /** True if the tuple was already acked or failed when `execute` returned. */
   isSettledOnReturn: boolean;
-  /** The index of the task's next death. */
+  /** The event index of the task's next crash. */
   diedAt: number | null;
 }
 
@@ -45,7 +45,7 @@ export class Trace {
   readonly executions: Execution[] = [];
   /** The emits that a fault has lost or delayed, by the index of the fault's event. */
   readonly struck = new Map<number, Emit | null>();
-  /** The components that emit, print or write while they execute no tuple. */
+  /** The components that emit, print or write outside `execute`. */
   readonly deferring = new Set<string>();
   readonly #run: RunSummary;
   /** The bolts that subscribe to each stream. */
@@ -75,7 +75,7 @@ export class Trace {
     return task === undefined ? undefined : this.#messages.get(task.id)?.all[index];
   }
 
-  /** Returns all that has come from an emit, in order. */
+  /** Returns all emits and executions that descend from an emit, in order. */
   follow(root: Emit): { readonly emits: Emit[]; readonly executions: Execution[] } {
     const emits = new Set([root]);
     for (const emit of this.emits)
@@ -140,13 +140,13 @@ export class Trace {
     this.#inputs.delete(task);
     this.#messages.get(task)?.restart();
     for (const key of this.#pending.keys()) if (key.startsWith(`${task} `)) this.#pending.delete(key);
-    // What waited for the component's only task is gone. Without this, an equal tuple of later would be taken for it.
+    // Discard the tuples queued for the crashed task, so that a later equal tuple is not matched to them.
     const component = this.#run.getComponent(task);
     if (this.#run.scenario.placement[component]?.length !== 1) return;
     for (const key of this.#underWay.keys()) if (key.startsWith(`${component}\n`)) this.#underWay.delete(key);
   }
 
-  /** Tuples carry no id, but those of one link keep their order. */
+  /** Matches a received tuple to its emit. Tuples have no id, but their order between two tasks is preserved. */
   #findEmit(
     component: string,
     arrival: Pick<Execution["event"], "source" | "stream" | "values" | "batch">,
@@ -159,7 +159,7 @@ export class Trace {
 
 const traces = new WeakMap<RunSummary, Trace>();
 
-/** Most runs need no trace, so it is made when it is first asked for. */
+/** Builds the trace lazily, because most runs do not need one. */
 export function getTrace(run: RunSummary): Trace {
   const trace = traces.get(run) ?? new Trace(run);
   traces.set(run, trace);

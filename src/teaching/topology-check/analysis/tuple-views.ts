@@ -1,17 +1,17 @@
-/** The views of the tuples that reach a last bolt. This code is pure. */
+/** The views of the tuples that reach a terminal bolt. */
 import { createClockMask } from "./clock-mask.ts";
 import { areEqual, countItems, type Entries, formatValue, round, setEntry, type Values } from "./entries.ts";
 import { areRunningTotals, isKeyColumn, maskVolatileText } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
 import type { Variations, View } from "./view.ts";
 
-/** Returns the views that may apply, the one that tells most first. */
+/** Returns the views that may apply, most informative first. */
 export function listTupleViews(reference: RunSummary, component: string, variations: Variations): View[] {
   const source = createSource(reference, component, variations);
   const listSeries = (run: RunSummary) => groupNumbers(source.list(run)).map(({ numbers }) => numbers);
   const changes = listSeries(reference).some((numbers) => new Set(numbers).size > 1);
   const areTotals = changes && areRunningTotals([reference, ...Object.values(variations)].flatMap(listSeries));
-  // A field that changes from run to run is an extra, such as a time. One that only the order changes is a result.
+  // Ignore fields that vary randomly, such as timestamps. Fields that vary only with input order are results.
   const isStable = findStableColumns(source.list(reference), source.list(variations.chance));
   const partial = createView(source, "tuples", (tuples) => countItems(keepColumns(tuples, isStable)));
   return [
@@ -24,10 +24,7 @@ export function listTupleViews(reference: RunSummary, component: string, variati
   ];
 }
 
-/**
- * Counts and sums of tumbling windows add up to the same at any speed.
- * The view leaves out the columns that depend on chance.
- */
+/** Sums the output of tumbling windows, because the total is independent of timing. Omits random columns. */
 export function createSumView(reference: RunSummary, component: string, variations: Variations): View {
   const source = createSource(reference, component, variations);
   const isStable = findStableColumns(source.list(reference), source.list(variations.chance));
@@ -35,19 +32,21 @@ export function createSumView(reference: RunSummary, component: string, variatio
   return createView(source, "sums", (tuples) => readSeries(keepColumns(tuples, isStable), add));
 }
 
-/** A bolt that writes or prints once for each tuple has done its work only then. */
+/**
+ * Returns a view that counts a bolt's prints or writes, because receiving a tuple does not prove that it was processed.
+ */
 export function listOutputViews(reference: RunSummary, component: string): View[] {
   const { written, executed } = reference.get(component);
   const name = written.length > 0 ? "written" : "printed";
   if (executed.length === 0 || reference.get(component)[name].length !== executed.length) return [];
   const read = (run: RunSummary) => countItems(run.get(component)[name].map(() => name));
-  // A window may emit as many tuples for half of its input.
+  // Compare the texts too, because a window may emit the same number of tuples for half the input.
   const readTexts = (run: RunSummary) => countItems(run.get(component)[name].map(maskVolatileText));
   const hasChanged = (run: RunSummary) => !areEqual(readTexts(reference), readTexts(run));
   return [{ component, kind: "output", name, trend: 1, read, hasChanged, isAuxiliary: name === "written" }];
 }
 
-/** Says for each column whether both lists have the same values in it. */
+/** Returns for each column whether both lists have the same values in it. */
 export function findStableColumns(tuples: readonly Values[], others: readonly Values[]): boolean[] {
   const count = (all: readonly Values[], column: number) => countItems(all.map((values) => values[column] ?? null));
   const columns = tuples.reduce((most, values) => Math.max(most, values.length), 0);
@@ -63,7 +62,7 @@ interface TupleSource {
   list(run: RunSummary): readonly Values[];
 }
 
-/** On a real clock, a text with the time of day may seem stable for a minute. */
+/** Reads a bolt's input tuples. On a real clock it masks times, which could otherwise look stable for a minute. */
 function createSource(reference: RunSummary, component: string, variations: Variations): TupleSource {
   const list = (run: RunSummary) => run.get(component).executed;
   if (reference.record.interval === undefined) return { component, list };
@@ -95,9 +94,7 @@ function readSeries(tuples: readonly Values[], summarize: (numbers: readonly num
   return entries;
 }
 
-/**
- * Returns the numbers of the tuples in order, by their key and column. The path has the key, and `?` in that column.
- */
+/** Groups the tuples' numbers by key and column, in order. Each path is the key with `?` in that column. */
 function groupNumbers(tuples: readonly Values[]): { path: string[]; numbers: number[] }[] {
   const series = new Map<string, { path: string[]; numbers: number[] }>();
   for (const values of tuples) {

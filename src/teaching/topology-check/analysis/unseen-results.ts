@@ -1,4 +1,4 @@
-/** Finds the bolts whose result a check does not see. This code is pure. */
+/** Finds the bolts whose result the check cannot observe. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isWindowed, listLastBolts } from "../graph.ts";
 import { explainInstability, explainUnnoticedControl, explainUnreadFile, explainUnseenResult } from "../reasons.ts";
@@ -6,7 +6,7 @@ import { listFileUses } from "./file-uses.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { type ComparedView, listResultViews, readsTuples } from "./view.ts";
 
-/** Returns why the check cannot tell, by the bolt's id. `isNamed`: the user has chosen the views. */
+/** Returns why the check is inconclusive, by bolt id. `isNamed` is true if the user specified the result. */
 export function findUnseenResults(
   reference: RunSummary,
   views: readonly ComparedView[],
@@ -18,7 +18,8 @@ export function findUnseenResults(
   const reasons = reference.nodes.flatMap(({ id }) => {
     const own = results.filter(({ component }) => component === id);
     const isLast = lastBolts.includes(id) && reference.get(id).executed.length > 0;
-    // A bolt may have a constant beside its result, such as a line in `cleanup`. Each database counts by itself.
+    // One input-dependent view is enough, as a bolt may also print constant text. But every database must show a
+    // change.
     const needsAll = !hasSeenAny || (isLast && !own.some(({ showsControl }) => showsControl));
     const blind = own.find(({ kind, showsControl }) => !showsControl && (needsAll || kind === "stored"));
     const explain = blind?.instability === "chance" ? explainInstability : explainUnnoticedControl;
@@ -28,10 +29,10 @@ export function findUnseenResults(
   return new Map(reasons);
 }
 
-/** No control can show in a file or a server that has no view. */
+/** Finds output to a file or server that no view reads, and that the control runs therefore cannot test. */
 function findUnreadOutput(reference: RunSummary, bolt: string, views: readonly ComparedView[]): Text | null {
   const { files = {}, stored, mayWriteUnseen, databases } = reference.record;
-  // A file or another database does not stand for one that was not read.
+  // If a database could not be read, a file or another database is no substitute.
   const sufficient = ["published", "answers", ...(databases === "unread" ? [] : ["stored", "file"])];
   if (views.some(({ kind }) => sufficient.includes(kind))) return null;
   const { written, lines, isSubprocess } = reference.get(bolt);

@@ -1,4 +1,4 @@
-/** The views of what a bolt holds: published values, and totals in fields. This code is pure. */
+/** The views of a bolt's in-memory results: published values, and totals in its fields. */
 import { mergeByName, type ResultValue } from "../../../storm/results/values.ts";
 import { isWindowed } from "../graph.ts";
 import { type Entries, flatten } from "./entries.ts";
@@ -11,7 +11,7 @@ export function listPublishedViews(reference: RunSummary, component: string): Vi
   return names.map((name) => createSnapshotView(reference, component, "published", name));
 }
 
-/** Returns the maps of numbers that have totals. */
+/** Returns a view for each field that is a map of totals. */
 export function listFieldViews(reference: RunSummary, component: string): View[] {
   const { snapshots } = reference.get(component);
   const names = Object.keys(snapshots.at(-1)?.fields ?? {});

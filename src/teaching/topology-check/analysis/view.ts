@@ -7,12 +7,12 @@ import type { RunSummary } from "./run-summary.ts";
 export interface View {
   readonly component: string;
   /**
-   * - `published`, `stored` and `fields`: values of the bolt. `file`: what it leaves in a file.
-   * - `tuples`: how often each tuple reaches it.
-   *   `totals`, `latest` and `sums`: the greatest number that reaches it for each key, the last one, and their sum.
-   * - `lines`: how often it prints each line. `last-lines`: its last line, or the last of each form.
-   *   `printed`: the totals in its lines.
-   * - `output`: the number of its printed lines or writes. `answers`: what the clients of a DRPC function get.
+   * The source of the view's data:
+   * - `published`, `stored`, `fields`, `file`: the bolt's published values, databases, fields and files.
+   * - `tuples`: the count of each input tuple. `totals`, `latest`, `sums`: the maximum, last and sum per key.
+   * - `lines`: the count of each printed line. `last-lines`: the last line, overall or per pattern.
+   * - `printed`: the totals in printed lines. `output`: the number of printed lines or writes.
+   * - `answers`: the responses that DRPC clients receive.
    */
   readonly kind:
     | "published"
@@ -34,36 +34,36 @@ export interface View {
   readonly isPartial?: boolean;
   /** The keys and columns in which times of day and random values are not compared. */
   readonly ignored?: readonly string[];
-  /** True means that each task prints a report of its own, so several tasks rightly print other lines than one. */
+  /** True if each task prints its own report, so that the output legitimately depends on the number of tasks. */
   readonly isByTask?: boolean;
-  /** True means that the bolt holds its result, and these lines only show whether its tasks get the right tuples. */
+  /** True if the bolt's result is in memory, and this view only verifies that its tasks receive the right tuples. */
   readonly isOnlyForParallel?: boolean;
-  /** True means that it only shows whether the bolt has done its work for each tuple, and is no result. */
+  /** True if the view is not a result, and only verifies that the bolt processed each tuple. */
   readonly isAuxiliary?: boolean;
-  /** 1: its numbers only grow with each tuple. -1: they only shrink. 0: neither is known. */
+  /** 1 if the view's numbers only increase, -1 if they only decrease, and 0 if unknown. */
   readonly trend: -1 | 0 | 1;
   read(run: RunSummary): Entries;
-  /** Returns true if the output that this view stands for differs from the reference. Default: if its entries do. */
+  /** Returns true if the underlying output differs from the reference run. Default: compares the entries. */
   hasChanged?(run: RunSummary): boolean;
-  /** Only for printed lines: those that count, of one task after the other. */
+  /** For views of printed output: returns the relevant lines, task by task. */
   readLines?(run: RunSummary): string[];
-  /** Only for a value that each task has: the value by the task's id. */
+  /** For views of a per-task value: returns the values by task id. */
   readTasks?(run: RunSummary): Map<number, ResultValue>;
 }
 
-/** What makes runs without faults differ. */
+/** The reason why fault-free runs differ: randomness, timing or input order. */
 export type Instability = "chance" | "time" | "order";
 
-/** The runs like the reference, by what was changed in them. */
+/** Variants of the reference run, keyed by the factor that was varied. */
 export type Variations = Readonly<Record<Instability, RunSummary>>;
 
 export interface ComparedView extends View {
   /** The first of chance, time and order on which the view depends. Null means that the runs without faults agree. */
   readonly instability: Instability | null;
   readonly dependsOnOrder: boolean;
-  /** True means that it has changed when input was withheld. Only then can it support "holds". */
+  /** True if the view changed when input was withheld. Only such a view can support the verdict "holds". */
   readonly showsControl: boolean;
-  /** What the reference has. */
+  /** The view's entries in the reference run. */
   readonly expected: Entries;
 }
 
@@ -71,7 +71,7 @@ export interface ViewDifference extends Difference {
   readonly view: ComparedView;
 }
 
-/** True for the numbers in a stateful bolt's state, which its wrapper has in this field. */
+/** Returns true for the view of a stateful bolt's state, which its wrapper keeps in the field `state`. */
 export function isState({ kind, name }: View): boolean {
   return kind === "fields" && name === "state";
 }
@@ -81,22 +81,22 @@ export function readsTuples({ kind }: View): boolean {
   return kind === "tuples" || kind === "totals" || kind === "latest" || kind === "sums";
 }
 
-/** `controls`: the runs that lack a part of the input. */
+/** Returns true if the view changes in one of the `controls`, the runs with part of the input withheld. */
 export function showsControl(view: Omit<ComparedView, "showsControl">, controls: readonly RunSummary[]): boolean {
   if (view.instability === "chance") return false;
-  // Each answer belongs to one call, so it cannot be there without that input.
+  // A DRPC response always depends on the input, because it belongs to a call.
   if (view.kind === "answers") return view.expected.size > 0;
   return controls.some((control) => view.hasChanged?.(control) ?? !areEqual(view.expected, view.read(control)));
 }
 
-/** The tuples that reach a bolt help to find a cause, but they are its result only if it shows no other. */
+/** Returns the views that count as results. A bolt's input tuples count only if it has no other view. */
 export function listResultViews(views: readonly ComparedView[]): ComparedView[] {
   const all = views.filter(({ isAuxiliary }) => isAuxiliary !== true);
   const showing = new Set(all.filter((view) => !readsTuples(view)).map(({ component }) => component));
   return all.filter((view) => !readsTuples(view) || !showing.has(view.component));
 }
 
-/** Says for a report what the views compare. */
+/** Lists the compared results for the report. */
 export function listCompared(views: readonly ComparedView[]): ComparedResult[] {
   const seen = listResultViews(views).filter((view) => view.showsControl);
   const all = seen.flatMap((view): ComparedResult[] => {

@@ -1,7 +1,7 @@
 /**
- * Decides what a run's result is, and how it is compared. A correct topology may emit running totals in any order,
- * or put the time into its tuples. So each part of the result has several views, from strict to loose,
- * and the first one counts that all runs without faults agree on. This code is pure.
+ * Decides what a run's result is, and how it is compared. A correct topology may emit running totals in any order, or
+ * put the time into its tuples. So each part of the result has several views, from strict to loose, and the check uses
+ * the first on which all fault-free runs agree. This code is pure.
  */
 
 import { groupingProperties } from "../../../storm/topology/index.ts";
@@ -23,7 +23,7 @@ export interface ViewOptions {
   readonly isTransactional: boolean;
   /** The name of the result. Default: it is inferred. */
   readonly result?: string | undefined;
-  /** The runs that lack a part of the input. A view that shows this comes before all others. Default: none. */
+  /** The runs with part of the input withheld. Views that change in them are preferred. Default: none. */
   readonly controls?: readonly RunSummary[];
 }
 
@@ -33,14 +33,14 @@ export function chooseViews(reference: RunSummary, variations: Variations, optio
   return options.result === undefined ? chooser.infer(options.isTransactional) : chooser.find(options.result);
 }
 
-/** Returns the same views, with what another reference has in them. */
+/** Returns the same views, with expected values from a different reference run. */
 export function rebaseViews(views: readonly ComparedView[], reference: RunSummary): ComparedView[] {
   return views.map((view) => ({ ...view, expected: view.read(reference) }));
 }
 
 /**
- * Leaves out what a bolt keeps for each task, such as a count for each task that feeds it.
- * Such a field gets further keys in parallel, and such a published map gets keys with the task's number in them.
+ * Omits a bolt's per-task bookkeeping, such as a count per upstream task. In a parallel run, such a field has extra
+ * keys, and such a published map has keys that contain a task number.
  */
 export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSummary): ComparedView[] {
   return views.filter((view) => {
@@ -76,17 +76,14 @@ export function listDifferences(
   return differences.map((difference) => ({ ...difference, view }));
 }
 
-/**
- * The totals of a bolt that writes may be a cache of its database, which a new task fills again only for
- * the keys that it meets.
- */
+/** Returns true if a bolt's totals may be a cache of its database, which a restarted task refills only on demand. */
 export function mayBeCache(view: View, run: RunSummary): boolean {
   if (view.kind !== "fields" || isState(view)) return false;
   const hasFiles = listFileUses(run, view.component).some(({ isChanged }) => isChanged);
   return run.record.mayWriteUnseen === true || hasFiles || run.get(view.component).written.length > 0;
 }
 
-/** Returns true if the bolt has several tasks, and chance does not decide which gets a tuple. */
+/** Returns true if the bolt has several tasks and a deterministic grouping. */
 export function isKeyedOverTasks(run: RunSummary, component: string): boolean {
   const { inputs = [] } = run.nodes.find(({ id }) => id === component) ?? {};
   const isKeyed = inputs.every(({ grouping }) => groupingProperties[grouping.type].routing !== "scattered");
@@ -143,7 +140,7 @@ class ViewChooser {
       const { snapshots, executed } = reference.get(component);
       return !isMetric(snapshots.at(-1)?.published[name] ?? null, executed.length);
     });
-    // A count of tuples is the result of a topology that shows nothing else.
+    // A published tuple counter is used as the result only if the topology has no other output.
     const hasOutput = this.#bolts.some((id) => reference.get(id).lines.length > 0 && this.#lastBolts.includes(id));
     const counts = all.filter((view) => [...view.read(reference).values()].some(({ value }) => value !== 0));
     const published = results.length > 0 || hasOutput ? results : counts;
@@ -152,13 +149,13 @@ class ViewChooser {
       const own = published.filter(({ component }) => component === id);
       const stored = this.#chooseStoredViews(id);
       if (isTransactional) return [...[...own, ...stored].map((view) => this.#compare(view)), ...files];
-      // The state of a stateful bolt also has what it only needs for itself, such as the ids that it has seen.
+      // A stateful bolt's state also contains internal data, such as ids for deduplication.
       const values = [...own, ...stored.filter(({ name }) => name !== nameState(id))].map((view) =>
         this.#compare(view),
       );
       if (!this.#lastBolts.includes(id)) return [...values, ...files];
       if (files.length === 0) return values.length > 0 ? values : this.#inferLastBolt(id);
-      // A file may be only a log, beside totals in memory.
+      // The file may be just a log, with the real totals in memory.
       return [
         ...files,
         ...(values.length > 0 ? values : listFieldViews(reference, id).map((view) => this.#compare(view))),
@@ -167,7 +164,7 @@ class ViewChooser {
     return isTransactional ? this.#addBatchOutput(views) : views;
   }
 
-  /** What Trident prints counts only if it shows nothing else. */
+  /** Adds a Trident topology's printed output, but only if it has no other result. */
   #addBatchOutput(views: readonly ComparedView[]): ComparedView[] {
     const reference = this.#reference;
     const answering = new Set(
@@ -178,7 +175,7 @@ class ViewChooser {
     return this.#lastBolts.flatMap((id) => this.#chooseLineViews(id, false, true));
   }
 
-  /** A file that differs from run to run is a log or a position, unless it is all that a last bolt writes. */
+  /** Treats a file that varies between runs as a log or offset file, unless it is a terminal bolt's only output. */
   #inferFiles(id: string, isTransactional: boolean): ComparedView[] {
     const all = this.#chooseFileViews(id);
     const stable = all.filter(({ instability }) => instability === null);
@@ -208,19 +205,20 @@ class ViewChooser {
     const held = fields.length > 0 ? fields : this.#chooseStoredViews(id);
     const hasWindows = isWindowed(reference.nodes, id);
     if (held.length > 0) {
-      // The states of several tasks may look like one, although each task has taken the same key for a new one.
+      // Compare printed lines too, because merged states can look correct although several tasks saw the same key as
+      // new.
       const lines =
         hasWindows && !held.some(isState) ? this.#chooseLineViews(id, false, true) : this.#listParallelLineViews(id);
       return [...held.map((view) => this.#compare(view)), ...lines];
     }
     const tuples = this.#chooseTupleViews(id);
     const areTuplesExact = tuples[0]?.kind === "tuples";
-    // If totals reach the bolt, those that it prints are not its own. Those of windows may grow by chance.
+    // Skip printed totals that come from upstream, and those of windows, which may increase by coincidence.
     const totals = areTuplesExact && !hasWindows ? listPrintedTotalViews(reference, id, this.#variations) : [];
     const isLinePerTuple = printsEachTuple(reference, id, this.#variations);
     const phases = isLinePerTuple ? [true] : [false, true];
     const lines = phases.flatMap((isFinal) => this.#chooseLineViews(id, isFinal, areTuplesExact));
-    // A line may have a part from a variable that only one worker has.
+    // A printed line may depend on a variable that is set in only one worker.
     const parallelLines =
       isLinePerTuple && areTuplesExact && !mayPrintOwnId(reference, id) ? this.#listParallelLineViews(id) : [];
     return [
@@ -245,18 +243,14 @@ class ViewChooser {
     return sums.instability === null && sums.expected.size > 0 ? [sums, ...chosen] : chosen;
   }
 
-  /**
-   * The number of lines depends on what the tuples depend on, even if the runs without faults happen to agree on it.
-   */
+  /** The line count inherits the instability of the input tuples, even if the fault-free runs happen to agree on it. */
   #chooseOutputViews(id: string, tuples: readonly ComparedView[]): ComparedView[] {
     const { instability = null, dependsOnOrder = false } = tuples.at(-1) ?? {};
     const views = this.#choose(listOutputViews(this.#reference, id));
     return instability === null ? views : views.map((view) => ({ ...view, instability, dependsOnOrder }));
   }
 
-  /**
-   * If no view is stable, one that chance does not change can still be compared with a run of the same order and pace.
-   */
+  /** Picks a stable view, or else a non-random one, which is comparable between runs with equal order and timing. */
   #choose(views: readonly View[]): ComparedView[] {
     const all = views.map((view) => this.#compare(view));
     const seen = all.filter((view) => view.showsControl);

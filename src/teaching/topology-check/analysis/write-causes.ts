@@ -1,4 +1,4 @@
-/** Says how a bolt writes to its database, and which mistake that is if something is lost there. This code is pure. */
+/** Classifies how a bolt writes to its database, and derives the cause of lost writes from that. */
 
 import { findMax } from "../../../platform/base/index.ts";
 import { isWindowed } from "../graph.ts";
@@ -18,15 +18,15 @@ export function listWrites({ record }: RunSummary, { steps, component }: Executi
   });
 }
 
-/** When a bolt writes the tuples that it has acked at once. */
+/** The triggers on which a bolt flushes buffered tuples that it has already acked. */
 interface Buffering {
-  /** With each n-th tuple. */
+  /** Flushes after every n tuples. */
   readonly byCount: boolean;
-  /** On a tick, in a timer or in `cleanup`. */
+  /** Flushes on a tick, in a timer or in `cleanup`. */
   readonly byTime: boolean;
 }
 
-/** Returns null if the bolt does not ack before it writes in one of these ways. */
+/** Returns how the bolt buffers acked tuples, or null if it does not. */
 export function findBuffering(reference: RunSummary, view: ComparedView): Buffering | null {
   const own = listExecutions(reference, view);
   if (own.length === 0 || !own.every(({ isSettledOnReturn }) => isSettledOnReturn)) return null;
@@ -34,7 +34,7 @@ export function findBuffering(reference: RunSummary, view: ComparedView): Buffer
   const steps = new Set(own.flatMap((each) => each.steps));
   const [{ at: firstAt, event: first }] = own as [Execution];
   const usual = counts[0] ?? 0;
-  // A bolt that writes for each tuple may still commit later, and a commit has no target.
+  // A bolt that writes each tuple may still commit later. A commit is a write event without a target.
   const byTime = reference.record.events.some(
     (event, at) =>
       event.kind === "write" &&
@@ -46,12 +46,12 @@ export function findBuffering(reference: RunSummary, view: ComparedView): Buffer
   );
   const size = 1 + counts.findIndex((count) => count > usual);
   const isPeriodic = size > 0 && counts.every((count, at) => ((at + 1) % size === 0 ? count > usual : count <= usual));
-  // A single write may be an alert.
+  // A single write may be an alert rather than a flush.
   const byCount = isPeriodic && (2 * size <= own.length || view.expected.size >= size);
   return byCount || byTime ? { byCount, byTime } : null;
 }
 
-/** Returns null if the way in which the bolt writes does not explain a loss after its death. */
+/** Returns null if the way in which the bolt writes does not explain a loss after a crash. */
 export function explainLostWrites(
   reference: RunSummary,
   run: RunSummary,
@@ -59,21 +59,21 @@ export function explainLostWrites(
 ): Omit<Evidence, "listWitnesses"> | null {
   const { component, name: database } = view;
   if (run.get(component).died.size === 0 || listExecutions(reference, view).length === 0) return null;
-  // No other way of writing would save totals that begin anew.
+  // If in-memory totals restart from zero, the way of writing is not the cause.
   if (listFieldViews(reference, component).length > 0) return null;
   if (reference.get(component).clearedAtStart.has(database)) return { cause: "file-overwritten", component, database };
   const buffering = findBuffering(reference, view);
-  // At rest, a tick has emptied the buffer. What is lost then was a total, unless each tuple has its own entry.
+  // At rest a tick has already flushed the buffer, so the lost data was a total, unless each tuple has its own entry.
   const isTotal = run.killsOnlyAtRest && view.expected.size < reference.get(component).executed.length;
   return buffering === null || (isTotal && !buffering.byCount) ? null : { cause: "early-ack", component, database };
 }
 
 /**
- * Looks for a tuple between whose writes the bolt has died, and whose replay has not made up for the rest.
- * The first write has marked it as seen.
+ * Finds a tuple whose bolt crashed between two writes, and skipped the replay because the first write marked it as
+ * seen.
  */
 export function findInterruptedWrites(reference: RunSummary, run: RunSummary, view: ComparedView): Evidence | null {
-  // A bolt that writes the totals of a field writes fewer of them after its death, although it ignores nothing.
+  // A bolt that writes in-memory totals writes fewer after a crash, even though it ignores no replay.
   if (listFieldViews(reference, view.component).length > 0) return null;
   const own = listExecutions(run, view);
   for (const interrupted of own.filter(({ diedAt, hasReturned }) => diedAt !== null && !hasReturned)) {
@@ -93,10 +93,7 @@ export function findInterruptedWrites(reference: RunSummary, run: RunSummary, vi
   return null;
 }
 
-/**
- * Looks for totals in a field of a windowed bolt that writes them, which its death has made smaller.
- * `second` has the replays of `run` without the death.
- */
+/** Finds in-memory totals of a windowed bolt that shrank after a crash. `second` has the same replays but no crash. */
 export function findLostTotals(
   reference: RunSummary,
   run: RunSummary,
@@ -121,7 +118,7 @@ export function findLostTotals(
     : null;
 }
 
-/** Returns none unless the view is that of a database, and the user's own code acks. */
+/** Returns no executions unless the view reads a database and the bolt acks explicitly. */
 function listExecutions(run: RunSummary, { kind, component, name }: View): Execution[] {
   if (kind !== "stored" || name === nameState(component) || run.hasBatches) return [];
   return getTrace(run).executions.filter((execution) => execution.component === component);

@@ -1,10 +1,10 @@
-/** Lets a component in Python use the overlay of its run. Python imports `sitecustomize` before it runs a script. */
+/** Applies a run's file overlay to Python components, through the `sitecustomize` module that Python imports first. */
 import { delimiter } from "../../../platform/base/paths.ts";
 
 /** The file in the overlay's folder to which Python adds its `open` events, one in each line. */
 export const pythonEventsFile = "python-events";
 
-/** Returns the variables for the process of a task. `given` has those that it would have otherwise. */
+/** Returns the environment for a task's process, extending `given`. */
 export function createPythonEnvironment(
   folder: string,
   task: number,
@@ -17,7 +17,7 @@ export function createPythonEnvironment(
   };
 }
 
-/** The text of `sitecustomize.py`, which lies in the overlay's folder. file-overlay.ts has the rules. */
+/** The source of `sitecustomize.py` in the overlay folder. It follows the rules in file-overlay.ts. */
 export const pythonOverlay = String.raw`
 import builtins, hashlib, io, json, os, re, stat, sys
 
@@ -63,7 +63,7 @@ def copy_up(file):
 
 def redirect(file, mode):
     path = to_path(file)
-    # The handshake asks for a file with the id of the process.
+    # The multilang handshake requires a real pid file.
     if path is None or os.path.basename(path) == str(os.getpid()):
         return file
     with real_open(folder + "/${pythonEventsFile}", "a") as events:
@@ -108,7 +108,7 @@ try:
 except ImportError:
     pass
 
-# A supervisor kills the programs of a dead worker. So the end of the input must not flush their files.
+# Do not flush files at the end of the input, because a real supervisor would kill a dead worker's subprocesses.
 def read_line(*args, real=sys.stdin.readline):
     return real(*args) or (os._exit(0) if "storm" in sys.modules else "")
 

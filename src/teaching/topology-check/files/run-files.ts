@@ -9,7 +9,7 @@ import { readTables } from "../node/storage.ts";
 import type { RunRecord, Scenario, TaskEvent } from "../runner.ts";
 import { pythonEventsFile, pythonOverlay } from "./python-overlay.ts";
 
-/** The few hundred tuples of a run make no longer result. */
+/** The maximum size of a result file. A run's few hundred tuples should not produce more. */
 const fileBytesMax = 16_000_000;
 const sqliteHeader = "SQLite format 3\0";
 
@@ -19,7 +19,7 @@ export class RunFiles implements AsyncDisposable {
   readonly #fs: FileSystem;
   readonly #codeFolder: string;
 
-  /** `codeFolder`: where a jar's folder `resources` is unpacked. A file in there is named by its path in the jar. */
+  /** `codeFolder` is where a jar's `resources` folder is unpacked. Its files are named by their path in the jar. */
   constructor(fs: FileSystem, folder: string, { hiddenFiles = [] }: Scenario, codeFolder = resolve()) {
     this.#codeFolder = codeFolder;
     this.#fs = fs;
@@ -34,7 +34,7 @@ export class RunFiles implements AsyncDisposable {
     await this.#fs.writeFile(join(this.overlay.folder, "sitecustomize.py"), Buffer.from(pythonOverlay));
   }
 
-  /** Returns the record with the files. Its events have absolute paths, which become names for people. */
+  /** Adds the written files to the record, and replaces the absolute paths in its events with display names. */
   async addTo(record: RunRecord): Promise<RunRecord> {
     const lines = (await readTextIfExists(this.#fs, join(this.overlay.folder, pythonEventsFile)))?.split("\n") ?? [];
     const all = [...lines.slice(0, -1).map((line) => JSON.parse(line) as TaskEvent), ...record.events];
@@ -60,7 +60,7 @@ export class RunFiles implements AsyncDisposable {
   }
 
   [Symbol.asyncDispose](): Promise<void> {
-    // Windows keeps a file that is still open. The folder of the check goes with all that is left.
+    // Windows cannot delete an open file. Leftovers are removed later with the check's folder.
     return this.#fs.remove(this.overlay.folder).catch(() => {});
   }
 
@@ -80,13 +80,13 @@ export function nameFile(path: string): string {
   return name.startsWith("..") ? path : name;
 }
 
-/** Returns null for binary data. Zeros alone do not count, since two writers of one file leave such holes. */
+/** Returns null for binary data. Zero bytes are allowed, because two writers of one file can leave holes. */
 function decode(bytes: Uint8Array): string | null {
   const text = new TextDecoder().decode(bytes);
   if (text.startsWith(sqliteHeader)) return text;
-  // Hive divides its columns by the bytes 1 to 3.
+  // Bytes 1 to 3 count as text, because Hive uses them as delimiters.
   if (bytes.some((byte) => byte > 3 && byte < 9)) return null;
-  // Another encoding would lose all that its letters differ in.
+  // Fall back to Latin-1 for invalid UTF-8, so that different bytes do not all become U+FFFD.
   return text.includes("\ufffd") ? Buffer.from(bytes).toString("latin1") : text;
 }
 

@@ -4,7 +4,7 @@ import type { ComponentNode } from "../runner.ts";
 
 const builderClass = /^org\/apache\/storm\/(topology|drpc)\/\w*(Builder|Declarer)$/;
 
-/** A component is known by the constant with its id. One whose id is computed gets no line. */
+/** Matches components by the string constant of their id. A component with a computed id gets no source line. */
 export function addDeclarations(nodes: readonly ComponentNode[], calls: readonly LocatedCall[]): ComponentNode[] {
   const found = new Map(nodes.map((node) => [node.id, node]));
   let before: LocatedCall[] = [];
@@ -14,7 +14,7 @@ export function addDeclarations(nodes: readonly ComponentNode[], calls: readonly
     const { owner, name, site } = call;
     before.push(call);
     if (!builderClass.test(owner)) continue;
-    // An earlier statement may have the same text for another purpose.
+    // Prefer the nearest constant, because an earlier statement may use the same string for something else.
     const nearest = [...before.filter((each) => each.site === site), ...before.toReversed()];
     const ids = nearest.flatMap(({ strings }) => strings).filter((text) => found.has(text));
     before = [];

@@ -1,4 +1,4 @@
-/** The errors of a check that only a Java program meets. */
+/** The check errors that are specific to Java programs. */
 import { defineError, exitCodes, quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Overrun } from "../../../runtime/index.ts";

@@ -1,4 +1,4 @@
-/** A JVM of a check. It serves several runs, so its listener changes. */
+/** Wraps a JVM that a check starts. It is reused across runs, so its listener can be replaced. */
 
 import { launchJvm, ProgramOutput } from "../../../java/index.ts";
 import { type Calls, type Notifier, type Runtime, Scope, type SpawnOptions } from "../../../runtime/index.ts";
@@ -7,12 +7,12 @@ import type { CheckListener, CheckWorker, Command } from "./messages.ts";
 export interface JavaProcess {
   readonly call: Calls<CheckWorker>;
   readonly notify: Notifier<CheckWorker>;
-  /** Resolves with the exit code. Null means that a signal has ended it. */
+  /** Resolves with the exit code, or null if a signal killed the process. */
   readonly exited: Promise<number | null>;
   readonly output: ProgramOutput;
-  /** Replaces the listener. The events that it lacks are dropped. */
+  /** Replaces the listener. Events without a handler are dropped. */
   listen(listener: Partial<CheckListener>): void;
-  /** No event comes after this call. */
+  /** Kills the JVM. No event is delivered after this call. */
   kill(): Promise<void>;
 }
 
@@ -56,7 +56,7 @@ export async function startJavaProcess(
   };
 }
 
-/** A command is a text, so that a run can compare it with those before. One with an argument has its own method. */
+/** Calls the worker method for a command. Commands are strings so that a run can compare them with earlier ones. */
 export function sendCommand(worker: Notifier<CheckWorker>, command: Command): void {
   const argument = command.slice(command.indexOf(" ") + 1);
   if (command.startsWith("close-windows ")) worker.closeWindows(argument);

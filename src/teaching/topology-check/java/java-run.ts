@@ -1,4 +1,7 @@
-/** One run on Java's workers: starts them, carries their tuples, kills and restarts them, and records their events. */
+/**
+ * Executes one run on Java workers: starts them, relays their tuples, kills and restarts them, and records their
+ * events.
+ */
 
 import { formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
 import type { ProgramEnd } from "../../../java/index.ts";
@@ -39,7 +42,7 @@ export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClo
   readonly name: string;
   /** The ids of the user's spouts. */
   readonly spouts: readonly string[];
-  /** The ids of the user's components, each after those that feed it. */
+  /** The ids of the user's components, in topological order. */
   readonly flow: readonly string[];
   readonly ownClasses: readonly string[];
   readonly calls: readonly DrpcCall[];
@@ -48,11 +51,11 @@ export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClo
   readonly hasSteadySpouts: boolean;
   /** Only for Trident. */
   readonly batches?: TridentBatches | undefined;
-  /** Returns a Java that waits for its `StartCommand`. */
+  /** Returns a JVM that is waiting for its `StartCommand`. */
   readonly takeProcess: () => Promise<JavaProcess>;
-  /** Kills the worker in this Java. No message of it comes after the call. */
+  /** Kills the worker in this JVM. None of its messages is delivered after the call. */
   readonly killWorker: (java: JavaProcess) => Promise<void>;
-  /** Returns the error for a Java that has ended by itself, or for the exception of a task. */
+  /** Returns the error for a JVM that exited unexpectedly, or for a task's exception. */
   readonly explainFailure: (end: ProgramEnd) => Promise<Error>;
 }
 
@@ -62,41 +65,41 @@ type Send = (worker: JavaProcess["notify"]) => void;
 interface Slot {
   java: JavaProcess | null;
   isReady: boolean;
-  /** The messages that wait for the worker's start. */
+  /** The messages queued until the worker has started. */
   inbox: Send[];
-  /** The answer to the last probe. Null means that it has not come yet. */
+  /** The response to the last probe, or null while it is pending. */
   status: WorkerStatus | null;
 }
 
-/** The probes follow each other quickly for a while after a start, a command or an event of a spout. */
+/** The probe intervals. `quick` applies for `quickFor` after a start, a command or a spout event. */
 const probeMs = { quick: 5, slow: 20, quickFor: 100 } as const;
-/** Java may need long on a busy machine. */
+/** The startup timeout, which is generous because a JVM starts slowly on a busy machine. */
 const startMsMax = 180_000;
-/** The runner gives up when the workers have run for this time, besides the timeouts of their tuples. */
+/** The run timeout, not counting the time spent waiting for tuples to time out. */
 const runMsMax = 120_000;
-/** The time for `cleanup` and `close` after a run that was given up. */
+/** The timeout for `cleanup` and `close` after an aborted run. */
 const closeMsMax = 15_000;
-/** A topology that emits or prints without end must not fill the memory. */
+/** Limits the recorded data, so that a topology that emits or prints forever cannot exhaust memory. */
 const charactersMax = 256_000_000;
 /** A slow input pauses before these messages. */
 const slowPauses = [1, 3, 9, 27];
 /**
- * A recovery needs a few. After a kill during a commit, the default store of Storm 2.8.3 fails that
- * commit again without end.
+ * The maximum number of failed checkpoints. A normal recovery causes a few, but after a kill during a commit, the
+ * default store of Storm 2.8.3 fails that commit forever.
  */
 const checkpointFailsMax = 50;
 
 export class JavaRun {
-  /** True means that a spout has emitted after a silence. */
+  /** True if a spout resumed emitting after being idle. */
   hasPaused = false;
   readonly states: StateMessage[] = [];
-  /** The texts of RunStore.java. */
+  /** The key-value contents of RunStore.java. */
   readonly store = new Map<string, string>();
   readonly #options: JavaRunOptions;
   readonly #scenario: Scenario;
   readonly #slots: Slot[];
   readonly #faults: (Fault | null)[];
-  /** The pauses that are not over, and the copies that are not sent. */
+  /** The remaining pauses, and the duplicates that are still to be sent. */
   readonly #pauses: number[];
   readonly #replays: MessageRef[];
   readonly #events: TaskEvent[] = [];
@@ -112,11 +115,11 @@ export class JavaRun {
   #hasExpiredHeld = false;
   #hasBoltFailed = false;
   #isOver = false;
-  /** When a worker last began or finished its start. */
+  /** The last time that a worker began or finished starting. */
   #startedMs = 0;
   #spoutActiveMs = 0;
   #commandMs = 0;
-  /** When a worker has ended by itself. */
+  /** The time at which a worker exited unexpectedly. */
   #exitedMs = Infinity;
 
   constructor(options: JavaRunOptions, scenario: Scenario) {
@@ -130,7 +133,10 @@ export class JavaRun {
     this.#slots = Array.from({ length: workers }, () => ({ java: null, isReady: false, inbox: [], status: null }));
   }
 
-  /** No worker is left when it settles. Rejects with the signal's reason, with SL-JAR-FAILED and with SL-CHECK-*. */
+  /**
+   * Executes the run, and stops all workers before settling. Rejects with the signal's reason, SL-JAR-FAILED or
+   * SL-CHECK-*.
+   */
   async run(signal: AbortSignal): Promise<RunRecord> {
     try {
       for (const worker of this.#slots.keys()) this.#restart(worker);
@@ -165,7 +171,7 @@ export class JavaRun {
         activity = "";
       } else if (this.#isExhausted()) return "unfinished";
       else if (this.#isLate()) {
-        // After a fault, such a run only leaves a doubt, and the findings of other runs stay.
+        // After a fault, treat the run as inconclusive, so that the findings of other runs are kept.
         if (isDisturbed(this.#scenario)) return "unfinished";
         throw explainLateRun(tasks);
       }
@@ -178,12 +184,12 @@ export class JavaRun {
         activeMs = nowMs;
         wasIdle = false;
       }
-      // A tuple may have passed between two workers' answers. Then the next round differs.
+      // One idle round is not enough, because a tuple may have been in transit between two workers' responses.
       const isIdle = statuses.every((status) => status.isIdle);
       const isCertain = isIdle && wasIdle;
       wasIdle = isIdle;
       if (!isCertain) continue;
-      // The next answers belong to a probe from before a command.
+      // The next responses are stale, because their probe was sent before the command.
       wasIdle = false;
       if (this.#replays.length < this.#scenario.replays.length && this.#sendCopies()) continue;
       const step = chooseNextStep({
@@ -214,7 +220,7 @@ export class JavaRun {
     );
   }
 
-  /** A worker that is starting may have missed the command, so it gets it later. Returns false if there is none. */
+  /** Sends a command to all workers, queueing it for those still starting. Returns false if `command` is null. */
   #tellTrident(command: Command | null = null): boolean {
     if (command === null) return false;
     for (const worker of this.#slots.keys()) this.#deliver(worker, (java) => sendCommand(java, command));
@@ -224,20 +230,20 @@ export class JavaRun {
   #send(command: IdleCommand, tasks: readonly TaskStatus[]): void {
     if (command === "expire") this.#counts.expiries++;
     this.#hasExpiredHeld = command === "expire" && tasks.some(({ isSpout, held }) => !isSpout && held > 0);
-    // Released tuples are new input, as those of a spout are.
+    // Released tuples count as new input, like a spout's emits.
     this.#sent = command === "release" ? [] : [...this.#sent, command];
     this.#commandMs = this.#now();
     this.#broadcast((java) => sendCommand(java, command));
   }
 
-  /** A kill comes first. The run then comes to rest at the same pause again. */
+  /** Ends the current pause, unless a kill is due. After the kill, the run comes to rest at the same pause again. */
   #endPause(): void {
     if (this.#killAtRest(this.#pauses[0] as number)) return;
     this.#pauses.shift();
     this.#broadcast((java) => java.execute("resume"));
   }
 
-  /** Returns false if no fault is left for this pause. */
+  /** Triggers the next kill planned for this pause. Returns false if none is left. */
   #killAtRest(pause: number | null): boolean {
     const position = this.#faults.findIndex((each) => each?.kind === "kill-at-rest" && each.pause === pause);
     const fault = this.#faults[position] ?? null;
@@ -249,8 +255,8 @@ export class JavaRun {
   }
 
   /**
-   * Sends the next copies of one task. Those of another wait until the workers are idle, to keep the order.
-   * Returns false if none is left.
+   * Sends the next duplicates of one task. Other tasks wait until the workers are idle, to preserve the order. Returns
+   * false if none are left.
    */
   #sendCopies(): boolean {
     const [first] = this.#replays;
@@ -282,7 +288,9 @@ export class JavaRun {
     return this.#now() - this.#startedMs > limitMs;
   }
 
-  /** Returns the answers of all workers to the last probe, and sends the next one. Returns null if some are missing. */
+  /**
+   * Returns the responses of all workers to the last probe, and sends the next one. Returns null if some are missing.
+   */
   async #probe(signal: AbortSignal): Promise<WorkerStatus[] | null> {
     const isQuick = this.#getWaitedMs() < probeMs.quickFor;
     await pause(this.#options.runtime.timers, isQuick ? probeMs.quick : probeMs.slow, signal);
@@ -295,7 +303,7 @@ export class JavaRun {
     return statuses;
   }
 
-  /** The result of a complete run is whole only when its tasks have closed. */
+  /** Closes all tasks, because part of the result may be written only on close. */
   async #close(ending: RunRecord["ending"], signal: AbortSignal): Promise<void> {
     this.#broadcast((java) => java.execute("close"));
     const limitMs = stretchTimeout(this.#options.runtime.timers, ending === "complete" ? runMsMax : closeMsMax);
@@ -303,7 +311,7 @@ export class JavaRun {
       if (this.#slots.some(({ isReady }) => !isReady)) return;
       const statuses = await this.#probe(signal);
       if (statuses?.every(({ tasks }) => tasks.every(hasClosedOrHangs)) === true) return;
-      // A `cleanup` may call System.exit, and then no round of answers is complete any more.
+      // A `cleanup` may call System.exit, after which that worker never responds to a probe.
       if (this.#now() - this.#exitedMs > closeMsMax) return;
     }
     if (ending === "complete") throw lateRunError();
@@ -323,7 +331,7 @@ export class JavaRun {
     Object.assign(slot, { java: null, isReady: false, status: null });
     this.#startedMs = this.#now();
     if (old !== null) this.#tellTrident(this.#options.batches?.restart());
-    // A tick may fill a bolt again that has lost its memory.
+    // Allow commands to be repeated, because another tick may refill a bolt that lost its state.
     this.#sent = this.#sent.filter((command) => command === "stop");
     const restart = async () => {
       if (old !== null) await this.#options.killWorker(old);

@@ -1,4 +1,4 @@
-/** Runs a topology in Java for a check: in Apache Storm's own workers. docs/design/check.md says how. */
+/** Runs a Java topology for a check, in Apache Storm's own workers. See docs/design/check.md. */
 
 import {
   type BuildEvent,
@@ -66,16 +66,14 @@ export interface JavaRunnerOptions extends JarOptions, RecorderOptions, ServerOp
   readonly calls?: readonly DrpcCall[] | undefined;
 }
 
-/** The program's `main` has this long to submit its topology. */
+/** The timeout for the program's `main` to submit its topology. */
 const captureMsMax = 120_000;
 const outputLinesMax = 60;
 /** Storm's default for `topology.message.timeout.secs`. */
 const messageTimeoutSecs = 30;
 
 const owner = "stormlab/check/WatchedTask";
-/**
- * Many topologies for teaching sleep at each tuple. The agent shortens these sleeps inside `nextTuple` and `execute`.
- */
+/** Many tutorial topologies sleep for each tuple. The agent shortens these sleeps inside `nextTuple` and `execute`. */
 const sleeps: CallRedirects = new Map([
   ["java/lang/Thread.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
   ["org/apache/storm/utils/Time.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
@@ -87,9 +85,9 @@ const sleeps: CallRedirects = new Map([
 ]);
 
 /**
- * Runs the program's `main` up to its first submission, which reaches no cluster.
- * No spout or bolt starts before the first run. Throws what `openProgram` throws, SL-JAR-FAILED if `main` fails,
- * SL-CHECK-CALLS, and SL-CHECK-JAVA if it submits no topology.
+ * Runs the program's `main` up to its first submission, which is intercepted. No spout or bolt starts before the first
+ * run. Throws what `openProgram` throws, SL-JAR-FAILED if `main` fails, SL-CHECK-CALLS, and SL-CHECK-JAVA if it submits
+ * no topology.
  */
 export async function openJavaRunner(context: JavaContext<BuildEvent>, options: JavaRunnerOptions): Promise<Runner> {
   const { runtime, labHome } = context;
@@ -101,7 +99,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
     const { code } = program;
     const overrides = Object.entries(options.conf ?? {}).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
     const servers = await startPrivateServers(scope, context, { program, folder: temporary.path }, options);
-    // The overlay needs ASM, which an old Storm lacks. The user is then asked before a file is written.
+    // The file overlay needs ASM, which old Storm versions lack. Without it, the user must confirm file writes.
     const hasOverlay = mayChangeFiles(code.calls) && (await findRewriter(program.toolchain)) !== null;
     const poolOptions = {
       runtime,
@@ -121,7 +119,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
     const pool = scope.use(await WorkerPool.open(poolOptions));
     const topology = await captureTopology(context, pool, program, options.signal);
     const { calls = [] } = options;
-    // The states of Trident can be judged without the calls that read them.
+    // A Trident topology needs no DRPC calls, because its states can be compared directly.
     if (calls.length > 0 || !topology.components.some(({ id }) => isBatchCoordinatorId(id)))
       assertCallsFit(
         calls,
@@ -138,7 +136,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
   });
 }
 
-/** What the runs get besides the topology. */
+/** The input of each run, other than the topology. */
 interface RunInput extends Pick<StartCommand, "calls" | "partitions"> {
   readonly topics: readonly TopicSummary[];
   readonly servers: PrivateServers;
@@ -156,7 +154,7 @@ async function createRunner(
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
   const reachesServers = outside.some((each) => each !== fileWrites && each !== childProcesses);
   const hasChildren = outside.includes(childProcesses);
-  // A sleep may protect a server from too many requests.
+  // Keep the sleeps if the program uses real servers, because they may be rate limits.
   const shortened = reachesServers ? null : await code.redirect(program.toolchain, sleeps);
   const shortenedJar = `${folder}/short-sleeps.jar`;
   if (shortened !== null) await runtime.fs.writeFile(shortenedJar, shortened);
@@ -167,7 +165,10 @@ async function createRunner(
   const isTrident = topology.isTransactional;
   const spouts = listSpouts(listUserComponents(topology));
   const input = new TridentInput();
-  /** Whether the spouts emit without a pause, by their numbers of tasks. A task may skip the share of another. */
+  /**
+   * Whether the spouts emit without gaps, by task counts, because a parallel task may idle while skipping others'
+   * input.
+   */
   const isSteady = new Map<string, boolean>();
   const flow = listUserComponents(topology).map(({ id }) => id);
   const traits = {
@@ -193,17 +194,17 @@ async function createRunner(
         takeProcess: () => pool.take({ jars, jvmOptions, isTrident }, kind),
         killWorker: (java) => ((kind === "warm" || hasChildren) && !signal.aborted ? pool.release(java) : java.kill()),
         explainFailure: (end) => {
-          // A reference that fails without the hidden files is only dropped.
+          // A reference run with hidden files is only an attempt, so its failure is not shown.
           const isTrial = scenario.seed === referenceSeed && scenario.hiddenFiles !== undefined;
           if (kind === "new" && !isTrial) showOutput(context, end.errors);
           return program.explain(end);
         },
       },
-      // Trident has its own order and pace.
+      // Trident controls the order and timing of its input itself.
       isTrident ? { ...scenario, input: "unchanged" } : scenario,
     );
     const record = await run.run(signal);
-    // Later runs have faults, or hide files on purpose.
+    // Report missing resources only for the first run, because later runs have faults or hide files on purpose.
     const need = runs === 1 && scenario.hiddenFiles === undefined ? pool.findUnmetNeed() : null;
     if (need !== null) context.onEvent({ type: "jarWarning", text: await program.describeNeed(need) });
     isSteady.set(key, isSteady.get(key) !== false && !(batches ?? run).hasPaused && !reachesServers);
@@ -225,7 +226,7 @@ async function createRunner(
   };
 }
 
-/** Returns what the program reaches outside its process, in the words of `listOutside`. */
+/** Returns the external systems that the program uses, as named by `listOutside`. */
 function listReached(
   code: ProgramCode,
   { components, conf }: Omit<CapturedTopology, "name">,
@@ -237,7 +238,7 @@ function listReached(
   );
 }
 
-/** Other options may name a port, or a collector that does not fit ours. */
+/** Passes on only some of the user's JVM options, because others may bind a port or select a conflicting collector. */
 function listWorkerOptions(conf: CapturedTopology["conf"]): string[] {
   const all = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
   return all.filter((option) => /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option));
@@ -269,7 +270,7 @@ function chooseProcessKind(
   outside: readonly string[],
 ): ProcessKind {
   if (runtime.processes.environment.STORM_LAB_NEW_PROCESSES === "1" || usesProcessState(code.calls)) return "new";
-  // A connection would outlive its worker. So does an open file, which only Windows then refuses to rename or remove.
+  // In a reused JVM, connections would outlive their worker. So would open files, which only Windows then locks.
   return outside.every((each) => each === childProcesses || (each === fileWrites && systemFeatures.hasPosixTools))
     ? "warm"
     : "new";
@@ -311,7 +312,7 @@ async function captureTopology(
   return topology;
 }
 
-/** What Java prints is shown only if it fails, since an error refers to it. */
+/** Shows the JVM's output. Used only on failure, because the error message refers to it. */
 function showOutput({ onEvent }: JavaContext<BuildEvent>, text: string): void {
   for (const line of text.split("\n").slice(0, -1).slice(-outputLinesMax))
     onEvent({ type: "output", stream: "stderr", line: escapeControls(line.replaceAll("\t", "    ")) });

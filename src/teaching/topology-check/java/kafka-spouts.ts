@@ -1,7 +1,4 @@
-/**
- * Reads the topics of a Java topology's spouts for Kafka.
- * The agent gives the records to the spouts that take their place.
- */
+/** Reads the topics of a Java topology's Kafka spouts. The agent feeds the records to replacement spouts. */
 import { findRootCause } from "../../../extensions/connectors/index.ts";
 import { type Payload, toBytes } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout } from "../../../runtime/index.ts";

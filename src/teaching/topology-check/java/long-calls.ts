@@ -1,17 +1,17 @@
-/** Decides whether a long call of the user's code is its own fault, or that of a busy machine. This code is pure. */
+/** Decides whether a slow call is caused by the user's code or by a busy machine. */
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { lateRunError } from "../errors.ts";
 import { longCallError } from "./errors.ts";
 import type { TaskStatus } from "./messages.ts";
 
-/** One call of `execute` may use this much processor time. */
+/** The CPU time limit for one call of `execute`. */
 const executeCpuMsMax = 20_000;
-/** A call that still waits after this time explains why its run has not ended. */
+/** A call that is blocked for this long is reported as the reason why the run timed out. */
 const waitingMsMax = 100_000;
-/** The time for `cleanup` or `close` of a task, in which it waits or computes. */
+/** The time that a task's `cleanup` or `close` may spend blocked or computing. */
 const closeMsMax = 15_000;
 
-/** Throws SL-CHECK-STOPPED if a bolt computes without end. */
+/** Throws SL-CHECK-STOPPED if a bolt is in an infinite loop. */
 export function refuseEndlessLoop(tasks: readonly TaskStatus[]): void {
   for (const { component, isSpout, longCall } of tasks)
     if (!isSpout && longCall?.isWorking === true && longCall.cpuMs >= executeCpuMsMax)
@@ -26,7 +26,7 @@ export function explainLateRun(tasks: readonly TaskStatus[]): StormLabError {
   return lateRunError();
 }
 
-/** Returns false while more time may let the task close, and so deliver its result. */
+/** Returns false while the task may still close, and so write its result, if given more time. */
 export function hasClosedOrHangs({ isClosed, isBlocked, longCall }: TaskStatus): boolean {
   if (isClosed || isBlocked) return true;
   return longCall != null && (longCall.isWaiting ? longCall.elapsedMs : longCall.cpuMs) >= closeMsMax;

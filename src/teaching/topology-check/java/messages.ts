@@ -1,4 +1,4 @@
-/** What storm-lab and the Java package `stormlab.check` tell each other. */
+/** The protocol between storm-lab and the Java package `stormlab.check`. */
 import type { ResultObject } from "../../../storm/results/values.ts";
 import type { RecordedPartition, TopicSource } from "../kafka/topic-recorder.ts";
 import type { limits } from "../limits.ts";
@@ -6,19 +6,19 @@ import type { ComponentNode, DrpcCall, Fault, RunRecord, Scenario, TaskEvent } f
 
 /** The methods of CheckWorker.java and CommandLoop.java. */
 export interface CheckWorker {
-  /** Comes first, and again after each `kill`. */
+  /** Starts a worker. Must be the first call, and the first after each `kill`. */
   start(command: StartCommand): void;
-  /** Asks for `onStatus`. */
+  /** Requests an `onStatus` event. */
   probe(): void;
-  /** Passes on a tuple of another worker. */
+  /** Delivers a tuple from another worker. */
   deliver(task: number, base64: string): void;
-  /** Takes a command that has no argument. */
+  /** Executes a command that has no argument. */
   execute(command: Command): void;
   closeWindows(component: string): void;
   allowBatches(lastTxid: number): void;
-  /** The spout emits copies of these messages. */
+  /** Makes the spout emit duplicates of these messages. */
   replay(task: number, indexes: readonly number[]): void;
-  /** Ends the worker and its child processes. It returns only in a warm process, if nothing of the worker is left. */
+  /** Stops the worker and its child processes. Returns only in a reusable (warm) JVM, after a complete clean-up. */
   kill(): void;
 }
 
@@ -36,20 +36,20 @@ export interface CheckListener {
   onTuple(worker: number, task: number, base64: string): void;
   /** See `StateMessage`. */
   onState(task: number, id: string, isAsked: boolean, values: ResultObject): void;
-  /** A text of RunStore.java. Null removes it. */
+  /** Stores an entry of RunStore.java. Null removes the entry. */
   onPut(key: string, text: string | null): void;
-  /** A tuple of Storm's own spout has failed. */
+  /** A tuple of one of Storm's internal spouts failed. */
   onCheckpointFail(): void;
-  /** `fault` is a position in the scenario's list. */
+  /** A fault was triggered. `fault` is its index in the scenario. */
   onStruck(fault: number): void;
-  /** The worker has stopped between two steps, and waits for its kill. */
+  /** The worker has stopped between two steps, and is waiting to be killed. */
   onDying(cause: DeathCause): void;
 }
 
 /** A fault of the scenario, or an exception of the user's code. */
 export type DeathCause = { readonly fault: number } | { readonly task: number; readonly trace: string };
 
-/** What a worker is to do. Scenario.java reads it. */
+/** A worker's instructions for one run. Scenario.java parses them. */
 export interface StartCommand
   extends Pick<Scenario, "placement" | "input" | "tuplesMax" | "omissions" | "recordedInput"> {
   /** The topology's name. */
@@ -57,45 +57,45 @@ export interface StartCommand
   /** The number of this worker, from 0. */
   readonly worker: number;
   readonly workers: number;
-  /** A fault that has struck already is null. */
+  /** The scenario's faults, with null for those already triggered. */
   readonly faults: readonly (Fault | null)[];
-  /** Those that are not over yet, with the pauses of a slow input. */
+  /** The remaining pauses, including those of a slow input. */
   readonly pauses: Scenario["pauses"];
   readonly isReference: boolean;
-  /** The folder of the run's overlay of files. */
+  /** The folder of the run's file overlay. */
   readonly overlay: string;
   readonly limits: typeof limits;
-  /** What these classes log in a bolt counts as printed. */
+  /** The user's classes. Their log output within a bolt is treated as printed output. */
   readonly ownClasses: readonly string[];
   readonly calls: readonly DrpcCall[];
-  /** False means that the code cannot notice how much time passes. */
+  /** False if the code never reads the clock. */
   readonly readsClock: boolean;
   readonly reachesOutside: boolean;
-  /** The texts of RunStore.java. */
+  /** The key-value contents of RunStore.java. */
   readonly store: Readonly<Record<string, string>>;
-  /** What each spout for Kafka reads, by its component's id. Keys and values are in base64. */
+  /** The records for each Kafka spout, by component id. Keys and values are in base64. */
   readonly partitions: Readonly<Record<string, readonly RecordedPartition[]>>;
   /** Only for Trident: the last batch that may begin, and whether the calls have begun. */
   readonly trident?: { readonly lastTxid: number; readonly isCalling: boolean } | undefined;
 }
 
 /**
- * What a running worker can be told.
+ * The commands for a running worker.
  *
- * - `tick`: each bolt that has asked for tick tuples gets one now.
- * - `expire`: all pending tuples time out. `expire-internal`: only those of Storm's own spouts.
- * - `release`: go on with the tuples of a reversed input, or with those that a fault has delayed.
- * - `resume`: the next pause is over.
- * - `advance-watermarks`: as Storm's timer does.
- *   `advance-time`: besides, the time of a whole window passes for windows by arrival.
- * - `close-windows COMPONENT`: the input of this bolt has ended.
- * - `stop`: the spouts emit nothing more.
- * - `close`: take the last snapshots, and call `cleanup` and `close`.
- * - `allow TXID`: Trident may begin the batches up to this one. `call`: its DRPC streams get their calls.
+ * - `tick`: send a tick tuple to each bolt that has requested ticks.
+ * - `expire`: time out all pending tuples. `expire-internal`: only those of Storm's internal spouts.
+ * - `release`: send the held tuples of a reversed input, or those that a fault delayed.
+ * - `resume`: end the next pause.
+ * - `advance-watermarks`: advance the watermarks, as Storm's timer does.
+ * - `advance-time`: also advance processing-time windows by a whole window length.
+ * - `close-windows COMPONENT`: signal the end of this bolt's input.
+ * - `stop`: stop the spouts.
+ * - `close`: take the final snapshots, and call `cleanup` and `close`.
+ * - `allow TXID`: let Trident start batches up to this one. `call`: send the calls to its DRPC streams.
  */
 export type Command = IdleCommand | "resume" | "close" | `allow ${number}` | "call";
 
-/** The commands that follow from the states of the tasks alone. */
+/** The commands that are chosen for an idle run, based only on the tasks' status. */
 export type IdleCommand =
   | "tick"
   | "expire"
@@ -106,7 +106,7 @@ export type IdleCommand =
   | `close-windows ${string}`
   | "stop";
 
-/** What the user's `main` has submitted. */
+/** The topology that the user's `main` submitted. */
 export interface CapturedTopology {
   readonly name: string;
   readonly components: readonly CapturedComponent[];
@@ -117,50 +117,47 @@ export interface CapturedComponent extends ComponentNode {
   /** Only for a DRPCSpout. */
   readonly functionName?: string;
   readonly trident: TridentOutline | null;
-  /**
-   * `unknown`: the component runs one of Storm's spouts for Kafka, but a check cannot take its place.
-   * Null means that it runs none.
-   */
+  /** The component's Kafka source, or null. `unknown` means a Kafka spout that the check cannot replace. */
   readonly kafka: KafkaOutline | "unknown" | null;
 }
 
-/** Where a spout for Kafka reads. */
+/** The brokers and topics of a Kafka spout. */
 export interface KafkaOutline extends Pick<TopicSource, "topics" | "isolationLevel"> {
-  /** The addresses of brokers, or the ZooKeeper and the path in it that has them. */
+  /** The broker addresses, or the ZooKeeper servers and path where they are registered. */
   readonly brokers: string | { readonly servers: string; readonly path: string };
 }
 
-/** The parts of the user's code that a component of Trident runs. */
+/** The user code that a Trident component runs. */
 export interface TridentOutline {
   /** Only for a source: the name of its stream, or of its DRPC function. */
   readonly stream?: string;
   /** True for Storm's FixedBatchSpout. */
   readonly isFixed?: boolean;
   readonly operations: readonly {
-    /** Null means that the operation is one of Storm. */
+    /** Null for one of Storm's built-in operations. */
     readonly className: string | null;
     readonly isFilter: boolean;
     readonly fields: readonly string[];
-    /** The id of the state that it writes. Storm counts them from `state1`, in the order of the user's calls. */
+    /** The id of the state that the operation writes. Storm numbers states from `state1`, in declaration order. */
     readonly state: string | null;
   }[];
 }
 
-/** What a state of Trident holds in one task, at the end of a run. */
+/** The contents of a Trident state in one task, at the end of a run. */
 export interface StateMessage {
   readonly task: number;
   readonly id: string;
-  /** True means that the state has answered with these values. False means that they are its fields. */
+  /** True if the values were queried from the state; false if they were read from its fields. */
   readonly isAsked: boolean;
   readonly values: ResultObject;
 }
 
 export interface WorkerStatus {
-  /** Grows with all that the worker does. */
+  /** A counter that increases with any activity in the worker. */
   readonly activity: number;
   /**
-   * True means that since the last activity, each executor has found its queue empty, and all tuples for
-   * other workers have left.
+   * True means that since the last activity, each executor has found its queue empty, and all tuples for other workers
+   * were sent.
    */
   readonly isIdle: boolean;
   readonly tasks: readonly TaskStatus[];
@@ -170,13 +167,14 @@ export interface TaskStatus {
   readonly id: number;
   readonly component: string;
   readonly isSpout: boolean;
-  /** True means that Storm has added the component, as it does the spout of checkpoints. */
+  /** True for a component that Storm added, such as the checkpoint spout. */
   readonly isInternal: boolean;
   /**
-   * The tracked tuples that a spout has emitted or a bolt has executed, and that were neither acked nor failed there.
+   * The number of tracked tuples that this task emitted (spout) or executed (bolt) and that are not yet acked or
+   * failed.
    */
   readonly pending: number;
-  /** The tuples of a reversed input that wait for its end, or those that a fault has delayed. */
+  /** The number of tuples held back to reverse the input, or delayed by a fault. */
   readonly held: number;
   /** True means that the task has started a thread, so it may act at any time. */
   readonly hasThreads: boolean;
@@ -189,16 +187,13 @@ export interface TaskStatus {
   readonly isLimited?: boolean;
   /** True means that a tuple has failed, and the spout has not emitted it again. */
   readonly awaitsReplay?: boolean;
-  /**
-   * True means that the spout has emitted after a call of `nextTuple` without a tuple, although no ack
-   * or fail came between.
-   */
+  /** True if the spout emitted after an empty `nextTuple` call, with no ack or fail in between. */
   readonly hasPaused?: boolean;
   /** True means that the spout's next message waits for the end of a pause. */
   readonly isAtPause?: boolean;
   /** True means that the spout has reached `topology.max.spout.pending`, so Storm does not ask it for more. */
   readonly isThrottled?: boolean;
-  /** True means that the spout has been asked a thousand times in vain since its last emit, ack or fail. */
+  /** True if a thousand `nextTuple` calls emitted nothing since the spout's last emit, ack or fail. */
   readonly isExhausted?: boolean;
   /** Only for a windowed bolt: the tuples in its open windows. */
   readonly inWindows?: number;
@@ -210,9 +205,9 @@ export interface TaskStatus {
 export interface LongCall {
   /** The innermost line of the user's own classes; empty if there is none. */
   readonly frame: string;
-  /** True for `nextTuple` and `execute`. */
+  /** True if the call is `nextTuple` or `execute`. */
   readonly isWorking: boolean;
-  /** True means that the thread does not want the processor now. */
+  /** True if the thread is blocked rather than runnable. */
   readonly isWaiting: boolean;
   readonly elapsedMs: number;
   readonly cpuMs: number;

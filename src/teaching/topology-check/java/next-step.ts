@@ -1,6 +1,6 @@
 /**
- * Decides what happens when no worker of a run has anything to do.
- * Only this lets tuples time out and windows by time close, so the speed of the machine never does. This code is pure.
+ * Decides the next step when all workers of a run are idle. Tuple timeouts and time windows are triggered only here, so
+ * that they do not depend on the machine's speed.
  */
 
 import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
@@ -8,15 +8,15 @@ import type { IdleCommand, TaskStatus } from "./messages.ts";
 
 export interface IdleRun {
   readonly tasks: readonly TaskStatus[];
-  /** The ids of the user's components, each after those that feed it. */
+  /** The ids of the user's components, in topological order. */
   readonly flow: readonly string[];
-  /** True means that the scenario has faults, copies or omissions. */
+  /** True means that the scenario has faults, duplicates or omitted messages. */
   readonly isDisturbed: boolean;
   /** True means that time passes at each pause. */
   readonly isSlow: boolean;
   /** True means that an earlier run has shown that the spouts emit without a pause. */
   readonly hasSteadySpouts: boolean;
-  /** False means that the code cannot notice how much time passes. */
+  /** False if the code never reads the clock. */
   readonly readsClock: boolean;
   /** The time since the last event of a spout. */
   readonly silentMs: number;
@@ -24,29 +24,28 @@ export interface IdleRun {
   readonly waitedMs: number;
   /** The time since any task has done anything. */
   readonly idleMs: number;
-  /** The topology's own time limit for a tuple. */
+  /** The topology's configured message timeout. */
   readonly messageTimeoutMs: number;
-  /** The commands since a spout's last emit, a release, or a death. */
+  /** The commands sent since the last spout emit, release or crash. */
   readonly sent: readonly IdleCommand[];
-  /** True means that the tuples that a bolt holds back for a fault have timed out. */
+  /** True if the tuples that a fault delayed have timed out. */
   readonly hasExpiredHeld: boolean;
 }
 
 /** `rest`: the run is at rest at a pause. */
 export type NextStep = IdleCommand | "wait" | "rest" | "complete" | "unfinished";
 
-/** A spout has ended after so long a silence. The long one is for a spout that may pause, or replay later. */
+/** The idle time after which a spout counts as finished. `long` is for a spout that may pause or replay later. */
 const silenceMs = { short: 150, long: 2000 } as const;
 /**
- * A bolt's own threads get so long to act after the last activity, and so long after the spouts'
- * end if they never rest.
+ * The time allowed for a bolt's own threads: `idle` after the last activity, and at most `max` after the spouts finish.
  */
 const threadsMs = { idle: 1500, max: 10_000 } as const;
-/** Threads, ticks and checkpoints get so long before a pause ends or windows close. Nothing times out from that. */
-const settleMs = 3000;
 /**
- * A checkpoint comes each second. So it needs no more time than this, even if a long window needs a timeout of hours.
+ * The time allowed for threads, ticks and checkpoints before a pause ends or windows close. No tuple times out in it.
  */
+const settleMs = 3000;
+/** The maximum wait for a checkpoint. One starts every second, even if a long window needs a timeout of hours. */
 const checkpointsMsMax = 30_000;
 const slowPauseMs = 600;
 
@@ -58,7 +57,7 @@ export function chooseNextStep(run: IdleRun): NextStep {
   if (sent.includes("stop")) return sent.includes("expire") ? "unfinished" : "expire";
   if (bolts.some(({ held }) => held > 0))
     return run.hasExpiredHeld ? "release" : (advanceWindows(run, "advance-time") ?? "expire");
-  // A checkpoint or a batch that a fault has lost keeps all later ones back.
+  // A checkpoint or batch that a fault dropped blocks all later ones.
   const isCheckpointLost = tasks.some(({ isSpout, isInternal, pending }) => isSpout && isInternal && pending > 0);
   if (isCheckpointLost && run.idleMs >= silenceMs.short) return "expire-internal";
   const checkpointWaitMs = Math.min(run.messageTimeoutMs, checkpointsMsMax);
@@ -99,7 +98,9 @@ function dependsOnTime({ readsClock, tasks }: IdleRun): boolean {
   return readsClock || tasks.some(({ hasThreads, hasTicks }) => hasThreads || hasTicks);
 }
 
-/** All pending tuples time out together. So a lost one waits for the end of the input while bolts hold others. */
+/**
+ * Chooses the step at a pause. It does not expire a lost tuple while bolts hold others, because all expire together.
+ */
 function chooseAtPause(run: IdleRun, isPending: boolean): NextStep {
   const advance = advanceWindows(run, run.isSlow ? "advance-time" : "advance-watermarks");
   if (advance !== null) return advance;
@@ -108,13 +109,11 @@ function chooseAtPause(run: IdleRun, isPending: boolean): NextStep {
   return run.isSlow && dependsOnTime(run) && run.silentMs < slowPauseMs ? "wait" : "rest";
 }
 
-/**
- * Returns null if no window is left to close. The input of a throttled spout has not ended, so only time can help it.
- */
+/** Returns null if no window is open. A throttled spout still has input, so only advancing time can unblock it. */
 function chooseForWindows(run: IdleRun): NextStep | null {
   if (run.tasks.some(({ isThrottled, isInternal }) => isThrottled && !isInternal))
     return advanceWindows(run, "advance-time");
-  // A bolt may fill a window anew at each tick, for ever. Such tuples are not tracked.
+  // Close a bolt's windows again only for tracked tuples, because untracked ones may refill them at every tick.
   const open = run.tasks.filter(
     ({ component, inWindows = 0, pending }) =>
       inWindows > 0 && (pending > 0 || !run.sent.includes(`close-windows ${component}`)),
@@ -123,7 +122,7 @@ function chooseForWindows(run: IdleRun): NextStep | null {
   return first === undefined ? null : `close-windows ${first}`;
 }
 
-/** Returns null if that has been done. Each time may move results one windowed bolt further. */
+/** Returns the command, or null once it was sent often enough. Each one may move results through one windowed bolt. */
 function advanceWindows({ tasks, sent }: IdleRun, command: "advance-time" | "advance-watermarks"): NextStep | null {
   const windowed = tasks.filter(({ inWindows }) => inWindows !== undefined);
   const bolts = new Set(windowed.map(({ component }) => component)).size;

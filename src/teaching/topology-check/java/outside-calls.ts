@@ -1,7 +1,4 @@
-/**
- * Tells from the calls in a Java program what it reaches outside its process. Reading a file is not among that.
- * This code is pure.
- */
+/** Infers from a Java program's method calls which external systems it uses. Reading files does not count. */
 import type { ProgramCode } from "../../../java/index.ts";
 import type { CapturedComponent } from "./messages.ts";
 
@@ -14,8 +11,8 @@ export const redis = "Redis";
 const kafkaSpouts = /^(org\/apache\/)?storm\/kafka\/(spout\/)?(KafkaSpout|trident\/\w*Spout(Opaque|Transactional)?)$/;
 
 /**
- * The code of these classes does not count.
- * The agent takes the place of the spouts, and Jedis, JDBC drivers and pools are known by the calls to them.
+ * The classes that are not scanned: spouts that the agent replaces, and Jedis, JDBC drivers and pools, which are
+ * detected by the calls to them.
  */
 export const skippedClasses = new RegExp(
   `${kafkaSpouts.source}|^(redis/clients|com/(mysql|zaxxer|mchange|alibaba/druid)|org/mariadb)/`,
@@ -38,10 +35,7 @@ export function usesOnlyJedis(calls: ProgramCode["calls"]): boolean {
   );
 }
 
-/**
- * Returns true if one of Storm's spouts for Kafka would run as it is.
- * That includes one that a spout of the user has inside.
- */
+/** Returns true if a Kafka spout would run without being replaced, including one wrapped in a user's spout. */
 export function reachesKafka(
   calls: ProgramCode["calls"],
   components: readonly Pick<CapturedComponent, "kafka">[],
@@ -52,12 +46,12 @@ export function reachesKafka(
   );
 }
 
-/** Returns true if one of these words of `listOutside` is a place for results. */
+/** Returns true if one of these systems from `listOutside` can store results. */
 export function hasDatabase(outside: readonly string[]): boolean {
   return outside.some((each) => [jdbc, redis, "Hadoop", "MongoDB"].includes(each));
 }
 
-/** Returns true if the program collects statements, which a short input may never make it send. */
+/** Returns true if the program batches JDBC statements, which a short input may never flush. */
 export function usesJdbcBatches({ own }: ProgramCode["calls"]): boolean {
   return [...own].some((call) => /^java\/sql\/\w*Statement\.addBatch/.test(call));
 }
@@ -66,7 +60,7 @@ function listOwners({ own }: ProgramCode["calls"]): string[] {
   return [...own].map((call) => call.slice(0, call.indexOf(".")));
 }
 
-/** Libraries have many branches that a program never takes. So only the strong signs count there. */
+/** The calls that clearly indicate external access. Only these count in libraries, which contain much unused code. */
 const strongSigns: Readonly<Record<string, RegExp>> = {
   "java.net":
     /^javax?\/(net\/\w*Socket\.<init>|net\/.*\.createSocket|nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
@@ -78,7 +72,7 @@ const ownSigns: Readonly<Record<string, RegExp>> = {
   "java.net": /^(java\/net\/(URL\.open|http\/)|org\/apache\/(http|hc)\/|okhttp3\/)/,
   [jdbc]: /^(java\/sql\/(Connection|\w*Statement)\.|org\/apache\/storm\/jdbc\/|org\/springframework\/jdbc\/)/,
   [redis]: /^(redis\/clients|io\/lettuce|org\/redisson|org\/apache\/storm\/redis)\//,
-  // reachesKafka looks at Storm's own spouts.
+  // Storm's own Kafka spouts are handled by `reachesKafka`.
   [kafka]:
     /^((org\/apache\/)?(storm\/)?kafka)\/.*(Producer|Consumer|Connector|Admin(Client|Utils)?|KafkaBolt|KafkaState\w*)\./,
   Hadoop: /^org\/apache\/(hadoop|storm\/(hdfs|hbase|hive))\//,
@@ -99,7 +93,7 @@ const ownSigns: Readonly<Record<string, RegExp>> = {
   ),
 };
 
-/** These calls may change a file, too. So may each library that is given one. */
+/** Calls that may also modify a file, including any library call that takes one. */
 const weakFileSigns = [
   /^java\/io\/(RandomAccessFile\.<init>|File\.(mkdir|set|createTemp))/,
   /^java\/nio\/(file\/(Files\.(create|set|newByteChannel)|FileSystems\.new)|channels\/\w*FileChannel\.open)/,
@@ -114,7 +108,7 @@ export function mayChangeFiles({ own, libraries }: ProgramCode["calls"]): boolea
   );
 }
 
-/** Returns a few words for each thing. `conf`: the topology's, since Storm opens a store for states by itself. */
+/** Returns a short name for each external system. The topology's `conf` may configure an external state store. */
 export function listOutside(
   { own, libraries }: ProgramCode["calls"],
   conf: Readonly<Record<string, unknown>>,

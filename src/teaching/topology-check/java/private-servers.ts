@@ -38,26 +38,26 @@ import {
 import { toMysqlContent, toRedisContent } from "./stored-content.ts";
 
 export interface ServerOptions extends Pick<JarOptions, "workingFolder"> {
-  /** Ends the wait for the servers, and for the program's `main`. */
+  /** Cancels the wait for the servers, and for the program's `main`. */
   readonly signal: AbortSignal;
-  /** The services that the user has named. Those that the code shows are added. Default: none. */
+  /** The services that the user requested, in addition to those detected in the code. Default: none. */
   readonly services?: readonly Service[];
   /** A program with services may connect to these other machines. Default: none. */
   readonly allowedHosts?: readonly string[];
-  /** The paths of the files that make MySQL's tables. Default: those of the project. */
+  /** The SQL files that create the MySQL tables. Default: the project's SQL files. */
   readonly sqlFiles?: readonly string[] | undefined;
 }
 
 export interface PrivateServers {
-  /** By their names in `RunRecord.stored`. */
+  /** The servers, keyed by their names in `RunRecord.stored`. */
   readonly byName: Map<string, PrivateRedis | PrivateMysql>;
-  /** The words of `listOutside` that are no longer true. */
+  /** The external systems from `listOutside` that these servers replace. */
   readonly replaced: string[];
-  /** The changed copies of Jedis. They stand before the user's jars. */
+  /** Instrumented copies of Jedis, which precede the user's jars on the class path. */
   readonly jars: string[];
-  /** The changed copies of the JDBC drivers. Java registers a driver once, so the workers of a process share them. */
+  /** Instrumented copies of the JDBC drivers. Java registers a driver once, so the workers of a process share them. */
   readonly sharedJars: string[];
-  /** The names of the servers whose client the check cannot observe. Their content is no result. */
+  /** The servers whose client cannot be instrumented. Their contents are not treated as a result. */
   readonly unobserved: string[];
   readonly mapping: Mapping;
   readonly notes: Text[];
@@ -67,10 +67,13 @@ const mysql = "MySQL";
 
 const driverFiles =
   /^(com\/mysql\/|org\/(mariadb|gjt)\/|META-INF\/services\/org\.mariadb\.|(mariadb|driver|deprecated)\.properties)/;
-/** Druid's drivers only wrap another one. */
+/** The supported JDBC drivers. Druid is included because it only wraps another driver. */
 const knownDrivers = /^(com\.mysql|org\.mariadb|com\.alibaba\.druid)\./;
 
-/** The servers end with `scope`. `folder` exists. Throws SL-SERVICE-MISSING, SL-SERVICE-START and SL-SERVICE-SQL. */
+/**
+ * The servers stop when `scope` is disposed. `folder` must exist. Throws SL-SERVICE-MISSING, SL-SERVICE-START and
+ * SL-SERVICE-SQL.
+ */
 export async function startPrivateServers(
   scope: Scope,
   context: JavaContext<BuildEvent>,
@@ -99,7 +102,7 @@ export async function startPrivateServers(
   };
   const usesRedis = needed.includes("redis") || listOutside(code.calls, {}).includes(redis);
   const needsRedis = (usesRedis || services.includes("redis")) && !usesRedisCluster(code.calls);
-  // The agent needs ASM, which an old Storm lacks.
+  // The agent needs ASM, which old Storm versions lack.
   if (needsRedis && (await findRewriter(toolchain)) !== null) {
     await installMissingServers(context, ["redis"], signal);
     servers.byName.set(redis, await PrivateRedis.start(runtime, scope, folder, signal));
@@ -127,7 +130,7 @@ function mapServers(
   { services = [], allowedHosts = [] }: ServerOptions,
 ): Mapping {
   const privatePorts = Object.fromEntries([...byName].map(([name, { port }]) => [name.toLowerCase(), port]));
-  // Storm's spouts for Kafka are replaced, so only the program's own clients need the broker.
+  // Storm's Kafka spouts are replaced, so only the program's own clients need the broker.
   const needsBroker = services.includes("kafka") && listOutside(code.calls, {}).includes(kafka);
   return {
     services: allServices.filter((each) => each in privatePorts || (each === "kafka" && needsBroker)),
@@ -137,7 +140,10 @@ function mapServers(
   };
 }
 
-/** Call it after a run. `outside`: what the code still reaches. `isResult` selects keys, tables and columns. */
+/**
+ * Reads the servers after a run. `outside` lists the remaining external systems. `isResult` filters keys, tables and
+ * columns.
+ */
 export async function readServers(
   { byName, unobserved }: PrivateServers,
   { events }: RunRecord,
@@ -157,7 +163,7 @@ export async function readServers(
   return { stored, databases: byName.size > 0 ? "read" : undefined };
 }
 
-/** Of a project's own files, those that make tables come before those that fill them. */
+/** Finds the SQL files to load. A project's files that create tables are sorted before those that insert data. */
 async function findSqlFiles(runtime: Runtime, { sqlFiles = [], workingFolder }: ServerOptions): Promise<SqlFile[]> {
   if (sqlFiles.length > 0 || workingFolder == null) return readSqlFiles(runtime, sqlFiles);
   const paths = (await listSqlFiles(runtime, workingFolder)).map((path) => relative(".", path));

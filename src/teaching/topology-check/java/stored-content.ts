@@ -1,11 +1,10 @@
-/** Turns what Redis and MySQL hold into a result. This code is pure. */
+/** Converts the contents of Redis and MySQL into a result. */
 import type { StoredColumn, StoredTable, StoredTables } from "../../../services/tables/index.ts";
 import type { ResultObject, ResultValue } from "../../../storm/results/values.ts";
 import { toRedisValue } from "../redis-value.ts";
 
 /**
- * A key outside of the first database has that database's number in its name. A member of a set has the value true.
- * Null means that not all was read.
+ * Keys outside database 0 include the database number, and set members map to true. Returns null for a truncated read.
  */
 export function toRedisContent(read: StoredTables): ResultObject | null {
   if (!isWhole(read)) return null;
@@ -15,8 +14,8 @@ export function toRedisContent(read: StoredTables): ResultObject | null {
 }
 
 /**
- * A table has its rows by their primary key, or else as a list. Ids from AUTO_INCREMENT are left out, since they depend
- * on the order, and each failed insert takes one. Null means that not all was read.
+ * Rows are keyed by primary key, or else listed. AUTO_INCREMENT ids are omitted, because they depend on the order and
+ * on failed inserts. Returns null for a truncated read.
  */
 export function toMysqlContent(read: StoredTables, isWanted: (column: string) => boolean): ResultObject | null {
   if (!isWhole(read)) return null;

@@ -1,4 +1,4 @@
-/** Trident begins batches for ever. This decides where a run ends. This code is pure. */
+/** Decides when a Trident run ends, because Trident itself keeps starting batches forever. */
 import { referenceSeed, type Scenario, type TaskEvent } from "../runner.ts";
 import type { Command, StartCommand } from "./messages.ts";
 
@@ -6,16 +6,13 @@ interface BatchLimits {
   /** No further batch is allowed once the spouts have emitted more tuples than this. */
   readonly tuplesMax: number;
   readonly txidMax: number;
-  /** True means that a spout may have tuples again after a silence. */
+  /** True if a spout may emit again after being idle. */
   readonly mayPause: boolean;
 }
 
-/** The input has ended after so many empty batches in a row. */
+/** The number of consecutive empty batches that marks the end of the input. */
 const emptyBatches = 4;
-/**
- * Several tasks and restarts may read an input again, so a later run may have this many times the
- * tuples of the reference.
- */
+/** The maximum input as a multiple of the reference run's, because parallel tasks and restarts may reread it. */
 const readsMax = 20;
 
 /** Ends an endless input at the same batch in all runs of a check. */
@@ -37,11 +34,11 @@ export class TridentInput {
 export class TridentBatches {
   /** The last batch that may begin. */
   lastTxid = emptyBatches;
-  /** True means that the input goes on behind `lastTxid`. */
+  /** True if there is more input after `lastTxid`. */
   isLimited = false;
-  /** True means that a spout has emitted after a silence. */
+  /** True if a spout resumed emitting after being idle. */
   hasPaused = false;
-  /** The tuples of all first attempts. */
+  /** The number of tuples in the first attempts of all batches. */
   tuples = 0;
   readonly #limits: BatchLimits;
   #isAskedAgain = false;
@@ -55,7 +52,7 @@ export class TridentBatches {
     return { lastTxid: this.lastTxid, isCalling: this.#isCalling };
   }
 
-  /** Takes an event of a spout. Returns the command for all workers, if there is one. */
+  /** Handles a spout event. Returns a command to send to all workers, or null. */
   add({ kind, batch }: TaskEvent): Command | null {
     if (kind !== "emit" || batch === undefined) return null;
     this.hasPaused ||= this.#isAskedAgain;
@@ -65,13 +62,13 @@ export class TridentBatches {
     return this.#allow(batch.txid + emptyBatches);
   }
 
-  /** A spout that starts again may emit again, so it gets further batches. */
+  /** Allows more batches, because a restarted spout may emit again. */
   restart(): Command | null {
     this.#isAskedAgain = false;
     return this.#allow(this.lastTxid + emptyBatches);
   }
 
-  /** Call it at rest, after the spouts' silence. Returns null if the input has ended. */
+  /** Call when the run is at rest and the spouts are idle. Returns null if the input has ended. */
   askAgain(): Command | null {
     if (this.#isAskedAgain || !this.#limits.mayPause) return null;
     this.#isAskedAgain = true;

@@ -1,11 +1,11 @@
-/** Finds the lines of the user's code that the components of Trident run. This code is pure. */
+/** Maps Trident components to lines of the user's source code. */
 import type { LocatedCall } from "../../../java/index.ts";
 import type { ComponentNode } from "../runner.ts";
 import type { TridentOutline } from "./messages.ts";
 
 type Operation = TridentOutline["operations"][number];
 
-/** A bolt has the line of its state, or else of its first class, or else of its last field. */
+/** A bolt is located at the source line of its state, else of its first class, else of its last field. */
 export function locateTridentComponent(
   { stream, operations }: TridentOutline,
   calls: readonly LocatedCall[],

@@ -1,12 +1,12 @@
-/** Makes the states of Trident a part of a run's record. This code is pure. */
+/** Adds the contents of Trident states to a run's record. */
 import { isObject, type ResultObject, type ResultValue } from "../../../storm/results/values.ts";
 import { nameState, type RunRecord, type TaskEvent } from "../runner.ts";
 import type { StateMessage } from "./messages.ts";
 
-/** A state keeps such fields only to recognize a replay, or for the batch under way. */
+/** Matches the state fields that only serve to detect a replay or to track the current batch. */
 const bookkeepingField = /txid|txn|^tx|Tx|[bB]atch|[pP]rev|[pP]ending|[bB]uffer|[sS]taged|[aA]pplied/;
 
-/** `reachesServers`: a state's fields may then be only a cache. So may those of a bolt that writes files. */
+/** A state's fields may be only a cache if the program uses servers (`reachesServers`) or the bolt writes files. */
 export function addStates(record: RunRecord, messages: readonly StateMessage[], reachesServers: boolean): RunRecord {
   const getComponent = (task: number) => record.tasks.find(({ id }) => id === task)?.component ?? "";
   const isCommit = (event: TaskEvent): event is TaskEvent & { kind: "write" } =>
@@ -57,7 +57,9 @@ function isEmpty(value: ResultValue): boolean {
   return Array.isArray(value) ? value.length === 0 : isObject(value) && Object.values(value).every(isEmpty);
 }
 
-/** Numbers are not added up: a query asks only one task for a key, and several tasks may share one database. */
+/**
+ * Merges two tasks' states without summing, because a query reads a key from one task, and tasks may share a database.
+ */
 function unite(first: ResultValue | undefined, second: ResultValue): ResultValue {
   if (Array.isArray(first) && Array.isArray(second)) return [...first, ...second];
   if (first === undefined || !isObject(first) || !isObject(second)) return second;

@@ -1,12 +1,9 @@
-/**
- * Decides which runs of a check get warm Java processes, and which waits it can skip. docs/design/check.md says why.
- * This code is pure.
- */
+/** Decides which runs of a check can reuse (warm) JVMs, and which waits it can skip. See docs/design/check.md. */
 import type { ProgramCode } from "../../../java/index.ts";
 import type { RunRecord } from "../runner.ts";
 import type { ProcessKind } from "./worker-pool.ts";
 
-/** A new class loader does not undo these calls, or they would not find the user's jars in it. */
+/** Calls that prevent JVM reuse: a new class loader does not undo them, or they would not find the user's jars. */
 const processWideCalls = [
   /^java\/lang\/(System\.(set|clearProperty|getProperties|load)|Runtime\.(load|exec)|ProcessBuilder|ClassLoader\.getSystem)/,
   /^org\/apache\/storm\/.*ShellSpout\./,
@@ -28,15 +25,15 @@ export function usesProcessState({ own }: ProgramCode["calls"]): boolean {
   return hasCall([...own], processWideCalls);
 }
 
-/** Returns true if the program or one of its libraries may notice how much time passes. */
+/** Returns true if the program or one of its libraries may read the clock. */
 export function readsClock({ own, libraries }: ProgramCode["calls"]): boolean {
   return hasCall([...own, ...libraries], clockCalls);
 }
 
-/** An exception in a warm process may come from its class loader, so new processes repeat that run. */
+/** Repeats a run in fresh JVMs if it throws in a warm one, because the class loader may be the cause. */
 export class ProcessChoice {
   #kind: ProcessKind;
-  /** The exceptions that new processes have shown, too. */
+  /** The exceptions that were reproduced in fresh JVMs. */
   readonly #confirmed = new Set<string>();
 
   constructor(kind: ProcessKind) {

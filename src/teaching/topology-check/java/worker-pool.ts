@@ -1,7 +1,4 @@
-/**
- * Starts the Java processes of a check, and keeps the warm ones.
- * New ones start ahead, while the run before them still waits.
- */
+/** A pool of JVMs for a check. Warm JVMs are reused, and new ones are started ahead of time during the previous run. */
 
 import {
   type NeedReader,
@@ -32,7 +29,7 @@ export interface PoolOptions {
   readonly jars: readonly string[];
 }
 
-/** What the workers get besides Storm and the agent. */
+/** The code that workers load in addition to Storm and the agent. */
 export interface WorkerCode {
   readonly jars: readonly string[];
   readonly jvmOptions: readonly string[];
@@ -47,12 +44,12 @@ export type ProcessKind = "warm" | "new";
 
 /** Most runs need two workers, and a third one after a kill. */
 const standbyCount = 2;
-/** A warm process has this long to end its worker. */
+/** The timeout for a warm JVM to stop its worker. */
 const killMsMax = 3000;
-/** That of Storm's workers. */
+/** The default heap size of Storm's workers. */
 const workerHeap = "-Xmx768m";
 
-/** LogAppender.java needs the lines of the level INFO. */
+/** LogAppender.java needs messages at level INFO. */
 const logging = `<configuration>
   <appenders><Console name="ERRORS" target="SYSTEM_ERR"><PatternLayout pattern="%c{1} [%p] %msg%n"/></Console></appenders>
   <loggers><root level="info"><appender-ref ref="ERRORS" level="error"/></root></loggers>
@@ -66,7 +63,7 @@ export class WorkerPool implements AsyncDisposable {
   readonly #standbys: Record<ProcessKind, Promise<JavaProcess>[]> = { warm: [], new: [] };
   readonly #running = new Map<JavaProcess, Promise<void>>();
   readonly #needs: NeedReader[] = [];
-  /** True at first, and after a warm process has had to end. */
+  /** True initially, and after a warm JVM had to be discarded. */
   #needsWarmStandby = true;
   #started = 0;
   #archiveWork: Promise<unknown> = Promise.resolve();
@@ -95,7 +92,7 @@ export class WorkerPool implements AsyncDisposable {
       ...linked.front,
       ...jars,
     ];
-    // StormSubmitter uploads this file, which nobody keeps.
+    // StormSubmitter needs some jar to upload. The upload is discarded.
     const flags = [`-Dstorm.jar=${this.#agent.capture}`];
     return this.#start(
       flags,
@@ -105,26 +102,26 @@ export class WorkerPool implements AsyncDisposable {
     );
   }
 
-  /** Returns a Java that waits for its `StartCommand`. */
+  /** Returns a JVM that is waiting for its `StartCommand`. */
   take(code: WorkerCode, kind: ProcessKind): Promise<JavaProcess> {
     const standbys = this.#standbys[kind];
     const ahead = kind === "new" ? standbyCount : Number(this.#needsWarmStandby);
     this.#needsWarmStandby = false;
     while (standbys.length <= ahead) {
       const standby = this.#startWorker(code, kind);
-      // The run that takes it gets the error.
+      // A startup error is reported to the run that takes this JVM.
       standby.catch(() => {});
       standbys.push(standby);
     }
     return standbys.shift() as Promise<JavaProcess>;
   }
 
-  /** Returns the first server, file or table that one of the processes has missed so far, or null. */
+  /** Returns the first missing server, file or table that a JVM has reported, or null. */
   findUnmetNeed(): UnmetNeed | null {
     return this.#needs.flatMap(({ first }) => first ?? [])[0] ?? null;
   }
 
-  /** Lets a process kill its worker. The process is kept only if it answers that nothing of the worker is left. */
+  /** Tells a JVM to stop its worker. The JVM is reused only if it confirms a complete clean-up. */
   async release(java: JavaProcess): Promise<void> {
     const { timers } = this.#options.runtime;
     java.listen({});
@@ -149,7 +146,7 @@ export class WorkerPool implements AsyncDisposable {
     const { runtime, labHome, folder, program } = this.#options;
     const own = `${folder}/worker-${this.#started++}`;
     const storm = listStormJars(program.home, "lib");
-    // The archive fits only a class path that begins with Storm's jars.
+    // The class archive is valid only for a class path that starts with Storm's jars.
     const archive = isTrident
       ? null
       : await this.#serialize(() => openLocalArchive(runtime, labHome, program.java, storm));
@@ -169,7 +166,7 @@ export class WorkerPool implements AsyncDisposable {
     );
   }
 
-  /** Workers start and end together, and only one of them is to make the class archive. */
+  /** Runs `work` sequentially, so that only one of several concurrent workers creates the class archive. */
   #serialize<T>(work: () => Promise<T>): Promise<T> {
     const result = this.#archiveWork.then(work);
     this.#archiveWork = result;
@@ -203,12 +200,12 @@ export class WorkerPool implements AsyncDisposable {
 }
 
 interface AgentJars {
-  /** The classes that take the place of Storm's while `main` runs. */
+  /** The classes that replace Storm's while `main` runs. */
   readonly capture: string;
   readonly worker: string;
-  /** The class that takes the place of ZooKeeper for Trident. */
+  /** The class that replaces ZooKeeper for Trident. */
   readonly trident: string;
-  /** It has only the manifest that starts FileAgent. */
+  /** A jar that contains only the manifest for starting FileAgent. */
   readonly files: string;
 }
 

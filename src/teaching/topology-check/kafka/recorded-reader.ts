@@ -1,12 +1,9 @@
-/**
- * Takes the place of a spout's client of Kafka in one run.
- * It gives the recorded records, and the run keeps its offsets.
- */
+/** A fake Kafka client for a spout in one run. It serves prerecorded records, and stores its offsets in the run. */
 import { formatPartition, type KafkaReader, type Partition } from "../../../extensions/connectors/index.ts";
 import { pause, type Timers } from "../../../runtime/index.ts";
 import type { RecordedPartition } from "./topic-recorder.ts";
 
-/** What outlives the workers of a run. */
+/** The consumer group's state, which survives worker restarts within a run. */
 export interface RecordedGroup {
   readPartitions(): Promise<readonly RecordedPartition[]>;
   /** Returns the group's offsets, by `formatPartition`. */
@@ -17,7 +14,7 @@ export interface RecordedGroup {
 }
 
 const leader = 0;
-/** A broker without new records answers after this time. */
+/** The delay before an empty fetch returns. */
 const idleFetchMs = 500;
 
 export function createRecordedReader(timers: Timers, group: RecordedGroup): KafkaReader {
@@ -31,7 +28,7 @@ export function createRecordedReader(timers: Timers, group: RecordedGroup): Kafk
   return {
     listPartitions: async () => (await readPartitions()).map(({ topic, partition }) => ({ topic, partition, leader })),
     fetchCommitted: () => group.fetchCommitted(),
-    // The records arrive just after the first look at the end. So a spout that begins there gets them all, too.
+    // Report an empty topic on the first query, so that a spout that starts at the latest offset also gets all records.
     listOffsets: async (which, partitions) => {
       const offsets = new Map<string, number>();
       for (const { name, start, end } of await Promise.all(partitions.map(findRange)))

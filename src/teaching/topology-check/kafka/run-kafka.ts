@@ -1,13 +1,10 @@
-/**
- * Stands in for Kafka during one run of a TypeScript topology.
- * It lives outside of the workers, so it outlives their kills.
- */
+/** A fake Kafka for one run of a TypeScript topology. It runs outside the workers, so it survives their kills. */
 import type { ProducerRecord } from "../../../extensions/connectors/index.ts";
 import { formatPayload } from "../../../platform/base/index.ts";
 import type { ResultObject, ResultValue } from "../../../storm/results/values.ts";
 import type { RecordedPartition, TopicRecorder, TopicSource } from "./topic-recorder.ts";
 
-/** What the workers may ask. */
+/** The requests that workers can send. */
 export interface KafkaCalls {
   readPartitions(source: TopicSource): Promise<readonly RecordedPartition[]>;
   fetchCommitted(groupId: string): Promise<ReadonlyMap<string, number>>;

@@ -24,7 +24,7 @@ export type RecorderOptions = Pick<CheckOptions, "tuples" | "exhaustive" | "boot
 const clientId = "storm-lab-check";
 
 export class TopicRecorder {
-  /** What has been read so far. */
+  /** The topics that were read so far. */
   readonly summaries: TopicSummary[] = [];
   readonly #runtime: Runtime;
   readonly #options: RecorderOptions;
@@ -40,7 +40,7 @@ export class TopicRecorder {
     return this.#options.bootstrapServers;
   }
 
-  /** Returns false if the brokers that a spout names are not asked for these topics. */
+  /** Returns false if these topics are read without contacting the spout's configured brokers. */
   needsAddress(topics: readonly string[]): boolean {
     return this.bootstrapServers === undefined && topics.some((topic) => this.#findLines(topic) === undefined);
   }
@@ -60,7 +60,7 @@ export class TopicRecorder {
   async #record(source: TopicSource, name: string): Promise<RecordedPartition[]> {
     const { tuples, exhaustive } = this.#options;
     const recordsMax = tuples ?? (exhaustive === true ? limits.tuplesOfExhaustive : limits.records);
-    // One record more shows whether the topic is longer.
+    // Fetch one extra record to detect whether the topic has more.
     const all = await this.#fetch(source, name, recordsMax + 1);
     const taken = takeInTurns(all, recordsMax);
     const records = countRecords(taken);
@@ -99,7 +99,7 @@ async function readPartitions(reader: KafkaReader, recordsMax: number): Promise<
       if (fetched?.kind === "old format") throw oldFormatError(name, offset);
       if (fetched?.kind !== "records")
         throw new Error(`Kafka does not give the records of ${name} at offset ${offset}`);
-      // An open transaction holds the rest back.
+      // An open transaction blocks the remaining records.
       if (fetched.next === offset) break;
       records = [...records, ...fetched.records].slice(0, recordsMax);
       offset = fetched.next;

@@ -2,7 +2,9 @@
 import { AsyncResource } from "node:async_hooks";
 import type { Timers } from "../../../runtime/index.ts";
 
-/** A timer may close a window. What its bolt prints, writes or opens then must still belong to its task. */
+/**
+ * Binds timer callbacks to their context, so that output from a timer, such as a closing window's, belongs to its task.
+ */
 export function bindTimers(timers: Timers): Timers {
   return {
     after: (delayMs, callback) => timers.after(delayMs, bind(callback)),

@@ -1,10 +1,10 @@
-/** Finds the line of the user's code that runs now. */
+/** Finds the currently executing line of user code. */
 import { fileURLToPath } from "node:url";
 import { toSlashes } from "../../../platform/base/paths.ts";
 import { listUserFrames } from "../../../storm/user-code/index.ts";
 import { nameFile } from "../files/run-files.ts";
 
-/** The wrappers of the check and of a stateful bolt lie above the user's line. */
+/** The stack depth to capture, which must cover the wrappers of the check and of a stateful bolt. */
 const framesMax = 21;
 const streakMax = 20;
 
@@ -21,7 +21,7 @@ export function findCallSite(): string | undefined {
   return sites.get(here.stack);
 }
 
-/** A stack is slow to take. So calls of one kind share their line once it has been the same for a while. */
+/** Caches the source line for each kind of call once it is stable, because capturing a stack trace is slow. */
 export class CallSites {
   readonly #streaks = new Map<string, { readonly site: string | undefined; count: number }>();
 

@@ -1,6 +1,4 @@
-/**
- * Notices a value of a stateful bolt's state that the bolt changes without a `put`. No checkpoint saves such a change.
- */
+/** Detects when a stateful bolt mutates a state value without calling `put`. Checkpoints miss such changes. */
 import { toResultValue } from "../../../storm/results/values.ts";
 
 interface State {
@@ -10,9 +8,9 @@ interface State {
 
 export class ChangedValues {
   readonly #state: State;
-  /** The keys that the current `execute` has put, by their JSON. */
+  /** The keys that the current `execute` passed to `put`, indexed by their JSON. */
   readonly #put = new Map<string, unknown>();
-  /** Each key with its value as JSON, as that was after the last `execute` that put it. */
+  /** The JSON of each key's value at the end of the last `execute` that called `put` for it. */
   readonly #saved = new Map<string, { readonly key: unknown; readonly json: string }>();
 
   private constructor(state: State) {

@@ -1,5 +1,6 @@
 /**
- * The process in which a check runs the user's code: the simulator, or one real worker. The first message tells which.
+ * The process in which a check runs the user's code: the simulator, or one real worker. The first message selects the
+ * role.
  */
 
 import { type StormLabError, toErrorData } from "../../../platform/base/index.ts";
@@ -13,7 +14,7 @@ import { OutsideAccessError, SimulatedRunner } from "./simulated-runner.ts";
 import type { UserCodeHost } from "./user-code-host.ts";
 import { CheckWorkerProcess } from "./worker-process.ts";
 
-/** A call of the user's code that computes this long ends the check, unless the topology's conf has another limit. */
+/** The default time limit for a blocking call in user code. The topology's conf can override it. */
 const hangSecs = 10;
 const keepAliveMs = 60_000;
 
@@ -27,7 +28,7 @@ export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, h
   let worker: CheckWorkerProcess | null = null;
   const readLimit = () => (simulator ?? worker)?.conf["storm-lab.executor.hang.secs"] ?? hangSecs;
   host.watchLoop(createHangDetector(hangSecs, (hang) => (hang.isFatal ? fail(hangError(hang)) : undefined), readLimit));
-  // Waiting for a message does not keep a process alive. The simulator needs that, since it waits until nothing does.
+  // The message channel does not keep the process alive, because the simulator relies on the event loop draining.
   const keepAlive = () => runtime.timers.every(keepAliveMs, () => {});
   const alive = keepAlive();
   const simulate: Simulator["simulate"] = async (source, options) => {

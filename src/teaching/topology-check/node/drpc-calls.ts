@@ -1,7 +1,4 @@
-/**
- * Takes the place of a DRPC server and its clients: one spout makes the calls of a check, and one bolt
- * takes their answers.
- */
+/** Replaces the DRPC server and its clients: a spout emits the check's calls, and a bolt receives the responses. */
 
 import { CallSpout as BatchCallSpout } from "../../../extensions/trident/components.ts";
 import { DRPCSpout, ReturnResults } from "../../../storm/drpc/topology/index.ts";
@@ -24,7 +21,7 @@ export type DrpcRoles = Readonly<Record<string, NonNullable<ComponentNode["drpcR
 /** Throws SL-CHECK-CALLS. */
 export function findDrpcRoles({ topology }: LoadedTopology, calls: readonly DrpcCall[]): DrpcRoles {
   const { components } = topology.description;
-  // A factory may have side effects, so only a topology that can be one for DRPC makes its components here.
+  // Instantiate components only if the topology may use DRPC, because a factory may have side effects.
   const isCalled = components.some(
     ({ kind, streams }) => kind === "spout" && JSON.stringify(streams).includes("return-info"),
   );
@@ -32,7 +29,7 @@ export function findDrpcRoles({ topology }: LoadedTopology, calls: readonly Drpc
   const functions = made.flatMap(([, component]) =>
     component instanceof DRPCSpout || component instanceof BatchCallSpout ? [component.functionName] : [],
   );
-  // The states of Trident can be judged without the calls that read them.
+  // A Trident topology needs no DRPC calls, because its states can be compared directly.
   if (calls.length === 0 && components.some(({ id }) => isBatchCoordinatorId(id))) return {};
   assertCallsFit(calls, functions);
   const roles = made.flatMap(([id, component]): [string, DrpcRoles[string]][] => {
@@ -42,16 +39,16 @@ export function findDrpcRoles({ topology }: LoadedTopology, calls: readonly Drpc
   return Object.fromEntries(roles);
 }
 
-/** Returns any other component as it is. `start` is another number after each death of the worker. */
+/** Replaces a DRPC component, and returns others unchanged. `start` must differ after each worker restart. */
 export function replaceDrpcComponent(component: AnyComponent, calls: readonly DrpcCall[], start: number): AnyComponent {
   if (component instanceof ReturnResults) return new AnswerBolt();
   if (!(component instanceof DRPCSpout)) return component;
   return new CallSpout(calls, component.functionName, start);
 }
 
-/** A call that fails gets an error, and its client calls again. That is a new request with the same message id. */
+/** Emits the calls. Like a client, it retries a failed call as a new request, with the same message id. */
 export class CallSpout extends BaseRichSpout {
-  /** True means that no call is made yet. */
+  /** True while the calls are being held back. */
   isWaiting = false;
   readonly #functionName: string;
   readonly #calls: readonly DrpcCall[];
@@ -91,7 +88,7 @@ export class CallSpout extends BaseRichSpout {
   }
 }
 
-/** The answers are in the events of this bolt. */
+/** Receives the responses, which the analysis reads from this bolt's events. */
 class AnswerBolt extends BaseBasicBolt {
   execute(): void {}
 }

@@ -1,4 +1,4 @@
-/** Loads a topology for the first time, and finds out what a check must know of its components. */
+/** Loads a topology for the first time, and describes its components for the check. */
 import type { Runtime } from "../../../runtime/index.ts";
 import { runInModuleScope } from "../../../storm/executor/index.ts";
 import { recordDeclarations } from "../../../storm/topology/index.ts";

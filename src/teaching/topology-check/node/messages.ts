@@ -1,4 +1,4 @@
-/** What a check and its child processes ask and tell each other. A child is either the simulator or one real worker. */
+/** The protocol between a check and its child processes. A child is either the simulator or one real worker. */
 import type { ErrorData } from "../../../platform/base/index.ts";
 import type { ConnectableWorker } from "../../../storm/local/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
@@ -9,7 +9,7 @@ import type { WorkerCommand, WorkerListener } from "./probed-worker.ts";
 import type { PlannableTopology } from "./scenario-plan.ts";
 import type { TopologyFile } from "./user-code-host.ts";
 
-/** `outside` names what the code has tried to reach. The simulator cannot judge such code. */
+/** The report, or the external system that the code tried to access, which the simulator cannot support. */
 export type SimulationResult = { readonly report: CheckReport } | { readonly outside: string };
 
 export interface Simulator {

@@ -1,4 +1,4 @@
-/** Reads the numbers that a bolt keeps by key. This code is pure. */
+/** Reads the per-key numbers in a bolt's fields. */
 
 type NumberMap = Record<string, number>;
 

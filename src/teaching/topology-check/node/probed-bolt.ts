@@ -1,4 +1,4 @@
-/** Wraps a user's bolt: records what it does and holds, and loses or delays a tuple when a fault says so. */
+/** Wraps a user's bolt to record its calls and state, and to drop or delay tuples for a fault. */
 import { BatchBolt } from "../../../extensions/trident/components.ts";
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
@@ -29,7 +29,7 @@ export class ProbedBolt extends BaseRichBolt {
   readonly #bolt: BoltComponent;
   readonly #probe: TaskProbe;
   readonly #runtime: Runtime;
-  /** Only the reference needs snapshots before its end. */
+  /** True in the reference run, which is the only one that needs intermediate snapshots. */
   readonly #showsProgress: boolean;
   readonly #inputs = new Map<Tuple, number>();
   #context: TaskContext | null = null;
@@ -50,8 +50,7 @@ export class ProbedBolt extends BaseRichBolt {
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.#real = collector;
     this.#timeoutMs = (conf["topology.message.timeout.secs"] as number) * 1000;
-    // A window refuses a timeout that is shorter than itself.
-    // The reference has the user's own, and other runs may shorten it.
+    // A windowed bolt rejects a timeout shorter than its window, and runs other than the reference may shorten it.
     const isUnbounded = isWindowed(conf) && !this.#showsProgress;
     await this.#bolt.prepare(
       isUnbounded ? { ...conf, "topology.enable.message.timeouts": false } : conf,
@@ -82,18 +81,20 @@ export class ProbedBolt extends BaseRichBolt {
     return this.#delay === null ? this.#execute(tuple, arrival) : this.#delay.then(() => this.#execute(tuple, arrival));
   }
 
-  /** Records the last snapshot, and what `cleanup` prints before it first waits. Resolves when `cleanup` has ended. */
+  /**
+   * Records the final snapshot, and the output of `cleanup` up to its first await. Resolves when `cleanup` finishes.
+   */
   async finish(): Promise<void> {
     if (this.#context === null) return;
     this.#takeSnapshot();
     const scope = { componentId: this.#context.thisComponentId, taskIds: [this.#context.thisTaskId] };
-    // A worker only logs the errors of `cleanup`.
+    // Like a real worker, do not propagate errors from `cleanup`.
     await openTaskScope(scope)
       .runInAsyncScope(async () => this.#bolt.cleanup())
       .catch(() => {});
   }
 
-  /** A tuple of Trident begins with its batch. */
+  /** The first value of a Trident tuple is its batch id. */
   #describe(all: readonly unknown[]): { values: ResultValue[]; batch?: BatchRef } {
     if (!(this.#bolt instanceof BatchBolt)) return { values: all.map(toResultValue) };
     return { values: all.slice(2).map(toResultValue), batch: { txid: Number(all[0]), attempt: Number(all[1]) } };
@@ -126,7 +127,7 @@ export class ProbedBolt extends BaseRichBolt {
     return promise instanceof Promise ? promise.then(onReturn) : onReturn();
   }
 
-  /** An error would halt the worker. A dying one must still send what it has acked. */
+  /** Calls the bolt. Ignores errors while the worker is being killed, because it must still send its pending acks. */
   #call(tuple: Tuple): MaybeAsync {
     const rethrow = (thrown: unknown): void => {
       if (!this.#probe.listener.isDying) throw thrown;
@@ -140,9 +141,7 @@ export class ProbedBolt extends BaseRichBolt {
     }
   }
 
-  /**
-   * The executor would ack for a basic bolt. That is done here, so that a worker can die between the work and the ack.
-   */
+  /** Acks for a basic bolt here instead of in the executor, so that a kill can fall between the work and the ack. */
   #callBasic(bolt: IBasicBolt, tuple: Tuple): MaybeAsync {
     const collector = this.#collector;
     const onError = (thrown: unknown): void => {
@@ -177,7 +176,7 @@ export class ProbedBolt extends BaseRichBolt {
       this.#real[kind](tuple);
   }
 
-  /** `args` are those of `emit`. A basic bolt's have no anchors, since `input` is its anchor. */
+  /** `args` are the arguments of `emit`. A basic bolt passes no anchors, and is anchored to `input`. */
   #emit(directTask: number | null, args: readonly unknown[], input?: Tuple): readonly number[] {
     const first = typeof args[0] === "string" ? 1 : 0;
     const stream = first === 1 ? (args[0] as string) : "default";

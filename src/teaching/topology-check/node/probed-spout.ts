@@ -1,6 +1,4 @@
-/**
- * Wraps a user's spout: records what it does, ends it at the limit, and changes its tuples, their order or their pace.
- */
+/** Wraps a user's spout to record its calls, stop it at the limit, and alter its tuples' values, order or timing. */
 
 import { isDeepStrictEqual } from "node:util";
 import { pacedByCallerKey } from "../../../extensions/connectors/index.ts";
@@ -33,12 +31,12 @@ interface Message extends Emit {
   readonly index: number;
 }
 
-/** A spout may skip lines, and an idle one is asked seldom in virtual time. So each `nextTuple` is tried this often. */
+/** The attempts per `nextTuple`, because a spout may skip lines, and the simulator polls an idle spout rarely. */
 const triesMax = 20;
-/** After a failure, a spout at its limit may try this many new tuples before it replays. */
+/** The maximum number of new tuples to discard from a spout at its limit while waiting for a replay. */
 const droppedMax = 1000;
 
-/** The id of a copy that the scenario's `replays` ask for. */
+/** The message id of a duplicate from the scenario's `replays`. */
 class CopyId {
   readonly original: unknown;
 
@@ -58,11 +56,11 @@ export class ProbedSpout extends BaseRichSpout {
   readonly #messages = new SpoutMessages();
   /** The first emit of each message, by its index. */
   readonly #firstEmits = new Map<number, Message>();
-  /** The messages of a reversed input that are not yet reversed. */
+  /** The messages collected so far for a reversed input. */
   readonly #held: Message[] = [];
   /** The messages that are sent next, one for each `nextTuple`. */
   #waiting: Message[] = [];
-  /** The calls of the user's `ack` and `fail` that no acker makes. */
+  /** Pending calls of the user's `ack` and `fail` that the check makes instead of an acker. */
   readonly #responses: (() => void)[] = [];
   #collector!: SpoutOutputCollector;
   #context!: TopologyContext;
@@ -93,7 +91,7 @@ export class ProbedSpout extends BaseRichSpout {
       const [stream, values, messageId] = typeof args[0] === "string" ? args : ["default", ...args];
       return this.#admit({ directTask, stream: stream as string, values: values as unknown[], messageId });
     };
-    // Runs are compared, so what is in flight must not follow the clock.
+    // Keep the number of in-flight tuples independent of the clock, so that runs are comparable.
     await this.#spout.open({ ...conf, [pacedByCallerKey]: true }, context, {
       emit: (...args: unknown[]) => emit(null, args),
       emitDirect: (task: number, ...args: unknown[]) => void emit(task, args),
@@ -141,7 +139,7 @@ export class ProbedSpout extends BaseRichSpout {
     this.#state = "active";
   }
 
-  /** Emits the copies that the scenario's `replays` ask for. */
+  /** Emits the duplicates in the scenario's `replays`. */
   replay(): void {
     for (const { index } of this.#scenario.replays.filter((each) => this.#isOwn(each))) {
       const first = this.#firstEmits.get(index);
@@ -184,7 +182,7 @@ export class ProbedSpout extends BaseRichSpout {
     return component === this.#context.thisComponentId && taskIndex === this.#context.thisTaskIndex;
   }
 
-  /** Returns false if the user's spout must not hear of it. */
+  /** Records an ack or fail. Returns false if it must not be forwarded to the user's spout. */
   #recordResponse(kind: "spout-ack" | "spout-fail", messageId: unknown): boolean {
     return this.#probe.record({ kind, messageId: this.#formatId(messageId) }) && !(messageId instanceof CopyId);
   }
@@ -219,7 +217,7 @@ export class ProbedSpout extends BaseRichSpout {
     return [];
   }
 
-  /** A spout may change its list after the emit, and the message may be sent later. */
+  /** Copies the values, because the spout may mutate its array before the message is sent. */
   #toMessage(emit: Emit, index: number): Message {
     const recorded = this.#scenario.recordedInput[this.#context.thisComponentId]?.[index];
     if (recorded === undefined)
@@ -244,7 +242,7 @@ export class ProbedSpout extends BaseRichSpout {
     return [];
   }
 
-  /** A spout that doubles its delay each time must not seem to give up. */
+  /** Decides whether to fail a message again. Stops early so that exponential backoff is not mistaken for giving up. */
   #isFailing(index: number): boolean {
     const fault = this.#probe.faults.find((each) => each.kind === "failures" && each.message === index);
     if (fault === undefined || this.#forcedFailures >= limits.forcedFailures) return false;
@@ -260,7 +258,7 @@ export class ProbedSpout extends BaseRichSpout {
     return [];
   }
 
-  /** With short pauses, a fault meets a topology that has finished some tuples, and has saved its state. */
+  /** Inserts pauses, so that a fault can occur after the topology has finished some tuples and saved its state. */
   #sleep(): void {
     const { input } = this.#scenario;
     if (input === "slow") this.#sleepsUntilMs = this.#nowMs() + this.#timing.slowPauseMs;
@@ -277,7 +275,7 @@ export class ProbedSpout extends BaseRichSpout {
   }
 }
 
-/** Returns nothing for values that JSON does not restore. */
+/** Omits `encoded` for values that do not survive a JSON round trip. */
 function encode({ stream, values }: Emit): { encoded?: string } {
   const encoded = JSON.stringify([stream, toResultValue(values)]);
   return isDeepStrictEqual(JSON.parse(encoded), [stream, values]) ? { encoded } : {};

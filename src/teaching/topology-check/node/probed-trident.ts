@@ -1,4 +1,4 @@
-/** Prepares the components of Trident for a check: it shows their tuples, takes their answers, and fails a commit. */
+/** Instruments Trident components for a check: records their tuples and DRPC responses, and injects commit failures. */
 import {
   BatchBolt,
   batchSizeKey,
@@ -9,7 +9,7 @@ import { must } from "../../../platform/base/index.ts";
 import type { BatchRef, DrpcCall } from "../runner.ts";
 import type { TaskProbe } from "./task-probe.ts";
 
-/** Returns a bolt that sends each tuple by itself, since no report could show a chunk. Its answers become events. */
+/** Returns a bolt that sends tuples individually, because reports cannot show chunks. DRPC responses become events. */
 export function probeBatchBolt({ plan }: BatchBolt, probe: TaskProbe, calls: readonly DrpcCall[]): BatchBolt {
   const send = async (returnInfo: unknown, text: string): Promise<void> => {
     // The id of a request begins with the index of its call.
@@ -27,7 +27,7 @@ export function probeBatchBolt({ plan }: BatchBolt, probe: TaskProbe, calls: rea
   return new BatchBolt({ ...plan, steps });
 }
 
-/** Turns the ack of a commit into its failure when a fault says so. `isWithheld`: no batch begins. */
+/** Turns a commit's ack into a failure when a fault requires it. With `isWithheld`, no batch starts. */
 export function probeCoordinator(
   coordinator: MasterBatchCoordinator,
   probe: TaskProbe,
@@ -35,7 +35,7 @@ export function probeCoordinator(
 ): MasterBatchCoordinator {
   if (isWithheld) coordinator.nextTuple = () => {};
   const open = coordinator.open.bind(coordinator);
-  // Runs are compared, so the size of their batches must not follow the clock.
+  // Fix the batch size instead of adapting it to the clock, so that runs are comparable.
   coordinator.open = (conf, ...rest) => open({ [batchSizeKey]: Number.MAX_SAFE_INTEGER, ...conf }, ...rest);
   const ack = coordinator.ack.bind(coordinator);
   const faults = new Set(probe.faults.filter((each) => each.kind === "commit-failure"));

@@ -30,7 +30,7 @@ import { nameWrite, type StorageRequest, type StorageResponse } from "./storage.
 import { type OwnEvent, type ProbeListener, type Signal, TaskProbe } from "./task-probe.ts";
 import type { Timing } from "./timing.ts";
 
-/** What a worker tells the driver of its run. */
+/** The events that a worker reports to the run's driver. */
 export interface WorkerListener extends Omit<ProbeListener, "isDying" | "isFinishing" | "recordsSites"> {
   /** The user's code has thrown. */
   onError(error: StormLabError): void;
@@ -41,11 +41,11 @@ export interface ProbedWorkerOptions {
   readonly runtime: Runtime;
   readonly loaded: LoadedTopology;
   readonly calls: readonly DrpcCall[];
-  /** It has only the faults that have not struck yet. */
+  /** The scenario, with only the faults that are not yet triggered. */
   readonly scenario: Scenario;
   readonly scenarioPlan: ScenarioPlan;
   readonly worker: number;
-  /** The address at which it takes tuples. */
+  /** The address on which the worker receives tuples. */
   readonly listen: string;
   readonly timing: Timing;
   /** The folder of the run's overlay. */
@@ -54,20 +54,19 @@ export interface ProbedWorkerOptions {
 }
 
 /**
- * What the driver tells all workers. `resume`: the scenario's current pause is over.
- * `replay`: the spouts emit the copies of its `replays`.
- * `release`: the input has ended, so the nearest components that hold tuples release them,
- * if their depth is at most `depth`.
- * `call`: Trident's states are complete, so the calls that read them begin.
+ * The commands that the driver broadcasts to workers:
+ * - `resume`: end the current pause. `replay`: emit the duplicates in the scenario's `replays`.
+ * - `release`: the input has ended, so the nearest components that hold tuples, up to `depth`, release them.
+ * - `call`: Trident's states are complete, so start the DRPC calls that read them.
  */
 export type WorkerCommand =
   | { readonly kind: "resume" | "replay" | "call" }
   | { readonly kind: "release"; readonly depth: number };
 
-/** No run makes so many requests between two deaths. */
+/** An upper bound on the number of requests between two worker restarts. */
 const requestsPerStart = 1_000_000;
 
-/** Returns the listener for the files of a worker. `find` returns null while its modules are loaded. */
+/** Returns the listener for a worker's file operations. `find` returns null while the worker's modules are loading. */
 export function createFileListener(find: () => ProbedWorker | null): FileListener {
   const early: TaskEvent[] = [];
   return {
@@ -95,7 +94,7 @@ export class ProbedWorker implements ProbeListener {
   readonly #bolts: ProbedBolt[] = [];
   readonly #spouts: ProbedSpout[] = [];
   readonly #callers: CallSpout[] = [];
-  /** The tasks that have started a program. */
+  /** The tasks that have started a subprocess. */
   readonly #shells = new Set<number>();
 
   constructor(options: ProbedWorkerOptions) {
@@ -125,7 +124,7 @@ export class ProbedWorker implements ProbeListener {
     });
   }
 
-  /** False means that the running code builds the topology, or is none of the user's. */
+  /** False if the running code is building the topology, or is not user code. */
   get runsTask(): boolean {
     return this.#probes.has(getRunningTask());
   }
@@ -144,12 +143,12 @@ export class ProbedWorker implements ProbeListener {
     else for (const spout of this.#spouts) spout[command.kind]();
   }
 
-  /** Records a step of the task whose code runs now. Returns false if the worker dies first. */
+  /** Records output of the current task. Returns false if the worker is killed before this step. */
   recordOutput(kind: "print" | "write", text: string): boolean {
     return this.#probes.get(getRunningTask())?.record({ kind, text }) ?? !this.isDying;
   }
 
-  /** Works like `recordOutput`, but `cleanup` may still finish its files. Null is a change that has no event. */
+  /** Like `recordOutput`, but lets `cleanup` finish writing. `event` is null for a change that is not recorded. */
   recordFile(event: OwnEvent | null): boolean {
     const task = getRunningTask();
     const probe = this.#probes.get(task);
@@ -159,7 +158,7 @@ export class ProbedWorker implements ProbeListener {
     return true;
   }
 
-  /** Records the last snapshots, and cleans the bolts up. Only files are recorded after the first wait. */
+  /** Records the final snapshots, and calls `cleanup`. After its first await, only file operations are recorded. */
   async finish(): Promise<void> {
     this.isFinishing = true;
     const cleanups = this.#bolts.map((bolt) => bolt.finish());
@@ -189,7 +188,7 @@ export class ProbedWorker implements ProbeListener {
   #wrap(id: string, made: AnyComponent): AnyComponent {
     if (isInternalId(id) && !(made instanceof MasterBatchCoordinator)) return made;
     const { scenario, scenarioPlan, calls } = this.#options;
-    // Each death takes a fault from the list.
+    // The number of remaining faults differs after each restart, so it identifies this start.
     const component = replaceDrpcComponent(made, calls, scenario.faults.length);
     const task = must(
       scenarioPlan.tasks.find((each) => each.id === getRunningTask()),
@@ -218,7 +217,9 @@ export class ProbedWorker implements ProbeListener {
     return bolt;
   }
 
-  /** A program in another language gets the run's overlay. It cannot print, so what it logs counts as printed. */
+  /**
+   * Gives multilang subprocesses the run's file overlay. They cannot use stdout, so their logs count as printed output.
+   */
   #createRuntime(): Runtime {
     const { runtime, folder } = this.#options;
     const { processes, log, fs } = runtime;
@@ -262,8 +263,7 @@ export class ProbedWorker implements ProbeListener {
       scanPage: async (prefix) => ({ texts: await call("scan", prefix), cursor: null }),
       write: (changes) => call("write", changes),
       writeIf: (expected, changes) => call("writeIf", expected, changes),
-      // A stateful bolt asks whether Apache Storm has left a state in Redis.
-      // That is no write, and a run has no such state.
+      // A stateful bolt uses EXISTS to look for state from Apache Storm. A run has none, and the query is not a write.
       run: async (statements) => (statements[0]?.[0] === "EXISTS" ? [0] : call("run", statements)),
       close: async () => {},
     };
@@ -315,7 +315,7 @@ export class ProbedWorker implements ProbeListener {
   }
 }
 
-/** 0: no task's code runs. */
+/** Returns the id of the running task, or 0 outside any task. */
 function getRunningTask(): number {
   const scope = getUserCodeScope();
   return scope === null || scope === "module" ? 0 : (scope.taskIds[0] ?? 0);

@@ -1,6 +1,6 @@
 /**
- * Runs scenarios on real worker processes, with ZeroMQ between them, and kills them with SIGKILL.
- * It is for code that reaches outside.
+ * Runs scenarios on real worker processes, with ZeroMQ between them, and kills them with SIGKILL. Used for code that
+ * accesses external systems.
  */
 
 import { fromErrorData, must } from "../../../platform/base/index.ts";
@@ -29,7 +29,7 @@ import { type SchemaReader, Storage } from "./storage.ts";
 import { realTiming } from "./timing.ts";
 import type { TopologyFile } from "./user-code-host.ts";
 
-/** A worker has this long to load the topology, or to answer. */
+/** The timeout for a worker to load the topology or to respond. */
 const responseTimeoutMs = 60_000;
 /** Runs with faults wait for tuples to time out, so their timeout is shortened, but not below this. */
 const timeoutSecsMin = 3;
@@ -42,7 +42,7 @@ export class ProcessRunner implements Runner {
   readonly #described: PlannableTopology;
   readonly #readSchema: SchemaReader;
   readonly #recorder: TopicRecorder;
-  /** The time that the tuples of the first run took. */
+  /** The processing time of the first run. */
   #workMs: number | null = null;
   #runs = 0;
 
@@ -61,7 +61,7 @@ export class ProcessRunner implements Runner {
     this.topology = describeTopology(described, outside);
   }
 
-  /** `outside`: what the code reaches. */
+  /** `outside` lists the external systems that the code uses. */
   static async open(
     runtime: Runtime,
     source: TopologyFile,
@@ -95,7 +95,7 @@ export class ProcessRunner implements Runner {
     };
     const record = await new RunDriver(options).run();
     this.#workMs ??= processes.workMs;
-    // A worker may hold the lock of a database.
+    // Stop the workers first, because one may hold a database lock.
     await processes[Symbol.asyncDispose]();
     return await files.addTo({ ...record, events: sortByCause(record.events), topics: this.#recorder.summaries });
   }
@@ -110,10 +110,7 @@ export class ProcessRunner implements Runner {
   }
 }
 
-/**
- * Workers tell their events over different channels, so an event may be heard before its cause.
- * The workers' clock decides.
- */
+/** Sorts events by the workers' clock, because they arrive on separate channels and may overtake their causes. */
 function sortByCause(events: readonly (TaskEvent & { readonly timeMs?: number })[]): TaskEvent[] {
   let lastMs = 0;
   const timed = events.map(({ timeMs, ...event }) => {
@@ -128,7 +125,7 @@ class RealWorkers implements WorkerProcesses, AsyncDisposable {
   readonly #source: TopologyFile;
   readonly #overrides: Conf;
   readonly #group: WorkerGroup<CheckWorker, CheckWorkerListener>;
-  /** A worker has a listener from the time when it has loaded the topology until it is killed. */
+  /** The listener of each worker that has loaded the topology and is still alive. */
   readonly #listeners = new Map<number, WorkerListener>();
   /** The time from a worker's first event to its last ack, for the slowest worker. */
   workMs = 0;

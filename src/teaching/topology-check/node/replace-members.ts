@@ -1,4 +1,4 @@
-/** Changes a part of a runtime, whose other methods may need their own object. This code is pure. */
+/** Overrides some members of an object, while its other methods stay bound to the original. */
 
 /** Returns a view of `object` that has these members in place of its own. */
 export function replaceMembers<T extends object>(object: T, members: Partial<T>): T {

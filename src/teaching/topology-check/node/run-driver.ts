@@ -1,7 +1,4 @@
-/**
- * Takes one scenario from the start of its workers to its record.
- * It kills and restarts the workers, as a supervisor would.
- */
+/** Runs one scenario and records it. Kills and restarts the workers, as a supervisor would. */
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
 import { limits } from "../limits.ts";
@@ -16,10 +13,10 @@ import type { Timing } from "./timing.ts";
 export interface WorkerProcesses {
   /** Resolves when these workers listen, and all workers know their addresses. */
   start(workers: readonly number[], scenario: Scenario, getListener: (worker: number) => WorkerListener): Promise<void>;
-  /** Resolves when the worker is dead, and its listener has heard its last event. */
+  /** Resolves when the worker is dead, and its listener has received its last event. */
   kill(worker: number): Promise<void>;
   broadcast(command: WorkerCommand): void;
-  /** Resolves when the listeners have heard the last snapshots. */
+  /** Resolves when the listeners have received the final snapshots. */
   finish(): Promise<void>;
 }
 
@@ -38,7 +35,7 @@ export class RunDriver {
   readonly #options: RunDriverOptions;
   readonly #monitor: RunMonitor;
   readonly #doomed = new Set<number>();
-  /** The scenario's faults that have not struck, and its pauses that are not over. */
+  /** The scenario's remaining faults and pauses. */
   #faults: readonly Fault[];
   readonly #pauses: number[];
   #hasReplayed = false;
@@ -87,13 +84,13 @@ export class RunDriver {
     };
   }
 
-  /** Does what the scenario has planned for this phase. Returns null if the run goes on. */
+  /** Performs the scenario's action for this phase. Returns null if the run continues. */
   async #advance(phase: RunPhase): Promise<RunRecord["ending"] | null> {
     const { graph, scenario, processes } = this.#options;
     if (phase === "unfinished") return phase;
-    // A spout that has died since must hear it, too.
+    // Repeat the command, in case a spout has restarted since.
     if (this.#isCalling) processes.broadcast({ kind: "call" });
-    // Each call lets the windows close that are one bolt further, since those before them may feed them.
+    // Close the windows one level deeper each time, because upstream windows may still feed downstream ones.
     if (phase === "release")
       processes.broadcast({ kind: "release", depth: 1 + (this.#releases++ % graph.components.length) });
     else this.#releases = 0;
@@ -112,7 +109,7 @@ export class RunDriver {
     return null;
   }
 
-  /** Returns false if no fault is left for this pause. */
+  /** Triggers the next kill planned for this pause. Returns false if none is left. */
   async #killAtRest(at: number | null | undefined): Promise<boolean> {
     const fault = this.#faults.find((each) => each.kind === "kill-at-rest" && each.pause === at);
     if (fault === undefined) return false;

@@ -13,9 +13,9 @@ import type { Timing } from "./timing.ts";
 /** `rest`: the spouts pause, and the run is at rest. `release`: the input has ended, so open windows may close. */
 export type RunPhase = "running" | "rest" | "release" | RunRecord["ending"];
 
-/** Bolts may hold tuples for this share of their timeout before the monitor stops waiting for them. */
+/** Bolts may hold tuples for this fraction of their timeout before the monitor stops waiting for them. */
 const holdingShare = 0.7;
-/** The first commit after a fault may have begun before it. */
+/** Recovery takes two commits, because the first one after a fault may have started before it. */
 const commitsToRecover = 2;
 
 export class RunMonitor {
@@ -27,13 +27,13 @@ export class RunMonitor {
   readonly #spoutStates = new Map<number, SpoutState>();
   readonly #tickMs: number;
   readonly #holdingMs: number;
-  /** Checkpoints and batches have no events. After a fault they may need a timeout to go on. */
+  /** The time allowed for checkpoints and batches, which emit no events, to recover from a fault through a timeout. */
   readonly #recoveryMs: number;
   readonly #deadlineMs: number;
-  /** The messages of each spout task that wait for their ack, with the number of their emits. */
+  /** The pending message ids of each spout task, with their emit counts. */
   readonly #pending = new Map<number, Map<string, number>>();
   readonly #failures = new FailureCounts();
-  /** The tasks whose program has not yet answered its handshake. */
+  /** The tasks whose subprocess has not completed its handshake. */
   readonly #starting = new Set<number>();
   /** How many inputs of each task are being executed or delayed. */
   readonly #busy = new Map<number, number>();
@@ -106,7 +106,7 @@ export class RunMonitor {
     else this.#commits.add(signal.txid);
   }
 
-  /** Call it when the spouts are told to go on. */
+  /** Call when the spouts resume after a pause. */
   resume(): void {
     for (const [task, state] of this.#spoutStates) if (state === "paused") this.#spoutStates.delete(task);
     this.#seen.spoutEvent = this.#seen.spoutEmit = true;
@@ -128,7 +128,7 @@ export class RunMonitor {
     const isPending = [...this.#pending.values()].some((messages) => messages.size > 0);
     if (states.includes("paused"))
       return !isBusy && silentMs >= (isPending ? Math.max(restMs, this.#holdingMs) : restMs) ? "rest" : "running";
-    // A bolt may emit on a timer for ever. Then the run ends a little later all the same.
+    // Bound the wait, because a bolt may emit from a timer forever.
     const isMoving = seen.execution && silentMs < 2 * silenceMs + this.#tickMs;
     const isSilent = silentMs >= (this.#failing.size > 0 ? replayMs : silenceMs);
     if (isSilent && !isMoving && !isBusy && !isPending) return "complete";
@@ -136,7 +136,7 @@ export class RunMonitor {
     return !isWorking && this.#hasInputEnded(states, elapsedMs - this.#spoutEmitMs) ? "release" : "running";
   }
 
-  /** A spout that does not say that it is exhausted may only pause. */
+  /** A spout that has not reported exhaustion may just be pausing. */
   #hasInputEnded(states: readonly SpoutState[], silentMs: number): boolean {
     const { releaseMs, silenceMs } = this.#timing;
     const isCertain = this.#isTransactional || states.every((state) => state === "ended");
@@ -149,8 +149,8 @@ export class RunMonitor {
     if (spout === undefined) return;
     this.#seen.spoutEmit = true;
     this.#failing.delete(task);
-    // A batch cannot be cut short, so Trident's input must end by itself, as a recorded topic does.
-    // Each fault may replay all of it.
+    // A batch cannot be truncated, so Trident's input must end by itself, as a recorded topic does. Each fault may
+    // replay all of it.
     const { tuplesMax, faults } = this.#scenario;
     if (this.#isTransactional && !this.#readsTopics() && ++this.#batchTuples > tuplesMax * (1 + 3 * faults.length)) {
       this.limitedSpouts.add(spout);

@@ -27,12 +27,14 @@ export interface ScenarioPlan {
   readonly plan: TopologyPlan;
   readonly assignment: TasksByWorker;
   readonly tasks: RunRecord["tasks"];
-  /** The topology's own timeout of a tuple. That in the plan is longer if the scenario pauses. */
+  /** The topology's configured message timeout. The plan uses a longer one if the scenario pauses. */
   readonly timeoutMs: number;
 }
 
 const timeoutKey = "topology.message.timeout.secs";
-/** A window holds its tuples through all pauses of a slow input. It pauses 13 s before each power of two. */
+/**
+ * The time allowed for all pauses of a slow input (13 s before each power of two), during which windows hold tuples.
+ */
 const slowInputSecs = 300;
 
 export function describeTopology(
@@ -71,7 +73,7 @@ export function planScenario(
     "topology.acker.executors": conf["topology.acker.executors"] === 0 ? 0 : 1,
     "topology.eventlogger.executors": 0,
     "topology.debug": false,
-    // A shuffle would keep to the tasks in its own worker.
+    // Otherwise a shuffle grouping would prefer the tasks in its own worker.
     "topology.disable.loadaware.messaging": true,
   };
   const planWith = (changes: Conf) =>

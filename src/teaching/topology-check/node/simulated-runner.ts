@@ -34,36 +34,33 @@ import { type SchemaReader, Storage } from "./storage.ts";
 import { virtualTiming } from "./timing.ts";
 import type { TopologyFile, UserCodeHost } from "./user-code-host.ts";
 
-/**
- * The simulator has stopped a call of the user's code before it had an effect. The message names what it reached for.
- */
+/** Thrown when the simulator blocks user code from accessing an external system, which the message names. */
 export class OutsideAccessError extends Error {}
 
-/** An idle spout is asked this often. Each question costs real time. */
+/** Polls idle spouts rarely, because each poll costs real time. */
 const overrides = { "topology.sleep.spout.wait.strategy.time.ms": 250 };
 const storageDelayMs = 1;
-/** Virtual time stands still while the user's code reads a file, but for this much real time at most. */
+/** The maximum real time for which virtual time is paused while user code reads a file. */
 const pendingWorkMsMax = 5000;
 const dayMs = 86_400_000;
-/**
- * Each virtual second costs real time. So a longer timeout is shortened in runs that wait for it,
- * if the tuples need less.
- */
+/** Longer message timeouts are shortened where possible, because simulating each virtual second costs real time. */
 const longTimeoutMs = 300_000;
 const shortTimeoutMs = 60_000;
 /** The virtual time for `cleanup` of all bolts. */
 const cleanupMsMax = 5000;
 
 interface WorkerStore {
-  /** Null while the worker's modules are loaded. */
+  /** Null while the worker's modules are loading. */
   worker: ProbedWorker | null;
   readonly files: RedirectedFiles;
 }
 
-/** The user's code that runs now belongs to this worker. */
+/** The worker that the running user code belongs to. */
 const current = new AsyncLocalStorage<WorkerStore>();
 
-/** It changes Node's globals, so a process may have only one. `run` and `open` reject with OutsideAccessError. */
+/**
+ * Only one instance may exist, because it patches Node's globals. `run` and `open` may reject with OutsideAccessError.
+ */
 export class SimulatedRunner implements Runner {
   readonly engine = "simulator";
   topology!: TopologyGraph;
@@ -71,9 +68,9 @@ export class SimulatedRunner implements Runner {
   readonly #source: TopologyFile;
   readonly #readSchema: SchemaReader;
   readonly #recorder: TopicRecorder;
-  /** Runs a function as none of the user's code, so it has real timers and sockets. */
+  /** Runs a function outside the user code's context, so that it gets real timers and sockets. */
   readonly #runOutside = AsyncLocalStorage.snapshot();
-  /** The reads of topics that are under way. The world stands still meanwhile. */
+  /** The pending topic reads. The simulation is paused until they complete. */
   readonly #reads = new Set<Promise<void>>();
   #loaded!: PlannableTopology;
   #runs = 0;
@@ -146,7 +143,7 @@ export class SimulatedRunner implements Runner {
     this.#onOutside = finished.reject;
     driver.run().then(finished.resolve, finished.reject);
     try {
-      // The driver gives a run up long before.
+      // Only a safety limit: the driver aborts a run much earlier.
       const deadlineMs = dayMs + 1000 * scenarioPlan.timeoutMs;
       const record = await world.finish(finished.promise, { what: "the end of the run", deadlineMs });
       this.#referenceMs ??= world.nowMs - startedMs;
@@ -194,7 +191,7 @@ export class SimulatedRunner implements Runner {
     } catch (error) {
       throw this.#outside ?? error;
     }
-    // This copy never runs, so its timers move to a world whose time stands still.
+    // This instance of the topology never runs, so move its timers to a world that never advances.
     globals.moveTimers(new SimulatedWorld({ seed: 0 }).start({ host: "unused" }).runtime.timers);
 
     if (this.#outside !== null) throw this.#outside;
@@ -229,7 +226,7 @@ export class SimulatedRunner implements Runner {
   }
 
   async #waitForPendingWork(): Promise<void> {
-    // Something that never ends, such as a watcher of a file, would cost this time at each turn.
+    // Stop waiting after one timeout, or endless work such as a file watcher would cause this delay on every turn.
     this.#waitsForPendingWork = await waitForPendingWork(pendingWorkMsMax);
   }
 
@@ -264,7 +261,7 @@ interface LoadedCopy extends Pick<TopologyFile, "calls" | "folder"> {
 }
 
 class SimulatedWorkers implements WorkerProcesses {
-  /** Modules are loaded in real time, and the world stands still meanwhile. */
+  /** Set while modules load in real time, during which the simulation is paused. */
   loading: Promise<void> | null = null;
   readonly #world: SimulatedWorld;
   readonly #scenarioPlan: ScenarioPlan;
@@ -320,7 +317,7 @@ class SimulatedWorkers implements WorkerProcesses {
     const { timers } = this.#world.start({ host: "nimbus" }).runtime;
     const cleanups = [...this.#running.values()].map(({ probed, copy }) => copy.enter(() => probed.finish()));
     await withTimeout(timers, cleanupMsMax, Promise.all(cleanups), () => []);
-    // Time stands still until the files are written.
+    // Virtual time is paused until the files are written.
     await pause(timers, storageDelayMs);
     await pause(timers, storageDelayMs);
   }

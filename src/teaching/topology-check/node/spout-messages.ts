@@ -1,4 +1,4 @@
-/** Numbers the messages of one spout task, and knows its replays. This code is pure. */
+/** Numbers the messages of one spout task, and recognizes their replays. This code is pure. */
 import { inspect } from "node:util";
 import { toResultValue } from "../../../storm/results/values.ts";
 import { formatValue, type Values } from "../analysis/entries.ts";
@@ -7,7 +7,7 @@ import { isReplayWithNewId } from "../analysis/guesses.ts";
 export class SpoutMessages {
   /** The spout's own values of each message, by its index. */
   readonly #values: Values[] = [];
-  /** The ids as text. Objects without a text of their own are numbered. */
+  /** The text form of each message id. Objects without a string representation are numbered. */
   readonly #texts = new Map<unknown, string>();
   readonly #indexes = new Map<string, number>();
   /** The index of each failed message that was not emitted again, by its id. */
@@ -34,9 +34,9 @@ export class SpoutMessages {
   }
 
   /**
-   * Returns the index of the failed message that this tuple replays, or null.
-   * Some spouts give a replay a new id, so its values count, too. Only beyond the limit must they be rare:
-   * a spout that repeats a few tuples comes to the failed one again without replaying it.
+   * Returns the index of the failed message that this tuple replays, or null. Also matches by value, because some
+   * spouts give a replay a new id. Beyond the tuple limit the values must be rare, because a spout that cycles through
+   * a few tuples repeats the failed one without replaying it.
    */
   takeReplay(values: unknown, messageId: unknown, isBeyondLimit: boolean): number | null {
     if (!this.awaitsReplay) return null;

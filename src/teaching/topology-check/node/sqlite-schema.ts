@@ -1,4 +1,4 @@
-/** Reads which tables a user's SQLite file has. Opening the file would write beside it, so a copy is opened. */
+/** Reads the schema of a user's SQLite file from a copy, because opening the original would create files next to it. */
 import { createTemporaryFolder, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
 import type { SchemaReader } from "./storage.ts";

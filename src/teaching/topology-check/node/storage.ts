@@ -1,6 +1,6 @@
 /**
- * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, tables of SQLite and Redis,
- * and Kafka. It lives for one run, outside of the workers, so the user's own databases stay untouched.
+ * Fakes the storage of storm-lab's own components for one run: states, ZooKeeper offsets, SQLite, Redis and Kafka. It
+ * runs outside the workers, and leaves the user's real databases untouched.
  */
 
 import { findRootCause } from "../../../extensions/connectors/index.ts";
@@ -26,22 +26,19 @@ export type StorageRequest =
       readonly address: string;
       readonly method: Exclude<keyof Database, "close" | "scanPage">;
       readonly args: readonly unknown[];
-      /** The component that calls. */
+      /** The calling component. */
       readonly component: string;
     };
 
 export type StorageResponse = { readonly value: unknown } | { readonly error: string };
 
-/** Returns the statements that make the tables of the user's SQLite file. */
+/** Returns the statements that create the tables of the user's SQLite file. */
 export type SchemaReader = (path: string) => Promise<readonly string[]>;
 
-/**
- * The keys in which checkpoints and Trident keep their progress, and those of changelogs.
- * Trident publishes what its changelogs hold.
- */
+/** Matches internal keys: the progress of checkpoints and Trident, and changelogs, whose contents Trident publishes. */
 const bookkeepingKey =
   /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b/;
-/** The key of a journal, which has open windows or the waiting tuples of a join. */
+/** Matches the key of a journal, which stores open windows or the buffered tuples of a join. */
 const journalKey = /:\["\$journal\//;
 /** The head of a stateful bolt's changelog. */
 const changelogHeadKey = /^(.*#\d+)\/changelog\/head$/s;
@@ -143,7 +140,7 @@ export class Storage {
   }
 }
 
-/** Returns what the changelogs of stateful bolts hold, as the rows that they would have written instead. */
+/** Converts the changelogs of stateful bolts into the equivalent key-value rows. */
 async function listChangelogRows(entries: ReadonlyMap<string, Entry>): Promise<(readonly [string, Entry])[]> {
   const heads = [...entries].filter(([key]) => changelogHeadKey.test(key));
   if (heads.length === 0) return [];
@@ -158,12 +155,12 @@ async function listChangelogRows(entries: ReadonlyMap<string, Entry>): Promise<(
   return rows;
 }
 
-/** The name of what a call changes, in `RunRecord.stored` and in the `write` event. */
+/** Returns the name of the store that a call modifies, as used in `RunRecord.stored` and `write` events. */
 export function nameWrite(address: string, method: "run" | "write", component: string): string {
   return method === "run" ? parseDatabaseAddress(address).shown : nameState(component);
 }
 
-/** Knows the commands that RedisStoreBolt sends. A member of a set has the value true. */
+/** Implements the Redis commands that RedisStoreBolt sends. Set members map to true. */
 function runRedisCommand(keys: ResultObject, [command, key = "", ...args]: readonly string[]): string {
   if (command === "SET") keys[key] = toRedisValue(args[0]);
   else if (command === "RPUSH") {
@@ -178,7 +175,7 @@ function runRedisCommand(keys: ResultObject, [command, key = "", ...args]: reado
   return "OK";
 }
 
-/** The database gives each row of a table its own number, so a column that only holds this number is left out. */
+/** Reads all tables, omitting columns that contain only the auto-generated row id. */
 export function readTables(connection: SqliteConnection): ResultObject {
   const query = (...statement: Statement) => connection.run([statement])[0] as Record<string, unknown>[];
   const tables = copyObject({});

@@ -1,7 +1,4 @@
-/**
- * Records the events of one task, counts its steps, and lets its faults strike.
- * The wrappers of spouts and bolts share it.
- */
+/** Records one task's events, counts its steps, and triggers its faults. Shared by the spout and bolt wrappers. */
 
 import type { Fault, TaskEvent } from "../runner.ts";
 import { stepKinds } from "../runner.ts";
@@ -16,7 +13,7 @@ export type OwnEvent = TaskEvent extends infer Each ? (Each extends unknown ? Om
  */
 export type SpoutState = "active" | "holding" | "paused" | "ended";
 
-/** What the driver of a run must know, although it is no event. */
+/** Notifications for the run's driver that are not recorded as events. */
 export type Signal =
   | { readonly kind: "spout"; readonly task: number; readonly state: SpoutState }
   /** The spout has more tuples than the scenario allows. */
@@ -28,9 +25,9 @@ export type Signal =
 export interface ProbeListener {
   /** True means that the worker is about to be killed. Nothing that its tasks do has an effect any more. */
   readonly isDying: boolean;
-  /** True means that the run has ended, so no fault strikes any more. */
+  /** True means that the run has ended, so no more faults are triggered. */
   readonly isFinishing: boolean;
-  /** True means that each emit, ack and opened file gets its line. That takes time, so only the reference does it. */
+  /** Records the source line of each emit, ack and file open. This is slow, so only the reference run enables it. */
   readonly recordsSites: boolean;
   onEvent(event: TaskEvent): void;
   /** After a `kill` or a `rebalance`, `isDying` is true. */
@@ -49,7 +46,7 @@ export class TaskProbe {
   #steps = 0;
   #tuples = 0;
 
-  /** `faults`: those of this task that have not struck yet. */
+  /** `faults` are this task's faults that are not yet triggered. */
   constructor(task: number, faults: readonly Fault[], listener: ProbeListener) {
     this.#task = task;
     this.faults = faults;
@@ -57,8 +54,8 @@ export class TaskProbe {
   }
 
   /**
-   * Call it before the event has its effect.
-   * Returns false if the worker dies first, so the caller must leave the effect out.
+   * Call before the event takes effect. Returns false if the worker is killed first; the caller must then skip the
+   * effect.
    */
   record(event: OwnEvent): boolean {
     if (this.listener.isDying) return false;
@@ -78,7 +75,7 @@ export class TaskProbe {
     return true;
   }
 
-  /** Counts a tuple that reaches the task, and returns the fault that strikes it. */
+  /** Counts an incoming tuple, and returns the fault to apply to it, if any. */
   receive(): "loss" | "timeout" | null {
     const tuple = this.#tuples++;
     for (const fault of this.faults) {
@@ -90,7 +87,7 @@ export class TaskProbe {
   }
 }
 
-/** Calls that differ in this may be a mistake, so each needs its own line. */
+/** Returns the cache key for a call's source line. It includes the details that can make a call faulty. */
 function describeCall(event: OwnEvent): string {
   if (event.kind === "emit") return `${event.stream} ${event.anchors.length > 0} ${event.messageId === null}`;
   return event.kind === "open" ? `${event.mode} ${event.text}` : event.kind;

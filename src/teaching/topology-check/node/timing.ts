@@ -1,23 +1,26 @@
-/** The times of a run. Virtual time costs nearly nothing, so the simulator waits much longer than real processes do. */
+/**
+ * The timeouts and delays of a run. Virtual time costs nearly nothing, so the simulator waits much longer than real
+ * processes do.
+ */
 
 export interface Timing {
   /** A spout has ended when it has been silent for this long. */
   readonly silenceMs: number;
-  /** A spout that has not replayed a failed message gets this long. */
+  /** How long to wait for a spout to replay a failed message. */
   readonly replayMs: number;
   /** The length of each pause of a `slow` input. */
   readonly slowPauseMs: number;
   /** The longest pause of an `irregular` input. */
   readonly irregularPauseMs: number;
-  /** A paused run is at rest when no spout has done or heard anything for this long. */
+  /** A paused run is at rest after this long without a spout event. */
   readonly restMs: number;
-  /** Open windows close this long after the end of the input. It lets a watermark advance first. */
+  /** The delay between the end of the input and closing the windows, so that the watermark can advance first. */
   readonly releaseMs: number;
-  /** The time from a fault to the kill. In it, the worker sends what it has emitted and acked. */
+  /** The delay between a fault and the kill, in which the worker flushes its emits and acks. */
   readonly killDelayMs: number;
-  /** How often the driver looks whether the run has ended. */
+  /** How often the driver checks whether the run has ended. */
   readonly pollMs: number;
-  /** A run is given up after this time, in addition to the timeouts of its tuples. */
+  /** The run timeout, not counting the time spent waiting for tuples to time out. */
   readonly runMsMax: number;
 }
 

@@ -1,4 +1,4 @@
-/** What the command line lends to a process that runs the user's code. */
+/** The process-level hooks that the command line provides for running user code. */
 
 import type { Conf } from "../../../storm/topology/index.ts";
 import type { DrpcCall } from "../runner.ts";
@@ -16,10 +16,10 @@ export interface TopologyFile {
 }
 
 export interface UserCodeHost {
-  /** Takes each line of the standard output, while the code that prints it still runs. */
+  /** Calls `onLine` synchronously for each line of standard output. */
   capturePrints(onLine: (line: string) => void): void;
-  /** Passes each error that nobody has caught to `claim`. If that returns false, the process ends. */
+  /** Passes each uncaught error to `claim`. If it returns false, the process exits. */
   claimErrors(claim: (thrown: unknown) => boolean): void;
-  /** Gets the function for `startLoopWatchdog`. */
+  /** Registers the callback for `startLoopWatchdog`. */
   watchLoop(onBlocked: (secs: number) => void): void;
 }

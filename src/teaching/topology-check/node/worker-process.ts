@@ -1,4 +1,4 @@
-/** A real worker process of a check. It obeys the ProcessRunner that has started it. */
+/** A real worker process of a check, controlled by the ProcessRunner that started it. */
 import { toErrorData } from "../../../platform/base/index.ts";
 import { type Channel, pause, type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import {
@@ -72,7 +72,7 @@ export class CheckWorkerProcess implements CheckWorker {
       this.#probed?.finish() ?? Promise.resolve(),
       () => {},
     );
-    // A stream that `cleanup` has ended writes its rest by itself.
+    // Give the streams that `cleanup` closed time to flush.
     await pause(timers, realTiming.pollMs);
     this.#flush();
   }

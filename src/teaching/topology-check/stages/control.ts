@@ -1,4 +1,4 @@
-/** The control withholds input on purpose. A result in which that does not show would hide a loss, too. */
+/** The control runs withhold input on purpose. A result that does not change in them could not reveal a loss either. */
 
 import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import type { RunSummary } from "../analysis/run-summary.ts";
@@ -13,8 +13,7 @@ import type { CheckSession } from "./session.ts";
 const controlSeed = 8;
 
 /**
- * Returns the views of the result, and reports what the check cannot see.
- * Null means that it sees nothing, and that further runs would only cost minutes.
+ * Returns the result's views, and reports results that cannot be observed. Returns null if further runs are pointless.
  */
 export async function runControl(
   session: CheckSession,
@@ -40,14 +39,14 @@ export async function runControl(
   for (const reason of unseen.values()) session.doubtResult(reason);
   if (views.length === 0)
     session.doubtResult(result === undefined ? reasons.noOutcome : explainUnknownResult(result, reference.toOutcome()));
-  // Where chance decides, a fault can still show a tuple that nobody replays.
+  // Even with a random result, a fault can still reveal a tuple that is never replayed.
   const isUseful = views.some(({ component, instability }) => !unseen.has(component) || instability === "chance");
   return isUseful || session.engine === "simulator" ? views : null;
 }
 
 /**
- * A maximum or a set may do without the second half of its input. So the next control withholds all but the first
- * message, and the last one only that. A batch cannot be cut short, so Trident gets none at all.
+ * Withholds the second half of the input. A maximum or a set may not change, so further runs withhold all but the first
+ * message, and then only the first. Trident gets no input at all, because a batch cannot be truncated.
  */
 function planControls({ topology }: CheckSession, reference: RunSummary): MessageRef[][] {
   if (topology.isTransactional) {

@@ -1,4 +1,4 @@
-/** The third stage of a check: the decisive faults, and then those of the seeds, or every single one. */
+/** The third stage of a check: targeted faults, followed by random faults or by every possible single fault. */
 import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline, Diagnosis, Evidence } from "../analysis/diagnosis.ts";
 import { areEqual } from "../analysis/entries.ts";
@@ -49,10 +49,10 @@ class FaultStage {
   readonly #parallel: ReadonlySet<string>;
   readonly #forgetful = new Set<string>();
   readonly #repeating = new Set<string>();
-  /** The causes and components of the suspicions that were followed up. */
+  /** The suspected mistakes, by cause and component, that were already investigated. */
   readonly #followed = new Set<string>();
   readonly #unfinished: RunSummary[] = [];
-  /** A bolt may hold tuples for ever only because of another mistake of its own, so these wait for the end. */
+  /** Reported last, because a missing ack may be just a consequence of another mistake in the same bolt. */
   readonly #missingAcks: Diagnosis[] = [];
 
   constructor(session: CheckSession, baseline: Baseline, parallel: ReadonlySet<string>) {
@@ -77,7 +77,7 @@ class FaultStage {
     for (const [done, seed] of seeds.entries()) {
       session.progress = { stage: "faults", done, total: seeds.length };
       const plan = planned[seed - firstFaultSeed];
-      // Random faults could change no verdict any more.
+      // Random faults can no longer change any verdict.
       if (plan === undefined && findings.hasFailed("nothing-lost") && findings.hasFailed("nothing-twice")) break;
       await this.#try(
         plan === undefined ? createSeededScenario(topology, reference, countTasks, seed) : this.#toScenario(plan, seed),
@@ -109,7 +109,7 @@ class FaultStage {
     const baseline = this.#baseline;
     const run = await session.run(scenario);
     if (!run.hasFault) {
-      // An irregular input changes a result that depends on time, and a pause changes how two spouts take turns.
+      // Irregular input changes timing-dependent results, and a pause changes how two spouts interleave.
       const views = baseline.views.filter(({ instability }) => instability === null);
       await judgeWithoutFaults(session, { ...baseline, views }, run);
       return;
@@ -131,7 +131,7 @@ class FaultStage {
     if (suspicion !== null) await this.#followUp(scenario, suspicion);
   }
 
-  /** If only some inputs of a lost tuple are replayed, their bolt waits for the others for ever. */
+  /** A run may not finish because only some inputs of a lost tuple were replayed, and their bolt waits for the rest. */
   #judgeUnfinished(run: RunSummary): void {
     const { reference, views, isTransactional } = this.#baseline;
     this.#unfinished.push(run);
@@ -170,10 +170,10 @@ class FaultStage {
     await this.#session.report(this.#baseline, diagnosis);
   }
 
-  /** A known loss may explain a later one, unless the trace shows its cause, or only one bolt has died at rest. */
+  /** Returns true if an already reported loss may explain this one. Not so for a traced cause, or a kill at rest. */
   #mayBeKnownLoss({ cause, component, run }: Diagnosis): boolean {
     if (tracedCauses.includes(cause)) return false;
-    // A state that lacks changes also lacks them after a rollback.
+    // A bolt that fails to save state changes also loses them in a rollback.
     if (this.#forgetful.has(component)) return true;
     return (
       this.#session.findings.hasFailed("nothing-lost") &&
@@ -201,9 +201,8 @@ class FaultStage {
   }
 
   /**
-   * A replay changes a result that depends on order or time.
-   * But it must not be without any effect: then the result equals that of a run without its message.
-   * A rule for neighbouring tuples rightly misses a few, so with order that must be true of each tried message.
+   * Tests an order- or timing-dependent result for ignored replays, by comparing it with a run that omits the message.
+   * Logic on adjacent tuples may legitimately miss a few, so an order-dependent result fails only if all are ignored.
    */
   async #tryOvertakenReplays(view: ComparedView, seed: number): Promise<void> {
     const session = this.#session;
@@ -219,7 +218,7 @@ class FaultStage {
     if (found !== null) session.findings.add(found, seed, reference);
   }
 
-  /** No replay is late for a window by arrival, whose result depends on time. */
+  /** Tests whether windows drop late replays. Skips processing-time windows, for which no tuple is late. */
   async #tryLateReplays(seed: number): Promise<void> {
     const { findings, nodes } = this.#session;
     const { reference, views, isTransactional } = this.#baseline;

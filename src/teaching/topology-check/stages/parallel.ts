@@ -1,6 +1,4 @@
-/**
- * The second stage of a check: the topology's own numbers of tasks, and several workers. Each run changes one thing.
- */
+/** The second stage of a check: runs with the configured parallelism and several workers, one change at a time. */
 import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { onlyAddsStamps } from "../analysis/guesses.ts";
@@ -14,11 +12,10 @@ import { placeTasks } from "../scenarios.ts";
 import type { CheckSession } from "./session.ts";
 
 export interface ParallelResult {
-  /** It lacks the views that have turned out to be a bolt's own bookkeeping. */
+  /** The baseline, without the views that turned out to be a bolt's internal bookkeeping. */
   readonly baseline: Baseline;
   /**
-   * The components that are right with their own number of tasks.
-   * Null means that the topology is wrong with several workers.
+   * The components that are correct at their configured parallelism. Null if the topology fails with several workers.
    */
   readonly components: ReadonlySet<string> | null;
 }
@@ -28,7 +25,7 @@ export function tryParallel(session: CheckSession, baseline: Baseline): Promise<
   return new ParallelStage(session, baseline).run();
 }
 
-/** Reports what a run without faults shows. Returns false if it shows a mistake. */
+/** Judges a fault-free run and reports its findings. Returns false if there is a mistake. */
 export async function judgeWithoutFaults(session: CheckSession, baseline: Baseline, run: RunSummary): Promise<boolean> {
   const { findings } = session;
   findings.countRun("same-in-parallel", "acked-or-failed");
@@ -70,7 +67,7 @@ class ParallelStage {
     return { baseline: { ...this.#baseline, views }, components: isRight ? this.#right : null };
   }
 
-  /** Here each spout emits its own values, since its tasks would all get the same recorded ones. */
+  /** Runs spouts in parallel without recorded input, because all their tasks would get the same recorded values. */
   async #trySpouts(spouts: readonly string[]): Promise<void> {
     const { findings } = this.#session;
     const { reference, stableColumns, isTransactional } = this.#baseline;
@@ -87,7 +84,7 @@ class ParallelStage {
     findings.countRun("same-in-parallel");
     const differs = this.#baseline.views.some((view) => listDifferences(view, run).length > 0);
     for (const id of reading) {
-      // In TypeScript, a source of Trident also runs operations, so its emits are not the input.
+      // In TypeScript, a Trident source also runs operations, so its emits are not the input.
       const found =
         isTransactional && this.#session.engine !== "java"
           ? null
@@ -100,7 +97,7 @@ class ParallelStage {
     }
   }
 
-  /** If the bolts are wrong together, the first one that is wrong alone has the mistake. */
+  /** If running all bolts in parallel fails, blames the first bolt that also fails as the only parallel one. */
   async #tryBolts(bolts: readonly string[]): Promise<void> {
     const { recordedInput } = this.#baseline.reference.scenario;
     const isWrong = (run: RunSummary) =>

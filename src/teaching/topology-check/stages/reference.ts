@@ -1,4 +1,4 @@
-/** The first stage of a check: the reference, and the runs that show what may differ without a fault. */
+/** The first stage of a check: the reference run, and variants that show what differs even without faults. */
 
 import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import { findMissingAcks, findUntracked, listSilentBolts } from "../analysis/ack-causes.ts";
@@ -83,8 +83,8 @@ export async function judgeReference(session: CheckSession, first: RunSummary): 
 }
 
 /**
- * The user may have run the topology before. Its old lines would hide a loss, and it may skip all that its files
- * have already. So the reference runs again without such files, and counts if it makes them anew.
+ * Repeats the reference run without the output files of earlier runs, whose lines could hide a loss or make the
+ * topology skip input. The new run is used if it recreates those files.
  */
 async function hideEarlierResults(session: CheckSession, first: RunSummary): Promise<RunSummary> {
   const { existingFiles = [] } = first.record;
@@ -103,7 +103,7 @@ async function hideEarlierResults(session: CheckSession, first: RunSummary): Pro
   );
   for (const hiddenFiles of new Map(candidates.map((names) => [names.length, names])).values()) {
     if (hiddenFiles.length === 0) break;
-    // The code throws if it needs such a file. After an interrupt, the next run throws again.
+    // The code throws if it needs a hidden file. Swallowing an interrupt is safe, because the next run rethrows it.
     const run = await session.run({ ...first.scenario, hiddenFiles }).catch(() => null);
     if (run?.record.ending === "complete" && hiddenFiles.every((name) => listChanged(run).includes(name))) return run;
   }
@@ -126,9 +126,7 @@ function findProblem(reference: RunSummary, isTransactional: boolean) {
   return isEndless ? texts.explainEndlessBatches(reference.scenario.tuplesMax) : texts.reasons.unfinished;
 }
 
-/**
- * Returns the reference's tuples of each spout that emits other ones in another run, if its runner can restore them.
- */
+/** Returns the reference run's tuples for each non-deterministic spout, if the runner can restore them. */
 function recordInventedInput(reference: RunSummary, other: RunSummary): Scenario["recordedInput"] {
   const listFirstEmits = (run: RunSummary, spout: string) =>
     getTrace(run).messages.flatMap(({ component, emits }) => (component === spout ? emits.slice(0, 1) : []));

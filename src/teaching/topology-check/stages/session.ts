@@ -1,4 +1,4 @@
-/** What the stages of one check share: the runner, the findings and the progress. */
+/** The state shared by the stages of one check: the runner, the findings and the progress. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline, Diagnosis } from "../analysis/diagnosis.ts";
@@ -40,7 +40,7 @@ export class CheckSession {
     return this.options.expect ?? "at-least-once";
   }
 
-  /** No property of the result can hold any more. On real workers, the user hears that at once. */
+  /** Marks all properties of the result as inconclusive. On real workers, this is reported immediately. */
   doubtResult(reason: Text): void {
     this.findings.doubt(reason, "same-in-parallel", "nothing-lost", "nothing-twice");
     if (this.engine !== "simulator") this.#doubt ??= reason;
@@ -49,12 +49,12 @@ export class CheckSession {
   async run(scenario: Scenario): Promise<RunSummary> {
     const { signal, onProgress } = this.#context;
     signal.throwIfAborted();
-    // The simulator's whole report comes within seconds.
+    // The simulator needs no early finding, because its full report takes only seconds.
     const first = this.engine === "simulator" ? undefined : this.findings.findFirst(this.expected);
     onProgress({ ...this.progress, finding: first?.sentence, doubt: this.#doubt });
     this.runs++;
     const record = await this.#runner.run(scenario, signal);
-    // A component in another language has events of its own.
+    // A multilang subprocess does not count as unobserved, because it reports its own events.
     const hasSubprocess = record.events.some(({ kind }) => kind === "subprocess");
     const mayWriteUnseen =
       this.topology.outside.length > (hasSubprocess ? 1 : 0) ||
@@ -65,8 +65,8 @@ export class CheckSession {
   }
 
   /**
-   * Adds a finding with the shortest run that shows it. Real runs are too slow for shrinking, and a report draws only
-   * the findings that decide its verdict. Each diagram shows only the tuples that matter, anyway.
+   * Adds a finding with the shortest run that reproduces it. Shrinking is skipped for real workers, which are too slow,
+   * and for findings that do not affect the verdict, which get no diagram.
    */
   async report(baseline: Baseline, found: Diagnosis): Promise<void> {
     const { findings } = this;
@@ -94,7 +94,7 @@ export class CheckSession {
   }
 }
 
-/** On real workers, tuples time out by the clock. Returns true if nothing else explains why the run was given up. */
+/** Returns true if the run was aborted only because tuples timed out on a real worker's wall clock. */
 function isOnlyLate(run: RunSummary): boolean {
   const { ending, events, limitedSpouts } = run.record;
   if (ending === "complete" || isDisturbed(run.scenario) || limitedSpouts.length > 0) return false;

@@ -1,6 +1,5 @@
 /**
- * The tasks of a state may overwrite each other's file, and still answer from their memory.
- * Only a kill of all of them shows that.
+ * Detects state tasks that overwrite each other's file. They still respond from memory, so all of them must be killed.
  */
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { listFileUses } from "../analysis/file-uses.ts";
@@ -9,10 +8,7 @@ import { listDifferences } from "../analysis/views.ts";
 import { placeTasks } from "../scenarios.ts";
 import type { CheckSession } from "./session.ts";
 
-/**
- * Tries each map state of Trident that has files, among the `parallel` components.
- * Call it after the kills of single tasks.
- */
+/** Tests each file-backed Trident map state among the `parallel` components. Call after the single-task kills. */
 export async function trySharedStates(
   session: CheckSession,
   baseline: Baseline,

@@ -13,13 +13,10 @@ export interface Shrinker {
 }
 
 const inputSizes = [1, 2, 3, 4, 6, 10, 20];
-/** For each size of the input, a fault is tried at this many moments. */
+/** The maximum number of fault positions to try for each input size. */
 const momentsMax = 6;
 
-/**
- * Another fault may hide the true cause.
- * So the run with the fewest faults in which the property still fails names the cause.
- */
+/** Takes the cause from the failing run with the fewest faults, because an unrelated fault may hide the real cause. */
 export async function removeFaults(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
   const { scenario } = found.run;
   if (scenario.faults.length < 2) return found;
@@ -31,12 +28,12 @@ export async function removeFaults(found: Diagnosis, { baseline, run, diagnose }
   return found;
 }
 
-/** Returns `found` itself if no smaller input shows it. */
+/** Returns `found` itself if no smaller input reproduces it. */
 export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
   if (baseline.isTransactional || found.cause === "input-read-twice" || found.run.scenario.faults.length > 1)
     return found;
   const { scenario, nodes } = found.run;
-  // The limit holds for each task, so several tasks of a spout would emit more than the reference.
+  // The limit applies per task, so several tasks of a spout would emit more than the reference.
   const isSingle = (id: string) =>
     scenario.faults.length > 0 || nodes.some((node) => node.id === id && node.kind === "spout");
   const [fault] = scenario.faults;

@@ -1,6 +1,6 @@
 /**
- * A short input fits into one window by arrival. What a bolt carries from window to window shows only if one closes
- * before the bolt dies.
+ * Tests the state that bolts carry between processing-time windows. A short input fits in one window, so this stage
+ * lets a window close before the kill.
  */
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { formatValue } from "../analysis/entries.ts";
@@ -14,12 +14,12 @@ import { explainUnknownDifference } from "../reasons.ts";
 import { toScenario } from "../scenarios.ts";
 import type { CheckSession } from "./session.ts";
 
-/** Kills each windowed bolt, and each bolt behind one, in a pause in which its windows have closed. */
+/** Kills each windowed bolt, and each bolt downstream of one, during a pause after its windows have closed. */
 export async function tryWindowMemory(session: CheckSession, baseline: Baseline, seed: number): Promise<void> {
   const { nodes, topology, findings, engine } = session;
   const { reference, views, isTransactional } = baseline;
   const pause = Math.floor(getTrace(reference).messages.length / 2);
-  // Java's windows see time pass only in a slow input.
+  // For Java windows, time advances only with a slow input.
   const input = engine === "java" ? "slow" : "unchanged";
   for (const { id: component } of nodes.filter(({ id }) => followsWindow(nodes, id))) {
     if (isTransactional || pause === 0 || findings.hasFailed("nothing-lost")) return;
@@ -41,7 +41,7 @@ export async function tryWindowMemory(session: CheckSession, baseline: Baseline,
         seed,
         reference,
       );
-    // A new worker counts the time of its windows anew, so keys with that time may meet earlier ones.
+    // A restarted worker resets its window clock, so keys that contain a time may collide with earlier ones.
     else if ((difference.view.ignored ?? []).length === 0)
       findings.doubt(explainUnknownDifference(effect), "nothing-lost");
   }

@@ -1,4 +1,4 @@
-/** Divides the lab view among its panes. The step's text gets its rows first. This code is pure. */
+/** Lays out the panes of the lab view, giving priority to the step's text. */
 import { fitLine, span } from "../../cells.ts";
 import type { ArrangeContext } from "../panes/arrange.ts";
 import {
@@ -21,12 +21,12 @@ import { textWidth } from "./text-rows.ts";
 
 const stepWidth = textWidth + 2 * frameSize;
 const sideWidthMin = 30;
-/** Beside a long text, the check and the output still get these rows, with their frames. */
+/** The minimum heights of the check and output panes, including their borders. */
 const checkRowsMin = 4;
 const outputRowsMin = 4;
 const eventRowsMin = 6;
 
-/** `list` is the pane of all labs, which is shown while none is under way. */
+/** `list` is the pane of all labs, which is shown while no lab is in progress. */
 export function arrangeLab(context: ArrangeContext, topology: TopologySummary | null, list: SizedPane): Pane {
   const { model, state, view, width, height, t } = context;
   const lab = model.lab?.activeLab ?? null;

@@ -16,22 +16,22 @@ export interface LabControllerOptions {
   readonly t: DashboardTranslator;
   readonly openLabs: () => Promise<LabSource>;
   readonly onSnapshot: (snapshot: LabSnapshot) => void;
-  /** Gets one line for the student. */
+  /** Called with a one-line message for the student. */
   readonly onMessage: (message: string) => void;
 }
 
-/** The interval is that of `storm-lab lab start`. */
+/** The check interval, the same as in `storm-lab lab start`. */
 const pollMs = 2000;
 const classMs = 5000;
-/** `next` waits this long for the check of an open step. A check may take minutes, and later keys wait meanwhile. */
+/** The maximum time that `next` waits for a check, which may take minutes while key presses queue up. */
 const checkWaitMs = 2000;
-/** The next step may ask a host that is away. */
+/** The maximum wait for the last action on exit, because starting a step may query an unreachable host. */
 const lastActionMs = 3000;
 const teacherNotesMax = 2;
 
 export class LabController {
   readonly #options: LabControllerOptions;
-  /** An older snapshot must not replace a newer one. */
+  /** Serializes reads, so that an older snapshot cannot replace a newer one. */
   readonly #reads = new SerialQueue();
   readonly #pollers;
   /** Null until the first refresh. From then on, the step is also checked while another view is open. */
@@ -64,13 +64,13 @@ export class LabController {
     await withTimeout(this.#options.runtime.timers, lastActionMs, this.#acting, () => {});
   }
 
-  /** Resolves when the view has the present progress. A check follows at once. */
+  /** Resolves when the view shows the current progress, and then triggers a check. */
   async refresh(): Promise<void> {
     await this.#read().catch((error: unknown) => this.#report(error));
     for (const poller of this.#pollers) poller.now();
   }
 
-  /** Resolves when the view shows the result. An error becomes a message. */
+  /** Resolves when the view shows the action's result. Errors are displayed as messages. */
   async act(action: LabAction): Promise<void> {
     if (this.#source === null) return;
     this.#acting = this.#act(this.#source, action).catch((error: unknown) => this.#report(error));
@@ -99,7 +99,7 @@ export class LabController {
     if (result === "finished") onMessage(t("labFinished", { number: session.lab.number }));
   }
 
-  /** Joins the check that is under way, if there is one. */
+  /** Starts a check, or waits for the one in progress. */
   #check(source: LabSource): Promise<void> {
     const check = async (): Promise<void> => {
       const { current } = await source.read();

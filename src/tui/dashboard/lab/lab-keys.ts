@@ -5,9 +5,9 @@ import { getSelectedRow, type KeyContext, releaseLabRow } from "../navigation.ts
 import { type UiState, viewKeys } from "../state.ts";
 import type { Target } from "../view.ts";
 
-/** In the order in which `lab start` offers them. */
+/** The languages, in the order in which `lab start` offers them. */
 export const labLanguages = ["java", "typescript"] as const;
-/** The next letters have other meanings. Further answers are chosen with the arrow keys. */
+/** The letters after "d" are bound to other actions, so further answers are selected with the arrow keys. */
 const answerKeys = ["a", "b", "c", "d"];
 
 /** Null means that the key has its usual meaning. */
@@ -38,8 +38,8 @@ export function dependsOnLab({ view, prompt, menu }: UiState, key: string): bool
 }
 
 /**
- * A start may download for minutes, so it is a command with output, which Ctrl-C ends. A command cannot ask here,
- * so the list and the menu have announced the JDK. `isChosen`: the student has named the language just now.
+ * Runs `lab start` as an interruptible command, because it may download for minutes. It cannot prompt, so the list and
+ * the menu announce the JDK download beforehand. `isChosen` is true if the student just picked the language.
  */
 export function requestLabStart(state: UiState, number: number, language: LabLanguage, isChosen: boolean): KeyResult {
   const options = [...(isChosen ? ["--in", language] : []), ...(language === "java" ? ["--fetch-jdk"] : [])];
@@ -54,7 +54,7 @@ function chooseLab(state: UiState, { number, language }: Target & { to: "lab" },
 }
 
 function chooseFile(state: UiState, items: readonly string[], { t }: KeyContext): KeyResult {
-  // An editor can start a shell.
+  // Read-only mode forbids the editor, because an editor can start a shell.
   if (state.isReadOnly) return withoutEffects({ ...state, message: t("refusedReadOnly", { command: "e" }) });
   const [file] = items;
   if (file === undefined) return withoutEffects({ ...state, message: t("noFiles") });

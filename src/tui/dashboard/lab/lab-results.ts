@@ -1,4 +1,4 @@
-/** Finds what the lab's topology has computed: the answers to DRPC calls, or its counts. This code is pure. */
+/** Extracts the results of the lab's topology: DRPC responses or counts. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import type { UiResults, UiResultTable } from "../../../storm/client/index.ts";
 import { formatResultsView, tabulate } from "../../../storm/results/format.ts";
@@ -12,7 +12,7 @@ import type { ActiveLab } from "./snapshot.ts";
 export interface LabResults {
   readonly title: string;
   readonly lines: readonly Line[];
-  /** The same in one line, for a narrow screen. */
+  /** A one-line summary for narrow screens. */
   readonly summary: Line;
 }
 
@@ -20,7 +20,7 @@ const callsMax = 3;
 const countsMax = 6;
 const callPrefix = "storm-lab drpc call ";
 
-/** `columns` is the width of `lines`. Returns null if there are none, and while they could give a prediction away. */
+/** `columns` is the line width. Returns null if there are no results, or if they would reveal a prediction's answer. */
 export function findLabResults(
   model: ClusterModel,
   lab: ActiveLab,
@@ -39,7 +39,7 @@ export function findLabResults(
   const table = [...results.tables, ...tabulatePrintedCounts(results)].find(({ rows }) => rows.length > 0);
   if (table === undefined) return null;
   const rows = table.rows.slice(0, countsMax);
-  // The first line has the total, which the student has to predict in lab 2.
+  // Drop the first line, because it contains the total that the student has to predict in lab 2.
   const [, ...lines] = formatResultsView(
     { ...results, tables: [{ ...table, rows }], printed: [], notes: [] },
     { language: t.language, columns },
@@ -57,7 +57,7 @@ function renderAnswer(run: CommandRun, t: DashboardTranslator): Span {
   return span(` → ${run.exitCode === null ? t("callWaits") : describeRunState(run, t)}`, "warn");
 }
 
-/** A long line arrives cut, and the sums of the other tasks would be wrong. So each task's last line must be a map. */
+/** Requires each task's last line to be a complete map, because a truncated line would make the sums wrong. */
 function tabulatePrintedCounts({ printed }: UiResults): UiResultTable[] {
   const lastLines = printed.flatMap(({ lines }) => lines.findLast((line) => line.includes(": {")) ?? []);
   const maps = parsePrintedCounts(lastLines.join("\n"));

@@ -49,7 +49,7 @@ function buildStepView(
   const markOpenStep = (index: number) => (index === step - 1 ? "▸" : "·");
   const marks = steps.map((done, index) => (done ? "✓" : markOpenStep(index))).join("");
   const buildHeading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "heading")] }];
-  // After a prediction, that text only leads to the next step.
+  // Omit the heading after a prediction, where the explanation only introduces the next step.
   const whyHeading = lab.choices.length > 0 ? [{ cells: [cell("")] }] : buildHeading(t("whyItMatters"));
   const bodyRows = [
     ...buildTextRows(lab.body, lab.choices),
@@ -93,7 +93,7 @@ function findNextCommand(rows: readonly Row[], runs: readonly CommandRun[]): num
   return commandRows[next]?.index;
 }
 
-/** Says in one line what the step waits for. */
+/** Describes in one line what the student must do next. */
 function renderNextAction(lab: ActiveLab, hasCommandLeft: boolean, t: DashboardTranslator): Line {
   const { isDone, canAdvance, choices, evidence } = lab;
   if (isDone) return [span(t(hasCommandLeft ? "stepDoneButCommand" : "stepDone"), "good")];
@@ -103,7 +103,7 @@ function renderNextAction(lab: ActiveLab, hasCommandLeft: boolean, t: DashboardT
   return [span(t(evidence === null ? "checking" : "notDoneYet"), "heading")];
 }
 
-/** The most important line comes first, since a small screen cuts the others. */
+/** The most important line comes first, since a small screen hides the rest. */
 function renderCheckResult(
   { evidence, choices, prediction, compared, isDone }: ActiveLab,
   t: DashboardTranslator,

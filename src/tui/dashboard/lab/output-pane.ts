@@ -5,10 +5,10 @@ import { type ClusterModel, type CommandRun, hasFailed, isLabCommand, listErrorL
 import { createPane, frameSize, type Pane, type SizedPane, wrapLine } from "../panes/pane.ts";
 import type { DashboardTranslator } from "../view.ts";
 
-/** This fills a tall screen. Older lines are not wrapped at each painting. */
+/** Enough lines to fill a tall screen. The limit avoids rewrapping old output on every repaint. */
 const linesMax = 80;
 
-/** The command that has printed last stands last. Returns null if none has printed during this step. */
+/** Orders commands by their latest output. Returns null if no command printed anything during this step. */
 export function createOutputPane(model: ClusterModel, width: number, t: DashboardTranslator): SizedPane | null {
   const wrap = (lines: readonly Line[]) =>
     lines.flatMap((line) => wrapLine(line, width - frameSize - 1)).map((line) => [span(" "), ...line]);
@@ -16,7 +16,7 @@ export function createOutputPane(model: ClusterModel, width: number, t: Dashboar
   const last = runs.at(-1);
   if (last === undefined) return null;
   const lines = wrap(runs.flatMap(renderRun).slice(-linesMax));
-  // An error names its cause in its first lines.
+  // Show the first lines of an error, because they contain its cause.
   const error = wrap(
     hasFailed(last)
       ? listErrorLines(last)
@@ -35,7 +35,7 @@ export function createOutputPane(model: ClusterModel, width: number, t: Dashboar
   return { pane, rows };
 }
 
-/** The list of labs shows only the last command. The view itself shows the result of a lab's command. */
+/** Returns this step's commands, or only the last command outside a lab. Omits successful `lab` commands. */
 function listShownRuns({ lab, commands }: ClusterModel): CommandRun[] {
   const sinceMs = lab?.activeLab?.stepBegunMs ?? Math.max(commands[0]?.atMs ?? 0, lab?.lastFinishedMs ?? 0);
   const getLastMs = ({ output }: CommandRun) => output.at(-1)?.atMs ?? 0;

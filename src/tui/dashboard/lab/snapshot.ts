@@ -1,4 +1,4 @@
-/** Reads what the lab view shows of the student's labs. It does not ask the cluster. */
+/** Reads the student's labs and progress for the lab view, without querying the cluster. */
 
 import { findMax } from "../../../platform/base/index.ts";
 import type { Language } from "../../../platform/i18n/index.ts";
@@ -26,7 +26,7 @@ export interface LabSource {
 interface StudentLabs {
   readonly labs: readonly Lab[];
   readonly progress: Progress;
-  /** Null means that no lab is under way. */
+  /** Null means that no lab is in progress. */
   readonly current: LabSession | null;
   readonly getSession: (lab: Lab) => LabSession;
   readonly loadText: (lab: Lab) => Promise<LabText>;
@@ -34,7 +34,7 @@ interface StudentLabs {
 
 export interface LabSnapshot {
   readonly teacherNotes?: readonly string[];
-  /** When the lab that was started last was finished. Null means that it was not. */
+  /** The completion time of the most recently started lab, or null if it is unfinished. */
   readonly lastFinishedMs: number | null;
   /** Null means that no lab has been started. */
   readonly activeLab: ActiveLab | null;
@@ -55,7 +55,7 @@ export interface ActiveLab {
   readonly folder: string;
   /** The student's files, relative to `folder`. */
   readonly files: readonly string[];
-  /** Those that the step's text names. */
+  /** The files that the step's text mentions. */
   readonly stepFiles: readonly string[];
   /** When one of the step's files was last saved. It is 0 if there is none. */
   readonly editedMs: number;
@@ -80,7 +80,7 @@ export interface ActiveLab {
   /** The choices of a prediction. Other steps have none. */
   readonly choices: readonly string[];
   readonly prediction: string | null;
-  /** An earlier prediction, and what this step has shown. */
+  /** The student's earlier prediction, and the outcome that this step observed. */
   readonly compared: { readonly answer: string; readonly reality: string; readonly choices: readonly string[] } | null;
   readonly evidence: {
     readonly met: boolean;
@@ -91,7 +91,7 @@ export interface ActiveLab {
   } | null;
 }
 
-/** `evidence` is the newest of the current step. */
+/** `evidence` is the latest check result of the current step. */
 export async function readLabSnapshot(
   runtime: Runtime,
   student: StudentLabs,

@@ -1,4 +1,4 @@
-/** Draws the text of a lab's step. Its title and files stay in the frame. This code is pure. */
+/** Draws the text of a lab's step. The title and file names appear in the border. This code is pure. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import { fitLine, type Line, span, toPlainText } from "../../cells.ts";
@@ -10,7 +10,7 @@ import type { ActiveLab } from "./snapshot.ts";
 
 const markerWidth = 2;
 
-/** `rowsMin` is the height without empty lines. They are left out before any text is. */
+/** `rowsMin` is the height without blank lines, which are dropped first when space is short. */
 export function createStepPane(
   { view, state, t }: ArrangeContext,
   lab: ActiveLab,

@@ -6,13 +6,13 @@ import { cell, type Row } from "../view.ts";
 /** Text is easiest to read at this width, even on a wider screen. */
 export const textWidth = 76;
 
-/** Digits open views, so answers have letters. */
+/** Labels answers with letters, because the digit keys switch views. */
 export function formatAnswer(answer: string, choices: readonly string[]): string {
   const index = choices.indexOf(answer);
   return index < 0 ? answer : String.fromCharCode("A".charCodeAt(0) + index);
 }
 
-/** An answer is the list entry with its number. Each of the other `choices` gets a row at the end. */
+/** Numbered list items become the answer rows. Any remaining `choices` are appended as rows. */
 export function buildTextRows(markdown: string, choices: readonly string[] = []): Row[] {
   const lines = setText(markdown, textWidth);
   const rendered = renderInlineCode(
@@ -48,7 +48,7 @@ function toRow(line: Line): Row {
 
 function buildCodeRow(line: string): Row {
   const [, text] = /^\s*storm-lab (.*\S)/.exec(line) ?? [];
-  // Half of Markdown's indentation is enough beside the colour.
+  // Halve Markdown's indentation, because the colour already marks the code.
   return {
     cells: [cell(line.replace(/^ {2}/, ""), "good")],
     ...(text !== undefined && { target: { to: "command", text } }),

@@ -1,6 +1,6 @@
-/** Keeps keys while the lab changes. Their meaning depends on the new step, so they are handled afterwards. */
+/** Buffers key presses while the lab changes step, because their meaning depends on the new step. */
 
-/** This is more than anybody types ahead, and it bounds a key that is stuck. */
+/** The buffer limit, which only a stuck key should reach. */
 const keysMax = 4096;
 
 export class TypeAhead {
@@ -16,7 +16,7 @@ export class TypeAhead {
     return this.#changes > 0;
   }
 
-  /** A key that does not depend on the lab waits only behind other keys. */
+  /** A key that does not depend on the lab is buffered only if other keys are already queued. */
   press(key: string, dependsOnLab: boolean): void {
     if (this.#keys.length === 0 && !(dependsOnLab && this.isWaiting)) this.#handle(key);
     else if (this.#keys.length < keysMax) this.#keys.push(key);
@@ -26,7 +26,7 @@ export class TypeAhead {
     this.#keys = [];
   }
 
-  /** Keeps keys until `change` has settled. */
+  /** Buffers keys until `change` has settled. */
   async holdDuring(change: Promise<void>): Promise<void> {
     this.#changes++;
     try {

@@ -1,4 +1,4 @@
-/** Decides which panes a view has, and where they stand. A small screen shows fewer panes. This code is pure. */
+/** Selects and lays out the panes of each view. A small screen shows fewer panes. */
 import { fitLine, type Line, span } from "../../cells.ts";
 import { getTableSelection } from "../current-view.ts";
 import { arrangeLab } from "../lab/arrange-lab.ts";
@@ -35,9 +35,9 @@ export interface ArrangeContext {
   readonly t: DashboardTranslator;
 }
 
-/** Tables are made for this width. */
+/** The width that tables are designed for. */
 const tableWidth = 80;
-/** From this width on, a pane fits beside a table. */
+/** The minimum screen width for a pane next to a table. */
 const wideMin = tableWidth + 30;
 const eventRowsMin = 5;
 const graphRowsMin = 5;
@@ -78,10 +78,7 @@ function createTable({ view, state, t }: ArrangeContext, options: Partial<PaneOp
   return createTablePane(view, getTableSelection(view, state), { title: t(state.view), ...options });
 }
 
-/**
- * The nodes and the problems stand above one topology. The list of topologies is left out if the graph shows the only
- * one.
- */
+/** Places the nodes and problems above one topology's graph. The topology list is omitted if there is only one. */
 function arrangeOverview(context: ArrangeContext, topology: TopologySummary | null): Pane {
   const { model, state, view, width, height, t } = context;
   const room = { ...getTableSelection(view, state), width, rowsMax: Math.max(7, Math.floor(height * 0.4)) };
@@ -131,7 +128,7 @@ function arrangeTopologies(context: ArrangeContext, topology: TopologySummary | 
   );
 }
 
-/** Draws the graph outside of its own view. Returns null if too little of it would be seen. */
+/** Draws a preview of the graph for other views. Returns null if too little of it would be visible. */
 function createPreview(
   { model, width, t }: ArrangeContext,
   topology: TopologySummary,
@@ -146,7 +143,7 @@ function placeCurveAndResults({ model, t }: ArrangeContext, { id, components }: 
   return placeSideBySide([curve, createResultsPane(model, id, t)], [3, 2]);
 }
 
-/** The curves are those of the chosen component. */
+/** Lays out the graph view, with charts for the selected component. */
 function arrangeGraph(context: ArrangeContext, topology: TopologySummary): Pane {
   const { model, state, view, width, height, t } = context;
   const ids = view.rows.map(({ target }) => (target?.to === "component" ? target.component : ""));
@@ -195,7 +192,7 @@ function arrangeComponent(context: ArrangeContext): Pane {
   );
 }
 
-/** The numbers of the whole component stand beside those of its executors if both fit, and else above them. */
+/** Places the component's totals next to its executors' metrics if both fit, and otherwise above them. */
 function createExecutorPanes(context: ArrangeContext, options: PaneOptions): SizedPane {
   const { view, width, t } = context;
   const { top = [] } = view;
@@ -222,7 +219,7 @@ function arrangeResults(context: ArrangeContext, topology: TopologySummary | nul
 function arrangeZooKeeper(context: ArrangeContext): Pane {
   const { view, width, height, t } = context;
   const { top = [], bottom = [] } = view;
-  // The last of the upper lines is the znode's stat.
+  // The last line of `top` is the znode's stat.
   const tree = createTable({ ...context, view: { ...view, top: [] } }, { title: t("tree"), footer: top.at(-1) ?? [] });
   const servers = createTextPane({ title: t("servers") }, top.slice(0, -1), width);
   const sessions = createTextPane({ title: t("sessionsTitle") }, bottom, width);
@@ -233,7 +230,7 @@ function arrangeZooKeeper(context: ArrangeContext): Pane {
   return stack(servers, tree.pane, limitRows(sessions, Math.max(rest - tree.rows, Math.floor(rest / 3))));
 }
 
-/** The board has a column for each step, so on a small screen it needs the cells of the frame. */
+/** Omits the border on a small screen, because the board needs a column for each step. */
 function arrangeClass(context: ArrangeContext): Pane {
   const { state, view } = context;
   if (context.width >= tableWidth + frameSize) return createTable(context).pane;

@@ -1,4 +1,4 @@
-/** A grid of cells to draw on. It shows a part of a picture that may be larger. This code is pure. */
+/** A grid of cells to draw on. It is a viewport onto a drawing that may be larger. */
 import { displayWidth } from "../../../platform/i18n/index.ts";
 import { type Line, type Span, span } from "../../cells.ts";
 
@@ -8,7 +8,7 @@ export class Canvas {
   readonly #left: number;
   readonly #top: number;
 
-  /** `left` and `top` are the place in the picture of the first cell. */
+  /** `left` and `top` are the viewport's offset in the drawing. */
   constructor(width: number, height: number, left = 0, top = 0) {
     this.#cells = Array.from({ length: height }, () => new Array<Span>(width).fill(span(" ")));
     this.#left = left;

@@ -1,7 +1,4 @@
-/**
- * Draws the last minutes of one curve as an area that fills its pane, with a scale, the time and the marks.
- * This code is pure.
- */
+/** Draws the last minutes of one metric as an area chart, with a scale, a time axis and event markers. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth } from "../../../platform/i18n/index.ts";
 import { formatShortNumber, type UiCurves } from "../../../storm/client/index.ts";
@@ -13,7 +10,7 @@ import { createPane, type Pane } from "./pane.ts";
 
 export type Measure = "tuplesPerSecond" | "latencyMs" | "capacity";
 
-/** A lower pane shows too little of a curve. */
+/** The minimum height of a readable chart. */
 export const curveRowsMin = 6;
 
 const blocks = " ▁▂▃▄▅▆▇█";
@@ -33,7 +30,7 @@ export function createCurvePane(
   const values = own?.[measure] ?? [];
   const { timesMs = [], marks: allMarks = [] } = curves ?? {};
   const endMs = Math.max(timesMs.at(-1) ?? 0, allMarks.at(-1)?.atMs ?? 0);
-  // The curve of a young topology fills the pane sooner.
+  // Use a shorter time span for a new topology, so that its chart fills the pane sooner.
   const minutes = Math.max(1, Math.min(minutesMax, Math.ceil((endMs - (timesMs[0] ?? endMs)) / minuteMs)));
   const spanMs = minutes * minuteMs;
   const startMs = endMs - spanMs;
@@ -52,7 +49,7 @@ export function createCurvePane(
     const columns = width - scaleWidth - 1;
     const rows = height - 1;
     if (columns < 1 || rows < 1) return [];
-    // A point tells of the time before it.
+    // Each point covers the interval before its timestamp.
     const shown = Array.from({ length: columns }, (_, x) => {
       const atMs = startMs + ((x + 1) * spanMs) / columns;
       const index = timesMs.findIndex((timeMs) => timeMs >= atMs);
@@ -70,7 +67,7 @@ export function createCurvePane(
     }
     for (const { atMs, kind } of marks) {
       const x = scaleWidth + Math.min(columns - 1, Math.floor(((atMs - startMs) / spanMs) * columns));
-      // The line ends above the area, where it would look like a gap in the curve.
+      // Stop the marker line above the filled area, where it would look like a gap.
       const lineRows = Math.max(1, Math.floor(rows * (1 - (shown[x - scaleWidth] ?? 0) / top)));
       for (let y = 0; y < lineRows; y++) canvas.write(x, y, span(y === 0 ? markLetters[kind] : "│", "bad"));
     }

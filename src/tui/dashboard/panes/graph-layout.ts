@@ -1,7 +1,7 @@
 /**
- * Places the boxes and arrows of a topology on a grid of cells, with the spouts on the left.
- * A component stands in the column after the last one that it reads from.
- * Each gap between columns has a vertical lane for each source whose arrows change their row. This code is pure.
+ * Places the boxes and arrows of a topology on a grid of cells, with the spouts on the left. Each component is one
+ * column to the right of its rightmost source. Each gap between columns has a vertical lane for each source whose
+ * arrows change their row. This code is pure.
  */
 
 export interface GraphNode {
@@ -12,7 +12,7 @@ export interface GraphNode {
 export interface GraphEdge {
   readonly from: string;
   readonly to: string;
-  /** The cells that its labels need. */
+  /** The width of the edge's labels, in cells. */
   readonly width: number;
 }
 
@@ -31,8 +31,7 @@ export interface Wire<Edge> {
   readonly laneX: number;
   readonly end: { readonly x: number; readonly y: number };
   /**
-   * The first cell for the labels, which stand above and below the end.
-   * Null means that the edge goes on through the next column.
+   * The x position of the labels above and below the wire's end. Null if the edge continues through the next column.
    */
   readonly labelX: number | null;
 }
@@ -56,10 +55,10 @@ interface Item<Edge> {
 
 /** An arrow has its rate above it, and its grouping below it. */
 const inputRows = 3;
-/** A gap grows by at most this, so that a small graph stays together on a wide screen. */
+/** The maximum extra width of a gap, so that a small graph stays compact on a wide screen. */
 const stretchMax = 20;
 
-/** `nodes` are sorted: each comes after those that it reads from, except in a cycle. The gaps grow to fill `width`. */
+/** `nodes` must be in topological order, apart from cycles. The gaps stretch to fill `width`. */
 export function layoutGraph<Edge extends GraphEdge>(
   nodes: readonly GraphNode[],
   edges: readonly Edge[],
@@ -100,7 +99,10 @@ function assignColumns<Edge extends GraphEdge>(nodes: readonly GraphNode[], edge
   return { columns, backEdges };
 }
 
-/** Sorts the items like their sources. The first arrow to an item is straight if the items above it allow that. */
+/**
+ * Orders a column's items by the position of their sources. The first arrow to an item is straight if the items above
+ * it allow that.
+ */
 function placeColumn<Edge>(column: Item<Edge>[], previous: readonly Item<Edge>[], boxRows: number): void {
   const getWantedRow = ({ inputs }: Item<Edge>) =>
     inputs.reduce((sum, { source }) => sum + getMiddleRow(source), 0) / Math.max(1, inputs.length);
@@ -120,7 +122,7 @@ function placeColumn<Edge>(column: Item<Edge>[], previous: readonly Item<Edge>[]
   }
 }
 
-/** Gives the columns their places from left to right. Each gap is `stretch` cells wider than it must be. */
+/** Positions the columns from left to right, adding `stretch` cells to each gap. */
 function connect<Edge extends GraphEdge>(columns: readonly (readonly Item<Edge>[])[], stretch: number) {
   const boxes: Box[] = [];
   const wires: Wire<Edge>[] = [];

@@ -10,10 +10,10 @@ import { createPane, frameSize, measure, type SizedPane } from "./pane.ts";
 
 export interface GraphPaneOptions {
   readonly nowMs: number;
-  /** The width of the pane, and the most rows that it may take. */
+  /** The pane's width and maximum height. */
   readonly width: number;
   readonly rowsMax: number;
-  /** The components in the order of the table's rows, and the chosen row. Without it, no box can be chosen. */
+  /** The component ids in table order, and the selected row. If omitted, boxes are not selectable. */
   readonly selection?: { readonly ids: readonly string[]; readonly chosen: number };
 }
 
@@ -24,15 +24,15 @@ export const dotStepMs = 250;
 const fullBoxRows = 5;
 const smallBoxRows = 3;
 const nameWidthMax = 24;
-/** The width of `12.3k/s` and one more. The boxes must not move when a rate changes. */
+/** A fixed width for `12.3k/s` plus a space, so that boxes do not move when a rate changes. */
 const rateWidth = 8;
 const gaugeWidth = 7;
 /** The width of the gauge with its number. */
 const factsWidth = gaugeWidth + 5;
 
 /**
- * If the boxes do not fit, they show only their names.
- * If these do not fit either, the pane shows the part around the chosen box.
+ * If the boxes do not fit, they show only their names. If these do not fit either, the pane shows the part around the
+ * selected box.
  */
 export function createGraphPane(
   topology: TopologySummary,
@@ -83,7 +83,7 @@ export function createGraphPane(
   return { pane, rows: Math.min(rowsMax, rows + frameSize), isWhole };
 }
 
-/** Returns the first cell to show. A small picture stands in the middle, and a large one has `focus` there. */
+/** Returns the viewport offset that centres a small drawing, or centres `focus` in a large one. */
 function findOffset(size: number, room: number, focus: number): number {
   return Math.ceil(size <= room ? (size - room) / 2 : Math.max(0, Math.min(size - room, focus - room / 2)));
 }
@@ -105,7 +105,7 @@ function renderBoxText(component: ComponentSummary, boxRows: number, t: Dashboar
   return [name, [span(formatCountWithNoun(executors, "executors", t))], load, ...details];
 }
 
-/** A spout has round corners, as on the page. `row` is the box's row in the table, or -1. */
+/** A spout has round corners, as in the web UI. `row` is the box's row in the table, or -1. */
 function drawBox(
   canvas: Canvas,
   { x, y, width, height }: Box,
@@ -146,7 +146,7 @@ function drawWires(canvas: Canvas, { wires }: GraphLayout<Edge>, step: number): 
     drawRow(canvas, end.y, laneX + 1, end.x);
     if (labelX === null) continue;
     const rate = edge.rate ?? 0;
-    // More tuples make more dots: every tenfold rate brings them one cell nearer to each other.
+    // Each tenfold increase in rate moves the dots one cell closer together.
     const gap = Math.max(3, 7 - Math.floor(Math.log10(Math.max(1, rate))));
     if (rate > 0) for (let x = labelX + (step % gap); x < end.x; x += gap) canvas.write(x, end.y, span("●", "warn"));
     canvas.write(end.x, end.y, span("▶", "accent"));

@@ -8,9 +8,9 @@ import { getDaemonMark } from "../problem-marks.ts";
 import type { DashboardTranslator, Row, View } from "../view.ts";
 import { createPane, frameSize, measure, type Pane, placeSideBySide, type SizedPane, stack } from "./pane.ts";
 
-/** `✗ ZooKeeper not serving` fits into this. */
+/** Wide enough for `✗ ZooKeeper not serving`. */
 const paneWidthMin = 26;
-/** A slot shows its topology only if it has this width. */
+/** The minimum width at which a slot shows its topology's name. */
 const slotWidthMin = 18;
 const slotRowsMax = 2;
 
@@ -60,7 +60,7 @@ function renderDaemons(model: ClusterModel, { node, host }: Row, width: number, 
   return [...mainRoles.flatMap((role) => daemons.filter((each) => each.role === role)).map(render), ...shared];
 }
 
-/** If there is no room for a field for each slot, the row's own short form is shown. */
+/** Renders a label per slot, or the table row's compact form if the labels do not fit. */
 function renderSlots(model: ClusterModel, { host = "" }: Row, width: number, t: DashboardTranslator): Line[] {
   const { used, free } = listSlots(model, host);
   const count = used.length + free;

@@ -13,9 +13,9 @@ export interface SizedPane {
 
 export interface PaneOptions {
   readonly title: string | Line;
-  /** A text in the upper border, on the right. It is left out if it does not fit. */
+  /** Text at the right of the top border. Omitted if it does not fit. */
   readonly note?: Line;
-  /** A text in the lower border. It is left out if it does not fit. */
+  /** Text in the bottom border. Omitted if it does not fit. */
   readonly footer?: Line;
   /** True means that the frame has double lines. */
   readonly isChosen?: boolean;
@@ -49,17 +49,14 @@ export function createPane(options: PaneOptions, render: (width: number, height:
   };
 }
 
-/**
- * Makes a pane of text. A long line continues in the next one.
- * `width` is that of the pane, and decides the number of rows.
- */
+/** Creates a pane of wrapped text. The pane's `width` determines the number of rows. */
 export function createTextPane(options: PaneOptions, lines: readonly Line[], width: number): SizedPane {
   const wrap = (inner: number) =>
     lines.flatMap((line) => wrapLine(line, inner - 1)).map((line) => [span(" "), ...line]);
   const pane = createPane(options, (inner, height) => {
     const all = wrap(inner);
     const last = all[height - 1];
-    // The mark says that more follows.
+    // Add a marker to show that the text is truncated.
     return all.length > height && last !== undefined && toPlainText(last).trim() !== "" && isContinued(all[height])
       ? all.with(height - 1, [...last, span("…")])
       : all;
@@ -74,10 +71,7 @@ export function wrapLine(line: Line, width: number): Line[] {
   return wrapText(toPlainText(line), width, { indent: wrapIndent }).map((text) => [span(text, style)]);
 }
 
-/**
- * Puts panes above each other. A plain pane takes the rows that the sized ones leave.
- * A pane without room for a line is left out.
- */
+/** Stacks panes vertically. Unsized panes take the remaining rows. A pane without room for one line is omitted. */
 export function stack(...parts: readonly (Pane | SizedPane | null)[]): Pane {
   return (width, height) => {
     const given = parts.filter((part) => part !== null);

@@ -17,7 +17,7 @@ import {
   wrapLine,
 } from "./pane.ts";
 
-/** Shows the lines above the rows, and the rows. The note counts the rows if not all of them fit. */
+/** Shows a view's top lines and its table. The border shows the row count if not all rows fit. */
 export function createTablePane(view: View, selection: TableSelection, options: PaneOptions): SizedPane {
   const { top = [], pinned = [], columns } = view;
   const headRows = columns.some(({ title }) => title !== "") && view.rows.length > 0 ? 1 : 0;
@@ -41,7 +41,7 @@ export function createEventsPane(model: ClusterModel, t: DashboardTranslator): P
   };
 }
 
-/** Notes are long, so they come last. The footer says that there are some. */
+/** Shows results first and the long notes last. The footer indicates whether there are notes. */
 export function createResultsPane({ results }: ClusterModel, id: string, t: DashboardTranslator): Pane {
   const own = results?.id === id ? results : null;
   const hasNotes = own !== null && own.notes.length > 0 && own.tables.length + own.printed.length > 0;
@@ -63,9 +63,9 @@ export function createResultsPane({ results }: ClusterModel, id: string, t: Dash
   );
 }
 
-/** Returns null if there is nothing to say. */
+/** Returns null if there are no lines. */
 export function createProblemsPane(lines: readonly Line[], width: number, t: DashboardTranslator): SizedPane | null {
-  // The first line is that of the worst problem.
+  // The first line describes the most severe problem.
   const style = lines[0]?.[0]?.style;
   return style === undefined ? null : createTextPane({ title: [span(t("problems"), style)], style }, lines, width);
 }
@@ -77,7 +77,7 @@ function widenSelection(line: Line, width: number): Line {
     : line;
 }
 
-/** Only titles begin at the margin. The bars are lower than a cell, so that they do not merge. */
+/** Unindented lines are titles. Bars are drawn shorter than a cell, so that adjacent bars do not merge. */
 export function renderResultLine(line: string): Line {
   if (/^\S/.test(line)) return [span(line, "bold")];
   const bar = /█*$/.exec(line)?.[0] ?? "";

@@ -16,8 +16,8 @@ export function createVerticalGraphPane(topology: TopologySummary, rowsMax: numb
 }
 
 /**
- * Draws one stream from each source: that with the shortest label, since the default stream has no name in it.
- * An arrow names its source unless that stands right above it.
+ * Draws one stream per source, preferring the shortest label, which is the default stream's. An arrow names its source
+ * unless the source is directly above.
  */
 function drawInputs({ components, streams }: TopologySummary, index: number): Line[] {
   const inputs = streams

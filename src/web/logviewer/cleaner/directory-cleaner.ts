@@ -1,6 +1,6 @@
 /**
- * Deletes the oldest files of folders that are too large, but no file in use. Source: DirectoryCleaner of Storm 2.8.
- * Unlike there, a running worker loses only rotated logs, since other files in its folder may belong to the user.
+ * Deletes the oldest files from oversized folders, except files in use. Source: DirectoryCleaner of Storm 2.8. Unlike
+ * Storm, it deletes only rotated logs of a running worker, because other files may belong to the user.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { FileSystem, Runtime } from "../../../runtime/index.ts";
@@ -26,12 +26,12 @@ const active = /\.(?:log|err|out|current|yaml|pid|metrics)$/;
 const meta = /\.(?:yaml|pid)$/;
 const rolled = /\.log\.(?:\w+\.)*\d+(?:\.\w+)?$/;
 
-/** Whether a file may go when its worker, running or not, has too many logs. */
+/** Whether a file may be deleted to enforce the per-worker size limit. */
 export function mayGoOfWorker(lives: boolean, { name, kind }: Entry): boolean {
   return !active.test(name) && (!lives || (kind === "file" && rolled.test(name)));
 }
 
-/** Whether a file may go when all workers together have too many logs. */
+/** Whether a file may be deleted to enforce the total size limit. */
 export function mayGoOfAll(lives: boolean, entry: Entry): boolean {
   return lives ? mayGoOfWorker(true, entry) : !meta.test(entry.name);
 }
@@ -86,7 +86,7 @@ async function listOldest(
   return found.sort(byAge).slice(0, roundFiles);
 }
 
-/** Returns false when the file stays: it was written meanwhile, or cannot be deleted. */
+/** Returns false if the file was modified in the meantime, or cannot be deleted. */
 async function tryRemove(fs: FileSystem, log: Runtime["log"], { path, size, modifiedMs }: Entry): Promise<boolean> {
   try {
     const now = await fs.stat(path);

@@ -1,6 +1,6 @@
 /**
- * Limits the logs of workers. It removes old folders of dead workers, then the oldest files of workers that have too
- * many, then the oldest files of all workers. Source: LogCleaner of Storm 2.8.
+ * Limits the disk usage of worker logs. It removes old folders of dead workers, then the oldest files of workers that
+ * have too many, then the oldest files of all workers. Source: LogCleaner of Storm 2.8.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { listFolderIfExists, pause, type Runtime, Scope } from "../../../runtime/index.ts";
@@ -27,7 +27,7 @@ export interface LiveWorkers {
 export interface CleanedNode {
   /** The node's storm.log.dir. */
   readonly folder: string;
-  /** Returns the workers that run now. Rejects when that is unknown; then nothing is deleted. */
+  /** Returns the running workers. If it rejects, nothing is deleted. */
   readonly live: () => Promise<LiveWorkers>;
 }
 
@@ -82,7 +82,7 @@ export class LogCleaner implements AsyncDisposable {
     }
   }
 
-  /** Never rejects, so that trouble on one node does not affect the others. */
+  /** Never rejects, so that an error on one node does not affect the others. */
   async #cleanNode(node: CleanedNode): Promise<DeletionTotals> {
     let done: DeletionTotals = { files: 0, bytes: 0 };
     try {
@@ -103,7 +103,7 @@ export class LogCleaner implements AsyncDisposable {
   async #removeOld(folder: WorkerFolder, node: CleanedNode, root: string): Promise<DeletionTotals> {
     const nothing: DeletionTotals = { files: 0, bytes: 0 };
     if (this.#scope.signal.aborted || !(await this.#isOld(folder))) return nothing;
-    // Running workers are listed again for each folder, since a worker may have come back meanwhile.
+    // Running workers are listed again for each folder, since a worker may have restarted meanwhile.
     if (await this.#isAlive(folder, await node.live())) return nothing;
     const { fs, log } = this.#runtime;
     const bytes = await computeSize(fs, folder.path);

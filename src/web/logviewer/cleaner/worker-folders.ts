@@ -1,14 +1,11 @@
-/**
- * Lists the workers' folders among a node's logs, and their contents.
- * Links are ignored, since they may lead to other files.
- */
+/** Lists the workers' log folders and their contents. Symbolic links are ignored, because they may point elsewhere. */
 import { type FileSystem, listFolderIfExists } from "../../../runtime/index.ts";
 
 export interface Entry {
   readonly name: string;
   readonly path: string;
   readonly kind: "file" | "directory" | "other";
-  /** The size with everything inside. */
+  /** The size in bytes, including a folder's contents. */
   readonly size: number;
   readonly modifiedMs: number;
 }
@@ -19,7 +16,7 @@ export interface WorkerFolder {
   readonly slot: string;
 }
 
-/** The size of deeper folders is not counted. No log lies deeper, and deep nesting could be a trap. */
+/** The maximum depth for computing sizes. No log is nested deeper, and extreme nesting could be malicious. */
 const depthMax = 16;
 
 /** `root`: the real path of a node's workers-artifacts. */
@@ -32,7 +29,7 @@ export async function listWorkerFolders(fs: FileSystem, root: string): Promise<W
   return found;
 }
 
-/** `folder`: its real path. Entries that vanish meanwhile are left out. */
+/** `folder` must be a real path. Entries that are deleted during the listing are omitted. */
 export async function listEntries(fs: FileSystem, folder: string, depth = 0): Promise<Entry[]> {
   const found: Entry[] = [];
   for (const name of await listFolderIfExists(fs, folder)) {

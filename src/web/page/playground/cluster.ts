@@ -1,4 +1,4 @@
-/** Shows a simulated cluster: the controls of time, the hosts with their messages, and the timeline. */
+/** Shows a simulated cluster: the playback controls, the hosts with their messages, and the timeline. */
 import type { TimelineLine } from "../../../teaching/simulation/playground/messages.ts";
 import { h, memo, mount, useEffect, useMemo, useRef, useState, type View } from "../view.ts";
 import { Faults, Hosts } from "./hosts.ts";
@@ -98,10 +98,7 @@ interface TimelineProps {
   readonly t: PlaygroundTranslator;
 }
 
-/**
- * Tab stops once at the timeline. The arrow keys then choose a line, beginning with the last one,
- * and Enter goes back to it.
- */
+/** The timeline is a single tab stop. Arrow keys select a line, starting from the last, and Enter rewinds to it. */
 function onTimelineKey(event: KeyboardEvent): void {
   const log = event.currentTarget as HTMLElement;
   const line = event.target as HTMLElement;
@@ -112,7 +109,7 @@ function onTimelineKey(event: KeyboardEvent): void {
   ((line === log ? log.lastElementChild : next) as HTMLElement | null)?.focus();
 }
 
-/** A screen reader reads each new line of a log. */
+/** The timeline has the `log` role, so that screen readers announce new lines. */
 const Timeline = memo(({ lines, player, t }: TimelineProps): View => {
   const log = useRef<HTMLElement>(null);
   useEffect(() => log.current?.scrollTo({ top: log.current.scrollHeight }), [lines]);

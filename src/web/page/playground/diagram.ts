@@ -1,6 +1,4 @@
-/**
- * Draws a stepped world: its servers or tasks as boxes, each message on an arrow between them, and the tree of tuples.
- */
+/** Draws a step-by-step simulation: servers or tasks as boxes, messages on arrows, and the tuple tree. */
 import { displayWidth } from "../../../platform/i18n/index.ts";
 import type {
   DiagramMessage,
@@ -23,10 +21,10 @@ const serverSize: Size = [250, 108];
 const taskSize: Size = [200, 108];
 const tupleSize: Size = [180, 84];
 const lineHeight = 23;
-/** Two messages in opposite directions each keep this distance from the line between their boxes. */
+/** The offset from the centre line for two messages in opposite directions. */
 const laneOffset = 40;
 
-/** `getDelivery` returns what a click on a message does, or null if the message cannot arrive. */
+/** `getDelivery` returns a message's click handler, or null if the message cannot be delivered. */
 export function renderDiagram(
   { nodes, links, messages, tree }: WalkDiagram,
   getDelivery: (message: DiagramMessage) => (() => void) | null,
@@ -36,7 +34,7 @@ export function renderDiagram(
   const ways = messages.map((message) => {
     const isTwoWay = messages.some(({ from, to }) => from === message.to && to === message.from);
     const ends = findEnds(message, size, isTwoWay ? laneOffset : 0);
-    // On slanted ways, two messages in the middle would cover each other.
+    // On diagonal arrows, two labels at the midpoint would overlap.
     return { message, ends, share: isTwoWay && ends[0][1] !== ends[1][1] ? 0.33 : 0.5 };
   });
   const marker = {
@@ -88,7 +86,7 @@ function getPlace(name: string): Point {
   return places[name] ?? [0, 0];
 }
 
-/** Returns where the way from one box to another begins and ends. It runs `offset` to the right of their centres. */
+/** Returns the endpoints of the arrow between two boxes, shifted `offset` to the right of their centres. */
 function findEnds(
   { from, to }: { readonly from: string; readonly to: string },
   [width, height]: Size,
@@ -133,7 +131,7 @@ function renderMessage(
   [x, y]: Point,
   onClick: (() => void) | null,
 ): View {
-  // A letter is about this wide. The text is not measured, since it is not yet on the page.
+  // Estimate the width, because the text is not in the DOM yet.
   const width = Math.max(...lines.map(displayWidth)) * 8.2 + 24;
   const height = lines.length * lineHeight + 4;
   const cornerX = x + width / 2 + 6;

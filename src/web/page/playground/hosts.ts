@@ -1,4 +1,4 @@
-/** Shows the hosts of the simulated cluster with their processes, and the faults that the chosen process can have. */
+/** Shows the hosts of the simulated cluster with their processes, and the faults available for the selected process. */
 import type { HostSnapshot, ProcessSnapshot } from "../../../teaching/simulation/playground/messages.ts";
 import { h, memo, useState, type View } from "../view.ts";
 import type { MessageKey, PlaygroundTranslator } from "./messages.ts";
@@ -48,7 +48,7 @@ function processView({ name, state, topology }: ProcessSnapshot, { chosen, choos
 }
 
 interface FaultsProps extends Omit<HostsProps, "choose"> {
-  /** Null means that nobody can act now. */
+  /** Null while actions are not allowed. */
   readonly perform: ((action: string) => void) | null;
 }
 

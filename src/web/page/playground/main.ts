@@ -1,4 +1,4 @@
-/** The playground is a page with a simulated cluster inside. It shows the scene that its address names. */
+/** The playground's entry point: a page with an embedded simulated cluster. The URL selects the scene. */
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import { keepSettings, readSettings, type Settings, showSettings } from "../settings.ts";
 import { h, mount, render, useEffect, useMemo, useState, type View } from "../view.ts";
@@ -18,7 +18,7 @@ function Playground(): View {
   const change = (changes: Partial<Settings>) => {
     keepSettings({ ...settings, ...changes });
     setSettings({ ...settings, ...changes });
-    // The world writes the timeline, so it has to run again in the other language.
+    // The simulation generates the timeline's text, so a language change requires a rerun.
     if (changes.language !== undefined) reopen();
   };
   const begin = (next: PlaygroundRoute) => {

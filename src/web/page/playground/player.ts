@@ -1,7 +1,4 @@
-/**
- * The player lets a simulated cluster run with the browser's frames.
- * It keeps the last picture, the timeline and the address.
- */
+/** Advances a simulated cluster on animation frames, and maintains the latest snapshot, the timeline and the URL. */
 import type { Language, Text } from "../../../platform/i18n/index.ts";
 import type {
   ClusterRequest,
@@ -11,9 +8,9 @@ import type {
 import { formatRoute, type PlaygroundRoute } from "./route.ts";
 import { WorldClient } from "./world-client.ts";
 
-/** The world is asked to go on this often, in real ms. */
+/** The real-time interval between requests to advance the simulation. */
 const snapshotIntervalMs = 50;
-/** A world that cannot keep up runs slower; it does not try to catch up more than this. */
+/** The maximum lag to catch up. A simulation that falls further behind just runs slower. */
 const behindMsMax = 200;
 
 export class Player {
@@ -57,7 +54,7 @@ export class Player {
     this.#request({ order: "act", action });
   }
 
-  /** A world cannot run backwards. A new one repeats the run from its seed up to this time. */
+  /** Seeks to a time by replaying the run from its seed, because a simulation cannot run backwards. */
   goTo(atMs: number, change: Partial<PlaygroundRoute> = {}): void {
     this.#route = { ...this.#route, ...change };
     this.isPlaying = false;
@@ -67,9 +64,7 @@ export class Player {
     this.#open(Math.max(0, atMs));
   }
 
-  /**
-   * Ends the time of faults at the next whole second. Then the run goes to its end and its checks, as fast as it can.
-   */
+  /** Ends the fault phase at the next whole second, and then runs to the final checks at full speed. */
   finish(): void {
     const { atMs = 0, faultySinceMs = null } = this.snapshot ?? {};
     if (faultySinceMs === null) return;
@@ -117,13 +112,10 @@ export class Player {
     if (hasActed || isFirst || !this.isPlaying) this.#keepAddress();
   }
 
-  /**
-   * The address of a run that stands still leads to this moment.
-   * The address of a run that plays leads to its beginning.
-   */
+  /** Updates the URL. It points to the current time while paused, and to the start of the run while playing. */
   #keepAddress(): void {
     const { atMs: nowMs = 0, verdict = null } = this.snapshot ?? {};
-    // A world that stops at the run's last moment has not made its checks yet.
+    // Point just past the end of a finished run, because its checks have not yet run at the last moment.
     const atMs = this.isPlaying ? null : Math.ceil(nowMs) + (verdict === null ? 0 : 1);
     history.replaceState(null, "", formatRoute({ ...this.#route, atMs }));
   }

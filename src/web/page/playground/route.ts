@@ -1,4 +1,4 @@
-/** The part of the address behind # holds all that decides what the playground shows. This code is pure. */
+/** Parses and formats the URL fragment, which contains the playground's whole state. */
 import type { Setup } from "../../../teaching/simulation/playground/messages.ts";
 
 export const scenes = ["cluster", "election", "ack"] as const;
@@ -6,12 +6,12 @@ export const nodesMax = 20;
 
 export interface PlaygroundRoute extends Setup {
   readonly scene: (typeof scenes)[number];
-  /** The run stands still at this virtual time. Null means that it plays from its beginning. */
+  /** The virtual time at which the run is paused. Null plays it from the start. */
   readonly atMs: number | null;
 }
 
 const secondsMax = 3600;
-/** A person gets ten minutes for their faults. The seed gets half a minute, as in `storm-lab simulate`. */
+/** The default fault phase: ten minutes for manual faults, and 30 s for random ones, as in `storm-lab simulate`. */
 export const getDefaultSecs = (isRandom: boolean): number => (isRandom ? 30 : 600);
 
 /** A value that is missing or out of range takes its default. */

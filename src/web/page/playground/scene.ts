@@ -1,10 +1,10 @@
-/** The playground's scenes share these parts. */
+/** The parts shared by the playground's scenes. */
 import { type Language, localize, type Text } from "../../../platform/i18n/index.ts";
 import { h, type View } from "../view.ts";
 import type { PlaygroundTranslator } from "./messages.ts";
 import type { PlaygroundRoute } from "./route.ts";
 
-/** A scene is made anew when one of these changes. */
+/** A scene is recreated when any of these props changes. */
 export interface SceneProps {
   readonly route: PlaygroundRoute;
   readonly language: Language;
@@ -19,7 +19,7 @@ export function renderFailure(texts: readonly (string | Text)[], language: Langu
   );
 }
 
-/** A button that cannot be used keeps the keyboard's focus, which a disabled one would drop. */
+/** An unavailable button is not marked `disabled`, because it would lose the keyboard focus. */
 export function renderActionButton(text: string, can: boolean, onClick: () => void): View {
   return h("button", { "aria-disabled": !can, onClick: can ? onClick : null }, text);
 }

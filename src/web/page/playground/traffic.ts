@@ -1,7 +1,4 @@
-/**
- * Draws messages as dots that fly from host to host, and cut links as broken lines.
- * A canvas behind the hosts holds both.
- */
+/** Animates messages as dots between hosts, and draws cut links as dashed lines, on a canvas behind the hosts. */
 import type { ClusterSnapshot } from "../../../teaching/simulation/playground/messages.ts";
 
 interface Dot {
@@ -10,9 +7,9 @@ interface Dot {
   readonly sinceMs: number;
 }
 
-/** A real message takes less than a millisecond. A dot takes this long, in real ms, so that people can see it. */
+/** A dot's travel time in real ms. An actual message takes under a millisecond, which is too fast to see. */
 const flightMs = 600;
-/** Between two hosts, dots leave at least this far apart. */
+/** The minimum interval between two dots on the same link. */
 const dotGapMs = 150;
 
 export class Traffic {
@@ -30,7 +27,7 @@ export class Traffic {
     this.#frame = requestAnimationFrame(this.#draw);
   }
 
-  /** Call it when the hosts of this picture are on the screen. */
+  /** Call after the snapshot's hosts have been rendered. */
   show({ hosts, messages }: ClusterSnapshot): void {
     const sinceMs = performance.now();
     for (const [from, to] of this.#isMotionReduced ? [] : messages) {
@@ -38,7 +35,7 @@ export class Traffic {
       this.#lastMs.set(`${from} ${to}`, sinceMs);
       this.#dots.push({ from, to, sinceMs });
     }
-    // A host that reaches nobody says so itself.
+    // A fully isolated host has its own label, so its cut links are not drawn.
     const linked = hosts.filter(({ cutFrom }) => cutFrom.length < hosts.length - 1);
     this.#cuts = linked.flatMap(({ name, cutFrom }) =>
       linked.filter((other) => other.name > name && cutFrom.includes(other.name)).map((other) => [name, other.name]),
@@ -46,7 +43,7 @@ export class Traffic {
     this.measure();
   }
 
-  /** Finds out where the hosts are. */
+  /** Measures the hosts' positions on the page. */
   measure(): void {
     const canvas = this.#canvas;
     const box = canvas.getBoundingClientRect();
@@ -106,7 +103,7 @@ export class Traffic {
 
 type Point = { readonly x: number; readonly y: number };
 
-/** A way between two hosts of one row bends upwards, so that it does not run behind their neighbours. */
+/** A path between two hosts of one row bends upwards, so that it does not run behind their neighbours. */
 function computeControlPoint(a: Point, b: Point): [x: number, y: number] {
   const isRow = Math.abs(a.y - b.y) < 30;
   return [(a.x + b.x) / 2, (a.y + b.y) / 2 - (isRow ? 90 + Math.abs(a.x - b.x) / 8 : 0)];

@@ -33,7 +33,7 @@ export function WalkScene({ route, language, t }: SceneProps): View {
   if (shown === null) return null;
   if ("texts" in shown.response) return renderFailure(shown.response.texts, language);
   const { diagram, lines, events, possible } = shown.response.snapshot;
-  // A choice follows what is on the screen, even if the world still works on an earlier click.
+  // Apply the choice to the displayed state, even if an earlier click is still being processed.
   const take = (choice: string) => () => setChoices([...shown.choices, choice]);
   const undo = () => setChoices(shown.choices.slice(0, -1));
   const getDelivery = ({ from, to }: DiagramMessage) =>

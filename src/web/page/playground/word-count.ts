@@ -12,13 +12,13 @@ import type { PlaygroundTranslator } from "./messages.ts";
 
 interface WordCountProps {
   readonly topologies: readonly TopologySnapshot[];
-  /** The chosen process. */
+  /** The selected process. */
   readonly chosen: string | null;
   readonly choose: (name: string) => void;
   readonly t: PlaygroundTranslator;
 }
 
-/** Shows the topology of the chosen worker, or else the newest. */
+/** Shows the topology of the selected worker, or else the newest. */
 export const WordCount = memo(
   (props: WordCountProps): View => {
     const { topologies, chosen, t } = props;

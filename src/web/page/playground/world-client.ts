@@ -1,4 +1,4 @@
-/** Talks to the simulated world, which runs in a web worker. So the page stays smooth while the world computes. */
+/** The client of the simulation, which runs in a web worker so that the page stays responsive. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type {
   ClusterRequest,
@@ -16,7 +16,7 @@ export class WorldClient {
   readonly #worker = new Worker(source);
   #last: Promise<unknown> = Promise.resolve();
 
-  /** The world gets each order when it has answered the one before. */
+  /** Sends a request after the previous one has completed. */
   request(order: ClusterRequest): Promise<WorldResponse<ClusterSnapshot>>;
   request(order: WalkRequest): Promise<WorldResponse<WalkSnapshot>>;
   request(order: ClusterRequest | WalkRequest): Promise<unknown> {
@@ -35,7 +35,7 @@ export class WorldClient {
     return this.#last;
   }
 
-  /** Ends the world at once. Orders that wait are never answered. */
+  /** Terminates the simulation. Pending requests never settle. */
   close(): void {
     this.#worker.terminate();
   }

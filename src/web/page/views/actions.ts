@@ -1,4 +1,4 @@
-/** The buttons that act on a topology. If an action ends something, the page asks first. */
+/** The buttons that act on a topology. Destructive actions ask for confirmation. */
 import type { UiTopology } from "../../../storm/client/index.ts";
 import { encodePathPart, getErrorMessage, postAction } from "../client.ts";
 import type { Translate } from "../messages.ts";

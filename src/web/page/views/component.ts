@@ -144,7 +144,7 @@ function renderOutputTable(t: Translate, outputStats: UiComponent["outputStats"]
   );
 }
 
-/** Newest first. The first line that names one of the user's files shows where to look. */
+/** Lists the errors, newest first, and highlights the stack lines in user code. */
 function renderErrorList(t: Translate, { componentErrors }: UiComponent): View {
   if (componentErrors.length === 0) return h("p", { class: "note" }, t("noErrors"));
   return h(

@@ -1,4 +1,4 @@
-/** Shows the last hour of a topology as curves, with marks for what has happened to it. */
+/** Charts the last hour of a topology's metrics, with markers for its events. */
 import type { UiCurves } from "../../../storm/client/index.ts";
 import {
   buildCharts,
@@ -14,7 +14,7 @@ import type { Translate } from "../messages.ts";
 import { h, useMemo, type View } from "../view.ts";
 import { renderHeading } from "../widgets.ts";
 
-/** The daemon adds a point this often. */
+/** The interval at which the daemon adds a data point. */
 const everyMs = 5000;
 const listedMax = 5;
 

@@ -1,4 +1,4 @@
-/** The view for trying out functions that topologies answer. */
+/** The view for calling DRPC functions interactively. */
 import { call, getErrorMessage } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { h, useState, type View } from "../view.ts";

@@ -28,11 +28,11 @@ interface GraphProps {
   readonly page: UiTopology;
   readonly names: ComponentNames;
   readonly shape: UiGraph;
-  /** Tuples a second, by `getEdgeKey`. */
+  /** Tuples per second, keyed by `getEdgeKey`. */
   readonly rates: ReadonlyMap<string, number>;
   /** Null means that the graph shows no services. */
   readonly pipeline: UiPipeline | null;
-  /** Their components are marked. */
+  /** The problems whose components are highlighted. */
   readonly problems: readonly DescribedProblem[];
   readonly withSystem: boolean;
 }
@@ -88,7 +88,9 @@ export function GraphView({ t, page, names, shape, rates, pipeline, problems, wi
   );
 }
 
-/** A graph scrolls rather than get letters below 11 pixels. The widths are in rem, so they grow for a projector. */
+/**
+ * The graph scrolls instead of shrinking its text below 11 pixels. Widths are in rem, so they scale in projector mode.
+ */
 function computeWidths(graph: GraphLayout): { minWidth: string; maxWidth: string } {
   const toRem = (scale: number) => `${(graph.width * scale) / 16}rem`;
   return { minWidth: toRem(scaleMin), maxWidth: toRem(Math.min(scaleMax, computeScale(graph))) };
@@ -141,7 +143,7 @@ function renderEdge(
   );
 }
 
-/** One dash passes in the time of one tuple. If this is too fast to see, the number tells the rate. */
+/** Returns the animation period: one dash per tuple, limited to a speed that is still visible. */
 function computeDashSecs(rate: number): number {
   return Math.round(Math.min(4, Math.max(0.15, 1 / rate)) * 100) / 100;
 }
@@ -196,7 +198,7 @@ const nameMax = 27;
 type Level = "good" | "warn" | "bad";
 const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: "●" };
 
-/** Above one half, the bolt needs attention. Near 1, it slows down the whole topology. */
+/** Above a capacity of 0.5, the bolt needs attention. Near 1, it slows down the whole topology. */
 function getCapacityLevel(capacity: number): Level {
   if (capacity >= 0.8) return "bad";
   return capacity >= 0.5 ? "warn" : "good";

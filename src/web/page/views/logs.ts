@@ -1,4 +1,4 @@
-/** The list of all logs of the cluster, and the view of one log: its growing end, a place in it, or a search. */
+/** The list of the cluster's logs, and the view of one log: its live tail, a given offset, or search results. */
 import type { UiLog, UiLogMatch } from "../../../storm/client/index.ts";
 import { fetchOnce, getErrorMessage, type LogText, readLog, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
@@ -102,7 +102,7 @@ export function toLogRoute({ host, name, isDaemon }: Pick<UiLog, "host" | "name"
   return { view: "log", host, kind: isDaemon ? "daemon" : "worker", name } as const;
 }
 
-/** Reads the end of the log again and again, or the part from `start` once. */
+/** Polls the tail of the log, or reads the part at `start` once. */
 function useLog(path: string, start: number | null): LogText | { readonly failure: string | null } {
   const [shown, setShown] = useState<LogText | { readonly failure: string | null }>({ failure: null });
   useEffect(() => {
@@ -126,7 +126,7 @@ function useLog(path: string, start: number | null): LogText | { readonly failur
   return shown;
 }
 
-/** The text begins at the start of a line, since the first line is rarely complete. */
+/** Skips the first line of an excerpt, because it is usually incomplete. */
 function logText(t: Translate, { text, start, size }: LogText): View {
   const completeLines = start === 0 ? text : text.slice(text.indexOf("\n") + 1);
   const part = t("partOfLog", {

@@ -17,7 +17,7 @@ import { has, renderBadge, renderProblemBadge, search } from "../widgets.ts";
 const everyMs = 2000;
 /** With more nodes than this, there is a search field. */
 const searchableFrom = 10;
-/** With more nodes than this, they scroll in a box of their own, so that the content below stays near. */
+/** With more nodes than this, the list scrolls, so that it does not push the content below out of view. */
 const boxedFrom = 24;
 
 interface NodesProps {
@@ -73,7 +73,7 @@ interface UsedSlot {
   readonly colour: number;
 }
 
-/** Goes through the picture only once, however many nodes there are. */
+/** Groups the slots in a single pass over the snapshot. */
 function groupSlotsByHost({ topologies }: UiSnapshot, { problems }: HealthReport): Map<string, UsedSlot[]> {
   const byHost = new Map<string, UsedSlot[]>();
   for (const [index, { id, name, slots, beating }] of topologies.entries()) {

@@ -7,12 +7,12 @@ import { formatRoute } from "../route.ts";
 import { h, type View } from "../view.ts";
 
 export interface Health extends HealthReport {
-  /** The error of the last request. Null means that it was answered. */
+  /** The error of the last request, or null on success. */
   readonly failure: string | null;
 }
 
 const everyMs = 1000;
-/** Further problems are folded, so that the rest of the page stays in sight. */
+/** Any further problems are collapsed, so that the rest of the page stays visible. */
 const unfoldedMax = 4;
 const noReport: HealthReport = { daemons: [], problems: [] };
 
@@ -21,7 +21,7 @@ export function useHealth(): Health {
   return { ...(value ?? noReport), failure };
 }
 
-/** The problems of the `linked` topologies lead to their pages. */
+/** The problems of the `linked` topologies link to their pages. */
 export function renderProblems(
   t: Translate,
   { problems, failure }: Omit<Health, "daemons">,

@@ -9,7 +9,7 @@ import { count, renderHeading } from "../widgets.ts";
 import { renderChart, renderLegend } from "./curves.ts";
 
 const everyMs = 1000;
-/** A card scrolls if it is long, and the keyboard must reach it. */
+/** Makes cards focusable, so that a long card can be scrolled with the keyboard. */
 const card = { tabindex: 0 };
 
 export function ResultsView({ t, id }: { readonly t: Translate; readonly id: string }): View {
@@ -26,7 +26,7 @@ export function ResultsView({ t, id }: { readonly t: Translate; readonly id: str
   );
 }
 
-/** Commands and the names of methods are code. */
+/** Renders commands and method names as code. */
 function renderNote(text: string, command: string | undefined): View {
   const splitAtNames = (part: string) =>
     part.split(/(context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b)/);

@@ -101,7 +101,7 @@ export function renderThreadTable(t: Translate, { threads }: UiTopologyMetrics, 
       { title: t("worker"), cell: ({ host, port }) => h("code", null, t.formatAddress(host, port)) },
       {
         title: t("thread"),
-        // The API counts from 0, and a 0 in this column would read as "no threads".
+        // Number threads from 1, because the API's 0 would read as "no threads".
         cell: ({ host, port, thread }) =>
           t("threadNumber", {
             number: thread + 1,

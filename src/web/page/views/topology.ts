@@ -49,12 +49,12 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
   const counts = useRef(new Rates()).current;
   const names = useComponentNames(id);
   const health = useHealth();
-  // A daemon's problem may be why the topology cannot be shown, or does not work.
+  // Include the daemons' problems, because they may explain why the topology is missing or broken.
   const problems = health.problems.filter(({ subject }) => "role" in subject || subject.topology === page?.name);
   const problemList = renderProblems(t, { ...health, problems });
   if (page === null || names === null) return [problemList, renderLoading(t, failure)];
   const drawn = withSystem ? null : pipeline;
-  // A rate takes seconds to measure, so this goes on while another tab is open.
+  // Keep measuring while another tab is open, because a rate takes seconds to compute.
   const rates =
     shape && metrics && computeEdgeRates(counts, { id, metrics, pipeline: drawn }, shape, performance.now());
   const systemBox = renderCheckbox(t("systemToo"), withSystem, setWithSystem);
@@ -109,7 +109,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
   );
 }
 
-/** Names the lags that could not be read, and the bolts that would gain from more cores. */
+/** Reports Kafka lags that could not be read, and the bolts that would benefit from more cores. */
 function renderAdvice(
   t: Translate,
   pipeline: UiPipeline | null,
@@ -138,7 +138,7 @@ function renderTopologyTabs(
   tab: TopologyTab,
   panels: Record<TopologyTab, () => View>,
 ): View {
-  // Storm's own worker does not tell the trees of tuples.
+  // Apache Storm's workers do not report tuple trees.
   const offered = topologyTabs.filter((each) => each !== "tuples" || !page.isJava);
   const chosen = offered.includes(tab) ? tab : "overview";
   const tabs = offered.map((each) => ({

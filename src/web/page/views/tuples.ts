@@ -1,4 +1,4 @@
-/** Follows a tuple: the person picks one that a spout has emitted, and sees how its tree grows and is acked. */
+/** The tuple tracing view: the user picks a spout tuple, and sees how its tree grows and is acked. */
 import type { UiTopology, UiTupleTree } from "../../../storm/client/index.ts";
 import type { ComponentNames } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, getErrorMessage, postAction, useQuery } from "../client.ts";

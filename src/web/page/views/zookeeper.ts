@@ -1,4 +1,4 @@
-/** Shows ZooKeeper's tree, one node at a time. When a watch of the shown node fires, the view changes and says so. */
+/** Shows ZooKeeper's tree, one znode at a time. When a watch fires, the view updates and lists the event. */
 
 import type { UiZnode } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
@@ -9,7 +9,7 @@ import { h, useEffect, useState, type View } from "../view.ts";
 import { renderBadge, renderHeading, renderLoading } from "../widgets.ts";
 
 interface ZnodeWatchState {
-  /** Undefined means that there is no answer yet. Null means that there is no such node. */
+  /** Undefined until the first response; null if the znode does not exist. */
   readonly znode: UiZnode | null | undefined;
   /** Newest first. */
   readonly firings: readonly { readonly atMs: number; readonly change: string }[];
@@ -41,7 +41,7 @@ export function ZooKeeperView({ t, path }: { readonly t: Translate; readonly pat
   );
 }
 
-/** The path from the root, with a link for each step. */
+/** The path from the root, with a link for each segment. */
 function renderBreadcrumbs(path: string): View[] {
   const steps = path.split("/").filter((step) => step !== "");
   const renderLink = (to: string, text: string) => h("a", { href: formatRoute({ view: "zookeeper", path: to }) }, text);
@@ -124,7 +124,7 @@ function useZnode(t: Translate, path: string): ZnodeWatchState {
   return watched;
 }
 
-/** Names the change in ZooKeeper's words for watch events. Null means that nothing has changed. */
+/** Returns ZooKeeper's watch event name for the change, or null if nothing changed. */
 function describeChange(t: Translate, before: UiZnode | null, after: UiZnode | null): string | null {
   if (before === null) return after === null ? null : "NodeCreated";
   if (after === null) return "NodeDeleted";

@@ -1,7 +1,4 @@
-/**
- * Keeps the curves of all topologies for an hour, whether or not a page is open.
- * It also keeps those of topologies that have ended.
- */
+/** Records the last hour of metrics for all topologies, including ended ones, whether or not a page is open. */
 import type { Runtime, Timer } from "../../../runtime/index.ts";
 import type { ComponentNameCache, NimbusCalls, UiClusterEvent, UiCurves } from "../../../storm/client/index.ts";
 import type { ClusterWatcher } from "../events/cluster-watcher.ts";
@@ -17,7 +14,9 @@ interface WatchedTopology {
 
 const stepMs = 5000;
 const keptMs = 3_600_000;
-/** A component that fails all the time reports an error every second. The newest marks stay. */
+/**
+ * The maximum number of event markers, because a failing component reports an error every second. The newest are kept.
+ */
 const marksMax = 200;
 
 export class CurveWatcher {

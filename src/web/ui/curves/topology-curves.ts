@@ -1,7 +1,6 @@
 /**
- * Turns the growing counts of a topology's executors into points of curves.
- * Each executor is compared with its own last heartbeat, by its own clock.
- * So a restarted worker makes no jump, and it does not matter when the daemon looks. This code is pure.
+ * Converts the cumulative counts of a topology's executors into chart points. Each executor is compared with its
+ * previous heartbeat, by its own clock, so neither a worker restart nor the polling time distorts the rates.
  */
 
 import { findMax } from "../../../platform/base/index.ts";
@@ -11,11 +10,11 @@ import { isHiddenId, isSystemId } from "../../../storm/client/ui-snapshot.ts";
 import { allTime } from "../rest/format.ts";
 import { type InputNumber, streamNumbers } from "../rest/responses/stream-numbers.ts";
 
-/** What an executor has done since its start, or in one second. */
+/** An executor's counters, either cumulative or per second. */
 interface Work {
-  /** A spout emits them, and a bolt executes them. */
+  /** The number of tuples emitted (spout) or executed (bolt). */
   readonly tuples: number;
-  /** The number of completed trees or executed tuples, and their time. */
+  /** The number of completed trees or executed tuples, and their total latency. */
   readonly timed: number;
   readonly timeMs: number;
 }
@@ -25,7 +24,7 @@ interface ExecutorSample {
   readonly uptimeSecs: number;
   readonly total: Work;
   readonly perSecond: Work;
-  /** Until then the next heartbeat is not overdue. */
+  /** The time after which the next heartbeat is overdue. */
   readonly holdsUntilMs: number;
 }
 
@@ -49,7 +48,7 @@ export class TopologyCurves {
     return { timesMs: this.#timesMs, components };
   }
 
-  /** Adds a point to each curve. Null means that nimbus did not answer, so the curves get a gap. */
+  /** Adds a point to each curve. Null means that nimbus did not respond, so the curves get a gap. */
   add(nowMs: number, executors: readonly ExecutorSummary[] | null): void {
     const own = (executors ?? [])
       .filter(({ component_id }) => !isHiddenId(component_id))
@@ -72,7 +71,7 @@ export class TopologyCurves {
     for (const [id, kept] of this.#components) addPoint(kept, executors === null ? null : (work.get(id) ?? []));
   }
 
-  /** Forgets all points before this time. Returns false when none is left. */
+  /** Drops all points before `startMs`. Returns false if none remain. */
   keepFrom(startMs: number): boolean {
     const count = this.#timesMs.findLastIndex((timeMs) => timeMs < startMs) + 1;
     this.#timesMs.splice(0, count);
@@ -129,7 +128,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-/** More digits would only make the answer longer. */
+/** Rounds a value to keep the response small. */
 function round(value: number): number {
   return Number(value.toPrecision(4));
 }

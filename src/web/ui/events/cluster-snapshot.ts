@@ -1,4 +1,4 @@
-/** A picture of the cluster at one moment, from its data in ZooKeeper. */
+/** A snapshot of the cluster's state in ZooKeeper. */
 import { getErrorHeadline } from "../../../platform/base/index.ts";
 import type { Assignment, StormBase } from "../../../platform/wire/thrift/index.ts";
 import type { UiAddress } from "../../../storm/client/index.ts";
@@ -7,9 +7,9 @@ import { cacheOnly, parseNimbusInfo } from "../../../storm/cluster-state/index.t
 
 export interface WorkerSnapshot extends UiAddress {
   readonly executors: number;
-  /** The second of its start by its own clock. It may be wrong by one second. */
+  /** The worker's start time by its own clock, accurate to one second. */
   readonly startedSecs: number;
-  /** The uptime in its last heartbeat. */
+  /** The uptime in the worker's last heartbeat. */
   readonly uptimeSecs: number;
 }
 
@@ -23,13 +23,13 @@ export interface TopologySnapshot {
   readonly name: string;
   readonly status: string;
   readonly workers: number;
-  /** True means that at least one of its components is debugged. */
+  /** True if debugging is enabled for at least one component. */
   readonly isDebugged: boolean;
   /** The assigned slots, by `host:port`. */
   readonly slots: ReadonlyMap<string, UiAddress>;
   /** The workers that send heartbeats, by `host:port`. */
   readonly beating: ReadonlyMap<string, WorkerSnapshot>;
-  /** The last error of each component; of `__system`: what a worker died of. */
+  /** The last error of each component. The entry for `__system` is the cause of a worker's crash. */
   readonly errors: ReadonlyMap<string, ErrorSnapshot>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Takes a picture of the cluster whenever a watch fires, and once a second for changes that no watch reports.
- * It records the differences as events. If something appears and disappears between two pictures, there is no event.
+ * Takes a snapshot of the cluster whenever a watch fires, and once a second for changes that no watch reports. The
+ * differences are recorded as events, so a change that is reverted between two snapshots produces none.
  */
 import type { Runtime } from "../../../runtime/index.ts";
 import type { ComponentNameCache } from "../../../storm/client/index.ts";
@@ -25,14 +25,13 @@ export class ClusterWatcher {
       pollMs: pollIntervalMs,
       read: (watch) => takeSnapshot(state, watch),
       onValue: (snapshot) => {
-        // An event cannot wait for nimbus, so the names are fetched ahead.
+        // Prefetch the names, because recording an event must not wait for nimbus.
         if (snapshot.leader !== null) for (const id of snapshot.topologies.keys()) void names?.fetch(id);
         this.#onSnapshot(snapshot);
       },
     });
   }
 
-  /** The last picture. */
   get snapshot(): ClusterSnapshot {
     return this.#snapshot;
   }
@@ -44,7 +43,7 @@ export class ClusterWatcher {
   #onSnapshot(snapshot: ClusterSnapshot): void {
     const before = this.#snapshot;
     this.#snapshot = snapshot;
-    // The state at the first look is not an event.
+    // The initial snapshot produces no events.
     if (!this.#isFirst) this.log.add(diffSnapshots(before, snapshot));
     this.#isFirst = false;
   }

@@ -1,16 +1,13 @@
-/** Finds the events between two pictures of a cluster. This code is pure. */
+/** Finds the events between two snapshots of a cluster. This code is pure. */
 import { compareText, pushAll } from "../../../platform/base/index.ts";
 import type { UiAddress } from "../../../storm/client/index.ts";
 import type { ClusterSnapshot, TopologySnapshot, WorkerSnapshot } from "./cluster-snapshot.ts";
 import type { NewEvent } from "./event-log.ts";
 
-/**
- * The start of a worker is known to a second. If it differs by more, or if the uptime has become less,
- * this is another worker.
- */
+/** The tolerance for a worker's start time. A larger difference, or a lower uptime, indicates a new worker. */
 const sameStartSecs = 1;
 
-/** Returns the events in the order in which they are told: first daemons, then topologies. */
+/** Returns the daemons' events first, and then the topologies'. */
 export function diffSnapshots(before: ClusterSnapshot, after: ClusterSnapshot): NewEvent[] {
   const happened: NewEvent[] = [];
   for (const [key, address] of after.nimbuses)
@@ -77,7 +74,7 @@ function diffWorkers(id: string, before: TopologySnapshot | undefined, after: To
   return happened;
 }
 
-/** Compares two workers of the same slot. */
+/** Returns true if the slot's worker was replaced. */
 function isAnother(before: WorkerSnapshot, after: WorkerSnapshot): boolean {
   return after.startedSecs > before.startedSecs + sameStartSecs || after.uptimeSecs < before.uptimeSecs;
 }

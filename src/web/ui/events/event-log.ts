@@ -1,7 +1,4 @@
-/**
- * Numbers the events and keeps the latest ones, for listeners, and for clients that come back and ask
- * what they have missed.
- */
+/** Numbers the events and keeps the latest, for listeners and for reconnecting clients that need to catch up. */
 import type { Clock } from "../../../runtime/index.ts";
 import type { ComponentNameCache, UiClusterEvent } from "../../../storm/client/index.ts";
 
@@ -24,7 +21,7 @@ export class EventLog {
     this.#keptMax = kept;
   }
 
-  /** The number of the newest event. 0: there was none. */
+  /** The sequence number of the newest event, or 0 if there is none. */
   get lastSeq(): number {
     return this.#lastSeq;
   }
@@ -39,7 +36,7 @@ export class EventLog {
       this.#events.push(event);
       for (const listener of this.#listeners) listener(event);
     }
-    // Old events are removed many at once, since moving the rest takes time each time.
+    // Trim in bulk, because each trim copies the remaining events.
     if (this.#events.length >= this.#keptMax * 2) this.#events = this.#events.slice(-this.#keptMax);
   }
 
@@ -58,7 +55,7 @@ export class EventLog {
     return this.#events.slice(-count);
   }
 
-  /** Returns a function that ends the listening. */
+  /** Returns a function that removes the listener. */
   listen(listener: (event: UiClusterEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => {

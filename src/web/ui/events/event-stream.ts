@@ -1,7 +1,7 @@
 /**
- * Sends the events as server-sent events. A new client first gets a `snapshot` of the cluster, then each event
- * with an id. A client that comes back with its last id (`Last-Event-ID`) gets the events that it has missed,
- * or a picture if they are no longer stored. Source: HTML standard, "Server-sent events".
+ * Sends the events as server-sent events. A new client first gets a `snapshot` of the cluster, then each event with an
+ * id. A client that reconnects with its last id (`Last-Event-ID`) gets the events that it has missed, or a snapshot if
+ * they are no longer stored. Source: HTML standard, "Server-sent events".
  */
 
 import type { HttpStream } from "../../../network/http/index.ts";
@@ -18,7 +18,7 @@ export interface StreamStart {
   readonly seq: number;
 }
 
-/** Makes the answer to a request for the stream. `life` identifies this run of the daemon. */
+/** Creates the event stream response. `life` identifies this run of the daemon. */
 export function createEventStream(
   { timers }: Runtime,
   watch: ClusterWatcher,
@@ -39,12 +39,11 @@ export function createEventStream(
   });
 }
 
-/** This is shorter than the usual timeouts of proxies and sockets. */
+/** The keep-alive interval, which is shorter than typical proxy and socket timeouts. */
 const keepAliveEveryMs = 15_000;
 
 /**
- * `life` identifies this run of the daemon, since ids of another run have no meaning.
- * `lastEventId` comes from a client that returns.
+ * `life` identifies this run of the daemon, to reject ids from earlier runs. A reconnecting client sends `lastEventId`.
  */
 export function streamStart({ log, snapshot }: ClusterWatcher, life: string, lastEventId: string | null): StreamStart {
   const seq = log.lastSeq;

@@ -16,7 +16,7 @@ import {
 export interface JavaOutline {
   readonly services: readonly string[];
   readonly isCombining: boolean;
-  /** Only for Trident's spout for Kafka. */
+  /** Set only for a Trident Kafka spout. */
   readonly source: (LagSource & { readonly stream: string }) | null;
 }
 
@@ -28,7 +28,7 @@ const clientTypes = {
 
 export function outlineJavaComponent(bytes: Uint8Array): JavaOutline {
   const root = parseJavaObject(bytes);
-  // Each bolt of Trident carries the whole graph, besides its own nodes.
+  // Each Trident bolt contains the whole graph, in addition to its own nodes.
   const nodes = listTridentNodes(root);
   const parts = nodes.length > 0 ? nodes : [root];
   const types = [...new Set(parts.flatMap((part) => listReachable(part).objects.flatMap((object) => object.types)))];

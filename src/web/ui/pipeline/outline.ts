@@ -1,4 +1,4 @@
-/** Tells what each component of a topology is to its user, and where its offsets in Kafka are. This code is pure. */
+/** Describes each component of a topology in the user's terms, and locates its Kafka offsets. */
 import {
   type LagSource,
   type OffsetReader,
@@ -23,11 +23,11 @@ import { type OffsetStore, readJavaOffsets, readTridentOffsets } from "./trident
 
 export interface ComponentOutline extends Omit<UiPipeline["components"][number], "lag"> {
   readonly sources: readonly (LagSource & { readonly readOffsets?: OffsetReader })[];
-  /** True means that its tasks may tell a `TaskProgress`. */
+  /** True if the component's tasks may report a `TaskProgress`. */
   readonly hasProgress: boolean;
 }
 
-/** Only the returned `readOffsets` use `store`. */
+/** `store` is not accessed until one of the returned `readOffsets` functions is called. */
 export function outlineTopology(
   { spouts, bolts }: StormTopology,
   topologyConf: Conf,
@@ -86,7 +86,7 @@ function listServices(conf: Conf): string[] {
     });
 }
 
-/** The agent of a Java worker leads its clients to the cluster's Kafka, whichever host the program names. */
+/** The agent of a Java worker redirects its clients to the cluster's Kafka, whichever host the program names. */
 function mapBrokers(bootstrapServers: string, topologyConf: Conf): string {
   const options = JSON.stringify(topologyConf);
   const own = /-Dstorm-lab\.service\.kafka=([\w.:]+)/.exec(options)?.[1];

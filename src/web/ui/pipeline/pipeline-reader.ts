@@ -1,4 +1,4 @@
-/** Collects the names, lags and watermarks of topologies. All who look share the answers. */
+/** Collects the component names, lags and watermarks of topologies, and shares the results among all clients. */
 import { fetchKafkaLag, type KafkaLag } from "../../../extensions/connectors/index.ts";
 import { readJson } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -21,7 +21,7 @@ interface KnownTopology {
 }
 
 const topologiesMax = 100;
-/** Kafka is asked during at most this share of the time. */
+/** The maximum fraction of time spent querying Kafka. */
 const timeShareMax = 0.5;
 
 export class PipelineReader {
@@ -32,7 +32,7 @@ export class PipelineReader {
     this.#options = options;
   }
 
-  /** Returns the present lags by the ids of their components. Rejects with NotAliveException. */
+  /** Returns the current lags by component id. Rejects with NotAliveException. */
   async fetchLags(id: string): Promise<ReadonlyMap<string, KafkaLag>> {
     return fetchLags(this.#options.runtime, await this.#fetchOutlines(id));
   }

@@ -1,16 +1,16 @@
-/** Reads from ZooKeeper how far a stream of Trident has committed its records of Kafka. */
+/** Reads a Trident stream's committed Kafka offsets from ZooKeeper. */
 import { type BatchRanges, formatPartition, type Partition } from "../../../extensions/connectors/index.ts";
 import type { TransactionalZnodes } from "../../../storm/cluster-state/index.ts";
 
 export type OffsetStore = Pick<TransactionalZnodes, "get" | "list">;
 
-/** The part of the coordinator's node that matters here. `currtx` is the next batch to commit. */
+/** The relevant fields of the coordinator's znode. `currtx` is the next batch to commit. */
 interface StoredProgress {
   readonly currtx: number;
   readonly metadata: Readonly<Record<number, Readonly<Record<string, BatchRanges>>>>;
 }
 
-/** `path`: the node of storm-lab's coordinator. */
+/** `path` is the znode of storm-lab's Trident coordinator. */
 export async function readTridentOffsets(
   store: OffsetStore,
   path: string,
@@ -22,7 +22,9 @@ export async function readTridentOffsets(
   return new Map(metadata[currtx - 1]?.[stream]?.map((range) => [formatPartition(range), range.to]));
 }
 
-/** Source of the nodes: OpaquePartitionedTridentSpoutExecutor and KafkaTridentSpoutBatchMetadata of Storm 2.8. */
+/**
+ * Source of the znode layout: OpaquePartitionedTridentSpoutExecutor and KafkaTridentSpoutBatchMetadata of Storm 2.8.
+ */
 export async function readJavaOffsets(
   store: OffsetStore,
   stream: string,
@@ -39,7 +41,7 @@ export async function readJavaOffsets(
 const attemptsMax = 5;
 
 async function readJavaOffset(store: OffsetStore, stream: string, folder: string): Promise<number | null> {
-  // A commit deletes the node of the batch before.
+  // Retry, because a concurrent commit deletes the previous batch's znode.
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const txids = (await store.list(folder)).map(Number).sort((a, b) => a - b);
     const current = Number(await store.get(`${stream}/coordinator/currtx`));

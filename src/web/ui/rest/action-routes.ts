@@ -19,7 +19,7 @@ const rebalanceBody = z
   })
   .optional();
 
-/** The answer for Java's profiler, since a storm-lab worker is not a Java process. */
+/** The response to JVM profiling requests, since a storm-lab worker is not a Java process. */
 const disabled = z.strictObject({ status: z.enum(["disabled"]), message: z.string() });
 
 export const actionRoutes: readonly Route[] = [

@@ -1,4 +1,4 @@
-/** What the REST API uses to make its answers. */
+/** The data sources of the REST API. */
 
 import type { KafkaLag } from "../../../extensions/connectors/index.ts";
 import type {
@@ -26,11 +26,11 @@ export interface ApiContext {
   readonly links: LogLinks;
   /** The value of `scheduler.display.resource`. */
   readonly displaysResources: boolean;
-  /** Asks the ZooKeeper servers. */
+  /** Queries the role of each ZooKeeper server. */
   fetchEnsemble(): Promise<readonly UiMember[]>;
   /** Returns the nodes that have a name. */
   listNodes(): Promise<readonly UiNode[]>;
-  /** Null means that the servers do not tell them. */
+  /** Returns ZooKeeper's sessions, or null if the servers do not expose them. */
   fetchSessions(): Promise<UiSessions["sessions"]>;
   /** Returns the latest events, oldest first. */
   listEvents(): readonly UiClusterEvent[];
@@ -40,13 +40,13 @@ export interface ApiContext {
   callFunction(functionName: string, args: string): Promise<string>;
   /** Returns all logs that this daemon serves. */
   listLogs(): Promise<LogListing>;
-  /** Returns the followed tuples of a topology, newest first. */
+  /** Returns the traced tuples of a topology, newest first. */
   readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
   /** Takes an id or a name. Returns null if no such topology has run within the last hour. */
   findCurves(topology: string): UiCurves | null;
   /** Rejects with NotAliveException. */
   fetchResults(topologyId: string): Promise<UiResults>;
-  /** Asks how far the sources that read Kafka are behind, by their ids. Rejects with NotAliveException. */
+  /** Returns the lag of each Kafka source, by component id. Rejects with NotAliveException. */
   fetchLags(topologyId: string): Promise<ReadonlyMap<string, KafkaLag>>;
   /** Rejects with NotAliveException. */
   fetchPipeline(topologyId: string): Promise<UiPipeline>;

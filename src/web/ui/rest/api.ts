@@ -1,4 +1,4 @@
-/** The REST API. It turns a request into its answer. */
+/** Dispatches REST API requests to their routes. */
 
 import { errorResponse, type HttpResponse } from "../../../network/http/index.ts";
 import { getErrorMessage, isStormLabError, writeJson } from "../../../platform/base/index.ts";
@@ -24,7 +24,7 @@ export interface ApiRequest {
 
 export class Api {
   readonly #world: ApiContext;
-  /** Requests that are being answered, by path and query. Equal requests get the same answer. */
+  /** The in-flight requests, by path and query. Identical requests share one response. */
   readonly #inFlight = new Map<string, Promise<HttpResponse>>();
   readonly #openApi = JSON.stringify(openApiDocument(routes));
 
@@ -71,8 +71,8 @@ interface FoundRoute {
 }
 
 /**
- * Returns the route, or the methods that this path permits. An empty list means that there is no such path.
- * A fixed word wins over a parameter: in topology/summary, `summary` is not a topology.
+ * Returns the route, or the methods that this path permits. An empty list means that there is no such path. A literal
+ * segment takes precedence over a parameter: in topology/summary, `summary` is not a topology.
  */
 export function routeFor(method: string, parts: readonly string[]): FoundRoute | string[] {
   const known = routes.flatMap((route) => {
@@ -113,7 +113,7 @@ function parseBody({ body: shape }: Route, bytes: Uint8Array): unknown {
   }
   const fault = findSchemaError(shape, value, "the body");
   if (fault !== null) throw new BadPathError(fault);
-  // The handler gets zod's copy, which holds only what was checked.
+  // Pass on zod's copy, which contains only validated fields.
   return shape.parse(value);
 }
 

@@ -1,7 +1,7 @@
 /** Formats times, latencies and links like Storm's UI. Source: UIHelpers and StatsUtil of Storm 2.8. */
 import { describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
 
-/** Such as `1d 2h 3m 4s`. It begins with the first part that is not 0. For 0 it is empty. */
+/** Formats an uptime such as `1d 2h 3m 4s`, without leading zero units. Returns "" for 0. */
 export function formatUptime(secs: number): string {
   return describeUptime(secs).en;
 }
@@ -20,7 +20,7 @@ export function formatDecimals(value: number | undefined): string {
 
 type Resources = ReadonlyMap<string, number>;
 
-/** Writes the resources that an administrator has made up: `gpu.count=2.0 net=0.5`. It subtracts what is `used`. */
+/** Formats custom resources, such as `gpu.count=2.0 net=0.5`, after subtracting `used`. */
 export function formatGenericResources(resources: Resources = new Map(), used: Resources = new Map()): string {
   const generic = [...resources].filter(([name]) => !memoryAndCpu.has(name)).sort(([a], [b]) => (a < b ? -1 : 1));
   const left = generic.map(([name, amount]) => [name, amount - (used.get(name) ?? 0)] as const);

@@ -1,10 +1,10 @@
-/** Makes links to logs. Source: UIHelpers of Storm 2.8. */
+/** Builds links to logs. Source: UIHelpers of Storm 2.8. */
 import { urlEncode } from "../../../runtime/index.ts";
 
 export interface LogLinkOptions {
   readonly port: number;
   readonly ownHost: string;
-  /** True means that this daemon fetches the logs of other machines, so all links lead to it. */
+  /** True means that this daemon fetches the logs of other machines, so all links point to it. */
   readonly servesAllNodes: boolean;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Describes the REST API as an OpenAPI document, made from the table of routes and shapes that the daemon itself uses.
+ * Describes the REST API as an OpenAPI document, generated from the routes and schemas that the daemon itself uses.
  * Source: OpenAPI 3.1.
  */
 import * as z from "zod";

@@ -84,7 +84,7 @@ export const readRoutes: readonly Route[] = [
   ),
   get("owner-resources/{id}", "what one owner has", ownerShape, getOwner),
   get("history/summary", "every topology that there was", historyShape, async ({ nimbus }) =>
-    // Apache's nimbus tells a named user only that user's topologies, even if the name is empty.
+    // Omit the user, because Apache's nimbus filters by user even if the name is empty.
     buildHistory(await nimbus.getTopologyHistory({})),
   ),
 ];

@@ -1,4 +1,4 @@
-/** Defines a route of the REST API: its path, its parameters and its answer. */
+/** Defines a route of the REST API: its path, its parameters and its response. */
 import type * as z from "zod";
 import { patternString, type ShapeType } from "../../../storm/client/ui-api/index.ts";
 import type { ApiContext } from "./api-context.ts";
@@ -27,7 +27,7 @@ export interface Route<B = unknown> {
   readonly run: (world: ApiContext, call: ApiCall<B>) => Promise<unknown>;
 }
 
-/** Both the check and the OpenAPI document use these shapes. */
+/** The schemas of the query parameters, for both validation and the OpenAPI document. */
 export const queryShapes = {
   window: patternString(/^(?::all-time|\d{1,9})$/, "seconds, such as 600, 10800 and 86400, or :all-time"),
   sys: patternString(

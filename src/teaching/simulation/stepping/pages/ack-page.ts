@@ -1,7 +1,4 @@
-/**
- * Shows the tree of one sentence as text: its tuples, the acker's ledger, the messages on their way,
- * and the last event. This code is pure.
- */
+/** Renders one sentence's tuple tree as text: tuples, the acker's XOR value, in-flight messages and the last event. */
 import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
 import { type AckEvent, type AckView, findXorIds, type Message } from "../ack-events.ts";
 import type { SteppingKey, SteppingTranslator } from "./stepping-messages.ts";
@@ -15,10 +12,7 @@ export const kindKeys = {
   failed: "failed",
 } as const satisfies Readonly<Record<Message["kind"], SteppingKey>>;
 
-/**
- * Each tuple has a letter, so that people can follow which ids are XORed.
- * The function writes a value as such a sum: `a ^ b`.
- */
+/** Returns a function that formats an XOR value with one letter per tuple id, such as `a ^ b`. */
 export function createIdFormatter(tree: AckView["tree"]): (xor: string) => string {
   const letters = new Map(tree.map(({ id }, index) => [id, String.fromCharCode(firstLetter + index)]));
   return (xor) => (findXorIds(xor, [...letters.keys()]) ?? []).map((id) => letters.get(id)).join(" ^ ");

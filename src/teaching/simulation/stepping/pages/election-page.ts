@@ -1,7 +1,4 @@
-/**
- * Shows the election of three servers as text: their state, the votes on their way, and the last event.
- * This code is pure.
- */
+/** Renders a three-server election as text: server states, in-flight votes and the last event. */
 import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
 import type { ElectionView } from "../election.ts";
 import type { ElectionEvent } from "../election-events.ts";

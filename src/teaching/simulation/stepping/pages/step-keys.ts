@@ -1,4 +1,4 @@
-/** Finds out what a key means to a person who steps through a simulated world. This code is pure. */
+/** Maps key presses to commands in a step-by-step simulation. */
 import { type Choice, formatChoice, type Verb } from "../choice.ts";
 
 /** The keys for faults, in the order in which they are shown. */
@@ -16,7 +16,7 @@ export type KeyAction =
   | { readonly does: "ask"; readonly verb: Verb }
   | { readonly does: "back" | "quit" | "nothing" };
 
-/** `pendingVerb` is the question that the last key has led to. */
+/** `pendingVerb` is set if the previous key is still waiting for the user to choose a target. */
 export function interpretKey(key: string, possible: readonly Choice[], pendingVerb: Verb | null): KeyAction {
   if (/^[1-9]$/.test(key)) return take(filterByVerb(possible, pendingVerb ?? "deliver")[Number(key) - 1]);
   if (pendingVerb !== null) return { does: "nothing" };

@@ -1,4 +1,4 @@
-/** Formats a stepped world as a page. This code is pure. */
+/** Formats a step-by-step simulation as a text page. */
 import type { Choice, Verb } from "../choice.ts";
 import type { Walk } from "../walk.ts";
 import { ackLines, formatAckEvent } from "./ack-page.ts";
@@ -34,7 +34,7 @@ const verbKeys = {
   heal: "keyHeal",
 } as const satisfies Readonly<Record<(typeof faultKeys)[keyof typeof faultKeys], SteppingKey>>;
 
-/** Shows only the keys that work now: first those that go on, then the faults. */
+/** Lists the keys that are currently valid: first those that advance, then those that inject faults. */
 export function renderKeys({ scene: { possible }, record }: Walk, t: SteppingTranslator): string[] {
   const count = filterByVerb(possible, "deliver").length;
   const faults = Object.values(faultKeys).filter((verb) => filterByVerb(possible, verb).length > 0);

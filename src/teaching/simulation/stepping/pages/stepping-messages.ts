@@ -1,4 +1,4 @@
-/** The texts of stepped worlds. */
+/** The messages of step-by-step simulations. */
 import type { Catalogue, Translator } from "../../../../platform/i18n/index.ts";
 
 export type SteppingKey = keyof typeof steppingMessages;
@@ -12,7 +12,7 @@ export const steppingMessages = {
   nothingOnTheWay: { en: "Nothing is on its way.", zh: "路上没有消息。" },
   behind: { en: "and {count} behind it", zh: "后面还有 {count} 条" },
 
-  // In English, a step reads as it is typed.
+  // The English text of a step is identical to its command.
   "step.deliver": { en: "deliver {first} {second}", zh: "送达 {first} → {second}" },
   "step.drop": { en: "drop {first} {second}", zh: "丢弃 {first} → {second}" },
   "step.wait": { en: "wait", zh: "等待" },

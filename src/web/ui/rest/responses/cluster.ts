@@ -1,4 +1,4 @@
-/** Makes the answers of `cluster/summary` and `nimbus/summary`. Source of every field: UIHelpers of Storm 2.8. */
+/** Builds the responses of `cluster/summary` and `nimbus/summary`. Source of every field: UIHelpers of Storm 2.8. */
 
 import type { ClusterSummary } from "../../../../platform/wire/thrift/index.ts";
 import type { clusterSummaryShape, nimbusSummaryShape, ShapeType } from "../../../../storm/client/ui-api/index.ts";
@@ -55,7 +55,7 @@ function sumResources(all: readonly (ReadonlyMap<string, number> | undefined)[])
   return total;
 }
 
-/** Also lists seeds that do not run. A seed with this machine's own address never counts as missing, as in Storm. */
+/** Also lists seeds that are offline. A seed with this machine's own address never counts as missing, as in Storm. */
 export function buildNimbusSummary(
   { nimbuses }: ClusterSummary,
   { conf, links }: ApiContext,

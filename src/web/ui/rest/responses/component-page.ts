@@ -1,4 +1,4 @@
-/** Makes the answer of `topology/{id}/component/{component}`. Source of every field: UIHelpers of Storm 2.8. */
+/** Builds the response of `topology/{id}/component/{component}`. Source of every field: UIHelpers of Storm 2.8. */
 
 import type {
   ComponentAggregateStats,
@@ -58,7 +58,7 @@ function buildSpoutPart(page: ComponentPageInfo, id: string, world: ApiContext) 
       window,
       windowPretty: formatWindow(window),
       ...toCommonNumbers(stats.common_stats),
-      // Storm's UI answers a number only here.
+      // Storm's UI returns this latency as a number here, and as a string elsewhere.
       completeLatency: stats.specific_stats?.spout?.complete_latency_ms ?? 0,
       lastError: stats.last_error?.error ?? "",
     })),

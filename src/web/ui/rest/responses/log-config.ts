@@ -1,6 +1,6 @@
 /**
- * Makes the answer of `topology/{id}/logconfig`: the levels that were set for a topology's loggers, and for how long.
- * Source: UIHelpers of Storm 2.8.
+ * Builds the response of `topology/{id}/logconfig`: the levels that were set for a topology's loggers, and for how
+ * long. Source: UIHelpers of Storm 2.8.
  */
 
 import type { LogConfig, LogLevel } from "../../../../platform/wire/thrift/index.ts";

@@ -1,4 +1,4 @@
-/** Sums up what a component's executors have counted in one window, by stream. This code is pure. */
+/** Sums the statistics of a component's executors for one window, by stream. */
 import type { ExecutorSummary, GlobalStreamId } from "../../../../platform/wire/thrift/index.ts";
 
 export interface StreamNumbers {
@@ -69,7 +69,7 @@ function sumByKey(all: readonly Numbers[]): Map<string, number> {
   return sum;
 }
 
-/** Joins averages. Each is weighted by its number in `counts`. */
+/** Combines averages, weighted by `counts`. */
 function averageByKey(all: readonly Numbers[], counts: readonly Numbers[]): Map<string, number> {
   const weighed = all.map(
     (numbers, at) => new Map([...numbers].map(([key, ms]) => [key, ms * (counts[at]?.get(key) ?? 0)])),
@@ -78,7 +78,7 @@ function averageByKey(all: readonly Numbers[], counts: readonly Numbers[]): Map<
   return new Map([...sumByKey(weighed)].map(([key, sum]) => [key, sum === 0 ? 0 : sum / (total.get(key) ?? 1)]));
 }
 
-/** The key is joined with a line end, since no id contains one. */
+/** Joins the parts of each key with a newline, which no id contains. */
 function keyByInput(pairs: readonly (readonly [GlobalStreamId, number])[] | undefined): Map<string, number> {
   return new Map((pairs ?? []).map(([{ componentId, streamId }, value]) => [`${componentId}\n${streamId}`, value]));
 }

@@ -1,6 +1,6 @@
 /**
- * Makes the answers of `supervisor/summary`, `supervisor` and `topology-workers`.
- * Source of every field: UIHelpers of Storm 2.8.
+ * Builds the responses of `supervisor/summary`, `supervisor` and `topology-workers`. Source of every field: UIHelpers
+ * of Storm 2.8.
  */
 
 import type {
@@ -69,7 +69,7 @@ export function toWorker(each: WorkerSummary, { links }: ApiContext): ShapeType<
   };
 }
 
-/** A supervisor names its resources as RAS does, or by its keys in storm.yaml. */
+/** A supervisor reports its resources under either the Resource Aware Scheduler's names or its storm.yaml keys. */
 export function getCapacity({ total_resources: total }: SupervisorSummary): { mem: number; cpu: number } {
   return {
     mem: total?.get("memory.mb") ?? total?.get("supervisor.memory.capacity.mb") ?? 0,

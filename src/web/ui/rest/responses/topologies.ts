@@ -1,6 +1,6 @@
 /**
- * Makes the answers of `topology/summary`, `owner-resources` and `history/summary`.
- * Source of every field: UIHelpers of Storm 2.8.
+ * Builds the responses of `topology/summary`, `owner-resources` and `history/summary`. Source of every field: UIHelpers
+ * of Storm 2.8.
  */
 
 import type {
@@ -51,7 +51,7 @@ export function buildHistory({ topo_ids: ids = [] }: TopologyHistoryInfo): Shape
   return { "topo-history": ids };
 }
 
-/** Returns what the list of topologies and the page of one have alike. */
+/** Returns the fields shared by the topology summary and the topology page. */
 export function toTopology(each: TopologySummary | TopologyPageInfo): ShapeType<typeof topologyShape> {
   const { uptime_secs: uptimeSeconds = 0 } = each;
   return {

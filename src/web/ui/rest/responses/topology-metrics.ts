@@ -1,6 +1,6 @@
 /**
- * Makes the answer of `storm-lab/topology/{id}/streams`.
- * The fields are those that Storm's documentation gives for `metrics`.
+ * Builds the response of `storm-lab/topology/{id}/streams`. The fields are those that Storm's documentation gives for
+ * `metrics`.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
- * Makes the answer of `topology/{id}`. Source of every field:
- * UIHelpers of Storm 2.8 and its documentation of the REST API.
+ * Builds the response of `topology/{id}`. Source of every field: UIHelpers of Storm 2.8 and its documentation of the
+ * REST API.
  */
 import { readJson } from "../../../../platform/base/index.ts";
 import type {
@@ -58,7 +58,7 @@ export function buildTopologyPage(
   };
 }
 
-/** A link is null if nobody has set it. */
+/** A link is null if it is not configured. */
 export function getExternalLinks(conf: ApiContext["conf"]) {
   const getLink = (key: string) => (conf.get(key) as string | undefined) ?? null;
   return {

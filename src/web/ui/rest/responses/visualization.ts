@@ -1,6 +1,6 @@
 /**
- * Makes the answers of `topology/{id}/visualization` and `…/visualization-init`: the graph of a topology.
- * Source of every field: UIHelpers of Storm 2.8.
+ * Builds the responses of `topology/{id}/visualization` and `…/visualization-init`: the graph of a topology. Source of
+ * every field: UIHelpers of Storm 2.8.
  */
 
 import {
@@ -82,7 +82,7 @@ function toExecutorStats({ host, port, uptime_secs, stats }: ExecutorSummary) {
   };
 }
 
-/** Makes a name that is a valid id in CSS and HTML. If it does not begin with a letter, one is added. */
+/** Converts a name to a valid id in CSS and HTML. If it does not begin with a letter, one is added. */
 function sanitizeName(name: string): string {
   const begun = /^[A-Za-z]/.test(name) ? name : `_s${name}`;
   return begun.replace(/[^A-Za-z_\-:.]/g, "_");
