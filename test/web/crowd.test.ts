@@ -173,10 +173,10 @@ async function checkSorting(page: Page): Promise<void> {
 
 /** Causes many events at once. Afterwards everything must be as before. */
 async function checkFaultBurst(crowd: RunningProcess, page: Page): Promise<void> {
-  const beforeText = await page.evaluate<string>("document.querySelector('.happening time')?.dateTime ?? ''");
+  const beforeText = await page.evaluate<string>("document.querySelector('.event time')?.dateTime ?? ''");
   crowd.signal("SIGUSR2");
-  await page.locator(`.happening:first-child time:not([datetime="${beforeText}"])`).waitFor();
-  await page.locator(".happening", { hasText: "a worker started" }).first().waitFor();
+  await page.locator(`.event:first-child time:not([datetime="${beforeText}"])`).waitFor();
+  await page.locator(".event", { hasText: "a worker started" }).first().waitFor();
   const used = page.locator(".slot.used");
   await used.nth(topologies * workersEach - 1).waitFor({ state: "attached" });
   assert.equal(await page.locator("li.node").count(), nodes);
@@ -184,7 +184,7 @@ async function checkFaultBurst(crowd: RunningProcess, page: Page): Promise<void>
 
 async function toEvents(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Events" }).click();
-  await page.locator(".happening").nth(50).waitFor();
+  await page.locator(".event").nth(50).waitFor();
 }
 
 async function toTopology(page: Page): Promise<void> {

@@ -114,14 +114,14 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator(".badge.good", { hasText: "leader" }).waitFor();
     await page.getByRole("heading", { name: "node2" }).waitFor();
     await page
-      .locator(".happening", { hasText: /a worker started on node\d:\d+/ })
+      .locator(".event", { hasText: /a worker started on node\d:\d+/ })
       .first()
       .waitFor();
     await takeScreenshot(page, "cluster");
     await assertAccessible(page);
-    const ended = page.locator(".happening.bad", { hasText: "ended" });
+    const ended = page.locator(".event.bad", { hasText: "ended" });
     assert.equal(await ended.count(), 0);
-    const started = await page.locator(".happening", { hasText: "a worker started" }).count();
+    const started = await page.locator(".event", { hasText: "a worker started" }).count();
     // A start is known only to the second. The second worker must still be recognized as another one.
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await openTab(page, "Workers");
@@ -134,7 +134,7 @@ describe("the page", { skip: webSkipped }, () => {
     const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
     await ended.first().waitFor();
-    await page.locator(".happening", { hasText: "a worker started" }).nth(started).waitFor();
+    await page.locator(".event", { hasText: "a worker started" }).nth(started).waitFor();
     await page.locator(".slot.used").nth(2).waitFor();
     await assertSameLoad();
   });
@@ -356,7 +356,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator("td a", { hasText: "<img" }).click();
     await page.locator(".errors pre", { hasText: "<script>hacked" }).first().waitFor();
     await page.getByRole("link", { name: "Events" }).click();
-    await page.locator(".happening.bad", { hasText: "<script>hacked" }).first().waitFor();
+    await page.locator(".event.bad", { hasText: "<script>hacked" }).first().waitFor();
     assert.equal(await page.locator("img, .errors script, #root script").count(), 0);
     assert.equal(await page.evaluate(() => "hacked" in globalThis), false);
   });

@@ -79,7 +79,7 @@ function parseOptions({ args, options }: CommandInput<typeof migrateCommand>): M
 async function confirmPlan(context: CommandContext, plan: MigrationPlan): Promise<void> {
   if (!canPrompt(context)) throw needsYesError([plan.action]);
   printPlan(context, plan, false);
-  if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
+  if (!(await confirm(context, getCommandTranslator(context)("confirmContinue")))) throw notConfirmedError();
 }
 
 function printPlan(context: CommandContext, plan: MigrationPlan, isDryRun: boolean): void {

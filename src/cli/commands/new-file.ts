@@ -5,10 +5,10 @@ import { defineError, exitCodes } from "../../platform/base/index.ts";
 const headBytes = 256;
 
 /**
- * Throws SL-FILE-EXISTS if the file exists, unless its start matches `mayGo`, which identifies output from an earlier
+ * Throws SL-FILE-EXISTS if the file exists, unless its start matches `marker`, which identifies output from an earlier
  * run. Call this before doing any work.
  */
-export async function requireNewFile(file: string, mayGo: RegExp | null = null): Promise<void> {
+export async function requireNewFile(file: string, marker: RegExp | null = null): Promise<void> {
   await using before = await open(file, "r").catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return null;
     throw fileExistsError(file);
@@ -17,7 +17,7 @@ export async function requireNewFile(file: string, mayGo: RegExp | null = null):
   try {
     const { bytesRead, buffer } = await before.read(Buffer.alloc(headBytes), 0, headBytes, 0);
     const head = buffer.toString("utf8", 0, bytesRead);
-    if (mayGo === null || (head !== "" && !mayGo.test(head))) throw fileExistsError(file);
+    if (marker === null || (head !== "" && !marker.test(head))) throw fileExistsError(file);
   } catch (error) {
     // A folder can be opened, but not read.
     if ((error as NodeJS.ErrnoException).code === "EISDIR") throw fileExistsError(file);

@@ -70,7 +70,7 @@ const texts = {
   isUp: { en: "The cluster {name} is up ({seconds} s).", zh: "集群 {name} 已启动（{seconds} 秒）。" },
   supervisors: { en: "{count}, with {slots|slot}", zh: "{count} 个，共 {slots} 个 slot" },
   folder: { en: "folder", zh: "文件夹" },
-  goOn: { en: "Go on?", zh: "继续吗？" },
+  confirmContinue: { en: "Go on?", zh: "继续吗？" },
   remove: { en: "Remove it, with its data?", zh: "连同数据一起删除吗？" },
   isStopped: { en: "The cluster {name} is stopped; its data is kept.", zh: "集群 {name} 已停止，数据已保留。" },
   isGone: { en: "The cluster {name} is gone.", zh: "集群 {name} 已删除。" },
@@ -175,8 +175,8 @@ const texts = {
   noFaults: { en: "no faults", zh: "没有故障" },
   processPaused: { en: "{id} is paused", zh: "{id} 被暂停" },
   hasDied: { en: "{id} was killed, or died", zh: "{id} 被杀掉了，或自己崩溃了" },
-  nothingToMend: { en: "nothing to mend", zh: "没有要恢复的" },
-  mended: { en: "mended: {faults}", zh: "已恢复：{faults}" },
+  nothingToHeal: { en: "nothing to mend", zh: "没有要恢复的" },
+  healed: { en: "mended: {faults}", zh: "已恢复：{faults}" },
 
   // submit, quickstart
   warning: { en: "warning", zh: "警告" },

@@ -53,10 +53,10 @@ export class ActionRunner implements AsyncDisposable {
   }
 
   /** Backs up the files that the actions would write. The returned function restores them, and removes new files. */
-  async snapshot(acts: readonly Action[]): Promise<() => Promise<void>> {
+  async snapshot(actions: readonly Action[]): Promise<() => Promise<void>> {
     const { runtime, folder } = this.#context;
     const { fs } = runtime;
-    const names = (await Promise.all(acts.map((action) => this.#listWritten(action)))).flat();
+    const names = (await Promise.all(actions.map((action) => this.#listWritten(action)))).flat();
     const saved = new Map<string, Uint8Array | null>();
     for (const path of names.map((name) => `${folder}/${name}`))
       saved.set(path, (await fs.stat(path)) === null ? null : await fs.readFile(path));

@@ -19,24 +19,24 @@ const form = /^(\d{1,5}(?:\.\d{1,3})?) (submit|kill|pause|partition|heal)(?: (\w
 
 /** Parses the actions for a cluster of `nodes` nodes. On error, returns the first item that is invalid or too early. */
 export function parseActions(text: string, nodes: number): Action[] | string {
-  const acts: Action[] = [];
+  const actions: Action[] = [];
   for (const part of text.split(",").map((each) => each.trim().replaceAll(/\s+/g, " "))) {
     if (part === "") continue;
     const action = parseAction(part);
-    if (action === null || !isValid(action, nodes) || action.atMs < (acts.at(-1)?.atMs ?? 0)) return part;
-    acts.push(action);
+    if (action === null || !isValid(action, nodes) || action.atMs < (actions.at(-1)?.atMs ?? 0)) return part;
+    actions.push(action);
   }
-  return acts;
+  return actions;
 }
 
-export function formatActions(acts: readonly Action[]): string {
+export function formatActions(actions: readonly Action[]): string {
   const toTokens = ({ atMs, verb, host, port, peer }: Action) => [
     atMs / 1000,
     verb,
     port ? `${host}:${port}` : host,
     peer,
   ];
-  return acts.map((action) => toTokens(action).join(" ").trim()).join(", ");
+  return actions.map((action) => toTokens(action).join(" ").trim()).join(", ");
 }
 
 function parseAction(text: string): Action | null {

@@ -16,11 +16,11 @@ const stoppedError = defineError({
 
 export function workerEndedError({ signal, code }: Awaited<Child["exited"]>, lastLine = ""): StormLabError {
   const how = signal ?? `exit code ${code}`;
-  const said = lastLine === "" ? "" : `: ${lastLine}`;
+  const detail = lastLine === "" ? "" : `: ${lastLine}`;
   return stoppedError(
     {
-      en: `the process that runs the topology has ended (${how})${said}`,
-      zh: `运行 topology 的进程结束了（${how}）${said}`,
+      en: `the process that runs the topology has ended (${how})${detail}`,
+      zh: `运行 topology 的进程结束了（${how}）${detail}`,
     },
     {
       en: "the topology's code calls process.exit, or takes too much memory",
@@ -98,7 +98,7 @@ export const outsideRefusedError = defineError({
   }),
 });
 
-/** `functions` are the topology's DRPC functions. `stranger` is a called function that is not among them. */
+/** `functions` are the topology's DRPC functions. `unknownName` is a called function that is not among them. */
 export const noCallsError = defineError({
   code: "SL-CHECK-CALLS",
   meaning: {
@@ -110,14 +110,17 @@ export const noCallsError = defineError({
     zh: '用 --call "函数 参数" 给出每个调用，或者把它们逐行写进 --calls 后面的文件。',
   },
   exitCode: exitCodes.usage,
-  describe: (functions: readonly string[], stranger: string | undefined) => {
+  describe: (functions: readonly string[], unknownName: string | undefined) => {
     const [example] = functions;
     const option = `--call ${quoteTypedArg(`${example} hello`)}`;
     return {
       what:
-        stranger === undefined
+        unknownName === undefined
           ? { en: `the DRPC function ${example} has no calls`, zh: `DRPC 函数 ${example} 没有调用` }
-          : { en: `the topology has no DRPC function ${stranger}`, zh: `这个 topology 没有 DRPC 函数 ${stranger}` },
+          : {
+              en: `the topology has no DRPC function ${unknownName}`,
+              zh: `这个 topology 没有 DRPC 函数 ${unknownName}`,
+            },
       why: {
         en: "check calls the functions of a topology by itself, and needs their names and arguments",
         zh: "check 自己调用 topology 的函数，所以需要函数名和参数",

@@ -30,7 +30,7 @@ export function planDecisiveFaults(baseline: Baseline, pausesMax: number): Plann
   const lastBolts = listLastBolts(reference.nodes)
     .filter(({ id }) => bolts.includes(id))
     .map(({ id }) => id);
-  const spouts = listMortalSpouts(reference);
+  const spouts = listKillableSpouts(reference);
   const strikeMiddle = (kind: "loss" | "timeout", component: string): Fault => {
     return { kind, component, taskIndex: 0, tuple: Math.floor((reference.get(component).executed.length - 1) / 2) };
   };
@@ -62,7 +62,7 @@ export function planDecisiveFaults(baseline: Baseline, pausesMax: number): Plann
 export function listEveryFault(baseline: Baseline): PlannedFaults[] {
   const { reference, isTransactional } = baseline;
   const bolts = listWorkingBolts(reference);
-  const spouts = listMortalSpouts(reference);
+  const spouts = listKillableSpouts(reference);
   const mayRebalance = spouts.length === listSpouts(reference.nodes).length;
   const messages = isTransactional ? [] : getTrace(reference).messages;
   const strike = (kind: "kill" | "rebalance" | "loss" | "timeout") => (component: string) => {
@@ -124,7 +124,7 @@ function listEarlyLosses(reference: RunSummary, last: string): Fault[] {
 }
 
 /** Lists the spouts that may be killed, which excludes those whose input could differ after a restart. */
-export function listMortalSpouts({ nodes, record, scenario }: RunSummary): string[] {
+export function listKillableSpouts({ nodes, record, scenario }: RunSummary): string[] {
   return listSpouts(nodes).filter(
     (id) => !record.limitedSpouts.includes(id) && !Object.hasOwn(scenario.recordedInput, id),
   );

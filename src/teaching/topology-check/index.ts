@@ -6,7 +6,7 @@
 export { parseCalls } from "./calls.ts";
 export type { CheckProgress } from "./check.ts";
 export { checkFile, type FileCheckContext } from "./check-file.ts";
+export { writeDiagrams } from "./diagram-files.ts";
 export { unfinishedError } from "./errors.ts";
 export { isNeeded, propertyTitles } from "./findings.ts";
-export { writePictures } from "./pictures.ts";
 export type { CheckReport, Finding, PropertyName } from "./report.ts";

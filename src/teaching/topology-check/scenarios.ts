@@ -1,7 +1,7 @@
 /** Builds a check's scenarios, with either targeted or random faults. */
 import { SeededRandom } from "../../runtime/index.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
-import { listMortalSpouts, type PlannedFaults } from "./fault-plans.ts";
+import { listKillableSpouts, type PlannedFaults } from "./fault-plans.ts";
 import { listSpouts } from "./graph.ts";
 import type { ComponentNode, Fault, Scenario, TopologyGraph } from "./runner.ts";
 
@@ -47,19 +47,19 @@ export function createSeededScenario(
   seed: number,
 ): Scenario {
   const random = new SeededRandom(seed, "scenario");
-  const mortal = listMortalSpouts(reference);
-  const immortal = listSpouts(reference.nodes).filter((id) => !mortal.includes(id));
+  const killable = listKillableSpouts(reference);
+  const unkillable = listSpouts(reference.nodes).filter((id) => !killable.includes(id));
   const workers = 2 + random.below(workersMax - 1);
-  const placement = placeTasks(graph, countTasks, ({ id }) => (immortal.includes(id) ? 0 : random.below(workers)));
+  const placement = placeTasks(graph, countTasks, ({ id }) => (unkillable.includes(id) ? 0 : random.below(workers)));
   const active = reference.nodes.filter(({ id }) => reference.get(id).steps > 0);
   const faults = Array.from({ length: 1 + random.below(faultsMax) }, (): Fault[] => {
     const { id: component = "", kind } = active[random.below(active.length)] ?? {};
     const tasks = placement[component] ?? [0];
     const taskIndex = random.below(tasks.length);
     const { steps, executed } = reference.get(component);
-    const mayDie = immortal.length === 0 || tasks[taskIndex] !== 0;
+    const mayDie = unkillable.length === 0 || tasks[taskIndex] !== 0;
     if (mayDie && (kind === "spout" || random.chance(0.6))) {
-      const isRebalance = immortal.length === 0 && random.chance(0.1);
+      const isRebalance = unkillable.length === 0 && random.chance(0.1);
       return [
         {
           kind: isRebalance ? "rebalance" : "kill",

@@ -30,7 +30,7 @@ export interface TextPrompt {
   /** The default answer. */
   readonly current: string;
   /** Prefills the rejected text after an error, so that the user can correct it. */
-  readonly mend: boolean;
+  readonly isCorrection: boolean;
   /** Returns the prefix to show before the user's input. */
   readonly lead: (typed: string) => string;
   readonly tip: string;
@@ -71,14 +71,14 @@ export function choose(keys: KeyRouter, promptStyle: PromptStyle, prompt: Choice
 export function promptText(
   keys: KeyRouter,
   promptStyle: PromptStyle,
-  { message, current, mend, lead, tip }: TextPrompt,
+  { message, current, isCorrection, lead, tip }: TextPrompt,
 ): Promise<PromptResult> {
   return ask(keys, promptStyle, {
     type: "input",
     name: "answer",
     message: formatPrompt(promptStyle, message, tip),
     default: current,
-    prefill: mend ? "editable" : "tab",
+    prefill: isCorrection ? "editable" : "tab",
     // The typed text must be last on its line, because inquirer puts the cursor there.
     transformer: (typed: string) => `${lead(typed)}${typed}`,
     theme: { ...buildTheme(promptStyle), style: { ...buildStyles(promptStyle), message: (text: string) => text } },

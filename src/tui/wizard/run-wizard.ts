@@ -297,7 +297,7 @@ class Wizard implements AsyncDisposable {
     return promptText(this.#keys, this.#screen.getPromptStyle(), {
       message,
       current: this.#typed ?? question.getText(flow.answers),
-      mend: this.#typed !== null,
+      isCorrection: this.#typed !== null,
       tip: t("keysText"),
       lead: (typed) => {
         const sized = this.#preview(question, typed === "" ? question.getText(flow.answers) : typed);

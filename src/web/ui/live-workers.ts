@@ -18,18 +18,18 @@ export async function findLiveWorkers(runtime: Runtime, localDir: string, silent
   const slots = new Set<string>();
   for (const id of await listFolderIfExists(runtime.fs, `${localDir}/workers`)) {
     const home = `${localDir}/workers/${id}`;
-    const beat = await new LocalState(runtime, `${home}/heartbeats`).get(
+    const heartbeat = await new LocalState(runtime, `${home}/heartbeats`).get(
       localStateKeys.workerHeartbeat,
       LSWorkerHeartbeat,
     );
-    const hasHeartbeat = beat !== null && runtime.clock.nowMs() - beat.time_secs * 1000 < silentMs;
+    const hasHeartbeat = heartbeat !== null && runtime.clock.nowMs() - heartbeat.time_secs * 1000 < silentMs;
     if (!hasHeartbeat && !(await isRunning(runtime, `${home}/pids`))) continue;
     ids.add(id);
     const [topologyId, port] = await Promise.all(
       ["topology", "port"].map((name) => readTextIfExists(runtime.fs, `${home}/${name}`)),
     );
     if (topologyId && port) slots.add(`${topologyId.trim()}/${port.trim()}`);
-    if (beat !== null) slots.add(`${beat.topology_id}/${beat.port}`);
+    if (heartbeat !== null) slots.add(`${heartbeat.topology_id}/${heartbeat.port}`);
   }
   return { ids, slots };
 }

@@ -23,7 +23,7 @@ export interface ReportOptions {
   /** Returns the command that repeats a seed. */
   readonly formatRepeat: (seed: number) => string;
   /** The path of each finding's diagram. */
-  readonly pictures: ReadonlyMap<Finding, string>;
+  readonly diagramPaths: ReadonlyMap<Finding, string>;
 }
 
 const marks = { holds: ["✓", "+", "green"], fails: ["✗", "x", "red"], unknown: ["?", "?", "yellow"] } as const;
@@ -105,12 +105,12 @@ function renderFinding(
   finding: Finding,
   options: ReportOptions,
 ): string[] {
-  const { t, formatRepeat, pictures } = options;
+  const { t, formatRepeat, diagramPaths } = options;
   const { language } = t;
   const diagram = renderDiagram(finding.run, propertyTitles[property][language], language).flat();
-  const picture = pictures.get(finding);
+  const diagramPath = diagramPaths.get(finding);
   const hints = [
-    ...(picture === undefined ? [] : [[t("picture"), picture] as const]),
+    ...(diagramPath === undefined ? [] : [[t("diagram"), diagramPath] as const]),
     [t("repeat"), formatRepeat(finding.seed)],
     ...(finding.lab === options.presentLab
       ? []

@@ -12,7 +12,7 @@ import {
   checkFile,
   type FileCheckContext,
   parseCalls,
-  writePictures,
+  writeDiagrams,
 } from "../../../teaching/topology-check/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
@@ -53,7 +53,7 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
     progress.clear();
     if (!input.options.yes && !canPrompt(context)) return false;
     context.stderr.write(`${t("outside", { outside: escapeControls(outside.join(", ")) })}\n`);
-    return input.options.yes || confirm(context, t("goOn"));
+    return input.options.yes || confirm(context, t("confirmContinue"));
   };
   let report: CheckReport;
   try {
@@ -77,11 +77,12 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   }
   const isText = globals.output === "text";
   const folder = input.options.svg ?? (isText ? join(getLabHome(), "check") : null);
-  const pictures = folder === null ? new Map() : await writePictures(runtime.fs, resolve(folder), report, t.language);
+  const diagramPaths =
+    folder === null ? new Map() : await writeDiagrams(runtime.fs, resolve(folder), report, t.language);
   const seconds = (runtime.clock.monotonicMs() - startedMs) / 1000;
   const formatRepeat = (seed: number) => formatCommand(input, settings, seed);
   const presentLab = isText && report.verdict === "fails" ? await findPresentLab(runtime) : null;
-  const shown = { t, seconds, formatRepeat, pictures, presentLab, isRepeat: input.options.seed !== undefined };
+  const shown = { t, seconds, formatRepeat, diagramPaths, presentLab, isRepeat: input.options.seed !== undefined };
   stdout.write(`${isText ? renderReport(context, report, shown).join("\n") : JSON.stringify(report)}\n`);
   return codes[report.verdict];
 }

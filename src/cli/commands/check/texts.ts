@@ -28,7 +28,7 @@ export const checkMessages = {
   notNeeded: { en: "; not expected", zh: "；不要求" },
   site: { en: "where", zh: "位置" },
   advice: { en: "change", zh: "修改" },
-  picture: { en: "picture", zh: "图片" },
+  diagram: { en: "picture", zh: "图片" },
   repeat: { en: "repeat", zh: "重现" },
   lab: { en: "learn it", zh: "学习" },
   compared: { en: "check has compared {results}.", zh: "check 比较了{results}。" },
@@ -61,5 +61,5 @@ export const checkMessages = {
     en: "The code reaches outside: {outside}.\ncheck runs it about 25 times, kills it halfway, and so repeats all that it writes there.",
     zh: "代码会访问外部：{outside}。\ncheck 会运行它大约 25 次，还会中途杀掉它，所以它对外部的写入都会重复。",
   },
-  goOn: { en: "Go on?", zh: "继续吗？" },
+  confirmContinue: { en: "Go on?", zh: "继续吗？" },
 } as const satisfies Catalogue;

@@ -107,7 +107,7 @@ async function confirmAndApplyFirewall(
   if (!isAgreed) {
     if (!canPrompt(context)) throw needsYesError([action]);
     printText(context, `${action[context.globals.language]}\n`);
-    if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
+    if (!(await confirm(context, getCommandTranslator(context)("confirmContinue")))) throw notConfirmedError();
   }
   await applyFirewall(provisionContext, layout);
 }

@@ -218,7 +218,7 @@ async function heal(
     ...(await provision.healProcesses(provisionContext, layout, rows)),
   ];
   return {
-    text: healed.length === 0 ? t("nothingToMend") : t("mended", { faults: healed.join("; ") }),
+    text: healed.length === 0 ? t("nothingToHeal") : t("healed", { faults: healed.join("; ") }),
     undo: null,
   };
 }

@@ -47,7 +47,7 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       }
       showPlan(context, plan);
       shownPlan = plan;
-      if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
+      if (!(await confirm(context, getCommandTranslator(context)("confirmContinue")))) throw notConfirmedError();
     },
     confirmOpening: (action, isAgreed) => confirmOpening(context, action, isAgreed),
     onPlan: (plan) => {
@@ -71,7 +71,8 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
 async function confirmOpening(context: CommandContext, action: Text, isAgreed: boolean): Promise<void> {
   if (!isAgreed && !canPrompt(context)) throw needsYesError([action]);
   warn(context, getAccessTranslator(context)("opening", { action: action[context.globals.language] }));
-  if (!isAgreed && !(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
+  if (!isAgreed && !(await confirm(context, getCommandTranslator(context)("confirmContinue"))))
+    throw notConfirmedError();
 }
 
 /** Prints the plan of a dry run, or the addresses of a cluster that is up. */

@@ -66,7 +66,7 @@ export async function runPredict(
   const answer = input.args.answer;
   if (!(await session.predict(answer))) throw invalidAnswerError(answer, session);
   const page = await loadPage(labContext, session.lab);
-  const text = `${page.t("predicted", { answer })}\n${page.t("goOn")}\n`;
+  const text = `${page.t("predicted", { answer })}\n${page.t("nextStepHint")}\n`;
   printLabResult(labContext, text, { ...stepData(page, session), prediction: answer });
 }
 
@@ -82,7 +82,7 @@ export async function runHint(labContext: LabContext): Promise<void> {
 export function describeNextAction({ t }: Page, session: LabSession): string {
   const { step } = session;
   if (step.kind === "predict" && !session.isDone) return t("answer", { choices: (step.choices ?? []).join("|") });
-  return step.check === undefined || session.isDone ? t("goOn") : t("doIt");
+  return step.check === undefined || session.isDone ? t("nextStepHint") : t("doIt");
 }
 
 export function endText(labContext: LabContext, { lab }: LabSession): string {
@@ -117,7 +117,7 @@ export function stepData(page: Page, session: LabSession) {
 
 function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: Evidence): number {
   const { met } = evidence;
-  const after = met ? `${renderExplanation(page, session)}\n${page.t("goOn")}\n` : "";
+  const after = met ? `${renderExplanation(page, session)}\n${page.t("nextStepHint")}\n` : "";
   const { prediction } = session;
   printLabResult(labContext, `${renderEvidence(page, evidence)}${after}`, {
     ...stepData(page, session),

@@ -66,7 +66,7 @@ export const labMessages = {
     en: "next     storm-lab lab report   storm-lab lab list",
     zh: "接下来   storm-lab lab report   storm-lab lab list",
   },
-  goOn: { en: "next     storm-lab lab next", zh: "接下来   storm-lab lab next" },
+  nextStepHint: { en: "next     storm-lab lab next", zh: "接下来   storm-lab lab next" },
   doIt: {
     en: "then     storm-lab lab check   (stuck? storm-lab lab hint)",
     zh: "然后     storm-lab lab check   （卡住了？storm-lab lab hint）",

@@ -55,7 +55,7 @@ class PausedRun {
   #report: SimulationReport | null = null;
   #isAtTarget = (): boolean => true;
   #arrived = (): void => {};
-  #goOn = (): void => {};
+  #resume = (): void => {};
 
   constructor({ seed, nodes, isRandom, durationSecs, actions }: Setup, language: Language) {
     this.#actions = requireActions(actions, nodes);
@@ -86,9 +86,9 @@ class PausedRun {
   async perform(text: string): Promise<void> {
     if (this.#simulation.faultySinceMs === null) return;
     const atMs = (Math.floor(this.#nowMs / pollIntervalMs) + 1) * pollIntervalMs;
-    const acts = requireActions(`${atMs / 1000} ${text}`, this.#run.nodes);
+    const actions = requireActions(`${atMs / 1000} ${text}`, this.#run.nodes);
     const past = this.#actions.filter((action) => action.atMs <= this.#nowMs).length;
-    this.#actions.splice(past, this.#actions.length, ...acts);
+    this.#actions.splice(past, this.#actions.length, ...actions);
     await this.advanceTo(atMs + pollIntervalMs);
   }
 
@@ -119,13 +119,13 @@ class PausedRun {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#isAtTarget = isThere;
     this.#arrived = resolve;
-    this.#goOn();
+    this.#resume();
     await Promise.race([promise, this.#ended]);
   }
 
   #pause(): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
-    this.#goOn = resolve;
+    this.#resume = resolve;
     this.#arrived();
     return promise;
   }
@@ -145,9 +145,9 @@ class PausedRun {
 }
 
 function requireActions(text: string, nodes: number): Action[] {
-  const acts = parseActions(text, nodes);
-  if (typeof acts !== "string") return acts;
-  throw simActError(acts);
+  const actions = parseActions(text, nodes);
+  if (typeof actions !== "string") return actions;
+  throw simActError(actions);
 }
 
 const simActError = defineError({
@@ -157,8 +157,8 @@ const simActError = defineError({
     zh: "playground 的网址里有一个这个集群做不了的操作。",
   },
   hint: { en: "ask for the link again, or begin a new run", zh: "重新索取链接，或者开始新的一次运行" },
-  describe: (acts: string) => ({
-    what: { en: `"${acts}" cannot be done in this cluster`, zh: `在这个集群里做不了 “${acts}”` },
+  describe: (actions: string) => ({
+    what: { en: `"${actions}" cannot be done in this cluster`, zh: `在这个集群里做不了 “${actions}”` },
     why: { en: "the link was changed, or was cut off", zh: "链接被改动过，或者不完整" },
   }),
 });

@@ -95,13 +95,13 @@ export class AckScene implements Scene<AckView, AckEvent> {
 
   async take({ verb, names: [from = "", to = ""] }: Choice): Promise<void> {
     const before = this.view;
-    const letter = this.#mailbox.next(from, to);
-    if (verb === "deliver") letter?.deliver();
-    else if (verb === "drop") letter?.drop();
+    const envelope = this.#mailbox.next(from, to);
+    if (verb === "deliver") envelope?.deliver();
+    else if (verb === "drop") envelope?.drop();
     if (verb === "wait") await runUntilChange(this.world, () => ({ ...this.view, atMs: 0 }), waitMsMax);
     else await runUntilAnswered(this.world);
     const { view } = this;
-    const events = computeAckEvents(before, view, verb === "deliver" ? (letter ?? null) : null);
+    const events = computeAckEvents(before, view, verb === "deliver" ? (envelope ?? null) : null);
     if (verb === "drop") this.news = [{ news: "lost", from, to }];
     else if (verb === "wait" && events.length === 0) this.news = [{ news: "nothing", forMs: view.atMs - before.atMs }];
     else this.news = events;
@@ -141,8 +141,8 @@ export class AckScene implements Scene<AckView, AckEvent> {
       xor: formatId(edgeHi, edgeLo),
       text: values.join(" "),
     });
-    const withdraw = () => this.#mailbox.withdraw((each) => each === letter);
-    const letter = {
+    const withdraw = () => this.#mailbox.withdraw((each) => each === envelope);
+    const envelope = {
       from,
       to: this.#getTaskName(targetTask),
       payload,
@@ -152,7 +152,7 @@ export class AckScene implements Scene<AckView, AckEvent> {
       },
       drop: withdraw,
     };
-    this.#mailbox.put(letter);
+    this.#mailbox.put(envelope);
   }
 
   #getTaskName(task: number): string {

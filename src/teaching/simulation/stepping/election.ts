@@ -106,12 +106,12 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
 
   async take({ verb, names: [a = "", b = ""] }: Choice): Promise<void> {
     const before = this.view;
-    const letter = this.#mailbox.next(a, b);
+    const envelope = this.#mailbox.next(a, b);
     const initialEvents = this.#begin(verb, a, b);
     if (verb === "wait") await runUntilChange(this.world, () => this.#changing, waitMsMax);
     else await runUntilAnswered(this.world);
     const { view } = this;
-    const events = computeElectionEvents(before.servers, view.servers, verb === "deliver" ? (letter ?? null) : null);
+    const events = computeElectionEvents(before.servers, view.servers, verb === "deliver" ? (envelope ?? null) : null);
     if (verb !== "wait" || events.length > 0) this.news = [...initialEvents, ...events];
     else if (view.votes.length > before.votes.length) this.news = [{ news: "voted-again" }];
     else this.news = [{ news: "nothing", forMs: view.atMs - before.atMs }];

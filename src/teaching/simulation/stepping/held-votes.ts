@@ -80,21 +80,21 @@ class HeldVotes extends ForwardingSocket {
       return;
     }
     const { host, mailbox, hostAt } = this.#holding;
-    const letter: Envelope<Notification> = {
+    const envelope: Envelope<Notification> = {
       from: hostAt(this.remoteAddress),
       to: host,
       payload: notification,
       deliver: () =>
         this.#runInProcess(() => {
-          this.#withdraw(letter);
+          this.#withdraw(envelope);
           this.#handlers?.data(bytes);
           this.#settle();
         }),
       // TCP cannot skip data, so dropping a message breaks the connection.
       drop: () => this.#runInProcess(() => this.destroy()),
     };
-    this.#waiting.add(letter);
-    mailbox.put(letter);
+    this.#waiting.add(envelope);
+    mailbox.put(envelope);
   }
 
   /** Runs `callback` on the event loop of the server's simulated process. */
@@ -121,8 +121,8 @@ class HeldVotes extends ForwardingSocket {
   /** Removes one held vote from the mailbox, or all of them. */
   #withdraw(only?: Envelope<Notification>): void {
     const gone = only === undefined ? new Set(this.#waiting) : new Set([only]);
-    this.#holding.mailbox.withdraw((letter) => gone.has(letter));
-    for (const letter of gone) this.#waiting.delete(letter);
+    this.#holding.mailbox.withdraw((envelope) => gone.has(envelope));
+    for (const envelope of gone) this.#waiting.delete(envelope);
   }
 }
 

@@ -22,19 +22,19 @@ export class Mailbox<What> {
 
   /** The first message of each connection. */
   get first(): readonly Envelope<What>[] {
-    return this.#envelopes.filter((letter) => this.next(letter.from, letter.to) === letter);
+    return this.#envelopes.filter((envelope) => this.next(envelope.from, envelope.to) === envelope);
   }
 
   next(from: string, to: string): Envelope<What> | undefined {
-    return this.#envelopes.find((letter) => letter.from === from && letter.to === to);
+    return this.#envelopes.find((envelope) => envelope.from === from && envelope.to === to);
   }
 
-  put(letter: Envelope<What>): void {
-    this.#envelopes = [...this.#envelopes, letter];
+  put(envelope: Envelope<What>): void {
+    this.#envelopes = [...this.#envelopes, envelope];
   }
 
   /** Removes messages that can no longer arrive. */
-  withdraw(gone: (letter: Envelope<What>) => boolean): void {
-    this.#envelopes = this.#envelopes.filter((letter) => !gone(letter));
+  withdraw(gone: (envelope: Envelope<What>) => boolean): void {
+    this.#envelopes = this.#envelopes.filter((envelope) => !gone(envelope));
   }
 }

@@ -205,23 +205,23 @@ export class JavaRun {
       if (step === "wait") wasIdle = true;
       else if (step === "rest") this.#endPause();
       else if (step !== "complete") this.#send(step, tasks);
-      else if (!this.#goOnAtEnd()) return step;
+      else if (!this.#continueAfterInput()) return step;
     }
   }
 
   /** Returns false if nothing is left to do after the end of the input. */
-  #goOnAtEnd(): boolean {
+  #continueAfterInput(): boolean {
     const { batches } = this.#options;
     return (
-      this.#tellTrident(batches?.askAgain()) ||
+      this.#sendTridentCommand(batches?.askAgain()) ||
       this.#killAtRest(null) ||
       this.#sendCopies() ||
-      this.#tellTrident(batches?.beginCalls())
+      this.#sendTridentCommand(batches?.beginCalls())
     );
   }
 
   /** Sends a command to all workers, queueing it for those still starting. Returns false if `command` is null. */
-  #tellTrident(command: Command | null = null): boolean {
+  #sendTridentCommand(command: Command | null = null): boolean {
     if (command === null) return false;
     for (const worker of this.#slots.keys()) this.#deliver(worker, (java) => sendCommand(java, command));
     return true;
@@ -330,7 +330,7 @@ export class JavaRun {
         this.#events.push({ task: id, kind: "death" });
     Object.assign(slot, { java: null, isReady: false, status: null });
     this.#startedMs = this.#now();
-    if (old !== null) this.#tellTrident(this.#options.batches?.restart());
+    if (old !== null) this.#sendTridentCommand(this.#options.batches?.restart());
     // Allow commands to be repeated, because another tick may refill a bolt that lost its state.
     this.#sent = this.#sent.filter((command) => command === "stop");
     const restart = async () => {
@@ -413,7 +413,7 @@ export class JavaRun {
     if (!this.#spouts.has(event.task) || event.kind === "print") return;
     this.#spoutActiveMs = this.#now();
     if (event.kind === "emit") this.#sent = [];
-    this.#tellTrident(this.#options.batches?.add(event));
+    this.#sendTridentCommand(this.#options.batches?.add(event));
     if (event.batch !== undefined && this.#options.batches?.isLimited === true) this.#limited.add(event.task);
     // The user's code may fail many batches, as long as each one passes in the end.
     if (event.batch?.attempt === 0) this.#counts.checkpointFails = 0;

@@ -143,8 +143,8 @@ export class RunDriver {
     };
     return {
       onEvent: (event) => {
-        if (!monitor.isHopeless || event.kind === "snapshot") monitor.add(event);
-        if (monitor.isHopeless) this.#wake();
+        if (!monitor.shouldAbort || event.kind === "snapshot") monitor.add(event);
+        if (monitor.shouldAbort) this.#wake();
       },
       onSignal: (signal) => monitor.addSignal(signal),
       onFault: (fault) => {

@@ -46,7 +46,7 @@ export class RunMonitor {
   readonly #readsTopics: () => boolean;
   #batchTuples = 0;
   #boltFailures = 0;
-  #isHopeless = false;
+  #shouldAbort = false;
   /** What has happened since the last call of `check`. */
   #seen = { spoutEvent: true, spoutEmit: true, fault: false, execution: false };
   #spoutEventMs = 0;
@@ -77,12 +77,12 @@ export class RunMonitor {
   }
 
   /** True means that the run will not become complete, so nothing more should be recorded. */
-  get isHopeless(): boolean {
-    return this.#isHopeless;
+  get shouldAbort(): boolean {
+    return this.#shouldAbort;
   }
 
   add(event: TaskEvent): void {
-    if (this.events.push(event) > limits.events) this.#isHopeless = true;
+    if (this.events.push(event) > limits.events) this.#shouldAbort = true;
     const { task } = event;
     this.#failures.add(event);
     if (event.kind === "subprocess") this.#starting.add(task);
@@ -114,7 +114,7 @@ export class RunMonitor {
 
   /** Call it regularly, while all workers run. `elapsedMs` counts from the start of the run. */
   check(elapsedMs: number): RunPhase {
-    if (this.#isHopeless || elapsedMs > this.#deadlineMs) return "unfinished";
+    if (this.#shouldAbort || elapsedMs > this.#deadlineMs) return "unfinished";
     const seen = this.#seen;
     this.#seen = { spoutEvent: false, spoutEmit: false, fault: false, execution: false };
     const states = [...this.#spoutOfTask.keys()].map((task) => this.#spoutStates.get(task) ?? "active");
@@ -154,7 +154,7 @@ export class RunMonitor {
     const { tuplesMax, faults } = this.#scenario;
     if (this.#isTransactional && !this.#readsTopics() && ++this.#batchTuples > tuplesMax * (1 + 3 * faults.length)) {
       this.limitedSpouts.add(spout);
-      this.#isHopeless = true;
+      this.#shouldAbort = true;
     }
     if (messageId === null) return;
     const messages = this.#pending.get(task) ?? new Map<string, number>();
@@ -172,7 +172,7 @@ export class RunMonitor {
 
     const hasTimedOutAlone = !isDisturbed(this.#scenario) && this.#boltFailures === 0;
     const failuresMax = limits.failures + this.#scenario.faults.length + (this.#boltFailures > 0 ? limits.retries : 0);
-    if (hasTimedOutAlone || this.#failures.greatest >= failuresMax) this.#isHopeless = true;
+    if (hasTimedOutAlone || this.#failures.greatest >= failuresMax) this.#shouldAbort = true;
   }
 
   #addFault(task: number, kind: "death" | "loss" | "timeout"): void {

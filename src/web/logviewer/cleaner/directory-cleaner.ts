@@ -15,7 +15,7 @@ export interface Quota {
   readonly bytes: number;
   /** Names the folder in Storm's warning. */
   readonly of: string;
-  readonly mayGo: (folder: WorkerFolder, entry: Entry) => boolean;
+  readonly canDelete: (folder: WorkerFolder, entry: Entry) => boolean;
 }
 
 /** Storm's PQ_SIZE and MAX_ROUNDS: how many files are in memory at once, and how often they are collected. */
@@ -27,13 +27,13 @@ const meta = /\.(?:yaml|pid)$/;
 const rolled = /\.log\.(?:\w+\.)*\d+(?:\.\w+)?$/;
 
 /** Whether a file may be deleted to enforce the per-worker size limit. */
-export function mayGoOfWorker(lives: boolean, { name, kind }: Entry): boolean {
-  return !active.test(name) && (!lives || (kind === "file" && rolled.test(name)));
+export function canDeleteForWorkerLimit(isAlive: boolean, { name, kind }: Entry): boolean {
+  return !active.test(name) && (!isAlive || (kind === "file" && rolled.test(name)));
 }
 
 /** Whether a file may be deleted to enforce the total size limit. */
-export function mayGoOfAll(lives: boolean, entry: Entry): boolean {
-  return lives ? mayGoOfWorker(true, entry) : !meta.test(entry.name);
+export function canDeleteForTotalLimit(isAlive: boolean, entry: Entry): boolean {
+  return isAlive ? canDeleteForWorkerLimit(true, entry) : !meta.test(entry.name);
 }
 
 /** Deletes the oldest files while the folders are too large. */
@@ -72,13 +72,13 @@ export async function deleteOldest(
 async function listOldest(
   fs: FileSystem,
   folders: readonly WorkerFolder[],
-  { mayGo }: Quota,
+  { canDelete }: Quota,
   kept: ReadonlySet<string>,
 ): Promise<Entry[]> {
   let found: Entry[] = [];
   for (const folder of folders) {
     for (const entry of await listEntries(fs, folder.path)) {
-      if (kept.has(entry.path) || !mayGo(folder, entry)) continue;
+      if (kept.has(entry.path) || !canDelete(folder, entry)) continue;
       found.push(entry);
       if (found.length === 2 * roundFiles) found = found.sort(byAge).slice(0, roundFiles);
     }

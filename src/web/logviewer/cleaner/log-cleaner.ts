@@ -4,7 +4,12 @@
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { listFolderIfExists, pause, type Runtime, Scope } from "../../../runtime/index.ts";
-import { type DeletionTotals, deleteOldest, mayGoOfAll, mayGoOfWorker } from "./directory-cleaner.ts";
+import {
+  canDeleteForTotalLimit,
+  canDeleteForWorkerLimit,
+  type DeletionTotals,
+  deleteOldest,
+} from "./directory-cleaner.ts";
 import { computeSize, type Entry, listEntries, listWorkerFolders, type WorkerFolder } from "./worker-folders.ts";
 
 export interface CleanerSettings {
@@ -134,15 +139,20 @@ export class LogCleaner implements AsyncDisposable {
     const live = await node.live();
     const living = new Set<string>();
     for (const folder of folders) if (await this.#isAlive(folder, live)) living.add(folder.path);
-    const createRule = (mayGo: (lives: boolean, entry: Entry) => boolean) => (folder: WorkerFolder, entry: Entry) =>
-      mayGo(living.has(folder.path), entry);
+    const createRule =
+      (canDelete: (isAlive: boolean, entry: Entry) => boolean) => (folder: WorkerFolder, entry: Entry) =>
+        canDelete(living.has(folder.path), entry);
     let done: DeletionTotals = { files: 0, bytes: 0 };
     for (const folder of folders) {
       const of = `worker directory: ${folder.path} is over per-worker`;
-      const quota = { bytes: perWorkerBytesMax, of, mayGo: createRule(mayGoOfWorker) };
+      const quota = { bytes: perWorkerBytesMax, of, canDelete: createRule(canDeleteForWorkerLimit) };
       done = sum(done, await deleteOldest(this.#runtime, this.#scope.signal, [folder], quota));
     }
-    const quota = { bytes: sumBytesMax, of: "log root directory is over global", mayGo: createRule(mayGoOfAll) };
+    const quota = {
+      bytes: sumBytesMax,
+      of: "log root directory is over global",
+      canDelete: createRule(canDeleteForTotalLimit),
+    };
     return sum(done, await deleteOldest(this.#runtime, this.#scope.signal, folders, quota));
   }
 

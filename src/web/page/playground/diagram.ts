@@ -16,7 +16,7 @@ const places: Readonly<Record<string, Point>> = {
   ...{ zk1: [500, 60], zk2: [135, 440], zk3: [865, 440] },
   ...{ spout: [135, 60], split: [500, 60], count: [865, 60], acker: [500, 440] },
 };
-const pictureSize: Size = [1000, 512];
+const diagramSize: Size = [1000, 512];
 const serverSize: Size = [250, 108];
 const taskSize: Size = [200, 108];
 const tupleSize: Size = [180, 84];
@@ -48,7 +48,7 @@ export function renderDiagram(
   };
   return h(
     "svg",
-    { class: "diagram", viewBox: `0 0 ${pictureSize.join(" ")}`, role: "img", "aria-label": t("diagram") },
+    { class: "diagram", viewBox: `0 0 ${diagramSize.join(" ")}`, role: "img", "aria-label": t("diagram") },
     h("defs", null, h("marker", marker, h("path", { d: "M0 0L10 5L0 10z" }))),
     ...links.map((link) => renderLine(findEnds(link, size, 0), `link ${link.kind}`)),
     ...ways.map(({ message, ends }) => renderLine(ends, `way ${message.tone}`)),

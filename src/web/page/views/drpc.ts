@@ -48,11 +48,11 @@ export function DrpcView({ t }: { readonly t: Translate }): View {
     ),
     h(
       "ol",
-      { class: "happenings", "aria-live": "polite" },
+      { class: "event-list", "aria-live": "polite" },
       calls.map(({ number, call, result, isFailure }) =>
         h(
           "li",
-          { key: `${number}`, class: `happening ${isFailure ? "bad" : "good"}` },
+          { key: `${number}`, class: `event ${isFailure ? "bad" : "good"}` },
           h("code", null, call),
           " → ",
           h("span", null, result),

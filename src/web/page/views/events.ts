@@ -39,7 +39,7 @@ function list({ t, events }: { readonly t: Translate; readonly events: readonly 
   if (events.length === 0) return h("p", { class: "note" }, t("nothingHappened"));
   return h(
     "ol",
-    { class: "happenings" },
+    { class: "event-list" },
     events.slice(0, drawn).map((each) => mount(item, { t, event: each }, `${each.seq} ${each.atMs}`)),
   );
 }
@@ -47,7 +47,7 @@ function list({ t, events }: { readonly t: Translate; readonly events: readonly 
 const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClusterEvent }) =>
   h(
     "li",
-    { class: `happening ${getTone(event.event)}` },
+    { class: `event ${getTone(event.event)}` },
     h("time", { datetime: new Date(event.atMs).toISOString() }, formatClockTime(event.atMs)),
     " ",
     formatClusterEvent(event, t, t.formatAddress),

@@ -156,7 +156,7 @@ function getLevel(line: string): string {
 function matchList(t: Translate, matches: readonly UiLogMatch[], go: (offset: number) => void): View {
   return h(
     "ol",
-    { class: "happenings" },
+    { class: "event-list" },
     matches.map(({ byteOffset, beforeString, matchString, afterString }) =>
       h(
         "li",

@@ -60,7 +60,7 @@ function renderPicker(
 ): View {
   return h(
     "ul",
-    { class: "happenings", "aria-label": t("followPick") },
+    { class: "event-list", "aria-label": t("followPick") },
     trees.slice(0, listedMax).map((tree) =>
       h(
         "li",

@@ -33,7 +33,7 @@ export function ZooKeeperView({ t, path }: { readonly t: Translate; readonly pat
       ? h("p", { class: "note" }, t("noWatchFired"))
       : h(
           "ol",
-          { class: "happenings", "aria-live": "polite" },
+          { class: "event-list", "aria-live": "polite" },
           firings.map(({ atMs, change }) =>
             h("li", { key: `${atMs} ${change}` }, h("time", null, formatClockTime(atMs)), ` ${change}`),
           ),

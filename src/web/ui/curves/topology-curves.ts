@@ -41,7 +41,7 @@ export class TopologyCurves {
   readonly #timesMs: number[] = [];
   readonly #components = new Map<string, ComponentSeries>();
   /** The last heartbeats, by the executor's first task. */
-  #beats = new Map<number, ExecutorSample>();
+  #heartbeats = new Map<number, ExecutorSample>();
 
   get points(): Pick<UiCurves, "timesMs" | "components"> {
     const components = [...this.#components].map(([id, kept]) => ({ id, ...kept }));
@@ -53,20 +53,20 @@ export class TopologyCurves {
     const own = (executors ?? [])
       .filter(({ component_id }) => !isHiddenId(component_id))
       .sort((a, b) => a.executor_info.task_start - b.executor_info.task_start);
-    const beats = new Map<number, ExecutorSample>();
+    const heartbeats = new Map<number, ExecutorSample>();
     const work = new Map<string, Work[]>();
     for (const executor of own) {
       const { component_id: id, executor_info: info, stats } = executor;
       if (stats === undefined) continue;
-      const beat = toSample(executor, this.#beats.get(info.task_start), nowMs);
-      beats.set(info.task_start, beat);
-      work.set(id, [...(work.get(id) ?? []), nowMs < beat.holdsUntilMs ? beat.perSecond : noWork]);
+      const heartbeat = toSample(executor, this.#heartbeats.get(info.task_start), nowMs);
+      heartbeats.set(info.task_start, heartbeat);
+      work.set(id, [...(work.get(id) ?? []), nowMs < heartbeat.holdsUntilMs ? heartbeat.perSecond : noWork]);
       if (this.#components.has(id)) continue;
       const createGap = () => this.#timesMs.map(() => null);
       const type = stats.specific.spout === undefined ? "bolt" : "spout";
       this.#components.set(id, { type, tuplesPerSecond: createGap(), latencyMs: createGap(), capacity: createGap() });
     }
-    if (executors !== null) this.#beats = beats;
+    if (executors !== null) this.#heartbeats = heartbeats;
     this.#timesMs.push(nowMs);
     for (const [id, kept] of this.#components) addPoint(kept, executors === null ? null : (work.get(id) ?? []));
   }
@@ -100,11 +100,11 @@ function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, n
   // Times are estimated from samples, so their sum can shrink.
   const computeRate = (name: keyof Work) => Math.max(0, total[name] - before.total[name]) / secs;
   const perSecond = { tuples: computeRate("tuples"), timed: computeRate("timed"), timeMs: computeRate("timeMs") };
-  return { slot, uptimeSecs, total, perSecond, holdsUntilMs: nowMs + Math.min(secs, beatSecsMax) * 1000 };
+  return { slot, uptimeSecs, total, perSecond, holdsUntilMs: nowMs + Math.min(secs, heartbeatSecsMax) * 1000 };
 }
 
 /** Storm's default time between two heartbeats with statistics. */
-const beatSecsMax = 60;
+const heartbeatSecsMax = 60;
 
 function sumWork(executor: ExecutorSummary): Work {
   const { emitted, spout, bolt } = streamNumbers([executor], allTime);

@@ -111,9 +111,9 @@ async function readLiveWorkers(
   const beating = new Map<string, WorkerSnapshot>();
   await Promise.all(
     [...slots].map(async ([key, { node, address }]) => {
-      const beat = await state.getWorkerBeat(id, node, address.port, cacheOnly);
-      if (beat === null) return;
-      const { time_secs, uptime_secs: uptimeSecs, executor_stats: executors } = beat;
+      const heartbeat = await state.getWorkerBeat(id, node, address.port, cacheOnly);
+      if (heartbeat === null) return;
+      const { time_secs, uptime_secs: uptimeSecs, executor_stats: executors } = heartbeat;
       beating.set(key, { ...address, executors: executors.length, startedSecs: time_secs - uptimeSecs, uptimeSecs });
     }),
   );

@@ -18,18 +18,18 @@ export interface StreamStart {
   readonly seq: number;
 }
 
-/** Creates the event stream response. `life` identifies this run of the daemon. */
+/** Creates the event stream response. `runId` identifies this run of the daemon. */
 export function createEventStream(
   { timers }: Runtime,
   watch: ClusterWatcher,
-  life: string,
+  runId: string,
 ): (request: Pick<HttpRequest, "headers">) => HttpStream {
   return ({ headers }) => ({
     status: 200,
     contentType: "text/event-stream;charset=utf-8",
     begin: (write) => {
-      write(streamStart(watch, life, headers.get("last-event-id") ?? null).text);
-      const forget = watch.log.listen((event) => write(formatEvent(life, event)));
+      write(streamStart(watch, runId, headers.get("last-event-id") ?? null).text);
+      const forget = watch.log.listen((event) => write(formatEvent(runId, event)));
       const timer = timers.every(keepAliveEveryMs, () => write(keepAliveText));
       return () => {
         forget();
@@ -43,20 +43,20 @@ export function createEventStream(
 const keepAliveEveryMs = 15_000;
 
 /**
- * `life` identifies this run of the daemon, to reject ids from earlier runs. A reconnecting client sends `lastEventId`.
+ * `runId` identifies this run of the daemon, to reject ids from earlier runs. A reconnecting client sends `lastEventId`.
  */
-export function streamStart({ log, snapshot }: ClusterWatcher, life: string, lastEventId: string | null): StreamStart {
+export function streamStart({ log, snapshot }: ClusterWatcher, runId: string, lastEventId: string | null): StreamStart {
   const seq = log.lastSeq;
-  const missed = listMissed(log, life, lastEventId);
+  const missed = listMissed(log, runId, lastEventId);
   const text =
     missed === null
-      ? formatMessage(`${life}-${seq}`, "picture", toSnapshotJson(snapshot))
-      : missed.map((event) => formatEvent(life, event)).join("");
+      ? formatMessage(`${runId}-${seq}`, "picture", toSnapshotJson(snapshot))
+      : missed.map((event) => formatEvent(runId, event)).join("");
   return { text: `retry: ${retryMs}\n\n${text}`, seq };
 }
 
-export function formatEvent(life: string, event: UiClusterEvent): string {
-  return formatMessage(`${life}-${event.seq}`, "happening", event);
+export function formatEvent(runId: string, event: UiClusterEvent): string {
+  return formatMessage(`${runId}-${event.seq}`, "happening", event);
 }
 
 /** Sent when there are no events, so that both sides notice a broken connection. */
@@ -66,11 +66,11 @@ const retryMs = 1000;
 
 function listMissed(
   log: ClusterWatcher["log"],
-  life: string,
+  runId: string,
   lastEventId: string | null,
 ): readonly UiClusterEvent[] | null {
-  const [, itsLife, seq] = /^(.+)-(\d{1,15})$/.exec(lastEventId ?? "") ?? [];
-  return itsLife === life ? log.listAfter(Number(seq)) : null;
+  const [, clientRunId, seq] = /^(.+)-(\d{1,15})$/.exec(lastEventId ?? "") ?? [];
+  return clientRunId === runId ? log.listAfter(Number(seq)) : null;
 }
 
 function formatMessage(id: string, event: string, data: unknown): string {

@@ -9,7 +9,7 @@ import type { CheckReport, Finding } from "./report.ts";
 /**
  * Returns the path of each file. Names consist of topology, property, cause and component, so a rerun overwrites them.
  */
-export async function writePictures(
+export async function writeDiagrams(
   fs: FileSystem,
   folder: string,
   report: CheckReport,
