@@ -1,4 +1,5 @@
 /** Prepares packages for being bundled with storm-lab's own code. */
+import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import type { Plugin } from "esbuild";
 import packageFile from "../package.json" with { type: "json" };
@@ -34,6 +35,26 @@ export const wasmInside: Plugin = {
       path: createRequire(importer)
         .resolve(path)
         .replace(/index\.js$/, "bundled.js"),
+    }));
+  },
+};
+
+/**
+ * The Kafka client compiles 38 JSON schemas when it is loaded, but uses them only in its strict mode. This plugin
+ * defers each compilation until the first use.
+ */
+export const lazyKafkaSchemas: Plugin = {
+  name: "lazy Kafka schemas",
+  setup: ({ onLoad }) => {
+    onLoad({ filter: /@platformatic.kafka.dist.utils\.js$/ }, async ({ path }) => ({
+      contents: `${await readFile(path, "utf8")}
+const compileNow = ajv.compile.bind(ajv);
+ajv.compile = (schema) => function validate(value) {
+  const compiled = compileNow(schema);
+  const isValid = compiled(value);
+  validate.errors = compiled.errors;
+  return isValid;
+};`,
     }));
   },
 };

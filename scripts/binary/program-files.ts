@@ -3,6 +3,7 @@ import { basename } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import * as zeromq from "storm-lab/zeromq";
 import {
+  lazyKafkaSchemas,
   programEntryPoints,
   wasmInside,
   withoutMavenSnapshots,
@@ -45,7 +46,14 @@ export async function buildProgramFiles(root: string): Promise<ProgramFiles> {
     conditions: ["storm-lab-source"],
     // Older packages use `__dirname` to find files beside them; the executable has none.
     define: { __dirname: JSON.stringify("/") },
-    plugins: [embeddedZeromqPlugin(root), sshWithoutNativeParts, wasmInside, withoutMavenSnapshots, withoutRattler],
+    plugins: [
+      embeddedZeromqPlugin(root),
+      sshWithoutNativeParts,
+      wasmInside,
+      lazyKafkaSchemas,
+      withoutMavenSnapshots,
+      withoutRattler,
+    ],
   });
   return {
     files: new Map(outputFiles.map(({ path, contents }) => [`dist/${basename(path)}`, withRequire(contents)])),

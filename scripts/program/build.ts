@@ -8,6 +8,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type BuildOptions, build, type Metafile } from "esbuild";
 import {
+  lazyKafkaSchemas,
   packagesOutside,
   programEntryPoints,
   wasmInside,
@@ -45,7 +46,7 @@ export async function buildProgram(root: string): Promise<Program> {
       // Our own labs import the package by its name.
       conditions: ["storm-lab-source"],
       external: packagesOutside,
-      plugins: [wasmInside, withoutMavenSnapshots, withoutRattler, lazyBuiltins],
+      plugins: [wasmInside, lazyKafkaSchemas, withoutMavenSnapshots, withoutRattler, lazyBuiltins],
       // The code cache knows a chunk by its name, so the hash in it must cover the conversion, too.
       banner: {
         js: `// ${createHash("sha256")
