@@ -16,6 +16,8 @@ const mariaDbArgs = [
   "--version=5.7.19-MariaDB",
   // MySQL rounds a time that is too exact for its column. MariaDB would truncate it.
   `--sql-mode=${sqlMode},TIME_ROUND_FRACTIONAL`,
+  // These caches default to 128 MB each, and InnoDB tables do not use them.
+  ...["--key-buffer-size=8M", "--aria-pagecache-buffer-size=8M"],
 ];
 
 /** Returns true if the server executable at the path `program` is MariaDB. */
