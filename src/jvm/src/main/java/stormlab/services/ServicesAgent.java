@@ -247,13 +247,18 @@ public final class ServicesAgent implements ClassFileTransformer {
         String lookup = "java/lang/invoke/MethodHandles$Lookup";
         String loader = "java/lang/ClassLoader";
         String handle = "java/lang/invoke/MethodHandle";
-        String findStatic = "(Ljava/lang/Class;" + STRING + "Ljava/lang/invoke/MethodType;)L" + handle + ";";
+        String type = "java/lang/invoke/MethodType";
+        String parseType = "(" + STRING + "L" + loader + ";)L" + type + ";";
+        String findStatic = "(Ljava/lang/Class;" + STRING + "L" + type + ";)L" + handle + ";";
         code.visitMethodInsn(INVOKESTATIC, handle + "s", "publicLookup", "()L" + lookup + ";", false);
         code.visitMethodInsn(INVOKESTATIC, loader, "getSystemClassLoader", "()L" + loader + ";", false);
         code.visitLdcInsn(hooks.replace('/', '.'));
         code.visitMethodInsn(INVOKEVIRTUAL, loader, "loadClass", "(" + STRING + ")Ljava/lang/Class;", false);
         code.visitLdcInsn(hook);
-        code.visitLdcInsn(Type.getMethodType(descriptor));
+        // A class file for Java 6, such as those of Spring 4, cannot hold a method type as a constant.
+        code.visitLdcInsn(descriptor);
+        code.visitInsn(ACONST_NULL);
+        code.visitMethodInsn(INVOKESTATIC, type, "fromMethodDescriptorString", parseType, false);
         code.visitMethodInsn(INVOKEVIRTUAL, lookup, "findStatic", findStatic, false);
         code.visitVarInsn(ALOAD, variable);
         code.visitMethodInsn(INVOKEVIRTUAL, handle, "invokeExact", descriptor, false);
