@@ -16,6 +16,8 @@ export type JvmRole = "local" | "client" | "check" | "worker";
 /** A short run ends before Java's optimizing compiler pays off. */
 const quickCompiler = "-XX:TieredStopAtLevel=1";
 const noLogJmx = "-Dlog4j2.disableJmx=true";
+/** Netty would initialize Java Flight Recorder at its first connection, even if nothing is recorded. */
+const noNettyEvents = "-Dorg.apache.storm.shade.io.netty.jfr.enabled=false";
 /** For a JVM that lives for seconds, such as javac. A killed JVM would leave its file of counters behind. */
 const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
 
@@ -25,7 +27,7 @@ const tuning: Readonly<Record<JvmRole, readonly string[]>> = {
   client: [quickCompiler, noLogJmx],
   check: [...shortLivedOptions, noLogJmx],
   // `listWorkerTuning` has those that depend on the conf.
-  worker: [noLogJmx],
+  worker: [noLogJmx, noNettyEvents],
 };
 
 /** With this option, the exception of a connection names the address. */

@@ -16,9 +16,10 @@ import {
   stormRewrites,
 } from "./storm-rewrites.ts";
 
+const workerRows = [...stormRewrites.waits, ...stormRewrites["quick-start"]];
 const rowsByRole = {
-  worker: stormRewrites.waits,
-  local: [...stormRewrites.waits, ...stormRewrites["short-sleeps"]],
+  worker: workerRows,
+  local: [...workerRows, ...stormRewrites["short-sleeps"]],
 };
 
 /**

@@ -26,9 +26,12 @@ export const localAddress = "127.0.0.1";
 
 const storm = "org/apache/storm";
 const queue = `${storm}/utils/JCQueue`;
+const zooKeeperTls = "shade/org/apache/zookeeper/common/X509Util";
 const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/LoopbackAddress" };
 
-export const stormRewrites: Readonly<Record<"waits" | "short-sleeps" | "loopback", readonly StormRewrite[]>> = {
+type RewriteGroup = "waits" | "quick-start" | "short-sleeps" | "loopback";
+
+export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[]>> = {
   /** A worker's threads block until they have work. */
   waits: [
     {
@@ -55,6 +58,22 @@ export const stormRewrites: Readonly<Record<"waits" | "short-sleeps" | "loopback
       jar: "storm-client",
       path: "executor/bolt/BoltExecutor",
       names: { [`${storm}/policy/WaitStrategyPark`]: "stormlab/waits/BoltWait" },
+    },
+  ],
+  /** A starting worker neither parses its configuration for each executor, nor loads TLS before it needs it. */
+  "quick-start": [
+    {
+      jar: "storm-client",
+      path: "assignments/LocalAssignmentsBackendFactory",
+      calls: [redirectToQuickStart("utils/ConfigUtils", "readStormConfig", "()Ljava/util/Map;")],
+    },
+    {
+      jar: "storm-shaded-deps",
+      path: zooKeeperTls,
+      calls: [
+        redirectToQuickStart(zooKeeperTls, "defaultTlsProtocol", "()Ljava/lang/String;"),
+        redirectToQuickStart(zooKeeperTls, "getSupportedCiphers", "([[Ljava/lang/String;)[Ljava/lang/String;"),
+      ],
     },
   ],
   /** The local mode starts sooner. Storm's loops poll once a second, and each closed ZooKeeper client sleeps 100 ms. */
@@ -126,5 +145,12 @@ function redirectSleep(method: string, owner = `${storm}/utils/Time`): [Referenc
   return [
     { owner, name: "sleep", descriptor },
     { owner: "stormlab/local/ShortSleeps", name: method, descriptor },
+  ];
+}
+
+function redirectToQuickStart(path: string, name: string, descriptor: string): [Reference, Reference] {
+  return [
+    { owner: `${storm}/${path}`, name, descriptor },
+    { owner: "stormlab/waits/QuickStart", name, descriptor },
   ];
 }

@@ -67,6 +67,19 @@ export const javaWorkerDifferences: DifferenceGroup = {
       reason: { en: "The compilers take half of a start.", zh: "启动时一半的处理器时间花在编译器上。" },
     },
     {
+      id: "java-quick-start",
+      when: { en: "A worker creates its clients and executors.", zh: "worker 创建客户端和 executor。" },
+      storm: {
+        en: "It parses its YAML files for each executor, and loads Java's TLS and Flight Recorder.",
+        zh: "每个 executor 都重新解析 YAML 文件，还会加载 Java 的 TLS 和 Flight Recorder。",
+      },
+      stormLab: {
+        en: "Changed copies of `LocalAssignmentsBackendFactory` and `X509Util` skip that work. Netty records no Flight Recorder events.",
+        zh: "`LocalAssignmentsBackendFactory` 和 `X509Util` 的修改版会跳过这些工作。Netty 不记录 Flight Recorder 事件。",
+      },
+      reason: { en: "The worker starts with less processor time.", zh: "worker 启动时少占处理器时间。" },
+    },
+    {
       id: "java-local-sleeps",
       when: { en: "A topology runs in local mode.", zh: "topology 在本地模式下运行。" },
       storm: {
