@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createRealRuntime } from "../src/runtime/index.ts";
 import {
-  allThatItNeeds,
+  allDependencies,
   apacheStormVersion,
   getArtifacts,
   kafkaVersion,
@@ -18,14 +18,14 @@ import {
 } from "../src/tools/index.ts";
 
 const runtime = createRealRuntime({ name: "pin-jars", self: { command: [] } });
-const storm1 = { group: "org.apache.storm", artifact: "storm-core", version: storm1Version, without: allThatItNeeds };
+const storm1 = { group: "org.apache.storm", artifact: "storm-core", version: storm1Version, without: allDependencies };
 
 /** Maven takes only one version of an artifact, so it is asked for each by itself. */
 async function getLibraries(): Promise<Record<string, string>> {
   const files: Record<string, string> = {};
   for (const coordinates of Object.values(pinnedLibraries)) {
     const [group = "", artifact = "", version = ""] = coordinates.split(":");
-    Object.assign(files, await getArtifacts(runtime, [{ group, artifact, version, without: allThatItNeeds }], []));
+    Object.assign(files, await getArtifacts(runtime, [{ group, artifact, version, without: allDependencies }], []));
   }
   return files;
 }

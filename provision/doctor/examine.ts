@@ -127,7 +127,7 @@ export async function examineAll(
   const away = layouts.filter((layout) => !here.includes(layout));
   const [local, hosts, clusters, open] = await Promise.all([
     gatherMachineFacts(context, machine, needed, known),
-    Promise.all(away.map((layout) => examineAway(context, machine, layout, withFiles))),
+    Promise.all(away.map((layout) => examineRemoteMachines(context, machine, layout, withFiles))),
     Promise.all(here.map((layout) => gatherClusterFacts(context, machine, layout))),
     Promise.all(layouts.map((layout) => examineAllowList(context, layout))),
   ]);
@@ -166,7 +166,7 @@ async function examineAllowList(context: ProvisionContext, layout: ClusterLayout
 }
 
 /** Examines a cluster's other machines, and the files on them. */
-async function examineAway(
+async function examineRemoteMachines(
   context: ProvisionContext,
   machine: LocalMachine,
   layout: ClusterLayout,

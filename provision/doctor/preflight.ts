@@ -31,7 +31,7 @@ const loadChecks = async () => ({
 /** Creates the checks. `onWarning` is called for each finding that does not prevent the cluster from working. */
 export function createPreflight(onWarning: (code: string, what: Text) => void): Preflight {
   return {
-    check: (context, prepared, file) => requireFitHosts(context, prepared, file, onWarning),
+    check: (context, prepared, file) => requireSuitableHosts(context, prepared, file, onWarning),
     diagnose: throwWithCause,
   };
 }
@@ -40,7 +40,7 @@ export function createPreflight(onWarning: (code: string, what: Text) => void): 
  * Throws the first problem that would make `up` fail, and warns about others. Hosts that need no changes are skipped.
  * `file` is the cluster's file.
  */
-async function requireFitHosts(
+async function requireSuitableHosts(
   context: ProvisionContext,
   { layout, plan }: PreparedUp,
   file: string,

@@ -11,7 +11,7 @@ import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningE
 import type { Migration } from "./migration.ts";
 import { listRequiredSoftware, planRequiredJdk, type UserClusterFile } from "./plan.ts";
 import { checkTupleFlow, storeAgain, submitAgain } from "./resubmit.ts";
-import { isPeoplesBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
+import { isUserBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
 import { toSavepointContext, usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
@@ -38,7 +38,7 @@ export async function executeMigration(
     await migration.kept.open();
     if (from === to) return;
     if (running !== null) await saveAndKillTopologies(migration, running, step);
-    await step(getMigrateText("daemons"), () => changeHands(migration));
+    await step(getMigrateText("daemons"), () => switchEngine(migration));
   });
   await operations.converge(clusterFile, { yes: true, acceptStateLoss, isEmpty: from !== to });
   if (userFile !== null) await context.runtime.fs.writeFile(userFile.path, Buffer.from(userFile.text));
@@ -116,7 +116,7 @@ async function waitUntilGone(
 }
 
 /** Deletes Storm's data in ZooKeeper, after the old engine has stopped and before the new engine starts. */
-async function changeHands(migration: Migration): Promise<void> {
+async function switchEngine(migration: Migration): Promise<void> {
   const { to } = migration;
   const { site } = migration.operations;
   const rows = await site.list();
@@ -151,7 +151,7 @@ async function requireNoLeftovers(migration: Migration): Promise<void> {
   await using cluster = await migration.operations.connect();
   const ids = await cluster.state.listTopologyIds();
   const keptBlobs = new Set(await kept.listBlobs());
-  const blobs = (await cluster.state.listBlobKeys()).filter((key) => isPeoplesBlob(key) && !keptBlobs.has(key));
+  const blobs = (await cluster.state.listBlobKeys()).filter((key) => isUserBlob(key) && !keptBlobs.has(key));
   // Either nimbus did not run before, or somebody has just submitted something.
   if (ids.length + blobs.length > 0) throw leftoversError([...ids, ...blobs]);
 }

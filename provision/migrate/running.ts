@@ -81,11 +81,11 @@ export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Pro
     pushAll(keys, more);
     session = next;
   }
-  for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await readBlobContent(client, key));
+  for (const key of keys.filter(isUserBlob)) await kept.keepBlob(key, await readBlobContent(client, key));
 }
 
 /** Returns true for a user's blob: one that is not part of a topology, a savepoint or an uploaded storm-lab program. */
-export function isPeoplesBlob(key: string): boolean {
+export function isUserBlob(key: string): boolean {
   return !topologyBlob.test(key) && !isProgramKey(key) && !isSavepointBlob(key);
 }
 

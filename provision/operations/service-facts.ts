@@ -6,7 +6,7 @@ import type { ClusterChange, StateFacts } from "../plan/losses.ts";
 import { findAffectedServices } from "../plan/service-losses.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { createSite } from "./create-site.ts";
-import { waitForAnswer } from "./state-facts.ts";
+import { waitForResponse } from "./state-facts.ts";
 
 /** The timeout is long because on a host each query starts a process, and all queries run in parallel. */
 const contentsTimeoutMs = 15_000;
@@ -17,7 +17,7 @@ export async function fetchServiceLosses(
   { plan, before, after }: ClusterChange,
   facts: StateFacts,
 ): Promise<ServiceLoss[]> {
-  const ask = <T>(answer: Promise<T>) => waitForAnswer(context.runtime, answer, contentsTimeoutMs);
+  const ask = <T>(answer: Promise<T>) => waitForResponse(context.runtime, answer, contentsTimeoutMs);
   const losses = findAffectedServices(plan, before, after).map(async ({ service, outcome, status }) => {
     const site = createSite(context, before);
     const hasData = async () =>

@@ -29,7 +29,7 @@ type NimbusCalls = Calls<typeof Nimbus.methods>;
 type Placement = Pick<TopologyStates, "id" | "name" | "slots">;
 
 /** The total timeout for the calls to nimbus, and separately for the calls to ZooKeeper. */
-const answerTimeoutMs = 3000;
+const responseTimeoutMs = 3000;
 /** A generous limit, since a conf is normally a few kilobytes. */
 const confBytesMax = 64 * 1024 * 1024;
 
@@ -40,10 +40,10 @@ export async function fetchStateFacts(
 ): Promise<StateFacts> {
   const { runtime, hosts } = context;
   // Planning has already logged in to every reachable host, so this does not prompt for a password.
-  await waitForAnswer(runtime, hosts.enter(layout.spec));
+  await waitForResponse(runtime, hosts.enter(layout.spec));
   const [otherNimbus, topologies, records] = await Promise.all([
-    waitForAnswer(runtime, findOtherNimbus(runtime, layout)),
-    waitForAnswer(runtime, callAnyNimbus(runtime, layout, fetchTopologies)),
+    waitForResponse(runtime, findOtherNimbus(runtime, layout)),
+    waitForResponse(runtime, callAnyNimbus(runtime, layout, fetchTopologies)),
     queryClusterTransactional(context, layout, listAllSqliteFiles),
   ]);
   // If the nimbus at this address belongs to another cluster, the ZooKeeper may too, so ignore its records.
@@ -77,16 +77,16 @@ export async function fetchWorkerLosses(
   }
   if (losses.size === 0) return [];
   // The workers of a killed topology are ending anyway.
-  await waitForAnswer(context.runtime, context.hosts.enter(layout.spec));
+  await waitForResponse(context.runtime, context.hosts.enter(layout.spec));
   const running = await fetchPlacements(context.runtime, layout);
   return running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);
 }
 
 /** Waits for a result, and returns null on failure or timeout. */
-export function waitForAnswer<T>(
+export function waitForResponse<T>(
   { timers }: Runtime,
   answer: Promise<T>,
-  timeoutMs = answerTimeoutMs,
+  timeoutMs = responseTimeoutMs,
 ): Promise<T | null> {
   return withTimeout<T | null>(timers, stretchTimeout(timers, timeoutMs), answer, () => null).catch(() => null);
 }
@@ -111,12 +111,12 @@ async function fetchPlacements(runtime: Runtime, { clientYaml }: ClusterLayout):
   const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
   const { conf } = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] });
   const options = {
-    connectionTimeoutMs: stretchTimeout(runtime.timers, answerTimeoutMs),
+    connectionTimeoutMs: stretchTimeout(runtime.timers, responseTimeoutMs),
     skipsSlowServers: true,
     isStrict: true,
   };
   const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), ...options });
-  return waitForAnswer(runtime, readPlacements(state)).finally(() => state.close());
+  return waitForResponse(runtime, readPlacements(state)).finally(() => state.close());
 }
 
 async function readPlacements(state: ClusterState): Promise<Placement[]> {

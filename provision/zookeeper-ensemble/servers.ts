@@ -1,6 +1,6 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
 
-import { askAgain, exitCodes, type StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, retryProbe, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { listFolderIfExists, type NetError, type Runtime } from "../../src/runtime/index.ts";
 import { askServerMode, loadZooKeeperServer, type ServerMode, zkPortBusyError } from "../../src/zookeeper/index.ts";
@@ -53,7 +53,7 @@ export async function fetchServerStatus(runtime: Runtime, server: EnsembleServer
   const pid = await findRunningPid(runtime, server);
   const { id, clientPort: client, quorumPort: quorum, electionPort: election, dataDir } = server;
   const ask = () => askServerMode(runtime, { host: server.host, port: server.clientPort });
-  const role = pid === null ? "stopped" : ((await askAgain(ask, (answer) => answer === null)) ?? "looking");
+  const role = pid === null ? "stopped" : ((await retryProbe(ask, (answer) => answer === null)) ?? "looking");
   return { id, role, pid, client, quorum, election, dataDir };
 }
 

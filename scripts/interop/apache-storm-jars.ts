@@ -1,5 +1,5 @@
 /** Fetches Apache Storm's jars for the interop tests and the benchmarks. */
-import { allThatItNeeds } from "../../src/tools/index.ts";
+import { allDependencies } from "../../src/tools/index.ts";
 import { fetchBareMavenJars, fetchMavenJars } from "./maven-jars.ts";
 
 export const apacheStormVersion = "2.8.3";
@@ -14,7 +14,7 @@ export function fetchStormJars(version: string = apacheStormVersion): Promise<st
 
 /** Returns the classes of Storm's commands, such as `list` and `kill`. They also need the daemons' jars. */
 export function fetchStormCommandJars(): Promise<string> {
-  const alone = { without: allThatItNeeds };
+  const alone = { without: allDependencies };
   const core = { group: "org.apache.storm", artifact: "storm-core", version: apacheStormVersion, ...alone };
   const options = { group: "commons-cli", artifact: "commons-cli", version: "1.9.0" };
   const guava = { group: "com.google.guava", artifact: "guava", version: "33.3.1-jre", ...alone };

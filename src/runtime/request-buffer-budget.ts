@@ -31,7 +31,7 @@ export class RequestBufferBudget<C extends { resume(): void }> {
   }
 
   /** The connection that buffers the most bytes, or null if the budget is not exceeded. */
-  get greediest(): C | null {
+  get largestConnection(): C | null {
     if (this.#bytes <= this.#max) return null;
     return [...this.#held].reduce((a, b) => (b[1] > a[1] ? b : a))[0];
   }

@@ -175,7 +175,7 @@ export interface Links {
 }
 
 /** Returns the response to a request. `from` is the client's address. */
-export type RequestHandler = (question: Uint8Array, from: string) => Promise<Uint8Array>;
+export type RequestHandler = (request: Uint8Array, from: string) => Promise<Uint8Array>;
 
 export interface ReplyLink {
   /** The address that clients connect to, with the port that was bound. */
@@ -185,7 +185,7 @@ export interface ReplyLink {
 
 export interface RequestLink {
   /** Sends one request at a time. Returns null on timeout, in which case the request may or may not have arrived. */
-  call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null>;
+  call(request: Uint8Array, timeoutMs: number): Promise<Uint8Array | null>;
   /** Closes the link. Pending calls resolve to null. */
   close(): Promise<void>;
 }

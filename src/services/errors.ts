@@ -126,11 +126,11 @@ export const serviceStartError = defineError({
     zh: "解决服务器自己的消息指出的问题。机器很慢时，把 STORM_LAB_TIMEOUT_FACTOR 设为 3。",
   },
   exitCode: exitCodes.preflight,
-  describe: (title: string, hasEnded: boolean, lastWords: string) => ({
+  describe: (title: string, hasEnded: boolean, lastError: string) => ({
     what: hasEnded
       ? { en: `${title} ended while it started`, zh: `${title} 启动时退出了` }
       : { en: `${title} has started, but did not answer in time`, zh: `${title} 已启动，但没有及时应答` },
-    why: lastWords === "" ? { en: "it printed nothing", zh: "它什么都没有打印" } : verbatim(lastWords),
+    why: lastError === "" ? { en: "it printed nothing", zh: "它什么都没有打印" } : verbatim(lastError),
   }),
 });
 

@@ -51,7 +51,7 @@ export {
   zooKeeperLogging,
 } from "./apache/log-files.ts";
 export {
-  allThatItNeeds,
+  allDependencies,
   describeMavenFailure,
   listArtifacts,
 } from "./apache/maven.ts";

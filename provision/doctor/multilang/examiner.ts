@@ -65,7 +65,7 @@ export class Examiner {
   async examine(role: ComponentRole): Promise<boolean> {
     await using child = await this.#start();
     if (child === null) return true;
-    if (!(await this.#shakeHands(child))) return true;
+    if (!(await this.#sendHandshake(child))) return true;
     const isRole = role === "bolt" ? await this.#testBolt(child) : await this.#testSpout(child);
     for (const text of this.#errors) {
       const { message, location } = findError(text) ?? { message: text, location: null };
@@ -86,7 +86,7 @@ export class Examiner {
     }
   }
 
-  async #shakeHands(child: ComponentProcess): Promise<boolean> {
+  async #sendHandshake(child: ComponentProcess): Promise<boolean> {
     const timeoutMs = this.#component.timeoutMs * startTimeoutFactor;
     const received = await child.next(timeoutMs);
     const values = { command: this.#command };

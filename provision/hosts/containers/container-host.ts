@@ -35,7 +35,7 @@ const exitCodeWaitMs = 10_000;
  * A stopped container may cause these exit codes:
  * 128 plus the number of SIGKILL, and the errors of the command `podman`.
  */
-const doubtfulCodes = [137, 125, 255];
+const ambiguousCodes = [137, 125, 255];
 
 export class ContainerHost implements Host {
   readonly name: string;
@@ -66,7 +66,7 @@ export class ContainerHost implements Host {
     const execution = await this.#execute([...shell, ...argv], env, output, options.input !== undefined);
     const over = new AbortController();
     const ended = execution.outputEnded.then(() => over.abort());
-    const givenUp = this.#endWhenGivenUp(execution, options.signal, output, over.signal);
+    const givenUp = this.#killOnAbort(execution, options.signal, output, over.signal);
     try {
       await Promise.race([this.#pipeInput(execution, options.input, over.signal), ended]);
     } finally {
@@ -114,7 +114,7 @@ export class ContainerHost implements Host {
   }
 
   /** Kills the program and its foreground children on abort. Never rejects; the result shows in the program's exit. */
-  async #endWhenGivenUp(
+  async #killOnAbort(
     execution: Execution,
     signal: AbortSignal | undefined,
     output: ProgramOutput,
@@ -142,7 +142,7 @@ export class ContainerHost implements Host {
     const wait = { what: "an exit code", intervalMs: exitCodePollMs, timeoutMs: exitCodeWaitMs };
     const exitCode = await waitFor(this.#runtime, wait, async () => {
       const code = await execution.exitCode();
-      if (code !== null && !doubtfulCodes.includes(code)) return code;
+      if (code !== null && !ambiguousCodes.includes(code)) return code;
       const container = await this.#engine.inspectContainer(this.#container).catch(() => null);
       if (container?.State.Running !== true) throw containerLostError(this.name);
       return code;

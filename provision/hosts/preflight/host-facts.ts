@@ -69,7 +69,7 @@ export interface HostFacts extends HostSystem, JavaFacts {
 /** A host whose probe takes longer is considered down. The slowest step waits 3 s for another host. */
 const probeTimeoutMs = 15_000;
 /** The daemons that other nodes connect to. */
-const talkative: readonly Daemon["role"][] = ["zookeeper", "nimbus", "supervisor"];
+const serverRoles: readonly Daemon["role"][] = ["zookeeper", "nimbus", "supervisor"];
 
 export function inspectHosts(
   context: ProvisionContext,
@@ -114,7 +114,7 @@ async function probeHost(
   // require-services.ts checks the service ports and gives different advice, because they cannot be changed.
   const ports = daemons.flatMap(({ role, ports }) => (role === "proxy" || isService(role) ? [] : ports));
   const peers = layout.daemons.flatMap(({ node, role, ports: [first] }) =>
-    daemons.some((own) => own.node === node) || first === undefined || !talkative.includes(role)
+    daemons.some((own) => own.node === node) || first === undefined || !serverRoles.includes(role)
       ? []
       : [`${node}/${first.host}/${first.port}`],
   );

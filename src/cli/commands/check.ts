@@ -183,7 +183,7 @@ export const checkWorkerCommand = defineCommand({
       import("../../teaching/topology-check/node/check-process.ts"),
       import("../../storm/transport/index.ts"),
     ]);
-    const runtime = context.openRuntime({ name: "check-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
+    const runtime = context.openRuntime({ name: "check-worker", links: createZeromqLinks(), runsUserCode: true });
     const parent = runtime.processes.parentChannel();
     if (parent === null) throw startedManuallyError("check", suggestCommand("storm-lab check TOPOLOGY.ts"));
     await runCheckProcess(runtime, parent, {

@@ -102,7 +102,7 @@ export const localWorkerCommand = defineCommand({
       import("../../storm/local/index.ts"),
       import("../../storm/transport/index.ts"),
     ]);
-    const runtime = context.openRuntime({ name: "local-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
+    const runtime = context.openRuntime({ name: "local-worker", links: createZeromqLinks(), runsUserCode: true });
     const parent = runtime.processes.parentChannel();
     if (parent === null)
       throw startedManuallyError(

@@ -28,7 +28,7 @@ const texts = {
     en: "{title} already runs at {address}. The topology uses it with the data that it has, and it goes on running.",
     zh: "{title} 已经在 {address} 运行。topology 会使用它和它已有的数据，之后它继续运行。",
   },
-  ended: { en: "{title} has ended. Its last message: {lastWords}", zh: "{title} 退出了。它最后的消息：{lastWords}" },
+  ended: { en: "{title} has ended. Its last message: {lastError}", zh: "{title} 退出了。它最后的消息：{lastError}" },
   loaded: { en: "Loaded {file} into the database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
 } as const satisfies Catalogue;
 

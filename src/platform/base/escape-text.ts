@@ -4,8 +4,8 @@
  * Controls (C0, DEL, C1), separators of lines and paragraphs, and characters that change the direction of writing.
  * Joiners are allowed, because some writing systems and emoji need them.
  */
-const steering = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
-const steeringButTabs = /(?!\t)[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
+const controls = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
+const controlsExceptTabs = /(?!\t)[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
 
 /** ESC [ … m: colours and the like. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: this is what it is about
@@ -14,13 +14,13 @@ const noColour = "\u001b[0m";
 
 /** Returns one line, with escapes as in JavaScript: `\n`, `\x1b`, `\u202e`. */
 export function escapeControls(text: string): string {
-  return text.replace(steering, escapeCharacter);
+  return text.replace(controls, escapeCharacter);
 }
 
 /** Escapes a line of program output, but keeps tabs and colours. The colour is reset at the end of the line. */
 export function sanitizeOutputLine(line: string): string {
   const colours = line.match(colour);
-  const kept = line.split(colour).map((part) => part.replace(steeringButTabs, escapeCharacter));
+  const kept = line.split(colour).map((part) => part.replace(controlsExceptTabs, escapeCharacter));
   if (colours === null) return kept.join("");
   return `${kept.reduce((before, part, index) => `${before}${colours[index - 1]}${part}`)}${noColour}`;
 }

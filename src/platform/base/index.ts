@@ -1,6 +1,5 @@
 /** General utilities for all other modules. Nothing here depends on Storm. */
 
-export { askAgain } from "./ask-again.ts";
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
 export {
   apacheHomeError,
@@ -59,6 +58,7 @@ export { findNearest } from "./nearest.ts";
 export { formatPayload, type Payload, readPayload, toBytes } from "./payload.ts";
 export { type Property, parseProperties } from "./properties.ts";
 export { BoundedQueue } from "./queue.ts";
+export { retryProbe } from "./retry-probe.ts";
 export { RotatingMap } from "./rotating-map.ts";
 export { isSameSecret } from "./same-secret.ts";
 export { findSecrets, hiddenText, isPasswordName, isSecretName, redactSecrets } from "./secrets.ts";

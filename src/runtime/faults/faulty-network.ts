@@ -38,7 +38,7 @@ export function createFaultyLinks(links: Links, gates: Gates, timers: Timers, no
 /** Applies faults to a request link. A partition holds a request until its timeout; a delay slows both directions. */
 function createGatedRequestLink(link: RequestLink, gate: Gate, timers: Timers, nowMs: () => number): RequestLink {
   return {
-    call: async (question, timeoutMs) => {
+    call: async (request, timeoutMs) => {
       const endMs = nowMs() + timeoutMs;
       const isOpen = await waitUntilOpen(gate, timers, timeoutMs, "").then(
         () => true,
@@ -46,7 +46,7 @@ function createGatedRequestLink(link: RequestLink, gate: Gate, timers: Timers, n
       );
       if (!isOpen) return null;
       await pause(timers, Math.min(2 * gate.state.delayMs, endMs - nowMs()));
-      return endMs > nowMs() ? link.call(question, endMs - nowMs()) : null;
+      return endMs > nowMs() ? link.call(request, endMs - nowMs()) : null;
     },
     close: () => link.close(),
   };

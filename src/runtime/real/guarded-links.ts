@@ -86,8 +86,8 @@ class ReplyLinkPool {
   }
 
   async enter(from: string): Promise<ProxyUpstream> {
-    const handleRequest: RequestHandler = (question) => {
-      const answered = this.#last.then(() => this.#handler(question, from));
+    const handleRequest: RequestHandler = (request) => {
+      const answered = this.#last.then(() => this.#handler(request, from));
       this.#last = answered;
       return answered;
     };

@@ -76,7 +76,7 @@ class ProxyConnection extends TableConnection {
       return;
     }
     if (this.#inner?.write(bytes) === false) this.pause(true);
-    const most = unfinished.greediest as ProxyConnection | null;
+    const most = unfinished.largestConnection as ProxyConnection | null;
     if (most !== null)
       most.#reject(`its message of ${most.#meter.heldBytes} bytes does not end, and the buffer is full`);
   }

@@ -36,7 +36,7 @@ export interface RealRuntimeOptions {
    * True when this process runs user code, which may never return. The process then still ends with its parent.
    * Default false.
    */
-  readonly runsCodeOfOthers?: boolean;
+  readonly runsUserCode?: boolean;
   /**
    * True means that only this user can read the files and folders that this process makes.
    * Default false: the umask decides.
@@ -71,7 +71,7 @@ export function createRealRuntime(options: RealRuntimeOptions): Runtime {
     showUncaughtErrors();
     if (isWindows) listenForSignals();
   }
-  if (options.runsCodeOfOthers === true && environment.lifeline !== "none") startParentWatchdog();
+  if (options.runsUserCode === true && environment.lifeline !== "none") startParentWatchdog();
   const log = createLog({
     name: options.name,
     level: options.level ?? environment.logLevel,

@@ -9,7 +9,7 @@ import { watchMainThreadCalls } from "./main-thread-calls.ts";
 import { collectGarbage, readMemory } from "./memory.ts";
 import { isSingleFile } from "./self-command.ts";
 import { setV8Flag } from "./v8-flags.ts";
-import { createPulse, watchThread } from "./watchdogs.ts";
+import { createHeartbeat, watchThread } from "./watchdogs.ts";
 
 /**
  * V8 inlines this much bytecode into one optimized function; its default is 920 bytes.
@@ -55,17 +55,17 @@ export function openThreadChannel(): ParentChannel | null {
 }
 
 function start({ name, heapMbMax }: ThreadOptions): Thread {
-  const pulse = createPulse();
+  const heartbeat = createHeartbeat();
   // A thread reads its name from its data: Node has `threadName` only from 24.6 on.
   const worker = startProgram({
     name,
-    workerData: { name, pulse },
+    workerData: { name, heartbeat },
     // Otherwise a thread gets a copy of the environment, and no arguments.
     env: SHARE_ENV,
     argv: process.argv.slice(2),
     resourceLimits: { maxOldGenerationSizeMb: heapMbMax },
   });
-  const unwatch = watchThread(worker.threadId, pulse);
+  const unwatch = watchThread(worker.threadId, heartbeat);
   const { promise: exited, resolve } = Promise.withResolvers<ThreadEnd>();
   let failure: NodeJS.ErrnoException | null = null;
   worker.on("error", (error: Error) => {

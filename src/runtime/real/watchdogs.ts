@@ -25,20 +25,20 @@ export function startParentWatchdog(): void {
  * `paused` is called instead, because the code may be at a breakpoint.
  */
 export function startLoopWatchdog(blocked: (secs: number) => void, paused?: () => void): void {
-  const pulse = isMainThread ? createPulse() : (workerData as { pulse: Int32Array }).pulse;
-  setInterval(() => Atomics.store(pulse, 0, 0), checkMs).unref();
+  const heartbeat = isMainThread ? createHeartbeat() : (workerData as { heartbeat: Int32Array }).heartbeat;
+  setInterval(() => Atomics.store(heartbeat, 0, 0), checkMs).unref();
   let calledMs = Number.NEGATIVE_INFINITY;
   Reflect.set(globalThis, Symbol.for(blockedKey), () => {
     calledMs = performance.now();
-    Atomics.store(pulse, 1, 0);
-    if (loadInspector().url() === undefined) blocked((Atomics.load(pulse, 0) * checkMs) / 1000);
+    Atomics.store(heartbeat, 1, 0);
+    if (loadInspector().url() === undefined) blocked((Atomics.load(heartbeat, 0) * checkMs) / 1000);
     else paused?.();
   });
-  Atomics.store(pulse, 1, 0);
+  Atomics.store(heartbeat, 1, 0);
   if (!isMainThread) return;
   // A process that exits during an inspector call would otherwise print that it is waiting for a debugger.
   process.on("exit", () => {
-    if (Atomics.load(pulse, 1) === 1 || performance.now() - calledMs < checkMs) closeSync(process.stderr.fd);
+    if (Atomics.load(heartbeat, 1) === 1 || performance.now() - calledMs < checkMs) closeSync(process.stderr.fd);
   });
   const checkScript = `
     if (Atomics.add(data, 0, 1) + 1 < ${blockedChecksMin} || Atomics.exchange(data, 1, 1) === 1) return;
@@ -46,7 +46,7 @@ export function startLoopWatchdog(blocked: (secs: number) => void, paused?: () =
     session.connectToMainThread();
     session.post("Runtime.evaluate", ${JSON.stringify(callBlocked)});
     session.disconnect();`;
-  startThread(checkScript, pulse);
+  startThread(checkScript, heartbeat);
 }
 
 /** Like `startLoopWatchdog`, but counts this thread's processor time, so a busy machine does not cause false alarms. */
@@ -67,14 +67,14 @@ export function startCpuWatchdog(blocked: (cpuSecs: number) => void): void {
 /**
  * Creates two shared counters: checks since the event loop last ran, and 1 while a call is pending or has no handler.
  */
-export function createPulse(): Int32Array {
+export function createHeartbeat(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT)).fill(1, 1);
 }
 
 /** Watches another thread of this process until the returned function is called. */
-export function watchThread(threadId: number, pulse: Int32Array): () => void {
+export function watchThread(threadId: number, heartbeat: Int32Array): () => void {
   const timer = setInterval(() => {
-    if (Atomics.add(pulse, 0, 1) + 1 < blockedChecksMin || Atomics.exchange(pulse, 1, 1) === 1) return;
+    if (Atomics.add(heartbeat, 0, 1) + 1 < blockedChecksMin || Atomics.exchange(heartbeat, 1, 1) === 1) return;
     const { Session } = loadInspector();
     const session = new Session();
     const message = JSON.stringify({ id: 1, method: "Runtime.evaluate", params: callBlocked });

@@ -32,9 +32,9 @@ export async function bindReply(
   const listener = await net.listen({ host: endpoint.host, port: endpoint.port }, (socket) => {
     sockets.add(socket);
     const frames = new FrameDecoder(maxBytes);
-    const take = (question: Uint8Array): void => {
+    const take = (request: Uint8Array): void => {
       last = last
-        .then(async () => socket.write(prefixLength(await answer(question, socket.remoteAddress))))
+        .then(async () => socket.write(prefixLength(await answer(request, socket.remoteAddress))))
         .then(() => {});
     };
     socket.handle({
@@ -67,7 +67,7 @@ export class SimulatedRequestLink implements RequestLink {
     this.#maxBytes = maxBytes;
   }
 
-  call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
+  call(request: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
     if (this.#closed) return Promise.resolve(null);
     const { promise, resolve } = Promise.withResolvers<Uint8Array | null>();
     const timer = this.#timers.after(timeoutMs, () => this.#end(null));
@@ -76,7 +76,7 @@ export class SimulatedRequestLink implements RequestLink {
       resolve(answer);
     };
     this.#waiting = onResponse;
-    void this.#send(question, onResponse);
+    void this.#send(request, onResponse);
     return promise;
   }
 
@@ -96,12 +96,12 @@ export class SimulatedRequestLink implements RequestLink {
     waiting?.(answer);
   }
 
-  async #send(question: Uint8Array, waiting: unknown): Promise<void> {
+  async #send(request: Uint8Array, waiting: unknown): Promise<void> {
     while (this.#waiting === waiting) {
       const socket = this.#socket ?? (await this.#connect());
       if (socket === null) await pause(this.#timers, reconnectMs);
       else if (this.#waiting === waiting) {
-        socket.write(prefixLength(question));
+        socket.write(prefixLength(request));
         return;
       }
     }

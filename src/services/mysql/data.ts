@@ -5,7 +5,7 @@ import { mysqlDataError, serviceStartError } from "../errors.ts";
 import { serviceTitles } from "../index.ts";
 import { findServiceProgram } from "../programs/programs.ts";
 import type { ServerOptions } from "../service-definition.ts";
-import { chooseLastWords } from "../start/last-words.ts";
+import { chooseLastError } from "../start/last-error.ts";
 import { isMariaDb, listMysqlArgs, mysqlSocketName } from "./server-args.ts";
 
 const bootstrapTimeoutMs = 60_000;
@@ -52,14 +52,14 @@ async function createData(
     ],
     output: "talk",
   });
-  let lastWords = "";
-  child.onOutput((_stream, line) => (lastWords = chooseLastWords(lastWords, line)));
+  let lastError = "";
+  child.onOutput((_stream, line) => (lastError = chooseLastError(lastError, line)));
   child.pipe?.handle({ data: () => {}, close: () => {} });
   child.pipe?.end();
   const timer = timers.after(stretchTimeout(timers, bootstrapTimeoutMs), () => child.signal("SIGKILL"));
   const { code } = await child.exited;
   timer.cancel();
-  if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastWords);
+  if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastError);
   // With a table of users, the FLUSH PRIVILEGES of a .sql file would make MySQL check passwords.
   for (const ending of ["frm", "MYD", "MYI"]) await fs.remove(`${work}/data/mysql/user.${ending}`);
   await fs.rename(`${work}/data`, `${folder}/data`);

@@ -5,7 +5,7 @@ import { serviceStartError } from "../errors.ts";
 import { type Endpoint, type Server, serverTitles } from "../index.ts";
 import type { ServerCommand } from "../service-definition.ts";
 import { isServing } from "./drivers.ts";
-import { chooseLastWords } from "./last-words.ts";
+import { chooseLastError } from "./last-error.ts";
 
 export interface RunServerOptions extends ServerCommand {
   readonly server: Server;
@@ -15,7 +15,7 @@ export interface RunServerOptions extends ServerCommand {
   readonly signal: AbortSignal;
   readonly endpoint: Endpoint;
   /** Called if the server exits unexpectedly after it became ready. */
-  readonly onEnd: (lastWords: string) => void;
+  readonly onEnd: (lastError: string) => void;
 }
 
 const startTimeoutMs = 90_000;
@@ -38,9 +38,9 @@ export async function runServer(runtime: Runtime, scope: Scope, options: RunServ
     heap: "small",
     output: systemFeatures.hasPosixTools ? "talk" : "pipe",
   });
-  let lastWords = "";
+  let lastError = "";
   const onLine = (line: string) => {
-    lastWords = chooseLastWords(lastWords, line);
+    lastError = chooseLastError(lastError, line);
   };
   const splitter = createLineSplitter(onLine);
   child.onOutput((_stream, line) => onLine(line));
@@ -54,6 +54,6 @@ export async function runServer(runtime: Runtime, scope: Scope, options: RunServ
   const wait = { what: serverTitles[server], intervalMs: pollMs, timeoutMs: startTimeoutMs, signal };
   const isOver = await waitFor(runtime, wait, () => hasEnded || isServing(runtime, server, endpoint));
   signal.throwIfAborted();
-  if (hasEnded || isOver === undefined) throw serviceStartError(serverTitles[server], hasEnded, lastWords);
-  void child.exited.then(() => scope.signal.aborted || options.onEnd(lastWords));
+  if (hasEnded || isOver === undefined) throw serviceStartError(serverTitles[server], hasEnded, lastError);
+  void child.exited.then(() => scope.signal.aborted || options.onEnd(lastError));
 }

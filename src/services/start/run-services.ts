@@ -21,7 +21,7 @@ export type ServiceEvent =
   /** A server of this kind had the port already. The run uses it, and leaves it running. */
   | { readonly type: "serviceFound"; readonly service: Service }
   /** A server exited unexpectedly during the run. */
-  | { readonly type: "serviceEnded"; readonly title: string; readonly lastWords: string };
+  | { readonly type: "serviceEnded"; readonly title: string; readonly lastError: string };
 
 export interface ServicesContext {
   readonly runtime: Runtime;
@@ -120,7 +120,7 @@ async function startServer(
   const folder = `${run.folder}/${server}`;
   await runtime.fs.makeDirectory(`${folder}/data`);
   for (const [name, text] of Object.entries(files)) await runtime.fs.writeFile(`${folder}/${name}`, Buffer.from(text));
-  const onEnd = (lastWords: string) => onEvent({ type: "serviceEnded", title: serverTitles[server], lastWords });
+  const onEnd = (lastError: string) => onEvent({ type: "serviceEnded", title: serverTitles[server], lastError });
   await runServer(runtime, scope, { ...command, server, endpoint: getLocalEndpoint(server), folder, signal, onEnd });
 }
 

@@ -1,5 +1,5 @@
 /** Collects the facts about a cluster from its daemons. Each request has a time limit. */
-import { askAgain } from "../../platform/base/index.ts";
+import { retryProbe } from "../../platform/base/index.ts";
 import { type ClusterSummary, NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { listAllSqliteFiles } from "../topology/states.ts";
@@ -56,7 +56,7 @@ async function probeDaemons(
   const getState = async ({ id }: ExpectedDaemon) => (await listing).find((each) => each.id === id)?.state ?? "unknown";
   const mayRun = async (daemon: ExpectedDaemon) => ["running", "unknown"].includes(await getState(daemon));
   const probe = async (daemon: ExpectedDaemon) => {
-    const result = await askAgain(
+    const result = await retryProbe(
       () => probeDaemon(runtime, daemon),
       ({ responds }) => responds === false && mayRun(daemon),
     );
@@ -64,7 +64,7 @@ async function probeDaemons(
   };
   const [daemons, services] = await Promise.all([
     Promise.all(source.daemons.map(probe)),
-    askAgain(
+    retryProbe(
       async () => source.probeServices?.(),
       async (found) =>
         (await Promise.all(source.daemons.filter(({ role }) => found?.get(role) === false).map(mayRun))).includes(true),
@@ -93,7 +93,7 @@ async function fetchTopologies(
       }
       // The rules report each topology that is still missing.
     }).catch(() => {});
-  if (summary.topologies.length > 0) await askAgain(fetchMissing, () => listMissing().length > 0);
+  if (summary.topologies.length > 0) await retryProbe(fetchMissing, () => listMissing().length > 0);
   return {
     summary: { ...summary, topologies: summary.topologies.filter(({ id }) => found.get(id) !== "ended") },
     topologies: [...found.values()].filter((facts) => facts !== "ended"),

@@ -9,7 +9,7 @@ import { downloadJars, type PinnedJar } from "./download-jars.ts";
 import { getArtifacts } from "./get-artifacts.ts";
 import { kafkaChecksums, storm1Checksums, stormChecksums } from "./jar-checksums.ts";
 import { workerLibrary } from "./java-process.ts";
-import { allThatItNeeds, assemble, type OnDownload } from "./maven.ts";
+import { allDependencies, assemble, type OnDownload } from "./maven.ts";
 import type { Artifact } from "./pom.ts";
 import {
   type ApacheSoftware,
@@ -106,7 +106,7 @@ export function parseChecksums(list: string): PinnedArtifact[] {
       const [coordinates = "", bytes, sha256 = ""] = line.split(" ");
       const [group = "", artifact = "", version = ""] = coordinates.split(":");
       const path = `${group.replaceAll(".", "/")}/${artifact}/${version}/${artifact}-${version}.jar`;
-      const alone = { group, artifact, version, without: allThatItNeeds };
+      const alone = { group, artifact, version, without: allDependencies };
       return { coordinates, path, bytes: Number(bytes), sha256, artifact: alone };
     });
 }

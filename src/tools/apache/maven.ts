@@ -14,7 +14,7 @@ import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./
 import { formatXml } from "./xml.ts";
 
 /** A value for `without` that excludes all transitive dependencies. */
-export const allThatItNeeds: readonly ArtifactName[] = [{ group: "*", artifact: "*" }];
+export const allDependencies: readonly ArtifactName[] = [{ group: "*", artifact: "*" }];
 
 /** Returns the artifacts that a program's daemons need. Their own dependencies come with them. */
 export function listArtifacts(program: ApacheProgram, version: string): Artifact[] {
@@ -22,7 +22,7 @@ export function listArtifacts(program: ApacheProgram, version: string): Artifact
     return [
       { group: "org.apache.storm", artifact: "storm-server", version },
       // This artifact has Storm's commands.
-      { group: "org.apache.storm", artifact: "storm-core", version, without: allThatItNeeds },
+      { group: "org.apache.storm", artifact: "storm-core", version, without: allDependencies },
     ];
   if (program === "apache-kafka")
     return [

@@ -2,7 +2,7 @@
 import type { Artifact } from "./pom.ts";
 
 /** Error patterns that capture coordinates such as `redis.clients:jedis:jar:2.9.0`. The first match wins. */
-const complaints = [
+const errorPatterns = [
   /Failed to read artifact descriptor for (\S+)/,
   /artifacts could not be resolved: (.+?): (?:Could not|Failure|Cannot|\S+ was not found|\S+ failed to)/,
   /(?:Could not find artifact|Could not transfer artifact|Failure to find|No versions available for) (\S+)/,
@@ -17,7 +17,7 @@ const pomTransfer = /Download(ing|ed)(?: from .*?)?: \S*\/([^/\s]+)\/([^/\s]+)\/
  */
 export function parseMissingArtifacts(lines: readonly string[]): Artifact[] {
   const named = lines.flatMap((line) => {
-    const forms = /^\[(ERROR|FATAL)\]/.test(line) ? complaints : [missingPom];
+    const forms = /^\[(ERROR|FATAL)\]/.test(line) ? errorPatterns : [missingPom];
     return parseCoordinates(forms.map((form) => form.exec(line)?.[1]).find((found) => found !== undefined) ?? "");
   });
   const transfers = lines.map((line) => pomTransfer.exec(line)).filter((match) => match !== null);

@@ -61,7 +61,7 @@ const outstandingMax = 1000;
 /** The timeout for closing a client gracefully. */
 const closeDeadlineMaxMs = 3000;
 /** How long the client looks for a server to close an abandoned session, before it opens a new one anyway. */
-const givenUpDeadlineMs = 600_000;
+const abandonedDeadlineMs = 600_000;
 
 class SessionLoop {
   readonly #runtime: Runtime;
@@ -79,7 +79,7 @@ class SessionLoop {
   #outstanding = 0;
   #returned: QueuedRequest[] = [];
   #lastZxid = 0;
-  #lastTrouble = "no server was tried yet";
+  #lastFailure = "no server was tried yet";
   #ended: { readonly error: () => Error } | null = null;
   #closing: Promise<void> | null = null;
 
@@ -177,13 +177,13 @@ class SessionLoop {
       },
       onConfirm: (lifetime, zxid) => this.#onConfirm(session, lifetime, zxid),
       onDisconnect: (reason) => {
-        this.#lastTrouble = reason;
+        this.#lastFailure = reason;
         this.#queue.requeue(this.#returned.splice(0));
         session.disconnect();
         if (this.#session === session) this.#announce("suspended");
       },
       onUnreachable: (reason) => {
-        this.#lastTrouble = reason;
+        this.#lastFailure = reason;
       },
       onEnd: (why) => {
         this.#queue.requeue(this.#returned.splice(0));
@@ -227,7 +227,7 @@ class SessionLoop {
     }
     // Close the old session first, so that its ephemeral nodes do not linger. This costs no time, because a new session
     // also needs a reachable server.
-    void session.protocol?.close(givenUpDeadlineMs).then(() => this.#open());
+    void session.protocol?.close(abandonedDeadlineMs).then(() => this.#open());
   }
 
   #onAuthFailed(session: LiveSession): void {
@@ -367,8 +367,8 @@ class SessionLoop {
   #unreachableError(): Error {
     return zkUnreachableError({
       what: {
-        en: `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastTrouble})`,
-        zh: `${this.#options.servers} 上没有 ZooKeeper 服务器在 ${this.#connectionTimeoutMs} ms 内提供服务（${this.#lastTrouble}）`,
+        en: `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastFailure})`,
+        zh: `${this.#options.servers} 上没有 ZooKeeper 服务器在 ${this.#connectionTimeoutMs} ms 内提供服务（${this.#lastFailure}）`,
       },
     });
   }

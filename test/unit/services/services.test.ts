@@ -5,7 +5,7 @@ import { splitIntoBatches } from "../../../src/services/kafka/line-batches.ts";
 import { isTopicName } from "../../../src/services/kafka/topics.ts";
 import { replaceCollations } from "../../../src/services/mysql/collations.ts";
 import { prepareSql } from "../../../src/services/mysql/sql-text.ts";
-import { chooseLastWords } from "../../../src/services/start/last-words.ts";
+import { chooseLastError } from "../../../src/services/start/last-error.ts";
 
 it("a .sql file begins in the program's database, or else in one with its own name", () => {
   const file = { path: "db/shop.sql", text: "SELECT 1;" };
@@ -60,7 +60,7 @@ it("a topic's name follows Kafka's rule", () => {
 });
 
 it("the last words of a server are its last complaint, and not what follows that", () => {
-  const choose = (...lines: string[]) => lines.reduce(chooseLastWords, "");
+  const choose = (...lines: string[]) => lines.reduce(chooseLastError, "");
   assert.equal(choose("INFO one", "INFO two"), "INFO two");
   assert.equal(
     choose("[ERROR] No space left", "[ERROR] Aborting", "[Note] Shutdown complete"),
