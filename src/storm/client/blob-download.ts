@@ -1,19 +1,19 @@
-/** Downloads a blob from nimbus piece by piece, so that a large one is never in memory as a whole. */
+/** Downloads a blob from nimbus in chunks, so that a large blob is never fully in memory. */
 import { defineError, exitCodes, pluralize } from "../../platform/base/index.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
 export type BlobDownload = Awaited<ReturnType<typeof downloadBlob>>;
 
-/** Rejects with KeyNotFoundException, and like any call. You may stop reading early: nimbus drops the session. */
+/** Rejects with KeyNotFoundException if the blob is missing. Reading may stop early: nimbus drops the session. */
 export async function downloadBlob(client: NimbusClient, key: string) {
   const calls = await client.getPinnedCalls();
   const { version, session, data_size } = await calls.beginBlobDownload({ key });
   const size = data_size ?? null;
   return {
     version,
-    /** Null means that nimbus did not say. */
+    /** Null if nimbus did not report the size. */
     size,
-    /** Read them once. Throws SL-BLOB-CUT when the length is not the announced one. */
+    /** Can be iterated only once. Throws SL-BLOB-CUT if the total length differs from `size`. */
     chunks: readChunks(calls, session, key, size),
   };
 }

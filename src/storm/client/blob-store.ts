@@ -15,7 +15,7 @@ import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
 export interface BlobSummary {
   readonly key: string;
-  /** It changes with the blob's content. */
+  /** Changes whenever the blob's content changes. */
   readonly version: number;
   /** Entries such as `u:alice:rw-`. */
   readonly acl: readonly string[];
@@ -28,8 +28,8 @@ const accessLetters = [
 ] as const;
 
 /**
- * Returns the named blobs, or all blobs sorted by key if none is named.
- * Rejects with KeyNotFoundException for a named one.
+ * Returns the named blobs, or all blobs sorted by key if none is named. Rejects with KeyNotFoundException if a named
+ * blob is missing.
  */
 export async function listBlobs(client: NimbusClient, named: readonly string[]): Promise<BlobSummary[]> {
   const calls = await client.getPinnedCalls();
@@ -46,7 +46,7 @@ export async function listBlobs(client: NimbusClient, named: readonly string[]):
   return blobs;
 }
 
-/** Everybody may read, write and remove the blob. Where nobody logs in, Storm turns every other list into this one. */
+/** Lets everyone read, write and delete a blob. Without authentication, Storm replaces every ACL with this one. */
 export const openBlobMeta: SettableBlobMeta = {
   acl: [{ type: "OTHER", access: blobAccess.READ | blobAccess.WRITE | blobAccess.ADMIN }],
 };
@@ -72,7 +72,7 @@ export async function writeBlob(
       size += bytes.length;
     }
   } catch (error) {
-    // If nimbus cannot be told, the session expires by itself.
+    // If the cancellation fails, the session expires by itself.
     await calls.cancelBlobUpload({ session }).catch(() => undefined);
     throw error;
   }
@@ -82,7 +82,7 @@ export async function writeBlob(
   return size;
 }
 
-/** Removes temporary blobs. A blob that is gone already is no error. Never rejects. */
+/** Deletes temporary blobs, ignoring any that no longer exist. Never rejects. */
 export async function discardBlobs({ calls }: Pick<NimbusClient, "calls">, keys: readonly string[]): Promise<void> {
   for (const key of keys) await calls.deleteBlob({ key }).catch(() => undefined);
 }

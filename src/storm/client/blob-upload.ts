@@ -8,10 +8,7 @@ import { openBlobMeta } from "./blob-store.ts";
 import { chunkBytes, type UploadProgress } from "./file-upload.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
-/**
- * `key` must identify the content: if nimbus has the key already, nothing is sent, and `content` is not called.
- * Resolves with whether it was sent.
- */
+/** Uploads a blob unless nimbus already has `key`, which must identify the content. Returns true if it was uploaded. */
 export async function keepBlob(
   client: NimbusClient,
   key: string,
@@ -34,17 +31,17 @@ export async function keepBlob(
 
 async function isBlobComplete(calls: NimbusCalls, key: string): Promise<boolean> {
   try {
-    // The blob's description is no proof, since it exists before the content does.
+    // Try a download, because a blob's metadata exists before its content does.
     await calls.beginBlobDownload({ key });
     return true;
   } catch (error) {
-    // Apache Storm gives this answer while somebody uploads the blob, and after an upload that was broken off.
+    // Apache Storm returns this error while the blob is being uploaded, and after an interrupted upload.
     if (KeyNotFoundException.is(error) || isApplicationError(error, "INTERNAL_ERROR")) return false;
     throw error;
   }
 }
 
-/** Several clients may upload it at the same time: the content is the same, and is replaced as a whole. */
+/** Concurrent uploads of a key are safe, because the content is identical and is replaced atomically. */
 async function beginUpload(calls: NimbusCalls, key: string): Promise<string> {
   try {
     return await calls.beginCreateBlob({ key, meta: openBlobMeta });

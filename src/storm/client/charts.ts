@@ -1,16 +1,10 @@
-/**
- * Lays out the curves of a topology as lines and texts. The page, SVG files and PNG files all show these.
- * This code is pure.
- */
+/** Lays out a topology's charts as lines and labels, for the web page and for SVG and PNG files. This code is pure. */
 import { formatShortNumber } from "./rates.ts";
 import type { UiCurves, UiResultCurve } from "./ui-responses.ts";
 
 export type ChartPoint = readonly [x: number, y: number];
 
-/**
- * Positions are pixels from the top left.
- * A colour is `#rrggbb`; without one the shape has the colour of text, or of the grid.
- */
+/** Positions are pixels from the top left. Colours are `#rrggbb`, and default to the text or grid colour. */
 export type ChartShape =
   | { readonly points: readonly ChartPoint[]; readonly colour?: string; readonly isDashed?: boolean }
   | { readonly text: string; readonly at: ChartPoint; readonly anchor: "start" | "middle" | "end" };
@@ -41,7 +35,7 @@ export const chartTexts = {
 
 type Mark = UiCurves["marks"][number];
 
-/** These colours show on white and on dark ground. */
+/** These colours are legible on both light and dark backgrounds. */
 const curveColours = ["#1f77d0", "#e07b00", "#1b9e5a", "#c0459e", "#00a0b0", "#9a7b2e", "#7f68e0", "#7d8a97"];
 const markColours: Readonly<Record<Mark["kind"], string>> = {
   "worker-ended": "#8a8a8a",
@@ -56,7 +50,7 @@ const bottom = chartSize.height - 26;
 const rows = 4;
 const columns = 4;
 const spanMsMin = 60_000;
-/** Times on the axis are multiples of one of these. */
+/** The possible intervals between ticks on the time axis. */
 const timeStepsMs = [15_000, 30_000, 60_000, 120_000, 300_000, 600_000, 900_000];
 
 export function buildCharts(curves: UiCurves): Chart[] {
@@ -78,7 +72,7 @@ export function buildCharts(curves: UiCurves): Chart[] {
   ];
 }
 
-/** Names the components, then the kinds of marks that occur. */
+/** Builds the legend: first the components, then the kinds of event marks in the chart. */
 export function buildLegend(
   { components, marks }: UiCurves,
   t: (key: keyof typeof chartTexts) => string,
@@ -104,7 +98,7 @@ interface Series {
   readonly colour: string;
 }
 
-/** The axis of values reaches at least to `topMin`. */
+/** The value axis extends at least to `topMin`. */
 function buildShapes({ timesMs, marks }: UiCurves, series: readonly Series[], topMin: number): ChartShape[] {
   const endMs = Math.max(timesMs.at(-1) ?? 0, marks.at(-1)?.atMs ?? 0);
   const startMs = Math.min(timesMs[0] ?? endMs, endMs - spanMsMin);
@@ -137,7 +131,7 @@ function buildShapes({ timesMs, marks }: UiCurves, series: readonly Series[], to
   return shapes;
 }
 
-/** Returns the lowest and the highest value of a curve. Zero always lies between them. */
+/** Returns the lowest and the highest value of a curve. The range always includes zero. */
 export function findValueRange({ series }: UiResultCurve): readonly [low: number, high: number] {
   const values = series.flatMap(({ points }) => points.map(({ value }) => value));
   return [values.reduce((a, b) => Math.min(a, b), 0), values.reduce((a, b) => Math.max(a, b), 0)];
@@ -185,7 +179,7 @@ function roundToTenths(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Returns the element of SVG for a shape: its name, its attributes, and its text. */
+/** Returns the SVG element for a shape: its name, its attributes, and its text. */
 export function toSvgElement(shape: ChartShape): readonly [string, Record<string, string | number>, string] {
   if ("text" in shape)
     return ["text", { x: shape.at[0], y: shape.at[1], "text-anchor": shape.anchor, fill: "currentColor" }, shape.text];

@@ -1,4 +1,4 @@
-/** Says in words what happens in a cluster. The page and the dashboard both show these sentences. This code is pure. */
+/** Formats cluster events as sentences for the web page and the dashboard. This code is pure. */
 
 import type { TextValues } from "../../platform/i18n/index.ts";
 import { parseTopologyName } from "../topology/topology-id.ts";
@@ -30,7 +30,7 @@ export const clusterEventTexts = {
   error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
 } as const;
 
-/** An unknown event is shown by its name. `formatAddress` gets no port for a supervisor. */
+/** An unknown event is shown by its name. For a supervisor, `formatAddress` is called without a port. */
 export function formatClusterEvent(
   clusterEvent: UiClusterEvent,
   t: (

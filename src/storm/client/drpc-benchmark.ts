@@ -7,11 +7,11 @@ export interface DRPCBenchmarkOptions {
   readonly servers: readonly DRPCServerAddress[];
   readonly functionName: string;
   readonly args: string;
-  /** At least 1. Each client has its own connection, and makes one call at a time. */
+  /** The number of concurrent clients, at least 1. Each client has its own connection, and makes one call at a time. */
   readonly clients: number;
   /** The number of measured calls of all clients together. */
   readonly calls: number;
-  /** No call begins after this time. May be infinite. */
+  /** The time limit after which no new call starts. May be Infinity. */
   readonly durationMs: number;
   /** The timeout of each call. */
   readonly timeoutMs: number;
@@ -27,7 +27,7 @@ export interface DRPCBenchmarkReport {
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly maxMs: number;
-  /** The number of failed calls by their message. */
+  /** The number of failed calls, keyed by error message. */
   readonly failed: Readonly<Record<string, number>>;
 }
 
@@ -50,7 +50,7 @@ export async function benchmarkDRPC(runtime: Runtime, options: DRPCBenchmarkOpti
     }
   };
   try {
-    // A client's first call makes its connection. If no server answers, the benchmark ends here with that call's error.
+    // A client connects on its first call. If no server responds, the benchmark fails here with that call's error.
     await execute(clients[0]!);
     await Promise.all(clients.map(execute));
     options.onConnected();

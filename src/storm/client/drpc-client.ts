@@ -1,8 +1,7 @@
 /**
- * Calls functions that topologies answer, like Storm's DRPCClient:
- * `new DRPCClient("drpc-host", 3772).execute("reach", "http://baidu.com")`. One connection carries any number of
- * calls at once. With several servers, the client picks one at random. When that server cannot be reached or ends,
- * the call goes to the next one. The function may then be computed twice, but only one result is returned.
+ * Calls DRPC functions, like Storm's DRPCClient. Concurrent calls share one connection. If there are several servers,
+ * the client picks one at random, and fails over to the next when that server is unreachable or exits. The function may
+ * then be computed twice, but only one result is returned.
  */
 
 import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
@@ -18,27 +17,25 @@ import {
   withFunction,
 } from "./drpc-errors.ts";
 
-/** How a DRPCClient waits. */
+/** The options of a DRPCClient. */
 export interface DRPCClientOptions {
-  /**
-   * How long a call may take with all its attempts. Default 610 s, so that the server's own limit of 600 s comes first.
-   */
+  /** The timeout of a call, including retries. Default: 610 s, so that the server's timeout of 600 s expires first. */
   readonly timeoutMs?: number;
   /** How long connecting may take. Default 5 s. */
   readonly connectTimeoutMs?: number;
-  /** Default: the real world. */
+  /** Provides the network and timers. Default: the real runtime. */
   readonly runtime?: Runtime;
 }
 
-/** How one call waits. Default: as its client. */
+/** The options of a single DRPC call. */
 export interface ExecuteOptions {
-  /** The milliseconds that the call may take with all its attempts. Default: the client's `timeoutMs`. */
+  /** The timeout of the call in milliseconds, including retries. Default: the client's `timeoutMs`. */
   readonly timeoutMs?: number;
-  /** Gives the call up: it rejects with SL-RPC-ABORTED. */
+  /** Aborts the call, which then rejects with SL-RPC-ABORTED. */
   readonly signal?: AbortSignal;
 }
 
-/** Where a DRPC server listens. Default port of Storm: 3772. */
+/** The address of a DRPC server. */
 export interface DRPCServerAddress {
   /** The server's host name or IP address. */
   readonly host: string;
@@ -53,7 +50,7 @@ const defaultConnectTimeoutMs = 5000;
 export const drpcPort = 3772;
 
 /**
- * Calls functions that topologies answer.
+ * Calls DRPC functions, which topologies compute.
  *
  * @example
  * await using client = new DRPCClient("localhost");
@@ -69,7 +66,7 @@ export class DRPCClient implements AsyncDisposable {
   #current: number;
   #isClosed = false;
 
-  /** `host`: one server or several. */
+  /** Creates a client. `host` is a host name or a list of servers. */
   constructor(
     host: string | readonly (string | DRPCServerAddress)[],
     port = drpcPort,
@@ -87,8 +84,8 @@ export class DRPCClient implements AsyncDisposable {
   }
 
   /**
-   * Returns the function's result. Rejects with a DRPCExecutionException (SL-STORM-DRPC-EXECUTION),
-   * with SL-DRPC-NO-SERVER when no server answers, and with SL-DRPC-DEADLINE or SL-RPC-ABORTED.
+   * Calls a DRPC function and returns its result. Rejects with a DRPCExecutionException (SL-STORM-DRPC-EXECUTION), with
+   * SL-DRPC-NO-SERVER when no server responds, and with SL-DRPC-DEADLINE or SL-RPC-ABORTED.
    */
   async execute(functionName: string, args = "", options: ExecuteOptions = {}): Promise<string> {
     requireKnownOptions("DRPCClient.execute", options, { timeoutMs: true, signal: true });
@@ -96,7 +93,7 @@ export class DRPCClient implements AsyncDisposable {
     const timeoutMs = options.timeoutMs ?? this.#timeoutMs;
     const endMs = clock.monotonicMs() + timeoutMs;
     const failures: ServerFailure[] = [];
-    // Tries each server once, and the first one twice, since its connection may have been broken for a while.
+    // Tries each server once, and the first one twice, because its connection may have been broken for a while.
     for (let attempt = 0; attempt <= this.#servers.length; attempt++) {
       const index = this.#current;
       const leftMs = Math.max(1, endMs - clock.monotonicMs());
@@ -120,7 +117,7 @@ export class DRPCClient implements AsyncDisposable {
     throw noDRPCServerError(functionName, failures);
   }
 
-  /** Open calls reject with SL-RPC-LOST. Idempotent. */
+  /** Closes the connections. Pending calls reject with SL-RPC-LOST. Idempotent. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const connections = [...this.#connections.values()];
@@ -133,7 +130,7 @@ export class DRPCClient implements AsyncDisposable {
     return this.close();
   }
 
-  /** Returns an open connection, and makes one if necessary. */
+  /** Returns an open connection, connecting first if necessary. */
   async #getConnection(index: number, leftMs: number): Promise<Connection> {
     const there = await this.#connections.get(index)?.catch(() => null);
     if (there?.isOpen === true) return there;
@@ -161,13 +158,13 @@ export class DRPCClient implements AsyncDisposable {
   }
 }
 
-/** Returns the servers in `drpc.servers` with `drpc.port`; empty: the configuration names none. */
+/** Returns the addresses from `drpc.servers` and `drpc.port`, or an empty list if no server is configured. */
 export function listDrpcServers(conf: StormConf): readonly DRPCServerAddress[] {
   const port = conf.getNumber("drpc.port");
   return conf.get("drpc.servers") === null ? [] : conf.getStrings("drpc.servers").map((host) => ({ host, port }));
 }
 
-/** True when another server may answer. */
+/** True if the error is specific to one server, so that another server is worth trying. */
 function isTheServers(error: unknown): boolean {
   if (isStormLabError(error, "SL-RPC-UNREACHABLE") || isStormLabError(error, "SL-RPC-LOST")) return true;
   return DRPCExecutionException.is(error) && error.value.type === "SERVER_SHUTDOWN";

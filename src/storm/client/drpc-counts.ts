@@ -1,4 +1,4 @@
-/** Reads how the calls of a function ended, from the DRPC server's page for Prometheus. */
+/** Reads a function's call counts by outcome from the DRPC server's Prometheus endpoint. */
 import type { Runtime } from "../../runtime/index.ts";
 import { exchangeHttp } from "./http-exchange.ts";
 
@@ -13,7 +13,7 @@ export interface DRPCCounts {
 
 const timeoutMs = 5000;
 
-/** `port`: `drpc.http.port`. Rejects with NetError when the server does not answer. */
+/** `port`: `drpc.http.port`. Rejects with NetError when the server does not respond. */
 export async function fetchDrpcCounts(
   runtime: Runtime,
   host: string,

@@ -1,4 +1,4 @@
-/** Says for each DRPC server why it did not answer. */
+/** Defines the errors of the DRPC client. */
 
 import {
   defineError,
@@ -65,7 +65,9 @@ export function noDRPCServersConfiguredError(): StormLabError {
   });
 }
 
-/** A server says only "Timed Out" or "Request failed", as Storm's does. So the reason names the function. */
+/**
+ * Adds the function's name to an error, because the server, like Storm's, only sends "Timed Out" or "Request failed".
+ */
 export function withFunction(functionName: string, error: unknown): unknown {
   if (!DRPCExecutionException.is(error)) return error;
   const reasons: Readonly<Record<string, Text>> = {

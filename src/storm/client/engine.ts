@@ -1,6 +1,4 @@
-/**
- * Finds out whether a cluster is Apache Storm's or storm-lab's, since a topology is submitted in another form to each.
- */
+/** Detects whether a cluster runs Apache Storm or storm-lab, because each needs topologies in a different format. */
 import {
   hostsWithoutJavaKey,
   nodeSystemsKey,
@@ -17,12 +15,12 @@ export async function detectEngine(calls: NimbusCalls): Promise<Engine> {
   return (await fetchJavaEngineInfo(calls)).engine;
 }
 
-/** Returns what the submit of a jar must know about a cluster. */
+/** Fetches the cluster information that is needed to submit a jar. */
 export async function fetchJavaEngineInfo(calls: NimbusCalls) {
   const conf = JSON.parse(await calls.getNimbusConf()) as Readonly<Record<string, string | null>>;
   return {
     engine: Object.hasOwn(conf, ownNimbusKey) ? "storm-lab" : "apache-storm",
-    /** Says which Java the nodes have, if none of them runs Java topologies. */
+    /** Lists the Java version of each node if no node can run Java topologies. */
     whyNoJava: conf[noJavaReasonKey] ?? null,
     hostsWithoutJava: [conf[hostsWithoutJavaKey] ?? []].flat(),
     oldestJava: Number(conf[oldestJavaKey]) || null,
@@ -31,12 +29,12 @@ export async function fetchJavaEngineInfo(calls: NimbusCalls) {
   } as const;
 }
 
-/** Returns the systems of the cluster's nodes, such as `linux-x64`. Apache Storm names none. */
+/** Returns the platforms of the cluster's nodes, such as `linux-x64`. Apache Storm does not report them. */
 export async function fetchNodeSystems(calls: NimbusCalls): Promise<readonly string[]> {
   return (JSON.parse(await calls.getNimbusConf()) as { readonly [nodeSystemsKey]?: string[] })[nodeSystemsKey] ?? [];
 }
 
-/** `conf`: the topology's, from its page at nimbus. All of Apache Storm's own workers are Java processes. */
+/** `conf` is the topology's configuration as nimbus reports it. All of Apache Storm's workers are Java processes. */
 export function hasJavaWorkers(conf: Readonly<Record<string, unknown>>): boolean {
   return conf[workerKindKey] !== "Node";
 }

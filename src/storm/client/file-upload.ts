@@ -1,14 +1,14 @@
-/** Uploads a file to nimbus's inbox, in pieces of Storm's size. Source: StormSubmitter.submitJarAs, 2.8. */
+/** Uploads a file to nimbus's inbox, using Storm's chunk size. Source: StormSubmitter.submitJarAs, 2.8. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
-/** The bytes sent so far, and all bytes. The first call comes before the first piece. */
+/** Reports the progress of an upload. It is first called before any data is sent. */
 export type UploadProgress = (sentBytes: number, totalBytes: number, location: string) => void;
 
 /** Storm's THRIFT_CHUNK_SIZE_BYTES. */
 export const chunkBytes = 307_200;
 
-/** Returns the location for `submitTopology`. Starts once more when the nimbus that had a part of the file is gone. */
+/** Returns the uploaded file's location for `submitTopology`. Restarts once if nimbus is lost during the upload. */
 export async function uploadFile(
   client: NimbusClient,
   bytes: Uint8Array,

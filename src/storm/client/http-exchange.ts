@@ -1,4 +1,4 @@
-/** Sends one HTTP request on its own connection over the Runtime's sockets, and passes on the answer piece by piece. */
+/** Sends one HTTP request on its own connection over the Runtime's sockets, and streams the response. */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { type HttpResponseHead, HttpResponseReader } from "../../platform/wire/http/index.ts";
 import { formatAddress, NetError, type Runtime } from "../../runtime/index.ts";
@@ -12,7 +12,7 @@ export interface HttpExchange {
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;
   readonly connectTimeoutMs: number;
-  /** The request is given up after this long without a byte. */
+  /** The request fails if no data is received for this long. */
   readonly silenceMs: number;
   readonly signal?: AbortSignal;
   readonly onHead: (head: HttpResponseHead) => void;
@@ -20,8 +20,8 @@ export interface HttpExchange {
 }
 
 /**
- * Resolves at the end of the answer, or when `signal` is aborted; the caller checks which it was. Rejects with NetError
- * when there is no connection, when it ends too early, or when it is silent. Errors of the callbacks reject it, too.
+ * Resolves when the response is complete or `signal` is aborted; the caller must check which. Rejects with NetError if
+ * the connection fails, closes early or times out, and with any error that a callback throws.
  */
 export async function exchangeHttp(runtime: Runtime, exchange: HttpExchange): Promise<void> {
   const { host, port, connectTimeoutMs, signal } = exchange;
@@ -69,7 +69,7 @@ export async function exchangeHttp(runtime: Runtime, exchange: HttpExchange): Pr
   }
 }
 
-/** The signal may have changed during an await, so TypeScript must not remember its value. */
+/** A function, so that TypeScript does not narrow `aborted`, which can change during an await. */
 function hasEnded(signal: AbortSignal | undefined): boolean {
   return signal?.aborted === true;
 }
@@ -87,7 +87,7 @@ function encodeRequest({ host, port, method, target, headers, body }: HttpExchan
   return typeof body === "object" ? Buffer.concat([Buffer.from(head), body]) : Buffer.from(head + (body ?? ""));
 }
 
-/** One timer serves many pieces: when it fires, it checks whether something has come meanwhile. */
+/** The timer is not reset for each chunk. Instead, it checks on expiry whether data has arrived in the meantime. */
 function createIdleTimer(
   { timers, clock }: Runtime,
   silenceMs: number,

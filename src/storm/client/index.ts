@@ -1,4 +1,4 @@
-/** Calls the ports of a cluster, storm-lab's or Apache Storm's, with types. */
+/** Exports typed clients for the daemons of a storm-lab or Apache Storm cluster. */
 export { type BlobDownload, downloadBlob } from "./blob-download.ts";
 export {
   discardBlobs,

@@ -4,7 +4,7 @@
  */
 import { getField, type JavaValue, listItems, listReachable, listStrings, parseJavaObject } from "./java-objects.ts";
 
-/** Storm's classes that wrap a bolt, and the field that holds it. */
+/** Maps each of Storm's wrapper classes to the field that holds the wrapped bolt. */
 const wrappedFields = new Map([
   ["org.apache.storm.coordination.CoordinatedBolt", "delegate"],
   ["org.apache.storm.coordination.BatchBoltExecutor", "boltSer"],
@@ -28,8 +28,8 @@ export function labelLinearBolt(bytes: Uint8Array): string | undefined {
 }
 
 /**
- * A source is named after its stream or its DRPC function. A bolt has the name that the user gave it, or else that of
- * its state, its classes, or its last field. The label is empty if the component is not Trident's.
+ * Labels a Trident source after its stream or DRPC function, and a bolt after its user-given name, state, classes or
+ * last field, in that order. Returns an empty string for other components.
  */
 export function labelTridentComponent(bytes: Uint8Array): string {
   const root = parseJavaObject(bytes);
@@ -50,7 +50,7 @@ export function labelTridentComponent(bytes: Uint8Array): string {
 
 /** Returns the operations that a bolt of Trident runs, in the order of the user's calls. */
 export function listTridentNodes(root: JavaValue): JavaValue[] {
-  // The streams are numbered `s1`, `s2` … as they are made.
+  // Trident numbers its streams `s1`, `s2` … in order of creation.
   const getNumber = (node: JavaValue) => Number(listStrings(getField(node, "streamId"))[0]?.slice(1));
   return listItems(getField(root, "bolt", "nodes")).toSorted((a, b) => getNumber(a) - getNumber(b));
 }

@@ -1,14 +1,14 @@
 /**
- * Reads Java's serialized objects as plain data, and runs nothing of them. Primitive fields are skipped.
- * Source: Java Object Serialization Specification, chapter 6. This code is pure.
+ * Reads Java's serialized objects as plain data, without executing any code. Primitive fields are skipped. Source: Java
+ * Object Serialization Specification, chapter 6. This code is pure.
  */
 
 export interface JavaObject {
   readonly className: string;
-  /** The names of its classes, and the types of their fields, such as `Ljava/sql/Connection;`. */
+  /** The names of the object's classes and the types of their fields, such as `Ljava/sql/Connection;`. */
   readonly types: readonly string[];
   readonly fields: Map<string, JavaValue>;
-  /** The elements of an array, or what `writeObject` has added: for a map, keys and values in turn. */
+  /** An array's elements, or the values that `writeObject` wrote. For a map, keys and values alternate. */
   readonly items: JavaValue[];
   /** The content of an array of primitives, such as a `byte[]`. */
   bytes?: Uint8Array;
@@ -20,7 +20,7 @@ interface ClassDescriptor {
   readonly name: string;
   flags: number;
   readonly fields: { readonly name: string; readonly type: string }[];
-  /** The topmost class comes first, and this one last. */
+  /** The inheritance chain, from the base class down to this class. */
   hierarchy: readonly ClassDescriptor[];
 }
 
@@ -37,7 +37,7 @@ const primitiveBytes: Readonly<Record<string, number>> = { B: 1, Z: 1, C: 2, S: 
 /** Bounds the time and the memory for a component that carries much data. */
 const stepsMax = 500_000;
 
-/** Returns null if the bytes cannot be read without their classes, or are too many. */
+/** Returns null if the object is too large, or cannot be parsed without its Java classes. */
 export function parseJavaObject(bytes: Uint8Array): JavaValue {
   try {
     return new ObjectReader(Buffer.from(bytes)).read();
@@ -47,7 +47,7 @@ export function parseJavaObject(bytes: Uint8Array): JavaValue {
   }
 }
 
-/** Returns all that can be reached from a value, the nearest first. */
+/** Returns all values that are reachable from `root`, in breadth-first order. */
 export function listReachable(root: JavaValue): { readonly objects: JavaObject[]; readonly strings: string[] } {
   const seen = new Set([root]);
   const objects: JavaObject[] = [];
@@ -120,7 +120,7 @@ class ObjectReader {
 
   #readDescriptor(): ClassDescriptor {
     const own = this.#register<ClassDescriptor>({ name: this.#readText(2), flags: 0, fields: [], hierarchy: [] });
-    // The serialVersionUID.
+    // Skip the serialVersionUID.
     this.#take(8);
     own.flags = this.#readNumber(1);
     for (let left = this.#readNumber(2); left > 0; left--) {
@@ -142,7 +142,7 @@ class ObjectReader {
     if (tag === tags.array) this.#readElements(object);
     if (tag !== tags.object) return object;
     for (const { name: owner, fields, flags } of hierarchy) {
-      // A class of Thrift writes its own bytes instead of its fields.
+      // Thrift classes use custom serialization instead of writing their fields.
       const isThrift = flags & hasItems && owner.startsWith("org.apache.storm.generated.");
       for (const { name, type } of isThrift ? [] : fields) {
         const size = primitiveBytes[type];

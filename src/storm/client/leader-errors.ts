@@ -1,4 +1,4 @@
-/** Explains why no leader was found, for the person who has to repair it. */
+/** Builds the error that explains why no leader nimbus was found. */
 import { defineError, exitCodes, getErrorMessage, isStormLabError, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
@@ -6,13 +6,13 @@ export interface SeedFailure {
   /** The seed as `host:port`. */
   readonly seed: string;
   /**
-   * The leader that this seed names, if it answered: `host:port` as it is registered, and as it is reached from here.
+   * The leader that this seed reported, if any: its registered `host:port`, and the address this client uses for it.
    */
   readonly leader: { readonly name: string; readonly address: string } | null;
   readonly error: unknown;
 }
 
-/** Storm throws NimbusLeaderNotFoundException here. */
+/** The equivalent of Storm's NimbusLeaderNotFoundException. */
 export const leaderNotFoundError = defineError({
   code: "SL-NIMBUS-LEADER-NOT-FOUND",
   meaning: {
@@ -55,7 +55,7 @@ export const leaderNotFoundError = defineError({
   },
 });
 
-/** Returns `host:port` of a seed that is away while others still name it as the leader. */
+/** Returns `host:port` of an unreachable seed that other seeds still report as the leader. */
 function findLostLeader(failures: readonly SeedFailure[]): string | null {
   const reportedLeaders = new Set(failures.map(({ leader }) => leader?.address));
   return failures.find(({ seed, leader }) => leader === null && reportedLeaders.has(seed))?.seed ?? null;
@@ -104,7 +104,7 @@ function describeFailure({ seed, leader, error }: SeedFailure): Text {
   return { en: `${seed} does not know who leads (${detail})`, zh: `${seed} 不知道谁是 leader（${detail}）` };
 }
 
-/** Returns the system's own error code where there is one. */
+/** Returns the operating system's error code, if there is one. */
 function describeError(error: unknown): string {
   const cause = error instanceof Error ? error.cause : undefined;
   return typeof cause === "object" && cause !== null && "code" in cause ? String(cause.code) : getErrorMessage(error);

@@ -1,6 +1,6 @@
 /**
- * Finds the leading nimbus: any seed names it, and calls go to the host and port that the leader has registered.
- * Source: Storm's NimbusClient.Builder, 2.8.
+ * Finds the leader nimbus by asking the seeds for the host and port that the leader has registered. Source: Storm's
+ * NimbusClient.Builder, 2.8.
  */
 
 import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
@@ -26,7 +26,7 @@ export interface LeaderSearch {
   readonly retry: RetryRule;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
-  /** Called before each wait, with the failure so far. */
+  /** Called with the latest error before each retry delay. */
   readonly onRetry: (error: Error, delayMs: number) => void;
 }
 
@@ -72,7 +72,7 @@ async function querySeed(search: LeaderSearch, { host, port }: NimbusAddress): P
     search.signal.throwIfAborted();
     if (isStormLabError(error, "SL-NOT-ALLOWED")) throw error;
     const cause = error instanceof Error ? error.cause : null;
-    // This error concerns all seeds, and its hint says what to do.
+    // Rethrow a non-retriable error, because it would affect every seed and has its own hint.
     if (isStormLabError(cause) && !cause.retriable) throw cause;
     return { seed, leader, error };
   }

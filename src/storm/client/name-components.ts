@@ -1,10 +1,10 @@
-/** Finds the readable names of components in what nimbus answers: ours or Apache Storm's, for TypeScript or Java. */
+/** Derives readable component names from a Thrift topology. Supports both engines, and both TypeScript and Java. */
 import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import { ComponentNames, readComponentLabel } from "../topology/index.ts";
 import { labelLinearBolt, labelTridentComponent } from "./java-labels.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
-/** Takes the answer of `getTopology` or `getUserTopology`. An id that the user has chosen stays the name. Pure. */
+/** Takes the result of `getTopology` or `getUserTopology`. An id that the user chose is used as the name. Pure. */
 export function nameComponents({ spouts, bolts }: Pick<StormTopology, "spouts" | "bolts">): ComponentNames {
   const labelJava = (id: string, bytes: Uint8Array | undefined) => {
     if (bytes === undefined) return undefined;
@@ -20,7 +20,7 @@ export function nameComponents({ spouts, bolts }: Pick<StormTopology, "spouts" |
   );
 }
 
-/** `id` is the topology's. Rejects with NotAliveException. */
+/** `id` is the topology id. Rejects with NotAliveException. */
 export async function fetchComponentNames(
   calls: Pick<NimbusCalls, "getUserTopology">,
   id: string,
@@ -30,7 +30,7 @@ export async function fetchComponentNames(
 
 const topologiesMax = 1000;
 
-/** Asks nimbus once for each topology, since the names never change while its id stays. */
+/** Caches component names by topology id, because they never change for a given id. */
 export class ComponentNameCache {
   readonly #calls: Pick<NimbusCalls, "getUserTopology">;
   readonly #entries = new Map<string, { readonly request: Promise<ComponentNames>; names?: ComponentNames }>();
@@ -39,7 +39,7 @@ export class ComponentNameCache {
     this.#calls = calls;
   }
 
-  /** Never rejects: if nimbus does not answer, the ids serve as names, and the next call asks again. */
+  /** Never rejects: if nimbus does not respond, the ids serve as names, and the next call asks again. */
   async fetch(id: string): Promise<ComponentNames> {
     if (this.#entries.size > topologiesMax) this.#entries.clear();
     const entry = this.#entries.get(id) ?? { request: fetchComponentNames(this.#calls, id) };
@@ -52,7 +52,7 @@ export class ComponentNameCache {
     return entry.names ?? new ComponentNames();
   }
 
-  /** Returns what `fetch` has found so far, without waiting. */
+  /** Returns the names that `fetch` has cached so far, without waiting. */
   get(id: string): ComponentNames {
     return this.#entries.get(id)?.names ?? new ComponentNames();
   }

@@ -1,6 +1,6 @@
 /**
- * Calls the leading nimbus. The client looks for the leader at the first call, and again when it no longer leads
- * or answers. It repeats a call only when that cannot do anything twice.
+ * The client for the leader nimbus. It looks up the leader on the first call, and again when that nimbus loses
+ * leadership or stops responding. A call is retried only if it cannot take effect twice.
  */
 
 import type { CallOptions, Calls } from "../../network/rpc/index.ts";
@@ -15,13 +15,15 @@ export type NimbusCalls = Calls<typeof Nimbus.methods>;
 
 export interface NimbusClientOptions {
   readonly runtime: Runtime;
-  /** `nimbus.seeds`, `nimbus.thrift.port`, `storm.nimbus.retry.*`, `storm.thrift.socket.timeout.ms`. */
+  /**
+   * The client reads `nimbus.seeds`, `nimbus.thrift.port`, `storm.nimbus.retry.*` and `storm.thrift.socket.timeout.ms`.
+   */
   readonly conf: StormConf;
-  /** Aborting it closes the client. */
+  /** Closes the client when aborted. */
   readonly signal?: AbortSignal;
-  /** How many more attempts to find a leader follow the first. Default: `storm.nimbus.retry.times`. */
+  /** The maximum number of retries when looking for the leader. Default: `storm.nimbus.retry.times`. */
   readonly retryTimes?: number;
-  /** Called before each further attempt, with the failure so far. Default: none. */
+  /** Called with the latest error before each retry. */
   readonly onRetry?: (error: Error, delayMs: number) => void;
 }
 
@@ -30,13 +32,13 @@ export interface LeaderAddress {
   readonly port: number;
 }
 
-/** How often one call follows a leader that has changed. */
+/** The maximum number of leader changes that one call follows. */
 const followsMax = 3;
 
 export class NimbusClient implements AsyncDisposable {
   /**
-   * Use it like `client.calls.killTopologyWithOpts({ name, options })`.
-   * Every call may also reject with SL-NIMBUS-LEADER-NOT-FOUND.
+   * The Thrift methods of nimbus, such as `client.calls.killTopologyWithOpts({ name, options })`. Every call may also
+   * reject with SL-NIMBUS-LEADER-NOT-FOUND.
    */
   readonly calls: NimbusCalls;
   readonly #options: NimbusClientOptions;
@@ -51,32 +53,31 @@ export class NimbusClient implements AsyncDisposable {
     this.calls = createCalls((name, args, how) => this.#call(name, args, how));
   }
 
-  /** Returns the nimbus that calls go to. Rejects with SL-NIMBUS-LEADER-NOT-FOUND. */
+  /** Returns the address of the current leader. Rejects with SL-NIMBUS-LEADER-NOT-FOUND. */
   async getLeader(): Promise<LeaderAddress> {
     const { host, port } = await this.#ensureLeader();
     return { host, port };
   }
 
-  /** Returns the calls of one connection. Use it for sessions such as uploads, which only one nimbus knows. */
+  /** Returns methods bound to one connection. Use them for sessions such as uploads, which exist on only one nimbus. */
   async getPinnedCalls(): Promise<NimbusCalls> {
     const { connection } = await this.#ensureLeader();
     return createCalls((name, args, how) => connection.calls[name](args, how as never));
   }
 
-  /** The configuration that the client was made with. */
   get conf(): StormConf {
     return this.#options.conf;
   }
 
   /**
-   * The next call looks for the leader again. Use it when this one may be cut off and not know that it no longer leads.
-   * Open calls reject.
+   * Makes the next call look up the leader again, and rejects pending calls. Use it when the current nimbus may be
+   * partitioned and unaware that it has lost leadership.
    */
   async resetLeader(): Promise<void> {
     await this.#drop();
   }
 
-  /** Open calls reject. Idempotent. */
+  /** Pending calls reject. Idempotent. */
   async close(): Promise<void> {
     this.#options.signal?.removeEventListener("abort", this.#abort);
     this.#ended.abort(new Error("the client was closed"));
@@ -149,9 +150,7 @@ function createCalls(
   return Object.fromEntries(names.map((name) => [name, createCall(name)])) as unknown as NimbusCalls;
 }
 
-/**
- * A question may always be repeated. A change may be repeated only when the nimbus did not lead, and so did nothing.
- */
+/** A read can always be retried. A write can be retried only if nimbus rejected it for not being the leader. */
 async function mayRepeat(
   name: keyof NimbusCalls,
   error: unknown,

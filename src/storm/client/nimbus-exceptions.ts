@@ -1,6 +1,6 @@
 /**
- * Gives an exception of nimbus a sentence in each language, from its type and the arguments of the call.
- * The wire carries only Storm's English text, which stays in `error.value.msg`. Pure.
+ * Localizes a nimbus exception, based on its type and the call's arguments. Nimbus sends only Storm's English text,
+ * which remains in `error.value.msg`. Pure.
  */
 import {
   AlreadyAliveException,
@@ -12,14 +12,14 @@ import {
   NotAliveException,
 } from "../../platform/wire/thrift/index.ts";
 
-/** The arguments with which the methods of nimbus name a topology or a blob. */
+/** The arguments of nimbus methods that identify a topology or a blob. */
 export interface NamingArguments {
   readonly name?: string;
   readonly id?: string;
   readonly key?: string;
 }
 
-/** Returns any other error as it is. */
+/** Errors other than nimbus exceptions are returned unchanged. */
 export function translateException(error: unknown, method: string, args: NamingArguments = {}): unknown {
   const { key } = args;
   if (key !== undefined && KeyNotFoundException.is(error))
@@ -30,13 +30,13 @@ export function translateException(error: unknown, method: string, args: NamingA
     return KeyAlreadyExistsException.error(error.value, {
       what: { en: `the blob "${key}" exists already`, zh: `blob "${key}" 已经存在` },
     });
-  // The id in this call is a supervisor's.
+  // In this method, `id` is a supervisor id.
   const topology = method === "getSupervisorPageInfo" ? undefined : (args.name ?? args.id);
   if (topology !== undefined && NotAliveException.is(error))
     return NotAliveException.error(error.value, {
       what: { en: error.message, zh: `topology "${topology}" 没有在运行` },
     });
-  // The text of these exceptions says more than their type, so the Chinese sentence quotes it.
+  // These exceptions carry details in their English text, so the Chinese message quotes that text.
   const sentences = [
     [AlreadyAliveException, `已经有一个名叫 "${topology}" 的 topology`],
     [InvalidTopologyException, `nimbus 不接受 topology "${topology}" 的这些设置`],

@@ -1,9 +1,9 @@
-/** Finds the topology that a command without a name means. */
+/** Selects the default topology for a command that was given no topology name. */
 import { defineError, escapeControls, exitCodes, suggestCommand } from "../../platform/base/index.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
 /**
- * Returns the name of the only topology. One that is killed counts only if there is no other. Throws SL-TOPOLOGY-WHICH.
+ * Returns the name of the only topology. Killed topologies count only if there is no other. Throws SL-TOPOLOGY-WHICH.
  */
 export async function requireOnlyTopology(calls: NimbusCalls): Promise<string> {
   const { topologies } = await calls.getClusterInfo();

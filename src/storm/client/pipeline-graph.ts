@@ -1,4 +1,6 @@
-/** Turns Storm's graph of a topology into the user's, for the page and the dashboard. This code is pure. */
+/**
+ * Reduces Storm's graph of a topology to the user's components, for the web page and the dashboard. This code is pure.
+ */
 import type { Language } from "../../platform/i18n/index.ts";
 import { isBatchCoordinatorId, isSystemId } from "../topology/topology-id.ts";
 import { formatShortNumber, getEdgeKey, type Rates } from "./rates.ts";
@@ -10,23 +12,23 @@ const texts = {
   combined: { en: "combined", zh: "已预聚合" },
 } as const;
 
-/** True for the components and streams by which Trident and DRPC coordinate their batches, in both languages. */
+/** True for the components and streams that Trident and DRPC use to coordinate batches, in TypeScript or Java. */
 export function isCoordinationId(id: string): boolean {
   return /^\$(mastercoord|spoutcoord|batch|commit|success|coord|chunks)(-|$)|CoordinatedBolt\/coord-stream$/.test(id);
 }
 
 /**
- * True for the components and streams that tables and charts leave out by default.
- * Trident's batch coordinator stays, since only it counts the batches that complete or fail.
+ * True for the components and streams that tables and charts leave out by default. Trident's batch coordinator stays,
+ * because only it counts the batches that complete or fail.
  */
 export function isHiddenId(id: string): boolean {
   return isSystemId(id) || (isCoordinationId(id) && !isBatchCoordinatorId(id));
 }
 
-/** Leaves out the system's components and streams. Trident runs a source in a bolt, which becomes a spout here. */
+/** Omits the system's components and streams. Trident runs a source in a bolt, which becomes a spout here. */
 export function toUserGraph(graph: UiGraph): UiGraph {
   const isOwn = (id: string) => !isSystemId(id) && !isCoordinationId(id);
-  // LinearDRPCTopologyBuilder announces each request to its last bolt, so that this answers even without a tuple.
+  // LinearDRPCTopologyBuilder announces each request to its last bolt, so that the bolt responds even without input.
   const isData = (from: string, stream: string) =>
     isOwn(from) && isOwn(stream) && !(from === "prepare-request" && stream === "id");
   const nodes = Object.entries(graph)
@@ -39,7 +41,7 @@ export function toUserGraph(graph: UiGraph): UiGraph {
   return Object.fromEntries(nodes);
 }
 
-/** Returns the rates that are known, by `getEdgeKey`. Where `pipeline` counts records, they replace the tuples. */
+/** Returns the known rates, keyed by `getEdgeKey`. Record counts from `pipeline` take precedence over tuple counts. */
 export function computeEdgeRates(
   rates: Rates,
   {

@@ -1,7 +1,6 @@
 /**
- * Computes tuples a second from counts that grow with each heartbeat: the growth over the last steps,
- * divided by their time. A step is seen up to one request late, so a single step would make a steady rate jump.
- * The class remembers these steps, and the rest is pure.
+ * Computes tuples per second from counters that increase in steps, one per heartbeat. The rate is averaged over several
+ * steps, because polling sees each step up to one interval late, which would make a steady rate fluctuate.
  */
 
 interface Step {
@@ -12,7 +11,7 @@ interface Step {
 interface Sample extends Step {
   /** True for the first value, which was seen at some time between two steps. */
   readonly isFirst?: boolean;
-  /** Null means that no whole step has been seen yet. */
+  /** Null if no whole step has been seen yet. */
   readonly rate: number | null;
   /** The earlier steps, oldest first. */
   readonly earlier: readonly Step[];
@@ -20,17 +19,17 @@ interface Sample extends Step {
 
 /** If a count has not grown for this time, its rate is 0. */
 const stillMs = 10_000;
-/** Growth within this time belongs to one step. */
+/** Increases within this time of each other count as one step. */
 const stepMs = 500;
-/** Storm's `task.heartbeat.frequency.secs`. A shorter first interval may be only a part of its step. */
+/** Storm's `task.heartbeat.frequency.secs`. A first interval shorter than this may not cover a whole heartbeat. */
 const heartbeatMs = 3000;
-/** A rate is the mean of the steps within this time. */
+/** The rate is averaged over the steps within this window. */
 const windowMs = 7500;
 
 export class Rates {
   readonly #seen = new Map<string, Sample>();
 
-  /** Takes the count's current value, and returns its rate. Returns null until a whole step has been seen. */
+  /** Records a counter's current value, and returns its rate. Returns null until a whole step has been seen. */
   add(key: string, value: number, nowMs: number): number | null {
     const before = this.#seen.get(key);
     if (before === undefined || value < before.value) {
@@ -53,7 +52,7 @@ export class Rates {
   }
 }
 
-/** Names a stream between two components. */
+/** Returns the key that identifies a stream between two components. */
 export function getEdgeKey(from: string, stream: string, to: string): string {
   return JSON.stringify([from, stream, to]);
 }

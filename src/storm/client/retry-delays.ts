@@ -1,7 +1,6 @@
 /**
- * Computes the wait before an attempt is repeated, like Storm's StormBoundedExponentialBackoffRetry.
- * It is the interval plus a power of two milliseconds, plus a random part of the same size.
- * From half the ceiling on, it grows in equal steps.
+ * Computes retry delays like Storm's StormBoundedExponentialBackoffRetry: the interval, plus a power of two
+ * milliseconds, plus random jitter up to that power. Above half the ceiling, the delay grows linearly.
  */
 import type { Random } from "../../runtime/index.ts";
 
@@ -12,7 +11,7 @@ export interface RetryRule {
   readonly ceilingMs: number;
 }
 
-/** `retry`: the number of the attempt, from 0. */
+/** `retry` is the zero-based number of the retry. */
 export function retryDelayMs({ times, intervalMs, ceilingMs }: RetryRule, retry: number, random: Random): number {
   const threshold = Math.max(1, Math.ceil(Math.log2(Math.max(1, (ceilingMs - intervalMs) / 2))) - 1);
   if (retry < threshold) {

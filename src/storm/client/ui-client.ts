@@ -1,6 +1,6 @@
 /**
- * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away.
- * Use it like `await ui.get("cluster/summary")`.
+ * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that reconnect automatically. Use it like
+ * `await ui.get("cluster/summary")`.
  */
 
 import {
@@ -35,13 +35,13 @@ export interface UiClientOptions {
   readonly url: string;
   /** `storm-lab.ui.token`. A daemon that listens beyond this machine requires it for every change. */
   readonly token?: string | null;
-  /** How long an answer may take. Default 10 s, since the daemon calls nimbus for it. */
+  /** The response timeout. Default: 10 s, because the daemon has to call nimbus. */
   readonly timeoutMs?: number;
 }
 
 export interface UiRequestOptions {
   readonly query?: Readonly<Record<string, string>>;
-  /** Gives the request up: it rejects with SL-UI-ABORTED. */
+  /** Aborts the request, which then rejects with SL-UI-ABORTED. */
   readonly signal?: AbortSignal;
 }
 
@@ -52,11 +52,11 @@ export interface UiLogText {
   readonly size: number;
 }
 
-/** Answers are read into memory; every real one is smaller than this. */
+/** Limits the size of a response, which is buffered in memory. Real responses are smaller. */
 const responseBytesMax = 32 * 1024 * 1024;
 const usualTimeoutMs = 10_000;
 const connectTimeoutMs = 3000;
-/** The daemon sends something every 15 s, so a longer silence means that it is away. */
+/** The daemon sends data at least every 15 s, so a longer silence means that the connection is lost. */
 const streamSilenceMs = 40_000;
 const apiRoot = "/api/v1/";
 
@@ -80,8 +80,8 @@ export class UiClient {
   }
 
   /**
-   * Returns the daemon's answer for a path under `/api/v1/`. Rejects with SL-UI-AWAY when no answer comes,
-   * and with SL-UI-REFUSED when the daemon refuses, for instance because nimbus does not lead.
+   * Fetches a path under `/api/v1/`. Rejects with SL-UI-AWAY if the daemon does not respond, and with SL-UI-REFUSED if
+   * it returns an error, for example because there is no leader nimbus.
    */
   async get<P extends keyof UiResponses>(path: P, options?: UiRequestOptions): Promise<UiResponses[P]> {
     return (await this.getPath(path, options)) as UiResponses[P];
@@ -95,7 +95,7 @@ export class UiClient {
     return this.getPath(buildUiPath("storm-lab", "topology", id, "streams"), options) as Promise<UiTopologyMetrics>;
   }
 
-  /** Takes an id or a name. Returns null if no such topology has run within the last hour. */
+  /** Fetches a topology's chart data by id or name. Returns null if no such topology has run within the last hour. */
   async getCurves(topology: string): Promise<UiCurves | null> {
     return (
       (await this.getPath(buildUiPath("storm-lab", "topology", topology, "curves"))) as { curves: UiCurves | null }
@@ -128,7 +128,7 @@ export class UiClient {
     return JSON.parse((await this.#exchange("GET", buildTarget(path, query), { signal })).text);
   }
 
-  /** Changes something: `ui.act("topology/ID/kill/0")`. Rejects like `get`. */
+  /** Sends a POST request, such as `ui.post("topology/ID/kill/0")`. Rejects like `get`. */
   async post(path: string, body?: unknown, { signal }: UiRequestOptions = {}): Promise<unknown> {
     const sent = body === undefined ? {} : { body: JSON.stringify(body) };
     return JSON.parse((await this.#exchange("POST", buildTarget(path, {}), { ...sent, signal })).text);
@@ -145,8 +145,8 @@ export class UiClient {
   }
 
   /**
-   * Follows the server-sent events of a path: `events` or `storm-lab/znode-changes`.
-   * After each break it connects again and continues after the last id, until it is stopped.
+   * Subscribes to the server-sent events of `events` or `storm-lab/znode-changes`. After a disconnect, the stream
+   * reconnects and resumes after the last event id, until it is stopped.
    */
   subscribe(path: string, listener: UiStreamListener, query: Readonly<Record<string, string>> = {}): UiEventStream {
     const { signal, ...exchange } = this.#request("GET", buildTarget(path, query), {});

@@ -1,6 +1,6 @@
 /**
- * A stream of server-sent events that resumes by itself. After the daemon was away, it connects again and asks for
- * everything after the last event. Source: HTML standard, "Server-sent events".
+ * A stream of server-sent events that reconnects automatically and resumes after the last event it received. Source:
+ * HTML standard, "Server-sent events".
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { EventParser } from "../../platform/wire/http/index.ts";
@@ -8,24 +8,24 @@ import { NetError, pause, type Runtime } from "../../runtime/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
 
 export interface UiStreamListener {
-  /** `data`: parsed JSON. */
+  /** Called for each event, with its data parsed as JSON. */
   onEvent(name: string, data: unknown): void;
-  /** The daemon answers: called at the beginning and after each absence. */
+  /** Called on the first connection and after each reconnect. */
   onConnected?(): void;
-  /** The daemon does not answer, and is tried again after `retryMs`. */
+  /** Called when the daemon is unreachable. The stream retries after `retryMs`. */
   onDisconnected?(reason: string, retryMs: number): void;
 }
 
 export interface UiEventStream extends AsyncDisposable {
-  /** Idempotent. The listener is not called after it has resolved. */
+  /** Stops the stream. The listener is not called once the promise has resolved. Idempotent. */
   stop(): Promise<void>;
 }
 
-/** Used until the daemon sends its own value. */
+/** The retry delay until the daemon sends its own value. */
 const firstRetryMs = 1000;
-/** The waits for an absent daemon grow up to this. */
+/** The maximum delay between attempts to reconnect. */
 const retryMsMax = 5000;
-/** The picture of any classroom's cluster is smaller. */
+/** Large enough for the snapshot of any classroom cluster. */
 const eventLengthMax = 32 * 1024 * 1024;
 
 export function subscribeToUiEvents(

@@ -1,7 +1,4 @@
-/**
- * The answers of the ui daemon, as its clients read them.
- * The types come from the shapes by which the daemon describes itself.
- */
+/** The types of the ui daemon's responses, derived from its schemas. */
 import type {
   clusterSummaryShape,
   componentPageShape,
@@ -25,7 +22,7 @@ import type {
   znodeShape,
 } from "./ui-api/index.ts";
 
-/** The answers by path under `/api/v1/`. */
+/** The response type of each path under `/api/v1/`. */
 export interface UiResponses {
   readonly "cluster/summary": UiClusterSummary;
   readonly "nimbus/summary": ShapeType<typeof nimbusSummaryShape>;
@@ -56,13 +53,13 @@ export type UiPipeline = ShapeType<typeof pipelineShape>;
 export type UiSpoutNumbers = UiTopology["spouts"][number];
 export type UiBoltNumbers = UiTopology["bolts"][number];
 export type UiTopologyMetrics = ShapeType<typeof topologyMetricsShape>;
-/** The last hour of a topology. */
+/** A topology's metrics over the last hour. */
 export type UiCurves = NonNullable<ShapeType<typeof curvesShape>["curves"]>;
-/** What the tasks of a topology publish and print. */
+/** The published values and the printed output of a topology's tasks. */
 export type UiResults = ShapeType<typeof resultsShape>;
 export type UiResultTable = UiResults["tables"][number];
 export type UiResultCurve = NonNullable<UiResultTable["curve"]>;
-/** The graph by component. */
+/** A topology's graph, keyed by component. */
 export type UiGraph = ShapeType<typeof visualizationShape>;
 
 type ComponentPage = ShapeType<typeof componentPageShape>;
@@ -72,16 +69,13 @@ type Window = Omit<UiExecutor, "id" | "host" | "port" | "completeLatency"> & {
   readonly windowPretty: string;
   readonly completeLatency?: number;
 };
-/** The windows of spouts and bolts are read alike. */
+/** A component's page, with a common type for the statistics windows of spouts and bolts. */
 export interface UiComponent extends Omit<ComponentPage, "spoutSummary" | "boltStats"> {
   readonly spoutSummary?: readonly Window[] | undefined;
   readonly boltStats?: readonly Window[] | undefined;
 }
 
-/**
- * A delivered tuple. Times are milliseconds since 1970, with fractions.
- * Null means that it has not happened yet, or was not reported.
- */
+/** A delivered tuple. Times are fractional epoch milliseconds, and are null for steps that have not been reported. */
 export type UiTreeTuple = UiTupleTree["tuples"][number];
 export type UiTupleTree = ShapeType<typeof treesShape>["trees"][number];
 

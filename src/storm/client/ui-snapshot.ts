@@ -1,6 +1,6 @@
 /**
- * The state of the cluster as the ui daemon's event stream sends it: first a picture, then each change.
- * This code is pure.
+ * The state of the cluster as the ui daemon's event stream sends it: first a snapshot, then each change. This code is
+ * pure.
  */
 import type { UiAddress, UiClusterEvent } from "./ui-responses.ts";
 
@@ -32,7 +32,7 @@ export interface UiSnapshot {
 
 export const emptyUiSnapshot: UiSnapshot = { leader: null, nimbuses: [], supervisors: [], topologies: [] };
 
-/** Returns the picture after a change. */
+/** Returns the snapshot with the event applied. */
 export function applyClusterEvent(snapshot: UiSnapshot, clusterEvent: UiClusterEvent): UiSnapshot {
   const { event, id = "", host = "", port = 0 } = clusterEvent;
   const address: UiAddress = { host, port };

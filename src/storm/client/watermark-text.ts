@@ -1,9 +1,9 @@
-/** Says in one line why a window has not come yet. Dates are in the reader's time zone. This code is pure. */
+/** Explains in one line why a window has not closed yet. Dates are in the local time zone. This code is pure. */
 import type { Text } from "../../platform/i18n/index.ts";
 import { type WatermarkStatus, windowEndsMax } from "../topology/watermark-status.ts";
 import { formatClockTime } from "./charts.ts";
 
-/** Such as `2026-03-02 08:01:10`. A number that is no date stays a number. */
+/** Formats a time like `2026-03-02 08:01:10`. A number that is not a date is printed as a number. */
 export function formatDateTime(atMs: number): string {
   const date = new Date(atMs);
   if (Number.isNaN(date.getTime())) return String(atMs);
@@ -11,7 +11,7 @@ export function formatDateTime(atMs: number): string {
   return `${day.join("-")} ${formatClockTime(atMs)}`;
 }
 
-/** The text may hold control characters of the user's. */
+/** The result may contain control characters from user input. */
 export function describeWatermark(name: string, status: WatermarkStatus): Text {
   const { atMs, heldBy, late = null } = status;
   const date = atMs === null ? "" : formatDateTime(atMs);

@@ -1,6 +1,6 @@
 /**
- * Compares the clocks of a cluster. ZooKeeper's leader dates every znode by its own clock, and each supervisor writes
- * its own time into its node. The difference shows how wrong the supervisor's clock is, however long the message took.
+ * Measures clock skew. ZooKeeper's leader timestamps every znode, and each supervisor writes its own time into its
+ * znode. The difference is the supervisor's skew, no matter when the znode is read.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
@@ -11,11 +11,11 @@ import { decodeValue } from "./values.ts";
 export interface SupervisorClock {
   readonly id: string;
   readonly host: string;
-  /** How far the clock is ahead of that of ZooKeeper's leader; negative: it is behind. */
+  /** How far the clock is ahead of the ZooKeeper leader's clock. Negative if it is behind. */
   readonly aheadMs: number;
 }
 
-/** Returns one for each supervisor in ZooKeeper. Unreadable nodes are left out. */
+/** Returns the clock skew of each supervisor in ZooKeeper. Unreadable nodes are skipped. */
 export async function readSupervisorClocks(client: ZooKeeperClient, root: string): Promise<SupervisorClock[]> {
   return (await readSupervisorNodes(client, root)).map(({ id, info, modifiedMs }) => ({
     id,
@@ -24,7 +24,7 @@ export async function readSupervisorClocks(client: ZooKeeperClient, root: string
   }));
 }
 
-/** Returns what each supervisor has written, and when. Unreadable nodes are left out. */
+/** Returns the data and modification time of each supervisor's znode. Unreadable nodes are skipped. */
 export async function readSupervisorNodes(client: ZooKeeperClient, root: string) {
   const paths = new Paths(root);
   const ids = (await client.getChildren(paths.base("supervisors")))?.children ?? [];

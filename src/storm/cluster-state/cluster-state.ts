@@ -1,6 +1,6 @@
 /**
- * The state of the cluster that all daemons share through ZooKeeper. Everybody may read it. Supervisors and workers
- * write what only they know. Only the leading nimbus writes everything else, through `createLeaderWrites`.
+ * The cluster state that all daemons share through ZooKeeper. Anyone may read it. Supervisors and workers write their
+ * own status. Everything else is written only by the leader nimbus, through `createLeaderWrites`.
  */
 
 import {
@@ -47,11 +47,10 @@ export interface ClusterStateOptions {
   readonly connectionTimeoutMs: number;
   /** See `ZooKeeperClientOptions`. Default: false. */
   readonly skipsSlowServers?: boolean;
-  /** The owner of new nodes: others may read them, but not write. An empty list means that everybody may write. */
+  /** The credentials that own new nodes, which are read-only for others. If the list is empty, anyone may write. */
   readonly auth?: readonly AuthInfo[];
   /**
-   * True means that an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before.
-   * Default: it is left out.
+   * If true, an unreadable node throws SL-STATE-VALUE, so that callers can keep their previous value. Default: skip it.
    */
   readonly isStrict?: boolean;
 }
@@ -71,17 +70,17 @@ export interface BlobHolder {
 
 /** How many errors of a component are kept, as in Storm. */
 const errorsKept = 10;
-/** How often a permanent node is checked, besides the times at which its value changes. */
+/** How often a node that this process maintains is checked, in addition to each change of its value. */
 const keptEveryMs = 10_000;
 
-/** Connects at once. It never fails without servers; its calls do, after `connectionTimeoutMs`. */
+/** Starts connecting immediately. If no server is reachable, later calls fail after `connectionTimeoutMs`. */
 export function openClusterState(runtime: Runtime, options: ClusterStateOptions): ClusterState {
   return new ClusterState(runtime, openZooKeeper(runtime, { ...options, ...getOwnerAclOptions(options) }), options);
 }
 
 /**
- * `watch` is called once, at the next change of what was read. Until then, reads with a watch share one value,
- * which nobody may change. `id` is a topology's id. Null means that the node is missing or unreadable.
+ * In all methods, `id` is a topology id, and a null result means that the node is missing or unreadable. `watch` is
+ * called once, when the data next changes. Until then, watched reads share one cached value, which must not be mutated.
  */
 export class ClusterState implements AsyncDisposable {
   readonly #runtime: Runtime;
@@ -108,42 +107,37 @@ export class ClusterState implements AsyncDisposable {
     this.#kept = new PersistentNodes(runtime, client, this.#znodes);
   }
 
-  /** Makes the nodes that every daemon of Storm makes when it starts. Throws SL-ZK-UNREACHABLE. */
+  /** Creates the nodes that every Storm daemon creates at startup. Throws SL-ZK-UNREACHABLE. */
   async makeBaseNodes(): Promise<void> {
     for (const name of baseNodes) await this.#znodes.makePath(this.#paths.base(name));
   }
 
-  /** Gives nodes that everybody may write to the daemons. */
+  /** Restricts world-writable nodes so that only the daemons can write them. */
   async takeOver(): Promise<void> {
     if (this.#hasOwners) await takeOver(this.#client, this.#paths);
   }
 
-  /**
-   * Lets the workers of a Java topology use their nodes with a login of their own. It changes nothing the second time.
-   */
+  /** Grants a Java topology's login access to the nodes that its workers use. Idempotent. */
   async admit(admission: Admission): Promise<void> {
     await admit(this.#client, this.#paths, admission, await this.listTopologyIds());
   }
 
   /**
-   * Deletes everything that Storm keeps, for an engine that begins anew.
-   * What topologies keep elsewhere, such as Trident's state, stays. No daemon of Storm may run.
+   * Deletes all of Storm's data, so that an engine can start from scratch. Data that topologies store elsewhere, such
+   * as Trident's state, is kept. No Storm daemon may be running.
    */
   async forget(): Promise<void> {
     for (const name of [...baseNodes, ...otherNodes]) await this.#znodes.deleteTree(this.#paths.base(name));
   }
 
-  /** Deletes a topology whose code is lost, since no nimbus leads that could kill it. What it keeps elsewhere stays. */
+  /** Deletes a topology whose code is lost, because no nimbus can become leader to kill it. Its state is kept. */
   async forgetTopology(id: string, blobKeys: readonly string[]): Promise<void> {
     const writes = new LeaderWrites(this.#znodes, this.#paths);
     await writes.removeStorm(id);
     for (const key of blobKeys) await writes.removeBlob(key);
   }
 
-  /**
-   * Deletes the heartbeats of Storm 2's workers, which are in gzip.
-   * While they are there, Storm 3's nimbus places nothing.
-   */
+  /** Deletes the gzipped heartbeats of Storm 2 workers, which prevent Storm 3's nimbus from scheduling anything. */
   async forgetOldBeats(): Promise<void> {
     for (const id of await this.#znodes.listChildren(this.#paths.base("workerbeats")))
       for (const name of await this.#znodes.listChildren(this.#paths.workerBeats(id))) {
@@ -153,7 +147,7 @@ export class ClusterState implements AsyncDisposable {
       }
   }
 
-  /** Deletes the root and everything below it. Use it only where nobody else keeps anything. */
+  /** Deletes the root recursively. Use it only if no other application stores data under the root. */
   forgetRoot(): Promise<void> {
     return this.#znodes.deleteTree(this.#paths.root);
   }
@@ -184,7 +178,7 @@ export class ClusterState implements AsyncDisposable {
     return this.#structs.get(Assignment, this.#paths.assignment(id), watch);
   }
 
-  /** Assignments by id. Null means an unreadable one. */
+  /** Returns the assignments by topology id. An unreadable assignment is null. */
   async getAssignments(watch?: () => void): Promise<Map<string, Assignment | null>> {
     return this.#structs.getAll(
       Assignment,
@@ -202,13 +196,13 @@ export class ClusterState implements AsyncDisposable {
     return this.#structs.get(SupervisorInfo, this.#paths.supervisor(id), watch);
   }
 
-  /** Supervisors by id. `watch` is called when a supervisor comes or goes. */
+  /** Returns the supervisors by id. `watch` is called when a supervisor joins or leaves. */
   async getSupervisorInfos(watch?: () => void): Promise<Map<string, SupervisorInfo>> {
     const ids = await this.listSupervisorIds(watch);
     return this.#filterReadable(SupervisorInfo, ids, (id) => this.#paths.supervisor(id), watch && cacheOnly);
   }
 
-  /** `uptime_secs` is the second of its start, as in Storm's znodes. */
+  /** As in Storm's znodes, `uptime_secs` contains the start time in seconds, not the uptime. */
   async listNimbuses(): Promise<NimbusSummary[]> {
     const ids = await this.#znodes.listChildren(this.#paths.base("nimbuses"));
     const found = await this.#filterReadable(NimbusSummary, ids, (id) => this.#paths.nimbus(id));
@@ -224,7 +218,7 @@ export class ClusterState implements AsyncDisposable {
     const folder = this.#paths.errors(id, component);
     const names = await this.#znodes.listChildren(folder);
     const found = await this.#filterReadable(ErrorInfo, names, (name) => `${folder}/${name}`);
-    // Errors of the same second are sorted by their numbers, the newest first.
+    // Errors within the same second are ordered by sequence number, newest first.
     return [...found.values()].reverse().sort((a, b) => b.error_time_secs - a.error_time_secs);
   }
 
@@ -232,16 +226,13 @@ export class ClusterState implements AsyncDisposable {
     return this.#structs.get(ErrorInfo, this.#paths.lastError(id, component));
   }
 
-  /**
-   * Like `getLastError`, for a reader that polls.
-   * Most components have no error, and one cached listing says so for all of them.
-   */
+  /** Like `getLastError`, but cheaper to poll: one cached listing rules out all components without errors. */
   async pollLastError(id: string, component: string): Promise<ErrorInfo | null> {
     const path = this.#paths.lastError(id, component);
     return (await this.#hasErrorNode(id, path)) ? this.#structs.get(ErrorInfo, path, cacheOnly) : null;
   }
 
-  /** Returns the total of each component and kind that has lost data. */
+  /** Returns the total data loss for each component and kind of loss. */
   async listLosses(id: string): Promise<LossInfo[]> {
     const folder = this.#paths.losses(id);
     if (!(await this.#hasErrorNode(id, folder))) return [];
@@ -282,7 +273,7 @@ export class ClusterState implements AsyncDisposable {
     return [...(await this.#filterReadable(ProfileRequest, names, (name) => `${folder}/${name}`)).values()];
   }
 
-  /** Later reads see everything that was written before this call. */
+  /** Ensures that later reads see all writes that completed before this call. */
   sync(): Promise<void> {
     return this.#client.sync(this.#paths.base("storms"));
   }
@@ -314,7 +305,7 @@ export class ClusterState implements AsyncDisposable {
     return ids;
   }
 
-  /** Returns `host:port:tlsPort` of the nimbuses that want to lead, the leader first. */
+  /** Returns `host:port:tlsPort` of each leader candidate, starting with the leader. */
   listLeaderQueue(watch?: () => void): Promise<string[]> {
     return listLatchParticipants(this.#cache, this.#paths.base("leader-lock"), watch);
   }
@@ -324,12 +315,12 @@ export class ClusterState implements AsyncDisposable {
     return joinLeaderLatch(this.#runtime, this.#client, this.#znodes, { ...options, path });
   }
 
-  /** Returns the writes that succeed only while this leadership holds. */
+  /** Returns write operations that succeed only while the given leadership is held. */
   createLeaderWrites({ barrier }: Leadership): LeaderWrites {
     return new LeaderWrites(new Znodes(this.#client, barrier), this.#paths, this.#hasOwners ? ownersAcl : undefined);
   }
 
-  /** Keeps the supervisor's node until it is closed. `info` is called at every write. */
+  /** Maintains the supervisor's znode until the returned handle is closed. `info` is called for every write. */
   keepSupervisor(id: string, everyMs: number, info: () => SupervisorInfo): PersistentNode {
     return this.#kept.keep(this.#paths.supervisor(id), everyMs, () => encodeValue(SupervisorInfo, info()));
   }
@@ -359,8 +350,8 @@ export class ClusterState implements AsyncDisposable {
   }
 
   /**
-   * Keeps the ten newest errors of a component. Storm's own nodes are ephemeral, so a worker's errors vanish with the
-   * worker that died of them. These stay until the topology is cleaned up.
+   * Records an error, keeping the ten newest per component until the topology is cleaned up. Storm uses ephemeral nodes
+   * instead, which lose the error that crashed a worker.
    */
   async reportError(id: string, component: string, error: ErrorInfo): Promise<void> {
     const bytes = encodeValue(ErrorInfo, error);

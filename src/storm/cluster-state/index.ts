@@ -1,4 +1,4 @@
-/** The cluster's state: what Storm keeps in ZooKeeper, with types. */
+/** Exports typed access to the cluster state that Storm stores in ZooKeeper. */
 export { computeDigestId } from "../../zookeeper/index.ts";
 export { BlobChecksum } from "./blob-checksum.ts";
 export { defaultBlobMeta, getBlobFolder, getTopologyBlobKey, getTopologyBlobKeys } from "./blob-layout.ts";

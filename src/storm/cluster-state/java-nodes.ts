@@ -1,8 +1,8 @@
-/** Supervisors tell nimbus which Java their nodes have, among the facts about nodes that Storm has for schedulers. */
+/** Reads the Java version of each node, which supervisors report to nimbus in Storm's `scheduler_meta`. */
 import { findMin } from "../../platform/base/index.ts";
 import type { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
 
-/** The major version. By default there is none. */
+/** The key for the node's major Java version. Absent by default. */
 export const javaVersionKey = "storm-lab.java.version";
 
 /** The oldest Java that runs the workers of Storm 2.8. */
@@ -12,7 +12,7 @@ export function canRunJava({ scheduler_meta: facts }: Pick<SupervisorInfo, "sche
   return Number(facts?.get(javaVersionKey) ?? 0) >= versionMin;
 }
 
-/** Returns the oldest Java that may get a worker. Returns null if no node runs Java topologies. */
+/** Returns the oldest Java version among the nodes that can run Java topologies, or null if no node can. */
 export function findOldestJava(supervisors: ReadonlyMap<string, SupervisorInfo>): number | null {
   const versions = [...supervisors.values()]
     .filter(canRunJava)

@@ -1,11 +1,11 @@
 /**
- * Elects the leading nimbus with Curator's LeaderLatch, node by node, so nimbuses of Apache Storm can join the
- * same line. Each candidate has an ephemeral sequential node that contains its id.
- * The lowest node leads; every other candidate watches the one before it.
+ * Elects the leader nimbus with the same znodes as Curator's LeaderLatch, so that Apache Storm's nimbuses can join the
+ * queue. Each candidate has an ephemeral sequential node that contains its id. The lowest node is the leader, and every
+ * other candidate watches its predecessor.
  *
- * A leader may be paused for a minute and not know that its session has ended. So its writes go through the session
- * that owns its node, each in one transaction with a check that the node still exists.
- * Source: LeaderLatch and StandardLockInternalsDriver of Curator 5, as Storm 2.8 uses them.
+ * A paused leader may not know that its session has expired. Its writes therefore use the session that owns its node,
+ * each in a transaction that checks that the node still exists. Source: LeaderLatch and StandardLockInternalsDriver of
+ * Curator 5, as Storm 2.8 uses them.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Stat } from "../../platform/wire/zookeeper/index.ts";
@@ -18,12 +18,12 @@ import type { WriteBarrier, Znodes } from "./znodes.ts";
 export interface LeaderLatchOptions {
   /** The path of `leader-lock`, under Storm's root. */
   readonly path: string;
-  /** The id `host:port:tlsPort`. The caller must listen there already, so that nobody else has this id. */
+  /** The candidate's id, `host:port:tlsPort`. The caller must already listen on that port, so that the id is unique. */
   readonly id: string;
   readonly onGained: (leadership: Leadership) => void;
 }
 
-/** A watch may be lost, so the line is also checked this often. */
+/** The queue is also polled at this interval, because a watch can be lost. */
 const pollMs = 5000;
 const troubleMs = 1000;
 const nodeName = /^(?:_c_[0-9a-f-]{36}-)?latch-(\d{10})$/;
@@ -39,7 +39,7 @@ export function joinLeaderLatch(
   return latch;
 }
 
-/** Returns the ids of the candidates for the lock at `path`. The first one leads. */
+/** Returns the ids of the candidates for the lock at `path`. The first is the leader. */
 export async function listLatchParticipants(znodes: ZnodeCache, path: string, watch?: () => void): Promise<string[]> {
   const ids: string[] = [];
   for (const name of sortCandidates(await znodes.listChildren(path, watch))) {
@@ -58,7 +58,7 @@ export class LeaderLatch {
   readonly #ended = Promise.withResolvers<void>();
   #leadership: Leadership | null = null;
   #quitMs = 0;
-  /** True means that it waits for the end of `quitFor`. */
+  /** True while the latch waits for the delay of `quitFor` to end. */
   #isOut = false;
   #first = true;
   #wake: () => void = () => {};
@@ -72,25 +72,25 @@ export class LeaderLatch {
     this.#options = options;
   }
 
-  /** Null means that another nimbus leads, or none. */
+  /** Null unless this nimbus is the leader. */
   get leadership(): Leadership | null {
     return this.#leadership;
   }
 
-  /** Leaves the line and joins it again after this time. Storm does so when the code of a topology is missing. */
+  /** Leaves the election and rejoins after `delayMs`. Storm does this when a topology's code is missing. */
   quitFor(delayMs: number): void {
     this.#quitMs = Math.max(1, delayMs);
     this.#lose();
     this.#wake();
   }
 
-  /** Joins the line again at once, since the reason for leaving it is gone. */
+  /** Rejoins the election immediately, without waiting for the delay of `quitFor`. */
   requeue(): void {
     this.#quitMs = 0;
     if (this.#isOut) this.#wake();
   }
 
-  /** Leaves the line. */
+  /** Leaves the election. */
   async close(): Promise<void> {
     this.#closing.abort();
     this.#lose();
@@ -121,7 +121,7 @@ export class LeaderLatch {
     this.#ended.resolve();
   }
 
-  /** Follows one node in the line from its creation to its end. */
+  /** Runs one candidacy, from the creation of its znode until that znode is gone. */
   async #runCandidacy(): Promise<void> {
     const session = await this.#client.session();
     await this.#znodes.makePath(this.#options.path);
@@ -150,8 +150,8 @@ export class LeaderLatch {
   }
 
   /**
-   * Watches the candidate before the last one of these.
-   * The first candidate watches itself, since somebody may delete its node. Returns null if the line has changed.
+   * Watches the predecessor of the last candidate in the list. The leader watches its own node, in case someone deletes
+   * it. Returns null if the queue has changed.
    */
   async #watchBefore(session: ZooKeeperSession, line: readonly string[]): Promise<string | null> {
     for (const [index, name] of [...line.slice(0, -1).reverse(), ...line.slice(-1)].entries()) {
@@ -163,8 +163,8 @@ export class LeaderLatch {
   }
 
   /**
-   * Removes the node of this nimbus's previous process. After kill -9 it would hold the line until its session ends.
-   * This is done only once: two nimbuses with the same id would otherwise throw each other out for ever.
+   * Deletes the node of this nimbus's previous process, which after kill -9 would block the queue until its session
+   * expires. Runs only once, because two nimbuses with the same id would otherwise keep evicting each other.
    */
   async #removeFormerSelf(): Promise<void> {
     const { path, id } = this.#options;
@@ -174,10 +174,7 @@ export class LeaderLatch {
     }
   }
 
-  /**
-   * The node may be created even if the answer is lost.
-   * The uuid in its name finds it again, as with Curator's protection.
-   */
+  /** The node may be created even if the response is lost. It is then found by the UUID in its name, as in Curator. */
   async #enqueue(session: ZooKeeperSession): Promise<string> {
     const prefix = `_c_${createUuid(this.#runtime.random)}-latch-`;
     for (;;) {
@@ -194,7 +191,7 @@ export class LeaderLatch {
     }
   }
 
-  /** A node that cannot be deleted vanishes with its session. */
+  /** Deletes the candidate's node. If that fails, the node is removed when its session ends. */
   async #leave(session: ZooKeeperSession, node: string): Promise<void> {
     try {
       await session.delete(this.#getPath(node));
@@ -214,7 +211,9 @@ export class LeaderLatch {
     this.#leadership = null;
   }
 
-  /** Resolves when the watch fires, when the session ends, when the line has to be left, or after a while. */
+  /**
+   * Resolves when the watch fires, the session ends, the latch must leave the election, or the poll interval elapses.
+   */
   #waitForWakeUp(session: ZooKeeperSession): Promise<void> {
     return new Promise((resolve) => {
       const timers: Timer[] = [];
@@ -245,17 +244,17 @@ export class LeaderLatch {
   }
 }
 
-/** A candidate's node is ephemeral. A permanent one was made by hand, and nobody can lead with it. */
+/** Only ephemeral nodes are candidates. A persistent node was created manually and cannot become the leader. */
 function isCandidate({ ephemeralOwner }: Pick<Stat, "ephemeralOwner">): boolean {
   return ephemeralOwner !== 0n;
 }
 
-/** `path`: a node among the candidates. */
+/** True for a node in the leader queue that was created manually. */
 export function isHandMadeCandidate(path: string, stat: Pick<Stat, "ephemeralOwner">): boolean {
   return nodeName.test(path.slice(path.lastIndexOf("/") + 1)) && !isCandidate(stat);
 }
 
-/** Lasts from the moment this nimbus begins to lead until it no longer does. The next time is another object. */
+/** One term of this nimbus as the leader. Each term gets a new object. */
 export class Leadership {
   readonly barrier: WriteBarrier;
   readonly #session: ZooKeeperSession;
@@ -278,7 +277,7 @@ export class Leadership {
     return this.#lost.signal;
   }
 
-  /** True means that nobody else can lead at this moment, as far as the ZooKeeper servers have confirmed. */
+  /** True if the ZooKeeper servers have confirmed that no other nimbus can be the leader at this moment. */
   get held(): boolean {
     return !this.lost.aborted && this.#session.assuredMs() > 0;
   }

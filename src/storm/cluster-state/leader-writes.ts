@@ -1,4 +1,4 @@
-/** These writes belong to the leading nimbus. Each is one transaction with a check that it still leads. */
+/** The writes that only the leader nimbus may perform. Each is a transaction that also verifies the leadership. */
 import { pushAll } from "../../platform/base/index.ts";
 import { Assignment, Credentials, LogConfig, ProfileRequest, StormBase } from "../../platform/wire/thrift/index.ts";
 import type { Acl } from "../../platform/wire/zookeeper/index.ts";
@@ -11,7 +11,7 @@ import type { Znodes } from "./znodes.ts";
 export interface AssignmentChange {
   readonly id: string;
   readonly assignment: Assignment;
-  /** True means that the topology had no assignment. */
+  /** True if the topology had no assignment. */
   readonly isNew: boolean;
 }
 
@@ -20,8 +20,8 @@ const attemptsMax = 8;
 const transactionBytesMax = 512 * 1024;
 
 /**
- * All methods throw SL-STATE-NOT-LEADER once another nimbus may lead, and SL-ZK-SESSION-EXPIRED.
- * `id` is a topology's id.
+ * All methods throw SL-STATE-NOT-LEADER once another nimbus may be the leader, and SL-ZK-SESSION-EXPIRED. `id` is a
+ * topology's id.
  */
 export class LeaderWrites {
   readonly #znodes: Znodes;
@@ -29,8 +29,8 @@ export class LeaderWrites {
   readonly #secretAcl: readonly Acl[] | undefined;
 
   /**
-   * `znodes` must write behind the barrier of a leadership. `secretAcl`: the ACL of nodes that only daemons may read.
-   * Default: the client's ACL.
+   * `znodes` must use a leadership's write barrier. `secretAcl` is the ACL of nodes that only daemons may read, and
+   * defaults to the client's ACL.
    */
   constructor(znodes: Znodes, paths: Paths, secretAcl?: readonly Acl[]) {
     this.#znodes = znodes;
@@ -38,13 +38,13 @@ export class LeaderWrites {
     this.#secretAcl = secretAcl;
   }
 
-  /** Makes the folders for what the topology's workers will report. */
+  /** Creates the parent znodes for the reports of the topology's workers. */
   async setupTopology(id: string): Promise<void> {
     await this.#znodes.makePath(this.#paths.workerBeats(id));
     await this.#znodes.makePath(this.#paths.topologyErrors(id));
   }
 
-  /** Returns false when the topology exists already. */
+  /** Returns false when the topology already exists. */
   createStorm(id: string, base: StormBase): Promise<boolean> {
     return this.#znodes.create(this.#paths.storm(id), encodeValue(StormBase, base));
   }
@@ -77,9 +77,9 @@ export class LeaderWrites {
   }
 
   /**
-   * Writes all assignments in one transaction, so that no reader ever sees a slot with two owners.
-   * More than fit go into several. Returns false if the cluster has changed since it was read, or the answer was lost;
-   * some assignments may be written. Read again.
+   * Writes all assignments in one transaction if they fit, so that readers never see a slot with two owners. Returns
+   * false if the cluster changed since it was read, or the response was lost. Some assignments may then have been
+   * written, so the caller must read the state again.
    */
   async setAssignments(changes: readonly AssignmentChange[]): Promise<boolean> {
     const parts = changes.map(({ id, assignment, isNew }): readonly MultiPart[] => [
@@ -95,7 +95,7 @@ export class LeaderWrites {
     return this.#znodes.deleteTree(this.#paths.assignment(id));
   }
 
-  /** Removes the topology. Base and assignment go in one transaction, so no assignment can follow. */
+  /** Deletes the topology's StormBase and assignment in one transaction, so that no assignment can be written later. */
   async removeStorm(id: string): Promise<void> {
     await this.#znodes.deleteTree(this.#paths.credentials(id));
     await this.#znodes.deleteTree(this.#paths.logConfig(id));
@@ -106,7 +106,7 @@ export class LeaderWrites {
       const both = await this.#znodes.transact([base, assignment]);
       if (both === null) return;
       if (both.error === "SL-ZK-NOT-EMPTY") {
-        // Somebody has made children by hand: neither node has any of its own.
+        // Neither node normally has children, so someone must have created them manually.
         await this.#znodes.deleteBelow(both.failed === 0 ? base.path : assignment.path);
         continue;
       }
@@ -124,7 +124,7 @@ export class LeaderWrites {
     });
   }
 
-  /** Removes what the topology's workers have left. */
+  /** Deletes the znodes that the topology's workers left behind. */
   async removeRemains(id: string): Promise<void> {
     await this.#znodes.deleteTree(this.#paths.workerBeats(id));
     await this.#znodes.deleteTree(this.#paths.topologyErrors(id));
@@ -155,7 +155,7 @@ export class LeaderWrites {
   }
 }
 
-/** Joins changes into transactions that ZooKeeper accepts. */
+/** Groups changes into transactions that are within ZooKeeper's size limit. */
 function* splitIntoBatches(changes: readonly (readonly MultiPart[])[]): Iterable<readonly MultiPart[]> {
   let batch: MultiPart[] = [];
   let bytes = 0;

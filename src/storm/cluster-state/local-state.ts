@@ -1,7 +1,7 @@
 /**
- * Keeps a daemon's own data on disk, in the files of Storm's LocalState.
- * Each version is a file named by its number. An empty file `<number>.version` beside it says that it is complete.
- * Storm's daemons can read these files, and storm-lab can read Storm's.
+ * Keeps a daemon's own data on disk, in the files of Storm's LocalState. Each version is a file named by its number. An
+ * empty file `<number>.version` marks a version as complete. Storm's daemons can read these files, and storm-lab can
+ * read Storm's.
  */
 import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import { LocalStateData, type StructType, type ThriftSerializedObject } from "../../platform/wire/thrift/index.ts";
@@ -29,12 +29,12 @@ export class LocalState {
   #written: StoredState | null = null;
   /** A complete version never changes, so a reader that polls need not read it again. */
   #lastRead: { readonly version: number; readonly parts: Parts } | null = null;
-  /** A version holds all keys, so changes run one after the other. */
+  /** Serializes updates, because each version contains all keys. */
   readonly #queue = new SerialQueue();
 
   /**
-   * The first `put` makes the directory. `synced: false` is for data that is worthless after a power failure,
-   * such as a heartbeat; it still survives the process.
+   * The first `put` creates the directory. Use `synced: false` for data that must survive a crash of the process but
+   * not a power failure, such as a heartbeat.
    */
   constructor(runtime: Runtime, directory: string, options: { readonly synced?: boolean } = {}) {
     this.#runtime = runtime;
@@ -72,7 +72,7 @@ export class LocalState {
         this.#runtime.log.warn(`LocalState file '${path}' contained no data, resetting state`);
         return new Map();
       } catch (error) {
-        // This process cannot read now, and the version before would be out of date.
+        // The process is short of resources. Falling back to the previous version would return stale data.
         if (toShortageError(error) !== null) throw error;
         this.#runtime.log.warn(
           `LocalState file '${path}' is corrupted, taking the version before: ${getErrorMessage(error)}`,

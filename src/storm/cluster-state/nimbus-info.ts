@@ -1,8 +1,10 @@
-/** The leader latch and the blob store's nodes name a nimbus `host:port:tlsPort`. */
+/**
+ * Formats and parses `host:port:tlsPort`, which identifies a nimbus in the leader latch and the blob store's znodes.
+ */
 export interface NimbusInfo {
   readonly host: string;
   readonly port: number;
-  /** 0: it has no TLS port. */
+  /** 0 if the nimbus has no TLS port. */
   readonly tlsPort: number;
 }
 
@@ -10,7 +12,7 @@ export function formatNimbusInfo({ host, port, tlsPort }: NimbusInfo): string {
   return `${host}:${port}:${tlsPort}`;
 }
 
-/** Returns null for other texts. Older nimbuses leave out the TLS port. */
+/** Returns null if the text is malformed. Older nimbuses omit the TLS port. */
 export function parseNimbusInfo(text: string): NimbusInfo | null {
   const parsed = /^(.+?):(\d{1,5})(?::(\d{1,5}))?$/.exec(text);
   if (parsed === null) return null;

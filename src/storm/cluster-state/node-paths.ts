@@ -1,10 +1,10 @@
 /**
- * The folders of a node's local disk, as in Storm. Supervisor and worker write there, and people and commands read
- * there, so all names are in this file. Source: ConfigUtils and ServerConfigUtils of Storm 2.8.
+ * Defines Storm's directory layout on a node's local disk, which supervisors, workers and commands share. Source:
+ * ConfigUtils and ServerConfigUtils of Storm 2.8.
  */
 import { urlEncode } from "../../runtime/index.ts";
 
-/** The longest name of a file, in bytes. */
+/** The maximum length of a file name, in bytes. */
 const fileNameBytesMax = 255;
 
 /** Keys of LocalState. Source: LocalState of Storm 2.8. */
@@ -15,7 +15,7 @@ export const localStateKeys = {
   workerHeartbeat: "worker-heartbeat",
 } as const;
 
-/** Returns paths; makes nothing. */
+/** Computes paths without creating any files. */
 export class NodePaths {
   /** `storm.local.dir`. */
   readonly local: string;
@@ -86,15 +86,15 @@ export const stormDistFiles = {
 } as const;
 
 /**
- * Storm's Java worker looks for its code under the encoded id.
- * An id that would get too long stays, and only our own workers find it.
+ * Encodes the id as Storm's Java worker expects. If the result would be too long, the id is used unencoded, which only
+ * storm-lab's workers support.
  */
 function toStormDistName(topologyId: string): string {
   const encoded = urlEncode(topologyId);
   return encoded.length <= fileNameBytesMax ? encoded : topologyId;
 }
 
-/** Returns the id of the topology whose folder in `stormDists` has this name. No id has a `+` or a `%` of its own. */
+/** Decodes the name of a folder in `stormDists` to a topology id. An id never contains `+` or `%`. */
 export function parseStormDistName(name: string): string {
   return new URLSearchParams(`id=${name}`).get("id") ?? name;
 }
@@ -107,12 +107,12 @@ function trimTrailingSlash(folder: string): string {
 export const hangFile = "hangs.jsonl";
 
 /**
- * A worker that ends with large results writes this file into its folder, so that its supervisor waits for it.
- * The file is empty while the worker saves them. Afterwards it holds the milliseconds that this took.
+ * A worker creates this file in its folder when it saves large results at shutdown, so that its supervisor waits. The
+ * file is empty during the save, and afterwards contains the duration in milliseconds.
  */
 export const savingFile = "saving-results";
 
-/** The supervisor reports this as the component's error. */
+/** An error that a worker writes to a file, for the supervisor to report on behalf of the component. */
 export interface ErrorReport {
   readonly componentId: string;
   readonly error: string;

@@ -1,4 +1,4 @@
-/** A supervisor that offers no slots says why, among the facts about nodes that Storm has for schedulers. */
+/** Stores in Storm's `scheduler_meta` the reason why a supervisor offers no slots. */
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { SupervisorInfo } from "../../platform/wire/thrift/index.ts";

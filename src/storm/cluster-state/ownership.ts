@@ -1,17 +1,17 @@
 /**
- * Decides who owns the nodes in ZooKeeper. Where daemons authenticate to ZooKeeper, only they can write,
- * and everybody can read. Storm also forbids reading; in a classroom people look on with any ZooKeeper client.
+ * Sets the ACLs of Storm's znodes. If the daemons authenticate to ZooKeeper, only they can write. Unlike in Storm,
+ * anyone can still read, so that students can inspect the cluster with any ZooKeeper client.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { type Acl, permission } from "../../platform/wire/zookeeper/index.ts";
 import type { AuthInfo, ZooKeeperClient } from "../../zookeeper/index.ts";
 import { baseNodes, otherNodes, type Paths } from "./paths.ts";
 
-/** The scheme `auth` stands for whoever makes the node. */
+/** The `auth` scheme refers to the client that creates the node. */
 export const ownersAcl: readonly Acl[] = [{ perms: permission.all, scheme: "auth", id: "" }];
 const everybodyReads: readonly Acl[] = [...ownersAcl, { perms: permission.read, scheme: "world", id: "anyone" }];
 
-/** Returns the ACL for nodes that a client makes. */
+/** Returns the ACL for nodes that a client creates. */
 export function getOwnerAclOptions({ auth = [] }: { readonly auth?: readonly AuthInfo[] }): {
   readonly acl?: readonly Acl[];
 } {
@@ -19,9 +19,9 @@ export function getOwnerAclOptions({ auth = [] }: { readonly auth?: readonly Aut
 }
 
 /**
- * Takes write access from everybody else: first to the folders, then to nimbus's nodes below them,
- * and last to the root. So a closed root means that all is closed.
- * Nodes of workers stay as they are, since their writers may lack the password. So do ephemeral nodes.
+ * Revokes write access from other clients: first on the folders, then on nimbus's nodes below them, and last on the
+ * root, so that a protected root implies that the job is complete. Skips ephemeral nodes, and the nodes of workers,
+ * which may lack the password.
  */
 export async function takeOver(client: ZooKeeperClient, paths: Paths): Promise<void> {
   if (paths.root === "" || (await isClosed(client, paths.root))) return;
@@ -53,7 +53,7 @@ async function close(client: ZooKeeperClient, path: string, acl: readonly Acl[])
   }
 }
 
-/** Returns true when only its owners may write the node, or there is none. */
+/** Returns true if the node is writable only by its owners, or does not exist. */
 async function isClosed(client: ZooKeeperClient, path: string): Promise<boolean> {
   const found = await client.getAcl(path);
   return (

@@ -1,10 +1,10 @@
 /**
- * The paths of Storm 2.8 in ZooKeeper. No other module writes such a path.
- * Source: ClusterUtils and Nimbus of Storm 2.8.8.
+ * The paths of Storm 2.8 in ZooKeeper. No other module builds these paths. Source: ClusterUtils and Nimbus of Storm
+ * 2.8.8.
  */
 import { urlEncode } from "../../runtime/index.ts";
 
-/** The nodes below `storm.zookeeper.root` that every daemon makes when it starts. */
+/** The nodes below `storm.zookeeper.root` that every daemon creates at startup. */
 export const baseNodes = [
   "assignments",
   "storms",
@@ -17,7 +17,7 @@ export const baseNodes = [
   "backpressure",
 ] as const;
 
-/** Further nodes, which are made when needed. */
+/** The nodes that are created on demand. */
 export const otherNodes = [
   "leader-lock",
   "leader-info",
@@ -27,14 +27,14 @@ export const otherNodes = [
   "secretkeys",
 ] as const;
 
-/** The part of a ProfileRequest that its path holds: host, port, and Storm's name of the action. */
+/** The fields of a ProfileRequest that are encoded in its path: host, port, and Storm's name for the action. */
 interface ProfileRequestKey {
   readonly nodeInfo: { readonly node: string; readonly port: ReadonlySet<number> };
   readonly action: string;
 }
 
 export class Paths {
-  /** Has no `/` at its end. Empty when the cluster owns the whole tree. */
+  /** Has no trailing slash. Empty if the cluster owns the whole tree. */
   readonly root: string;
 
   constructor(root: string) {
@@ -77,7 +77,7 @@ export class Paths {
     return `${this.errors(topologyId, component)}-last-error`;
   }
 
-  /** storm-lab only. No component of a user has a name that begins with two underscores. */
+  /** storm-lab only. The name cannot clash with a user's component, because it starts with two underscores. */
   losses(topologyId: string): string {
     return this.errors(topologyId, "__losses");
   }

@@ -1,6 +1,6 @@
 /**
- * Keeps ephemeral nodes as long as the process wants them. They are written again in each new session and after
- * somebody has deleted them, and taken over from the session of this process's predecessor.
+ * Keeps ephemeral nodes alive. A node is recreated in each new session and after it is deleted, and is taken over from
+ * the session of a previous process.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
@@ -8,7 +8,7 @@ import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts
 import { stateContendedError } from "./state-errors.ts";
 import { getParentPath, isSame, type Znodes } from "./znodes.ts";
 
-/** Tries for one write: it may meet the end of an older session, or lose its answer. */
+/** A write is retried if an older session expires concurrently or the response is lost. */
 const attemptsMax = 8;
 const troubleMs = 1000;
 
@@ -73,14 +73,14 @@ export class PersistentNode {
     this.#scope = new Scope(runtime);
   }
 
-  /** A write that fails is logged and repeated. */
+  /** Starts a write in the background. A failed write is logged and retried. */
   refreshSoon(): void {
     this.refresh().catch(() => undefined);
   }
 
-  /** Writes the present value. The node exists when it resolves. */
+  /** Writes the current value. The node exists when the promise resolves. */
   async refresh(): Promise<void> {
-    // A write under way may hold the older value, or belong to the session before.
+    // A write in progress may contain the old value, or belong to the previous session.
     while (this.#writing !== null) await this.#writing.catch(() => undefined);
     if (this.#scope.signal.aborted) return;
     const writing = this.#write();
@@ -88,8 +88,8 @@ export class PersistentNode {
     try {
       await writing;
     } finally {
-      // This must not be part of the write itself: a write that fails before its first await would end before it is
-      // recorded, and be awaited for ever.
+      // Clear the field here and not inside the write: a write that fails synchronously would clear it before it is
+      // set, and later calls would wait forever.
       if (this.#writing === writing) this.#writing = null;
     }
   }
@@ -142,7 +142,7 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
   });
 }
 
-/** Returns false when another process was faster. */
+/** Returns false if another process won the race. */
 async function writeOwn(session: ZooKeeperSession, znodes: Znodes, path: string, data: Uint8Array): Promise<boolean> {
   const node = await session.getData(path);
   if (node === null) {
@@ -151,7 +151,7 @@ async function writeOwn(session: ZooKeeperSession, znodes: Znodes, path: string,
     return true;
   }
   if (node.stat.ephemeralOwner === session.id) {
-    // Most nodes never change, and a write makes every server sync its disk.
+    // Skip unchanged data, because every write makes all ZooKeeper servers sync their disks.
     if (!isSame(node, data)) await session.setData(path, data);
     return true;
   }

@@ -1,8 +1,8 @@
-/** A worker that ends with large results gets the time to save them, whoever ends it. */
+/** Extends the shutdown timeout of a worker that is saving large results. */
 import { type Runtime, readTextIfExists, stretchTimeout } from "../../runtime/index.ts";
 import { savingFile } from "./node-paths.ts";
 
-/** Published values come from user code, which may never return. */
+/** Saving needs a timeout because published values come from user code, which may never return. */
 export const savingTimeoutMs = 60_000;
 
 /**

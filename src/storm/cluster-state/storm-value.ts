@@ -1,6 +1,6 @@
 /**
- * Makes the data of Storm's znodes readable. Where the path names the struct, it uses that struct's definition.
- * Elsewhere it reads any Thrift struct in the binary protocol, with field numbers as names.
+ * Decodes Storm's znodes for display. If the path determines the struct, that struct's definition is used. Otherwise
+ * the data is decoded as generic binary Thrift, with field numbers as names.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import {
@@ -26,14 +26,14 @@ export type DisplayValue =
   | readonly DisplayValue[]
   | { readonly [name: string]: DisplayValue };
 
-/** Returns null when the bytes are no Thrift struct. `path` is the znode's path under any root. */
+/** Returns null when the bytes are not a Thrift struct. `path` is the znode's path under any root. */
 export function decodeStormValue(path: string, bytes: Buffer): DisplayValue | null {
   const struct = findStructType(path);
   const known = struct === null ? null : decodeKnownStruct(struct, bytes);
   return known ?? decodeAnyStruct(bytes);
 }
 
-/** Returns the struct that Storm keeps in such a znode, under any root. Null means that there is none. */
+/** Returns the type of struct that Storm stores at this path under any root, or null if it stores none. */
 export function findStructType(path: string): StructType<object> | null {
   return structsByPath.find(([pattern]) => pattern.test(path))?.[1] ?? null;
 }
@@ -74,12 +74,12 @@ function toDisplayValue(value: unknown): DisplayValue {
   return typeof value === "bigint" ? toDisplayLong(value) : (value as DisplayValue);
 }
 
-/** A map whose keys are not texts is kept as a list of pairs. Storm has no lists of lists otherwise. */
+/** A map with non-string keys is represented as a list of pairs. Storm has no other lists of lists. */
 function isPair(value: unknown): value is [unknown, unknown] {
   return Array.isArray(value) && value.length === 2 && typeof value[0] === "object";
 }
 
-/** Writes keys that are not texts as JSON: `[1,1]` is an executor. */
+/** Formats non-string keys as JSON, such as `[1,1]` for an executor. */
 function toDisplayObject(pairs: readonly (readonly [key: unknown, value: unknown])[]): DisplayValue {
   return Object.fromEntries(pairs.map(([key, value]) => [formatKey(key), toDisplayValue(value)]));
 }

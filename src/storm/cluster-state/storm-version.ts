@@ -1,6 +1,5 @@
 /**
- * The version that daemons announce: that of the Storm whose protocols, znodes and files they use,
- * followed by storm-lab's own name. The plus sign is for streamparse, which reads it by Python's rules:
- * another word may follow only behind one.
+ * The version that daemons report: the Storm version they are compatible with, followed by storm-lab's name. The
+ * separator is a plus sign because streamparse parses the version by Python's rules, which require one before a suffix.
  */
 export const stormVersion = "2.8.8+storm-lab";

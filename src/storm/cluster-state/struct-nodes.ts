@@ -1,6 +1,6 @@
 /**
- * Reads Storm's structs from znodes. Everybody who reaches ZooKeeper can write there, so a node may hold anything.
- * Unreadable nodes are left out, and logged once for each time that they were written.
+ * Reads Storm's structs from znodes. Any ZooKeeper client may have written a node, so it can contain anything.
+ * Unreadable nodes are skipped, and logged once per write.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { StructType } from "../../platform/wire/thrift/index.ts";
@@ -10,7 +10,7 @@ import { decodeValue } from "./values.ts";
 import type { ZnodeCache } from "./znode-cache.ts";
 
 export interface FoundStruct<T> {
-  /** Null means that the data is unreadable. */
+  /** Null if the data is unreadable. */
   readonly value: T | null;
   /** The znode's version. */
   readonly version: number;
@@ -25,10 +25,10 @@ export class StructNodes {
   readonly #isStrict: boolean;
   /** For each unreadable node, the transaction that wrote it. */
   readonly #named = new Map<string, number | bigint>();
-  /** The values of nodes that the cache holds. Unpacking and decoding cost more than the request. */
+  /** Caches decoded values, because decompressing and decoding cost more than the request. */
   readonly #decoded = new WeakMap<NodeData, unknown>();
 
-  /** `isStrict`: an unreadable node is an error, SL-STATE-VALUE. */
+  /** If `isStrict` is true, an unreadable node throws SL-STATE-VALUE. */
   constructor(runtime: Runtime, znodes: ZnodeCache, isStrict: boolean) {
     this.#runtime = runtime;
     this.#znodes = znodes;
@@ -50,7 +50,7 @@ export class StructNodes {
     return (await this.find(type, path, watch))?.value ?? null;
   }
 
-  /** Returns the existing nodes by name. Null means an unreadable one. */
+  /** Returns the existing nodes by name. An unreadable node is null. */
   async getAll<T>(
     type: StructType<T>,
     names: readonly string[],

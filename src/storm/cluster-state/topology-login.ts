@@ -1,6 +1,6 @@
 /**
- * Gives each Java topology a login of its own for ZooKeeper, as Storm does. Storm's worker also takes tuples only from
- * those who know that login. Source: ClusterUtils.mkTopoAcls and SaslUtils of Storm 2.8.
+ * Gives each Java topology a login of its own for ZooKeeper, as Storm does. Storm's worker also accepts tuples only
+ * from peers that have that login. Source: ClusterUtils.mkTopoAcls and SaslUtils of Storm 2.8.
  */
 import { createHmac } from "node:crypto";
 import { isStormLabError, must } from "../../platform/base/index.ts";
@@ -21,18 +21,17 @@ export interface Admission {
 }
 
 const userPrefix = "topology-";
-/** Supervisors of several nodes may change one ACL at the same time. */
+/** ACL updates are retried, because several supervisors may change the same ACL concurrently. */
 const attemptsMax = 8;
 
-/** Returns `user:password`. Each node computes the same from the cluster's own login, so it is stored nowhere. */
+/** Returns `user:password`. Every node derives the same value from the cluster's login, so it need not be stored. */
 export function deriveTopologyLogin(clusterLogin: string, topologyId: string): string {
   const name = parseTopologyName(topologyId);
   return `${userPrefix}${encodeURIComponent(name)}:${createHmac("sha256", clusterLogin).update(name).digest("hex")}`;
 }
 
 /**
- * Opens the nodes that a topology's workers need to its login.
- * `active`: the ids of all topologies; logins of others are removed.
+ * Grants a topology's login access to its workers' nodes. Removes the logins of topologies that are not in `active`.
  */
 export async function admit(
   client: ZooKeeperClient,
@@ -50,7 +49,7 @@ export async function admit(
       const found = await client.getAcl(path);
       const isOpen = (entry: Acl) => entry.id === id || (entry.scheme === "world" && (perms & ~entry.perms) === 0);
       if (found === null || found.acl.some(isOpen)) return;
-      // The top comes last, so that its ACL tells that everything is done.
+      // Update the parent last, so that its ACL shows that the whole subtree is done.
       const names = isTree ? ((await client.getChildren(path))?.children ?? []) : [];
       await Promise.all(names.map((name) => grant(`${path}/${name}`, perms, true)));
       try {
@@ -66,7 +65,7 @@ export async function admit(
     .filter((name) => components.has(`spout-${name}`))
     .map((name) => `${transactionalRoot}/${name}`);
   await Promise.all([
-    // Apache's nimbus closes the root to readers, and it stays so after a migration.
+    // Apache's nimbus removes read access from the root, and that ACL survives a migration.
     grant(paths.root || "/", permission.read, false),
     grant(paths.credentials(topologyId), permission.read, false),
     grant(transactionalRoot, permission.read | permission.create, false),

@@ -1,6 +1,6 @@
 /**
  * Keeps Trident's state in ZooKeeper under its own root, so that it outlives the topology. It connects when it is first
- * used, since most workers never need it. Source of the paths: TransactionalState of Storm 2.8.
+ * used, because most workers never need it. Source of the paths: TransactionalState of Storm 2.8.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -10,7 +10,7 @@ import { getOwnerAclOptions } from "./ownership.ts";
 import { stateContendedError } from "./state-errors.ts";
 import { Znodes } from "./znodes.ts";
 
-/** Tries for one call, since answers may be lost. */
+/** A call is retried because its response can be lost. */
 const attemptsMax = 8;
 
 export class TransactionalZnodes {

@@ -1,6 +1,6 @@
 /**
- * Workers write the steps of followed tuples into a file beside their log, one line of JSON for each.
- * A tuple is followed while its spout is being debugged.
+ * Parses the trace file next to a worker's log, which has one JSON line for each step of a traced tuple. Tuples are
+ * traced while debugging is enabled for their spout.
  */
 import type { TupleStep } from "../topology/index.ts";
 
@@ -10,7 +10,7 @@ export const tupleStepsFile = "tuple-steps.jsonl";
 
 const ofTuple = { root: "", id: "", timeMs: 0 };
 const ofRoot = { root: "", component: "", task: 0, messageId: "", timeMs: 0 };
-/** A value of the right kind for each key of a step. */
+/** An example value for each field of a step, used to check the field's type. */
 const examples: Readonly<Record<TupleStep["step"], Readonly<Record<string, unknown>>>> = {
   emitted: { ...ofTuple, anchors: [], component: "", task: 0, stream: "", toComponent: "", toTask: 0, values: "" },
   executed: ofTuple,
@@ -21,7 +21,7 @@ const examples: Readonly<Record<TupleStep["step"], Readonly<Record<string, unkno
   "given-up": ofRoot,
 };
 
-/** Returns null for a line that is no step, for instance an unfinished one. */
+/** Returns null if the line is not a valid step, for example because it is incomplete. */
 export function parseTupleStep(line: string): TupleStep | null {
   let parsed: Record<string, unknown>;
   try {

@@ -1,4 +1,4 @@
-/** Finds foreign data among Storm's znodes. Daemons ignore it, but a person may want to remove it. */
+/** Finds unreadable data among Storm's znodes. Daemons ignore such data, but the user may want to delete it. */
 import { getErrorMessage, isStormLabError, pushAll } from "../../platform/base/index.ts";
 import { detectCompression } from "../../platform/wire/thrift/index.ts";
 import type { NodeData, ZooKeeperClient } from "../../zookeeper/index.ts";
@@ -12,11 +12,11 @@ export interface UnreadableNode {
   readonly path: string;
   /** A sentence such as `/storm/storms/test holds no StormBase`. */
   readonly what: string;
-  /** True means that it is compressed, so a Storm has written it, and may need it. */
+  /** True if the data is compressed, which means that some version of Storm wrote it and may need it. */
   readonly isOfStorm?: boolean;
 }
 
-/** The errors of components lie deepest: topology, component, error. */
+/** Component errors are the most deeply nested znodes: topology, component, error. */
 const depthMax = 3;
 /** This many nodes are read at the same time. */
 const batch = 200;

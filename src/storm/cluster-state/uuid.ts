@@ -1,4 +1,6 @@
-/** Makes random ids like Java's UUID.randomUUID, for uploads, sessions, workers, supervisors and leader candidates. */
+/**
+ * Generates random ids like Java's UUID.randomUUID, for uploads, sessions, workers, supervisors and leader candidates.
+ */
 import type { Random } from "../../runtime/index.ts";
 
 export function createUuid(random: Random): string {

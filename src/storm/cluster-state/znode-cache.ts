@@ -1,7 +1,7 @@
 /**
- * Answers a watched read from memory until its watch fires. Daemons poll the same few znodes every second,
- * and hardly ever find a change. ZooKeeper sends a watch's event before any reply that shows the change, so a client
- * never sees older data here than it has seen or written elsewhere. Curator's caches rest on the same guarantee.
+ * Caches a watched read until its watch fires, because daemons poll the same few znodes every second and rarely find a
+ * change. ZooKeeper sends a watch event before any response that reflects the change, so the cache never returns older
+ * data than the client has already seen or written. Curator's caches rely on the same guarantee.
  */
 import type { Clock } from "../../runtime/index.ts";
 import type { NodeData, ZooKeeperClient } from "../../zookeeper/index.ts";
@@ -9,10 +9,10 @@ import type { Znodes } from "./znodes.ts";
 
 type Watch = () => void;
 
-/** The watch of a reader that only polls. A missing node is not watched for it, since that watch might never end. */
+/** A no-op watch that enables caching for pollers. It is not set on a missing node, where it might never fire. */
 export const cacheOnly: Watch = () => {};
 
-/** A lost watch hides a change for this long at most. It is Storm's default of `task.refresh.poll.secs`. */
+/** The maximum age of a cached value, in case a watch is lost. Equals Storm's default `task.refresh.poll.secs`. */
 const ageMsMax = 10_000;
 
 interface Entry<T> {
@@ -22,17 +22,14 @@ interface Entry<T> {
   last: { readonly value: T; readonly atMs: number; readonly connection: number } | null;
 }
 
-/** A read without a watch always asks ZooKeeper. */
+/** A read without a watch bypasses the cache. */
 export class ZnodeCache {
   readonly #clock: Clock;
   readonly #client: ZooKeeperClient;
   readonly #znodes: Znodes;
   readonly #data = new Map<string, Entry<NodeData | null>>();
   readonly #children = new Map<string, Entry<readonly string[] | null>>();
-  /**
-   * Counts the changes of the connection's state.
-   * No event arrives without a connection, so each change makes all values stale.
-   */
+  /** Counts connection state changes. Each one invalidates the cache, because no events arrive while disconnected. */
   #connection = 0;
 
   constructor(clock: Clock, client: ZooKeeperClient, znodes: Znodes) {
@@ -42,7 +39,7 @@ export class ZnodeCache {
     client.onState(() => void this.#connection++);
   }
 
-  /** Returns the same object for as long as it comes from memory. */
+  /** Returns the identical object on every cache hit. */
   read(path: string, watch?: Watch): Promise<NodeData | null> {
     if (watch === undefined) return this.#znodes.read(path);
     return this.#get(this.#data, path, watch, (onChange) =>
@@ -50,7 +47,7 @@ export class ZnodeCache {
     );
   }
 
-  /** Returns the names sorted; none when there is no such node. */
+  /** Returns the sorted child names, or an empty list if the node does not exist. */
   async listChildren(path: string, watch?: Watch): Promise<string[]> {
     if (watch === undefined) return this.#znodes.listChildren(path);
     const names = await this.#get(this.#children, path, watch, async (onChange) => {

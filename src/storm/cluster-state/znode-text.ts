@@ -1,9 +1,9 @@
-/** Shows a node's data and stat: for people like ZooKeeper's own shell, and as JSON for programs. */
+/** Formats a znode's data and stat, either like ZooKeeper's shell or as JSON. */
 import { decompress, detectCompression } from "../../platform/wire/thrift/index.ts";
 import type { Stat } from "../../platform/wire/zookeeper/index.ts";
 import { type DisplayValue, decodeStormValue } from "./storm-value.ts";
 
-/** The largest size of unpacked data; it stops gzip bombs. */
+/** The maximum decompressed size, which guards against gzip bombs. */
 const unpackedBytesMax = 64 * 1024 * 1024;
 
 export interface DataJson {
@@ -12,8 +12,8 @@ export interface DataJson {
 }
 
 /**
- * `encoding` says what `data` is: utf8, base64 or thrift (an object), with gzip+ or zstd+ in front if it was
- * packed; none: no data.
+ * `encoding` in the result is utf8, base64, thrift (an object) or none (no data), prefixed with gzip+ or zstd+ if the
+ * data was compressed.
  */
 export function toDataJson(path: string, data: Buffer | null, raw: boolean): DataJson {
   if (data === null) return { data: null, encoding: "none" };
@@ -27,8 +27,8 @@ export function toDataJson(path: string, data: Buffer | null, raw: boolean): Dat
 }
 
 /**
- * Returns text with a line end, Storm's values by their names, or other bytes as a hexadecimal listing.
- * Returns an empty text without data.
+ * Formats data as text with a trailing newline, as a decoded Storm struct, or as a hex dump. Returns an empty string if
+ * there is no data.
  */
 export function formatData(path: string, data: Buffer | null, raw: boolean): string {
   if (data === null || data.length === 0) return "";
@@ -57,7 +57,7 @@ export function formatStat(stat: Stat): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** Zxids and the owner are hexadecimal texts, times are ISO 8601. */
+/** Zxids and the owner are hexadecimal strings, times are ISO 8601. */
 export function toStatJson(stat: Stat): Readonly<Record<string, string | number>> {
   return {
     czxid: toHex(stat.czxid),
@@ -78,7 +78,7 @@ function toHex(value: number | bigint): string {
   return `0x${(typeof value === "bigint" ? BigInt.asUintN(64, value) : value).toString(16)}`;
 }
 
-/** Storm compresses its values. */
+/** Decompresses a znode value that Storm has compressed. */
 function inflate(data: Buffer): Buffer {
   try {
     return detectCompression(data) === null ? data : decompress("a znode", data, unpackedBytesMax);
@@ -87,7 +87,7 @@ function inflate(data: Buffer): Buffer {
   }
 }
 
-/** Returns null when the bytes are no text. */
+/** Returns null if the bytes are not text. */
 function decodeUtf8(data: Buffer): string | null {
   const text = data.toString("utf8");
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what tells bytes from text

@@ -1,7 +1,6 @@
 /**
- * Follows data in ZooKeeper: reads it at once, whenever a watch fires, and at regular intervals.
- * A watch only makes the next read sooner, so a lost watch costs time and nothing else:
- * the interval, and the time for which `ZnodeCache` keeps a value.
+ * Watches data in ZooKeeper by reading it at the start, whenever a watch fires, and at a fixed interval. A lost watch
+ * therefore only delays an update, by at most the interval plus the maximum age of a `ZnodeCache` entry.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
@@ -9,10 +8,10 @@ import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
 export interface ZnodeWatcherOptions<T> {
   /** The name of the data in the log, such as `assignments`. */
   readonly name: string;
-  /** Pass `watch` to every read whose change should cause the next reading. */
+  /** Reads the value. Pass `watch` to each znode read, so that a change triggers a refresh. */
   readonly read: (watch: () => void) => Promise<T>;
   readonly pollMs: number;
-  /** Gets every reading, changed or not. The next reading waits for the returned promise. */
+  /** Called after every read, even if nothing changed. The next read waits for the returned promise. */
   readonly onValue: (value: T) => void | Promise<void>;
   /** Stops the watcher. */
   readonly signal?: AbortSignal;
@@ -21,11 +20,11 @@ export interface ZnodeWatcherOptions<T> {
 export interface ZnodeWatcher {
   /** Reads again now. */
   refresh(): void;
-  /** `onValue` is not called any more after this. */
+  /** Stops the watcher. `onValue` is not called again. */
   stop(): void;
 }
 
-/** The time between a failed reading and the next. */
+/** The delay before a failed read is retried. */
 const troubleMs = 1000;
 
 export function watchZnodes<T>(runtime: Runtime, options: ZnodeWatcherOptions<T>): ZnodeWatcher {
@@ -57,7 +56,7 @@ class PollingWatcher<T> implements ZnodeWatcher {
   }
 
   stop(): void {
-    // A read that is under way ends with the ZooKeeper client, which the owner closes later.
+    // Do not wait for a read in progress. It ends when the owner closes the ZooKeeper client.
     void this.#scope.close();
   }
 

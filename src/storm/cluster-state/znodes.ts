@@ -1,33 +1,30 @@
 /**
- * Operations on znodes that need several requests. They work while others write, and when the answer to a write is
- * lost, since each may be done twice. Nothing here knows the content of a node.
+ * Operations on znodes that need several requests. They are idempotent, so they tolerate concurrent writers and lost
+ * responses. The data of a node is treated as opaque.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { Acl } from "../../platform/wire/zookeeper/index.ts";
 import type { MultiPart, NodeData, ZooKeeperClient, ZooKeeperOperations } from "../../zookeeper/index.ts";
 import { stateContendedError, stateNotLeaderError, stateRefusedError } from "./state-errors.ts";
 
-/** The session that a write goes through, and what must hold at that moment. */
+/** The session to use for a write, and the write's preconditions. */
 export interface WriteBarrier {
   readonly operations: ZooKeeperOperations;
   /** Checked in one transaction with each write. When a check fails, the write throws SL-STATE-NOT-LEADER. */
   readonly guards: readonly MultiPart[];
 }
 
-/** Nothing was done, since the part with this index did not hold. */
+/** A transaction that was rolled back, with the index of the operation that failed. */
 export interface Failure {
   readonly failed: number;
   readonly error: string;
 }
 
-/** Storm writes this into nodes that are only folders. */
+/** The placeholder data that Storm writes into znodes that only serve as parents. */
 const folderBytes = Uint8Array.of(7);
-/**
- * Tries for one operation: it may meet other writers, or lose answers.
- * Storm's default for Curator is `storm.zookeeper.retry.times`, 5.
- */
+/** An operation is retried after a conflict or a lost response. Storm's `storm.zookeeper.retry.times` defaults to 5. */
 const attemptsMax = 8;
-/** The most deletions in one transaction. */
+/** The maximum number of deletions in one transaction. */
 const deletionsMax = 100;
 
 export class Znodes {
@@ -49,7 +46,7 @@ export class Znodes {
     return null;
   }
 
-  /** Returns the names sorted; none when there is no such node. */
+  /** Returns the sorted child names, or an empty list if the node does not exist. */
   async listChildren(path: string, watch?: () => void): Promise<string[]> {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const found = await this.#client.getChildren(path, toWatchOptions(watch));
@@ -59,7 +56,7 @@ export class Znodes {
     return [];
   }
 
-  /** Makes the node and its parents. An existing node is no error. */
+  /** Creates the node and its parents unless they exist. */
   async makePath(path: string): Promise<void> {
     for (const at of listSelfAndParents(path)) {
       if ((await this.#client.exists(at)) !== null) continue;
@@ -67,7 +64,7 @@ export class Znodes {
     }
   }
 
-  /** Creates or overwrites a persistent node. `acl`: that of a new node. Default: the client's ACL. */
+  /** Creates or overwrites a persistent node. `acl` applies to a new node, and defaults to the client's ACL. */
   async put(path: string, data: Uint8Array, acl?: readonly Acl[]): Promise<void> {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       if (await this.#execute([{ op: "setData", path, data }], { otherwise: "SL-ZK-NO-NODE" })) return;
@@ -82,8 +79,8 @@ export class Znodes {
   }
 
   /**
-   * Makes the node and its parents. Returns false when there is one with other bytes.
-   * A node with the same bytes is this call's own, whose answer was lost.
+   * Creates the node and its parents. Returns false if the node exists with different data. A node with the same data
+   * is assumed to come from an earlier attempt whose response was lost.
    */
   async create(path: string, data: Uint8Array, acl?: readonly Acl[]): Promise<boolean> {
     const options = acl === undefined ? {} : { acl };
@@ -103,16 +100,16 @@ export class Znodes {
   }
 
   /**
-   * Does all parts or none. Returns null when done, or else the part that did not hold, and why.
-   * A call whose answer is lost is repeated, so use it only for parts that may be done twice.
+   * Applies all operations atomically. Returns null on success, or the failed operation and its error. The operations
+   * must be idempotent, because the transaction is retried if the response is lost.
    */
   transact(parts: readonly MultiPart[]): Promise<Failure | null> {
     return this.#try(parts);
   }
 
   /**
-   * Overwrites exactly this version. Returns false when somebody has written or deleted the node meanwhile.
-   * Not repeated when the answer is lost.
+   * Overwrites exactly this version. Returns false when somebody has written or deleted the node meanwhile. Not retried
+   * if the response is lost.
    */
   async replace(path: string, data: Uint8Array, version: number): Promise<boolean> {
     const { operations, guards } = this.#barrier;
@@ -125,13 +122,13 @@ export class Znodes {
     return false;
   }
 
-  /** Adds a persistent node to a sequence. If the answer is lost, there may be two. */
+  /** Creates a persistent sequential node. A lost response may result in a duplicate. */
   async append(prefix: string, data: Uint8Array): Promise<string> {
     await this.makePath(getParentPath(prefix));
     return await this.#client.create(prefix, data, { mode: "persistentSequential" });
   }
 
-  /** Deletes the node and everything below it. A missing node is no error. */
+  /** Deletes the node recursively, if it exists. */
   async deleteTree(path: string): Promise<void> {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const found = await this.#client.getChildren(path);
@@ -156,7 +153,7 @@ export class Znodes {
     for (const name of await this.listChildren(path)) await this.deleteTree(`${path}/${name}`);
   }
 
-  /** Returns false, and deletes nothing, when one of them is gone or has children. */
+  /** Returns false and deletes nothing if any of the nodes is missing or has children. */
   async #deleteAll(paths: readonly string[]): Promise<boolean> {
     const failure = await this.#try(paths.map((path) => ({ op: "delete", path })));
     if (failure === null) return true;
@@ -164,7 +161,7 @@ export class Znodes {
     throw unexpectedError(failure.error, paths[0] ?? "");
   }
 
-  /** Returns false when the error was `otherwise`. `alreadyDone`: an error that means that the work is done. */
+  /** Returns false if the operation fails with the error `otherwise`. The error `alreadyDone` counts as success. */
   async #execute(
     parts: readonly MultiPart[],
     expected: { readonly otherwise?: string; readonly alreadyDone?: string },
@@ -175,10 +172,7 @@ export class Znodes {
     throw unexpectedError(failure.error, parts[0]?.path ?? "");
   }
 
-  /**
-   * Returns null when done, or else why not. A call whose answer is lost is repeated, so use it only for parts
-   * that may be done twice.
-   */
+  /** Returns null on success, or the failure. Retries if the response is lost, so the operations must be idempotent. */
   async #try(parts: readonly MultiPart[]): Promise<Failure | null> {
     const { operations, guards } = this.#barrier;
     for (let attempt = 1; ; attempt++) {

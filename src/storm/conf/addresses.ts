@@ -1,10 +1,10 @@
-/** Reads from the configuration where daemons listen and where ZooKeeper is. */
+/** Reads the addresses of the daemons and of ZooKeeper from the configuration. */
 import { listenHost } from "../../runtime/index.ts";
 import type { StormConf } from "./storm-conf.ts";
 
 /**
- * Returns the hosts that a configuration names, in lower case.
- * A request with one of these host names is meant for the cluster.
+ * Returns the host names in the configuration, in lower case. A request with one of these host names is meant for the
+ * cluster.
  */
 export function listHostNames(conf: StormConf): string[] {
   const keys = ["storm.local.hostname", "ui.host", "nimbus.seeds", "drpc.servers", "storm.zookeeper.servers"];
@@ -22,8 +22,8 @@ export interface MetricsAddress {
 }
 
 /**
- * Returns where a daemon serves its metrics. Only this machine can reach them, unless `storm.local.hostname` names the
- * daemon for others. Null means nowhere.
+ * Returns the address of a daemon's metrics endpoint, or null if it is disabled. The endpoint is reachable only from
+ * this machine unless `storm.local.hostname` is set to an external name.
  */
 export function getMetricsAddress(conf: StormConf, portKey: string): MetricsAddress | null {
   const own = conf.get("storm.local.hostname");
@@ -32,7 +32,7 @@ export function getMetricsAddress(conf: StormConf, portKey: string): MetricsAddr
   return port === -1 ? null : { portKey, host, port, names: listHostNames(conf) };
 }
 
-/** Returns ZooKeeper's connect string. Each server may have its own port, since several may run on one machine. */
+/** Returns ZooKeeper's connect string. Each server may have its own port, because several may run on one machine. */
 export function getConnectString(conf: StormConf): string {
   return connectString(conf.getStrings("storm.zookeeper.servers"), conf.getNumber("storm.zookeeper.port"));
 }
@@ -51,7 +51,7 @@ function connectString(servers: readonly string[], port: number): string {
   return servers.map((server) => (/:\d+$/.test(server) ? server : `${server}:${port}`)).join(",");
 }
 
-/** What a client needs to reach the cluster's ZooKeeper. */
+/** The settings for connecting to the cluster's ZooKeeper. */
 export interface ZooKeeperSettings {
   /** ZooKeeper's connect string. */
   readonly servers: string;
@@ -76,7 +76,7 @@ export function getZooKeeperSettings(conf: StormConf): ZooKeeperSettings {
   };
 }
 
-/** Returns where transactions are stored. */
+/** Returns the settings for the ZooKeeper that stores transactions. */
 export function getTransactionalSettings(conf: StormConf): ZooKeeperSettings {
   return {
     ...getZooKeeperSettings(conf),
@@ -85,10 +85,7 @@ export function getTransactionalSettings(conf: StormConf): ZooKeeperSettings {
   };
 }
 
-/**
- * Returns what a daemon, a worker or a command authenticates with.
- * An empty list means that everybody may read and write the cluster's state.
- */
+/** Returns the ZooKeeper credentials. If the list is empty, anyone may read and write the cluster state. */
 export function getZooKeeperAuth(conf: StormConf): readonly ZooKeeperAuth[] {
   const scheme = conf.get("storm.zookeeper.auth.scheme");
   const payload = conf.get("storm.zookeeper.auth.payload");

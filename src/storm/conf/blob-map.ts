@@ -7,11 +7,11 @@ export interface MappedBlob {
   /** The name of the file or folder that workers see. */
   readonly name: string;
   readonly uncompress: boolean;
-  /** True means that workers start again when the blob changes. */
+  /** If true, workers restart when the blob changes. */
   readonly workerRestart: boolean;
 }
 
-/** The conf must have been checked. */
+/** `conf` must already be validated. */
 export function listMappedBlobs(conf: Conf): MappedBlob[] {
   return Object.entries((conf["topology.blobstore.map"] ?? {}) as Record<string, Conf>).map(([key, blob]) => ({
     key,

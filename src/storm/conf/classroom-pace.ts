@@ -1,8 +1,6 @@
-/** The keys of `pace: classroom`. Real clusters and simulated ones start from them. */
+/** The settings of `pace: classroom`, which real and simulated clusters use as their base configuration. */
 
-/**
- * Storm's timeouts are made for distant and busy machines. In a classroom, a dead worker should be replaced at once.
- */
+/** Storm's default timeouts suit remote, busy machines. In a classroom, a dead worker should be replaced quickly. */
 export const classroomTimeouts = {
   "storm.zookeeper.session.timeout": 5000,
   "storm.zookeeper.connection.timeout": 3000,
@@ -13,8 +11,7 @@ export const classroomTimeouts = {
   "supervisor.monitor.frequency.secs": 1,
   "supervisor.localizer.update.blob.interval.secs": 5,
   "supervisor.worker.timeout.secs": 5,
-  // Without this key, a component's process would have only the worker's time for a tuple.
-  // Thirty seconds are what it has on Storm.
+  // Keep the 30 seconds that a subprocess gets on Storm. Otherwise it would inherit the shortened worker timeout.
   "topology.subprocess.timeout.secs": 30,
   "supervisor.worker.start.timeout.secs": 30,
   "executor.metrics.frequency.secs": 2,
@@ -22,17 +19,16 @@ export const classroomTimeouts = {
 };
 
 /**
- * Nimbus and the supervisor give a Java worker at least this long for its start, which is Storm's default.
- * On a busy machine it needs more than half a minute. With less time it would be killed and started again for ever.
+ * The minimum startup timeout of a Java worker, equal to Storm's default. On a busy machine startup takes over 30
+ * seconds, so a shorter timeout would restart the worker endlessly.
  */
 export const javaStartSecs = 120;
 
 /**
- * Storm avoids a node that was missing for half an hour.
- * A topology in a small cluster could lack a worker for that long.
+ * Storm blacklists a missing node for 30 minutes, which could leave a topology in a small cluster short of a worker.
  */
 export const shortBlacklist = {
-  // This means ten seconds of absence. A node that is restarted within that time gets work at once.
+  // Tolerates ten seconds of absence, so that a node that restarts quickly can be scheduled immediately.
   "blacklist.scheduler.tolerance.count": 10,
   "blacklist.scheduler.tolerance.time.secs": 30,
   "blacklist.scheduler.resume.time.secs": 30,

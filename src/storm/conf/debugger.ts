@@ -1,24 +1,24 @@
-/** The conf of a topology whose workers may stand at a breakpoint. docs/design/java.md says why. This code is pure. */
+/** The conf of a topology whose workers may pause at a breakpoint. docs/design/java.md says why. This code is pure. */
 import { defineError } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 
 /** True in the conf of a topology whose workers each wait for a debugger. `submit --debugger` sets it. */
 export const debuggerKey = "storm-lab.worker.debugger";
 
-/** A breakpoint may hold for a day. */
+/** A worker may stay paused at a breakpoint for up to one day. */
 export const breakpointSecsMax = 86_400;
 
-/** These keys override those of a topology with a debugger. */
+/** Overrides the configuration of a topology that is being debugged. */
 export const debuggerConf: Conf = {
   "topology.worker.timeout.secs": breakpointSecsMax,
   // Trident and DRPC forget a batch after this time even if message timeouts are turned off.
   "topology.message.timeout.secs": breakpointSecsMax,
   "topology.subprocess.timeout.secs": breakpointSecsMax,
-  // Node's debugger attaches to the first thread.
+  // Node's debugger attaches to the main thread.
   "storm-lab.worker.threads": 1,
 };
 
-/** The ports above the slots serve metrics. */
+/** Debugger ports are below the slot ports, because the ports above are used for metrics. */
 const portsBelowSlot = 1000;
 
 /** Returns the port on which the worker of a slot waits for its debugger: 5700 for 6700. */
@@ -26,7 +26,7 @@ export function getDebuggerPort(slotPort: number): number {
   return slotPort - portsBelowSlot;
 }
 
-/** True if the topology's workers open a debugger's port, by `debuggerKey` or by the user's own option of Java. */
+/** True if the workers open a debugger port, because of `debuggerKey` or a JVM option that the user set. */
 export function hasDebugger(conf: Conf): boolean {
   return conf[debuggerKey] === true || findJdwpOption(conf["topology.worker.childopts"]) !== undefined;
 }
@@ -36,12 +36,12 @@ export function findJdwpOption(options: unknown): string | undefined {
   return /(?<!\S)-(agentlib:jdwp=|Xrunjdwp:)\S+/.exec([options].flat().join(" "))?.[0];
 }
 
-/** Returns the option with which Java waits for a debugger on loopback, before it runs any code. */
+/** Returns the JVM option that waits for a debugger on loopback before running any code. */
 export function formatJdwpOption(port: number): string {
   return `-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:${port}`;
 }
 
-/** The debugger's port of a worker or of a local run is taken. */
+/** The debugger port of a worker or a local run is already in use. */
 export const debuggerPortError = defineError({
   code: "SL-DEBUGGER-PORT",
   meaning: {

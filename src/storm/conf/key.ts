@@ -5,24 +5,24 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { ConfRule as Rule } from "../topology/index.ts";
 
 /**
- * `yes`: daemons use the key. `no`: it can be set but has no effect, and `why` tells the reason.
- * `unsupported`: only the default is permitted.
+ * `yes`: daemons use the key. `no`: the key is accepted but ignored (see `why`). `refused`: only the default is
+ * allowed.
  */
 export type KeySupport = "yes" | "no" | "refused";
 
 export interface KeySpec {
-  /** Undefined means that Storm's defaults.yaml does not set it. */
+  /** Undefined if Storm's defaults.yaml does not set it. */
   readonly default: unknown;
   readonly rule: Rule;
   readonly meaning: Text;
   readonly honoured: KeySupport;
-  /** Empty if the key is honoured. */
+  /** Why the key is ignored or refused. Empty if the key is supported. */
   readonly why: Text;
-  /** True means that only the process that needs the value may know it. */
+  /** True if the value must be hidden from every process that does not need it. */
   readonly isSecret?: true;
-  /** True means that the key is not refused when a Java topology is submitted. */
+  /** True if a Java topology may set this otherwise refused key when it is submitted. */
   readonly isForJava?: true;
-  /** True means that the key is not refused when any topology is submitted. */
+  /** True if any topology may set this otherwise refused key when it is submitted. */
   readonly isForSubmit?: true;
 }
 
@@ -40,7 +40,7 @@ export function unsupported(byDefault: unknown, rule: Rule, meaning: Text, why: 
   return { default: byDefault, rule, meaning, honoured: "refused", why };
 }
 
-/** Makes a key that only Apache Storm's own worker can honour. */
+/** Defines a key that only Apache Storm's Java worker supports. */
 export function javaOnly(rule: Rule, meaning: Text): KeySpec {
   const why = {
     en: "only a Java topology can set it, and only when it is submitted",
@@ -49,7 +49,7 @@ export function javaOnly(rule: Rule, meaning: Text): KeySpec {
   return { ...unsupported(null, nullable(rule), meaning, why), isForJava: true };
 }
 
-/** Makes a key that neither storm.yaml nor a rebalance may set. */
+/** Defines a key that neither storm.yaml nor a rebalance may set. */
 export function submitOnly(rule: Rule, meaning: Text): KeySpec {
   const why = {
     en: "only a topology can set it, and only when it is submitted",
@@ -58,14 +58,14 @@ export function submitOnly(rule: Rule, meaning: Text): KeySpec {
   return { ...unsupported(null, nullable(rule), meaning, why), isForSubmit: true };
 }
 
-/** Marks a key whose value no answer, log or report may show. See `../secrets.ts`. */
+/** Marks a key whose value must not appear in any response, log or report. See `../secrets.ts`. */
 export function secret(spec: KeySpec): KeySpec {
   return { ...spec, isSecret: true };
 }
 
 export const anything: Rule = { wants: { en: "a value", zh: "任意值" }, isValid: () => true };
 export const text: Rule = { wants: { en: "a string", zh: "字符串" }, isValid: (value) => typeof value === "string" };
-/** A user and a password, as ZooKeeper's digest scheme wants them. */
+/** A user and a password in the format of ZooKeeper's digest scheme. */
 export const userAndPassword: Rule = {
   wants: { en: "a string, user:password", zh: "形如 user:password 的字符串" },
   isValid: (value) => typeof value === "string" && /^[^:\s]+:\S+$/.test(value),
@@ -97,7 +97,7 @@ export const portOrOff: Rule = {
   wants: { en: "a port, or -1 for none", zh: "端口号，或表示不使用的 -1" },
   isValid: (value) => value === -1 || isPort(value),
 };
-/** A port that clients must know, so 0 cannot choose a free one. */
+/** A port that clients must know in advance, so 0 (any free port) is not allowed. */
 export const fixedPortOrOff: Rule = {
   wants: { en: "a port, 1 to 65535, or -1 for none", zh: "端口号（1 到 65535），或表示不使用的 -1" },
   isValid: (value) => value !== 0 && portOrOff.isValid(value),
@@ -127,7 +127,7 @@ export function nullable(rule: Rule): Rule {
   };
 }
 
-/** Makes a rule for values of the same kind as the example. */
+/** Returns a rule that accepts values of the same type as `example`. */
 export function sameTypeAs(example: unknown): Rule {
   if (typeof example === "number") return notNegative;
   if (typeof example === "boolean") return boolean;

@@ -1,4 +1,4 @@
-/** Says where a client reaches the nimbuses. This code is pure. */
+/** Resolves the addresses at which a client reaches the nimbuses. This code is pure. */
 import type { StormConf } from "./storm-conf.ts";
 
 export interface NimbusAddress {
@@ -7,8 +7,8 @@ export interface NimbusAddress {
 }
 
 /**
- * Returns the nimbuses to ask for the leader. All of `nimbus.seeds` have one port,
- * so those that `storm-lab.client.hosts` gives a port of their own are added.
+ * Returns the nimbuses to ask for the leader: `nimbus.seeds`, which all share one port, plus any that
+ * `storm-lab.client.hosts` maps to a specific port.
  */
 export function listNimbusSeeds(conf: StormConf): NimbusAddress[] {
   const port = conf.getNumber("nimbus.thrift.port");
@@ -16,7 +16,7 @@ export function listNimbusSeeds(conf: StormConf): NimbusAddress[] {
   return [...conf.getStrings("nimbus.seeds").map((host) => ({ host, port })), ...further];
 }
 
-/** Returns the address for this client of a nimbus that has registered with this host and port. */
+/** Maps a nimbus's registered host and port to the address that this client should use. */
 export function resolveNimbus(conf: StormConf, { host, port }: NimbusAddress): NimbusAddress {
   const address = String(getKnownHosts(conf)[host] ?? host);
   return parseWithPort(address) ?? { host: address, port };

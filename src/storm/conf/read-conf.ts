@@ -21,10 +21,10 @@ import { type CheckedConf, checkConf, StormConf } from "./storm-conf.ts";
 import { listRepeatedKeyWarnings, parseYaml } from "./yaml-text.ts";
 
 export interface ConfSources {
-  /** The file of `--config`, which must exist. Null means the first existing one of `candidates`, or none. */
+  /** The `--config` file, which must exist. If null, the first of `candidates` that exists is used, if any. */
   readonly file: string | null;
   readonly candidates: readonly string[];
-  /** One `key=value` each. */
+  /** Strings of the form `key=value`. */
   readonly overrides: readonly string[];
 }
 
@@ -52,7 +52,7 @@ export async function readStormConf(runtime: Runtime, sources: ConfSources): Pro
   };
 }
 
-/** Throws SL-CONF-FILE, SL-CONF-VALUE and SL-CONF-REFUSED, each with the line. */
+/** Throws SL-CONF-FILE, SL-CONF-VALUE and SL-CONF-REFUSED, each with a line number. */
 export function parseStormYaml(text: string, file: string): CheckedConf & { readonly values: Conf } {
   const yaml = parseYaml(text, "1.1");
   const [fault] = yaml.faults;
@@ -81,7 +81,7 @@ export function parseStormYaml(text: string, file: string): CheckedConf & { read
 
 const noFindings: CheckedConf = { warnings: [], ignored: {}, refusals: {} };
 
-/** A value that parses as JSON is JSON, and any other is a text, as with Storm's `-c`. Throws SL-CONF-OVERRIDE. */
+/** Parses each value as JSON if possible and as a string otherwise, like Storm's `-c`. Throws SL-CONF-OVERRIDE. */
 export function parseOverrides(choices: readonly string[]): Conf {
   return Object.fromEntries(
     choices.map((arg) => {
@@ -97,7 +97,7 @@ export function parseOverrides(choices: readonly string[]): Conf {
   );
 }
 
-/** Leaves out the refusals of keys that `-c` may give to a submitted topology, such as `topology.blobstore.map`. */
+/** Drops the errors for keys that `-c` may set on a submitted topology, such as `topology.blobstore.map`. */
 export function allowSubmitKeys<T extends Pick<CheckedConf, "refusals">>(checked: T, choices: readonly string[]): T {
   const given = parseOverrides(choices);
   const isAllowed = (key: string) => Object.hasOwn(given, key) && knownKeys[key]?.isForSubmit === true;
@@ -107,7 +107,7 @@ export function allowSubmitKeys<T extends Pick<CheckedConf, "refusals">>(checked
   };
 }
 
-/** The path of a scheduler counts from the folder of the file that names it. */
+/** Resolves the scheduler's path relative to the folder of the configuration file. */
 function resolvePaths(folder: string, values: Conf): Conf {
   const scheduler = findSchedulerFile(values);
   return scheduler === null ? values : { ...values, "storm.scheduler": resolve(folder, scheduler) };

@@ -1,9 +1,9 @@
-/** Hides the secrets of a configuration, so that people may read it. */
+/** Redacts the secrets in a configuration, so that it can be displayed. */
 import { hiddenText, isSecretName, redactSecrets } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
-/** Known keys declare whether they are secret. For other keys the name decides. */
+/** Known keys declare whether they are secret. Other keys are judged by their names. */
 export function isSecretKey(key: string): boolean {
   const spec = Object.hasOwn(knownKeys, key) ? knownKeys[key] : undefined;
   return spec === undefined ? isSecretName(key) : spec.isSecret === true;
@@ -19,7 +19,7 @@ export function redactConf(conf: Conf): Conf {
   );
 }
 
-/** Takes any JSON value. */
+/** Redacts the secrets nested in any JSON value. */
 export function redactNested(value: unknown): unknown {
   if (typeof value === "string") return redactSecrets(value);
   if (Array.isArray(value)) return value.map(redactNested);

@@ -16,12 +16,12 @@ import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 import { redactConf } from "./secrets.ts";
 
-/** Returns in words where a value is set, such as `conf/storm.yaml:7`. */
+/** Returns the location where a key is set, such as `conf/storm.yaml:7`. */
 export type LocateKey = (key: string) => string;
 
 /**
- * The checked configuration. It never changes.
- * A getter throws if Storm has no such key, or if the value is of another kind: that is a mistake in the calling code.
+ * A validated, immutable configuration. A getter throws if the key is unknown or the value has a different type,
+ * because that is a bug in the caller.
  */
 export class StormConf {
   /** All known keys with their values, and the user's own keys. */
@@ -66,7 +66,7 @@ export class StormConf {
     return this.get(key) === null ? null : read(this);
   }
 
-  /** Returns the value without a check of its kind. */
+  /** Returns the value without checking its type. */
   get(key: string): unknown {
     assert(Object.hasOwn(knownKeys, key), `${key} is a known key`);
     return this.values[key] ?? null;
@@ -80,7 +80,7 @@ const defaults: Conf = Object.freeze(
   ),
 );
 
-/** The first words of Storm's keys. */
+/** The prefixes of Storm's keys, such as `nimbus`. */
 const families = new Set(Object.keys(knownKeys).map(getFamily));
 
 function getFamily(key: string): string {
@@ -92,11 +92,11 @@ export interface CheckedConf {
   readonly warnings: readonly Text[];
   /** A sentence for each key that has no effect on storm-lab's own engine. Apache Storm may use it. */
   readonly ignored: Readonly<Record<string, Text>>;
-  /** SL-CONF-REFUSED for each key that storm-lab's own engine cannot honour. Apache Storm can. */
+  /** An SL-CONF-REFUSED error for each key that Apache Storm supports but storm-lab's engine does not. */
   readonly refusals: Readonly<Record<string, StormLabError>>;
 }
 
-/** The keys that say how to connect. storm-lab's clients do not support them, whatever the cluster can do. */
+/** Connection settings that storm-lab's clients do not support, even if the cluster does. */
 const ofConnections: ReadonlySet<string> = new Set([
   "storm.thrift.transport",
   "nimbus.thrift.transport",
@@ -106,8 +106,8 @@ const ofConnections: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns the configuration for storm-lab's own engine. Throws the first of its refusals.
- * `submitted`: the topology that brings it.
+ * Returns the configuration if storm-lab's engine supports it, and otherwise throws the first of `refusals`.
+ * `submitted` is set if the configuration belongs to a submitted topology.
  */
 export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(
   checked: T,
@@ -120,10 +120,7 @@ export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(
   return checked;
 }
 
-/**
- * Returns the keys of a Java topology's conf that storm.yaml may not have here, and that Apache Storm
- * ignores in a topology.
- */
+/** Returns the keys of a Java topology's conf that storm-lab refuses in storm.yaml and Storm ignores in a topology. */
 export function findIgnoredKeys(conf: Conf): string[] {
   const ofDaemons = Object.entries(conf).filter(([key]) => isOfDaemons(key) && !ofConnections.has(key));
   return Object.keys(checkConf(Object.fromEntries(ofDaemons), () => "").refusals);
@@ -167,13 +164,15 @@ export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
   return { warnings, ignored, refusals };
 }
 
-/** Returns the key that is probably meant. Returns null if the key is known, or it is no misspelling of a known key. */
+/**
+ * Returns the known key that `key` is probably a misspelling of. Returns null if `key` is known or nothing is similar.
+ */
 export function suggestKey(key: string): string | null {
   if (Object.hasOwn(knownKeys, key)) return null;
   const known = Object.keys(knownKeys);
   const nearest = findNearest(key, known, 1);
   if (nearest !== null || key.length < 10) return nearest;
-  // Two other letters in the same places make another word, such as host and port, or min and max.
+  // Two substituted letters usually mean a different word and not a typo: host and port, or min and max.
   const candidates = known.filter((one) => one.length !== key.length || sortLetters(one) === sortLetters(key));
   return findNearest(key, candidates, 2);
 }

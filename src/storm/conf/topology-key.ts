@@ -1,4 +1,4 @@
-/** Separates the keys of a topology from those that only say where the cluster is. */
+/** Distinguishes a topology's configuration keys from the keys that only locate the cluster. */
 import { topologyDefaults } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 

@@ -1,4 +1,6 @@
-/** The memory limit of a Node worker, and the errors of a worker that nears or passes a limit. This code is pure. */
+/**
+ * The memory limit of a Node worker, and the errors of a worker that approaches or exceeds a limit. This code is pure.
+ */
 import {
   confValueError,
   defineError,
@@ -10,13 +12,13 @@ import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
 const key = "worker.heap.memory.mb";
-/** V8's own limit on a large machine. */
+/** V8's default heap limit on a large machine. */
 const v8HeapMb = 4096;
 
-/** The largest state of a worker, over its tasks there. */
+/** The largest state in a worker, summed over the component's tasks in that worker. */
 export interface LargestState {
   readonly componentId: string;
-  /** Null means that it is the state of a stateful bolt. */
+  /** The state's name, or null for the state of a stateful bolt. */
   readonly name: string | null;
   readonly keys: number;
 }
@@ -29,21 +31,21 @@ export interface MemoryProblem {
   readonly limit: "conf" | "heap" | "machine";
   readonly limitMb: number;
   readonly usedMb: number;
-  /** Null means that the worker knows none. */
+  /** Null if the worker does not know of any state. */
   readonly state: LargestState | null;
 }
 
-/** What a report of a memory problem tells a program. */
+/** The machine-readable content of a memory error. */
 export interface MemoryReport {
-  /** True means that the worker has died. False means that it has warned. */
+  /** True if the worker died, false for a warning. */
   readonly isFatal: boolean;
   /** The limit that the report suggests. Null means that a higher one would not help. */
   readonly suggestedMb: number | null;
 }
 
 /**
- * Returns the limit that the user has set, in MB. Returns null if there is none.
- * Storm's default is for Java: it counts only if the topology itself sets it. Throws SL-CONF-VALUE.
+ * Returns the user's memory limit in MB, or null if there is none. Storm's default value is meant for Java, so it
+ * applies only if the topology sets it explicitly. Throws SL-CONF-VALUE.
  */
 export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): number | null {
   const value = topologyConf[key] ?? (nodeConf[key] === knownKeys[key]?.default ? null : nodeConf[key]) ?? null;
@@ -62,8 +64,8 @@ export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): numb
 }
 
 /**
- * Returns the option that gives V8's heap room above a worker's limit.
- * So the worker's own error comes first, which names the state.
+ * Returns the option that sets V8's heap limit above the worker's limit, so that the worker fails first with its own
+ * error, which names the largest state.
  */
 export function toHeapOption(limitMb: number | null): { readonly heapMbMax?: number } {
   return limitMb === null ? {} : { heapMbMax: Math.ceil(1.25 * limitMb + 64) };
@@ -116,9 +118,7 @@ export function memoryFullError(problem: Omit<MemoryProblem, "usedMb">, topology
   });
 }
 
-/**
- * Returns the error of a worker that V8 has ended. `warned`: the worker's last warning. `limitMb`: the user's limit.
- */
+/** Returns the error for a worker that V8 aborted. `warned` is its last warning, and `limitMb` is the user's limit. */
 export function heapFullError(
   warned: MemoryProblem | null,
   limitMb: number | null,
@@ -133,17 +133,17 @@ export function heapFullError(
   });
 }
 
-/** True for the line that Node prints before it ends a process whose heap is full. The words are Node 24's. */
+/** True for the line that Node 24 prints before it aborts a process whose heap is full. */
 export function isHeapFullLine(line: string): boolean {
   return /^FATAL ERROR: .*out of memory/.test(line);
 }
 
-/** Returns the text for a topology's errors. It begins with the error's code. */
+/** Formats a memory error for the topology's error list. The text begins with the error code. */
 export function formatMemoryError({ code, message, why, hint }: StormLabError): string {
   return `${code} ${message}; ${why}\n${hint}`;
 }
 
-/** Reads the code and the conf entry in a topology's error. Returns null if the error is about something else. */
+/** Extracts the code and the suggested limit from a topology's error. Returns null if it is not a memory error. */
 export function parseMemoryError(text: string): MemoryReport | null {
   const [, code] = /^(SL-MEMORY-(?:LOW|FULL)) /.exec(text) ?? [];
   if (code === undefined) return null;
@@ -151,7 +151,7 @@ export function parseMemoryError(text: string): MemoryReport | null {
   return { isFatal: code === "SL-MEMORY-FULL", suggestedMb: suggested === undefined ? null : Number(suggested) };
 }
 
-/** A rebalance starts the workers again, with the new limit. */
+/** Returns the arguments for a rebalance that restarts the workers with the new limit. */
 export function formatRaiseArgs(topologyName: string, limitMb: number): string {
   return `rebalance ${quoteTypedArg(topologyName)} -w 0 -c ${key}=${limitMb}`;
 }
@@ -188,7 +188,7 @@ function chooseHint({ limit, limitMb }: Omit<MemoryProblem, "usedMb">, topologyN
       zh: "少保存一些 key，把它们放进数据库，或分散到更多机器上",
     };
   const raisedMb = Math.ceil(2 * limitMb);
-  // The heap of a process that runs cannot grow, so a local run needs worker processes.
+  // The heap limit of a running process cannot be raised, so a local run needs worker processes.
   const options = `${raisedMb > v8HeapMb || limit === "heap" ? "--workers 2 " : ""}--conf ${key}=${raisedMb}`;
   const command = topologyName === null ? null : `storm-lab ${formatRaiseArgs(topologyName, raisedMb)}`;
   return {

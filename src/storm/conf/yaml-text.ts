@@ -1,4 +1,4 @@
-/** Reads YAML and remembers the place of each value, so that an error can name the line. */
+/** Parses YAML and records the position of each value, so that errors can include line numbers. */
 
 import {
   Document,
@@ -22,13 +22,13 @@ const mergeTag = "tag:yaml.org,2002:merge";
 export type YamlPath = readonly (string | number)[];
 
 export interface YamlPosition {
-  /** Counted from 1. */
+  /** The 1-based line number. */
   readonly line: number;
   readonly column: number;
 }
 
 export interface YamlProblem extends YamlPosition {
-  /** One sentence, without the place. */
+  /** One sentence, without the position. */
   readonly message: string;
 }
 
@@ -39,33 +39,28 @@ interface RepeatedKey {
 }
 
 export interface YamlText {
-  /** Plain data. An empty text gives null. The value has no meaning if there are faults. */
+  /** The parsed value, or null for an empty text. It is meaningless if there are `faults`. */
   readonly value: unknown;
   readonly faults: readonly YamlProblem[];
-  /** These keys stood in their mapping already. */
+  /** The keys that occur more than once in a mapping. */
   readonly repeated: readonly RepeatedKey[];
-  /**
-   * Returns where the key or the element of this path stands.
-   * If it does not exist, the place is that of the nearest existing part.
-   */
+  /** Returns the position of the key or element at `path`, or of its nearest existing ancestor. */
   locate(path: YamlPath): YamlPosition;
   /**
-   * Returns a single value as it is written, such as `n`, which YAML 1.1 reads as false.
-   * Returns null if there is no single value at this path.
+   * Returns the source text of the scalar at `path`, such as `n` (false in YAML 1.1), or null if there is no scalar.
    */
   getRawText(path: YamlPath): string | null;
 }
 
 /**
- * Never throws: syntax errors are in `faults`. Aliases are limited, so that a short text cannot become huge.
- * Storm reads version 1.1, in which `yes` is true, `10_000` is a number, and the last of several equal keys counts.
- * In version 1.2 equal keys are a fault.
+ * Never throws: syntax errors are returned in `faults`. Alias expansion is limited. Storm uses YAML 1.1, in which `yes`
+ * is true, `10_000` is a number, and the last duplicate key wins. In YAML 1.2, duplicate keys are an error.
  */
 export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlText {
   const lines = new LineCounter();
   const earlier = new Map<Scalar, Scalar>();
   const recordRepeated = (before: Node, key: Node): boolean => {
-    // The key `<<` is a symbol. A mapping may have several, and each one counts.
+    // The merge key `<<` is parsed as a symbol. A mapping may contain several, and all of them apply.
     const isName = isScalar(before) && isScalar(key) && typeof key.value !== "symbol";
     if (isName && before.value === key.value) earlier.set(key, before);
     return false;
@@ -116,14 +111,14 @@ export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlTex
 
 const aliasesMax = 100;
 
-/** A whole number that JavaScript would round is a `bigint`. */
+/** Keeps an integer as a `bigint` if converting it to a number would lose precision. */
 function keepExact(node: Scalar): void {
   const text = (node.source ?? "").replaceAll("_", "");
   if (typeof node.value !== "number" || Number.isSafeInteger(node.value) || !/^[-+]?[1-9]\d*$/.test(text)) return;
   node.value = BigInt(text);
 }
 
-/** `toFileLine` finds the line of the file for a line of the text. */
+/** `toFileLine` maps a line number in the parsed text to a line number in the file. */
 export function listRepeatedKeyWarnings(
   yaml: YamlText,
   file: string,
@@ -135,7 +130,7 @@ export function listRepeatedKeyWarnings(
   }));
 }
 
-/** The node is null when the path leads to none. The offset is then that of the nearest part that is there. */
+/** If the path does not exist, returns a null node and the offset of the nearest existing ancestor. */
 function resolvePath(root: ParsedNode | null, path: YamlPath): { readonly node: Node | null; readonly offset: number } {
   let node: Node | null = root;
   let offset = root?.range?.[0] ?? 0;
@@ -166,15 +161,12 @@ function getFirstSentence(message: string): string {
   return (message.split("\n")[0] ?? message).replace(/ at line \d+, column \d+:?$/, "");
 }
 
-/**
- * Returns the text with this value at this path. Comments and the order of the rest stay.
- * The text must be a valid mapping, or empty.
- */
+/** Sets the value at `path`, preserving comments and key order. `text` must be a valid mapping, or empty. */
 export function editYaml(text: string, path: YamlPath, value: unknown): string {
   const document = parseDocument(text);
   const before = document.getIn(path, true);
   document.setIn(path, typeof value === "object" ? document.createNode(value) : value);
-  // A comment after the old value belongs to the key too.
+  // Preserve the comment that followed the old value.
   const after = document.getIn(path, true);
   if (isNode(before) && isNode(after) && before.comment != null) after.comment = before.comment;
   return document.toString({ lineWidth: 0 });
@@ -182,7 +174,7 @@ export function editYaml(text: string, path: YamlPath, value: unknown): string {
 
 /** Writes plain data as readable YAML that `parseYaml` reads back unchanged. */
 export function formatYaml(value: unknown, version: "1.1" | "1.2" = "1.2"): string {
-  // Here `<<` is a normal key. Written without quotes, YAML 1.1 would read it as an order to merge.
+  // Here `<<` is a normal key. Written without quotes, YAML 1.1 would read it as a merge key.
   const customTags = (tags: Tags) => tags.filter((tag) => typeof tag === "string" || tag.tag !== mergeTag);
   const document = new Document(value, { version, aliasDuplicateObjects: false, customTags });
   visit(document, {

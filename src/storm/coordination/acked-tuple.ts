@@ -16,7 +16,7 @@ export function ackWhenExecuted(
   );
 }
 
-/** Throws what is no FailedException. */
+/** Fails the tuple if `thrown` is a FailedException, and rethrows any other error. */
 export function failTuple(collector: OutputCollector, tuple: Tuple, thrown: unknown): void {
   if (!isFailedException(thrown)) throw thrown;
   if (thrown.name === "ReportedFailedException") collector.reportError(thrown);

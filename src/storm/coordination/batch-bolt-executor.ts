@@ -18,7 +18,7 @@ import type { BatchOutputCollector, IBatchBolt } from "./batch-bolt.ts";
 import type { FinishedCallback, TimeoutCallback } from "./callbacks.ts";
 
 export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCallback {
-  /** The bolt that is copied for each batch, or a function that makes one. */
+  /** The bolt that is copied for each batch, or a function that creates a bolt. */
   private readonly bolt: IBatchBolt | (() => IBatchBolt);
   private open!: Map<MapKey, IBatchBolt>;
   private begin!: (id: unknown) => IBatchBolt;
@@ -63,7 +63,7 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
     }
   }
 
-  /** Finishes a batch. A batch without tuples gets a bolt here, which only hears that the batch is complete. */
+  /** Finishes a batch. For an empty batch, a bolt is created here just to call its `finishBatch`. */
   finishedId(id: unknown): void | Promise<void> {
     const bolt = this.open.get(toMapKey(id)) ?? this.begin(id);
     this.open.delete(toMapKey(id));

@@ -23,11 +23,11 @@ export interface BatchOutputCollector {
   emitDirect(taskId: number, values: Values): void;
   /** Sends a tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
   emitDirect(taskId: number, streamId: string, values: Values): void;
-  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task continues, and no tuple fails. */
   reportError(error: Error): void;
 }
 
-/** One object for each batch and task: `prepare` → `execute` for every tuple of it → `finishBatch`. */
+/** A bolt with one instance per batch and task. Storm calls `prepare`, `execute` for each tuple, then `finishBatch`. */
 export interface IBatchBolt {
   /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "batch-bolt";
@@ -36,19 +36,18 @@ export interface IBatchBolt {
   /** Returns the conf of this bolt alone, which overrides the topology's. Default: none. */
   getComponentConfiguration?(): Conf | null;
   /**
-   * `id`: the batch's id. It is the first value of each tuple of the batch, and must be the first
-   * of each emitted tuple.
+   * Starts a batch. The batch's `id` is the first value of each input tuple, and must be that of each emitted tuple.
    */
   prepare(conf: Conf, context: TopologyContext, collector: BatchOutputCollector, id: unknown): void;
-  /** The tuple is acked after this returns. A `FailedException` fails the batch. */
+  /** Processes a tuple, which is acked when this method returns. A `FailedException` fails the batch. */
   execute(tuple: Tuple): MaybeAsync;
   /** Called when the batch has no more tuples. */
   finishBatch(): MaybeAsync;
 }
 
 /**
- * A bolt that learns when it has all tuples of a batch, such as one DRPC request.
- * There is one object for each batch and task.
+ * A bolt that is notified when it has all tuples of a batch, such as one DRPC request. There is one object for each
+ * batch and task.
  *
  * @example
  * class CountInBatch extends BaseBatchBolt {

@@ -1,12 +1,12 @@
 /** A bolt inside a CoordinatedBolt may implement these callbacks. Source: CoordinatedBolt of Storm 2.8. */
 
 export interface FinishedCallback {
-  /** This task has received and acked every tuple of the id. */
+  /** Called when this task has received and acked every tuple of the batch `id`. */
   finishedId(id: unknown): void | Promise<void>;
 }
 
 export interface TimeoutCallback {
-  /** The id was not finished within the message timeout. */
+  /** Called if the batch `id` did not finish within the message timeout. */
   timeoutId(id: unknown): void;
 }
 

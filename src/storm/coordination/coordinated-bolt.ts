@@ -1,7 +1,7 @@
 /**
- * A CoordinatedBolt knows when it has received all tuples of an id. The source tasks tell each of its tasks,
- * on a direct stream, how many they sent. When all have come, it calls `finishedId` of the bolt inside and reports to
- * the next bolt. The id is the first value of every tuple. Source: CoordinatedBolt of Storm 2.8.
+ * A CoordinatedBolt detects when it has received all tuples of a batch, whose id is the first value of every tuple.
+ * Upstream tasks report on a direct stream how many tuples they sent to each task. Once all have arrived, it calls
+ * `finishedId` on the wrapped bolt and reports its own counts downstream. Source: CoordinatedBolt of Storm 2.8.
  */
 import {
   type Conf,
@@ -25,13 +25,13 @@ import { WrappingBolt } from "./wrapping-bolt.ts";
 /** Storm's Constants.COORDINATED_STREAM_ID. */
 export const coordinatedStreamId = "org.apache.storm.coordination.CoordinatedBolt/coord-stream";
 
-/** The tasks of a source that report an id: a single one, or all of them. */
+/** Whether a single task or all tasks of a source report their counts for a batch. */
 export type SourceArgs = "single" | "all";
 
 export interface CoordinationSpec {
-  /** The sources by component id. Without sources this is the first bolt, and each tuple is all of its id. */
+  /** The sources by component id. Empty for the first bolt, where each tuple is a complete batch. */
   readonly sources: Readonly<Record<string, SourceArgs>>;
-  /** A stream whose tuples announce an id. Only the task that gets the id's tuple finishes it. */
+  /** A stream that announces batch ids. Only the task that receives the announcement finishes the batch. */
   readonly idStream: StreamId | null;
 }
 
@@ -41,11 +41,11 @@ export class CoordinatedBolt extends WrappingBolt {
   private readonly spec: CoordinationSpec;
   private collector!: OutputCollector;
   private tracked!: TimeCacheMap<unknown, Tracking>;
-  /** The last id that was looked up: tuples of an id usually follow each other. */
+  /** Caches the last lookup, because the tuples of a batch usually arrive consecutively. */
   private lastId: unknown = undefined;
   private lastTracking: Tracking | undefined = undefined;
   private sourceReports = 0;
-  /** The tasks that must hear how many tuples they were sent. */
+  /** The downstream tasks to which this task reports its counts. */
   private nextTasks: readonly number[] = [];
 
   constructor(bolt: IRichBolt, spec: CoordinationSpec) {
@@ -90,7 +90,7 @@ export class CoordinatedBolt extends WrappingBolt {
   }
 
   execute(tuple: Tuple): void | Promise<void> {
-    // A tick belongs to no request.
+    // A tick is not part of any request.
     if (isTick(tuple)) return this.bolt.execute(tuple);
     const kind = this.getKind(tuple);
     if (kind === "regular") {
@@ -104,7 +104,7 @@ export class CoordinatedBolt extends WrappingBolt {
       tracking.reports++;
       tracking.expected += tuple.getNumber(1);
     }
-    // The tuple that completes the id is acked last.
+    // The tuple that completes the batch is acked last.
     if (kind === (this.spec.idStream === null ? "coordination" : "id")) tracking.held.push(tuple);
     else this.collector.ack(tuple);
     return this.check(id, tracking, tuple);
@@ -150,12 +150,12 @@ export class CoordinatedBolt extends WrappingBolt {
     const id = tuple.getValue(0);
     const tracking = this.find(id);
     if (tracking === undefined) {
-      // The id has failed, or has timed out.
+      // The batch has failed or timed out.
       this.collector.ack(tuple);
       return;
     }
     tracking.received++;
-    // This may be the last tuple, so it is acked after everything that it causes.
+    // This tuple may complete the batch, so ack it only after the emits that it triggers.
     const finished = this.check(id, tracking, tuple);
     if (finished === undefined) this.ackAfter(tracking, tuple);
     else void finished.then(() => this.ackAfter(tracking, tuple));
@@ -173,7 +173,7 @@ export class CoordinatedBolt extends WrappingBolt {
     this.collector.fail(tuple);
   }
 
-  /** Finishes the id when everything has come. `anchor`: the tuple that completed it. */
+  /** Finishes the batch if all its tuples have arrived. `anchor` is the tuple that completed it. */
   private check(id: unknown, tracking: Tracking, anchor: Tuple): void | Promise<void> {
     if (tracking.failed || tracking.finishing || !tracking.isThrough(this.sourceReports)) return undefined;
     tracking.finishing = true;
@@ -196,7 +196,7 @@ export class CoordinatedBolt extends WrappingBolt {
 
   private finish(id: unknown, tracking: Tracking, anchor: Tuple): void {
     if (tracking.pendingEmits > 0) {
-      // The execution does not wait for this: the worker answers only after later tuples, which wait for the execution.
+      // Waiting here would deadlock: the worker's response is queued behind tuples that wait for this execution.
       tracking.onEmitsResolved = () => this.finish(id, tracking, anchor);
       return;
     }

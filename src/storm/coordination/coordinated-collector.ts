@@ -31,7 +31,7 @@ export function createCoordinatedCollector(collector: OutputCollector, listener:
   };
 }
 
-/** The id is the first value. */
+/** Returns the batch id, which is the first value of a tuple. */
 function getBatchId(values: unknown): unknown {
   return (values as readonly unknown[])[0];
 }

@@ -1,4 +1,4 @@
-/** These bolts know when they have received all of a finite set of tuples, such as those of one DRPC request. */
+/** Exports the bolts that detect when they have received all tuples of a batch, such as one DRPC request. */
 export { BasicBoltExecutor } from "./basic-bolt-executor.ts";
 export { BaseBatchBolt, type BatchOutputCollector, type IBatchBolt } from "./batch-bolt.ts";
 export { BatchBoltExecutor } from "./batch-bolt-executor.ts";

@@ -1,7 +1,7 @@
 /**
- * Entries expire after a time, like those of Storm's TimeCacheMap, but without a thread:
- * the map checks the clock whenever an entry is added. An entry expires after one to one and a half times `expiryMs`,
- * or later if nothing more is added. Keys are equal by value.
+ * A map with expiring entries, like Storm's TimeCacheMap. Instead of using a thread, it checks the clock on each
+ * insert. An entry expires after 1 to 1.5 times `expiryMs`, or later if there are no inserts. Keys are compared by
+ * value.
  */
 import type { Clock } from "../../runtime/index.ts";
 import { type MapKey, toMapKey } from "../topology/index.ts";
@@ -17,7 +17,7 @@ export class TimeCacheMap<K, V> {
   readonly #clock: Clock;
   readonly #bucketMs: number;
   readonly #expired: (key: K, value: V) => void;
-  /** Newest first. */
+  /** The buckets of entries, newest first. */
   #buckets: Map<MapKey, Entry<K, V>>[] = Array.from({ length: bucketCount }, () => new Map<MapKey, Entry<K, V>>());
   #rotatedMs: number;
 
@@ -41,7 +41,7 @@ export class TimeCacheMap<K, V> {
     return undefined;
   }
 
-  /** Adds an entry that the map does not have. */
+  /** Adds an entry. The key must not be in the map yet. */
   set(key: K, value: V): void {
     this.#rotate();
     this.#buckets[0]?.set(toMapKey(key), { key, value });

@@ -1,6 +1,6 @@
 /**
- * Counts what a task of a CoordinatedBolt knows of one id. The id is complete when every source task has told how many
- * tuples it sent, and all of these have come. Source: CoordinatedBolt.TrackingInfo of Storm 2.8.
+ * Tracks the progress of one batch in a CoordinatedBolt task. The batch is complete when every source task has reported
+ * how many tuples it sent, and all of them have arrived. Source: CoordinatedBolt.TrackingInfo of Storm 2.8.
  */
 import type { Tuple } from "../topology/index.ts";
 
@@ -15,16 +15,16 @@ export class Tracking {
   /** How many tuples this task has emitted to each task. */
   readonly emitted = new Map<number, number>();
   /**
-   * Emits whose target tasks the worker has not told yet.
-   * A direct emit is told before it is counted, which gives −1 for a moment.
+   * The number of emits whose target tasks are not known yet. Briefly −1 for a direct emit, which is resolved before it
+   * is counted.
    */
   pendingEmits = 0;
-  /** Called when the worker has told all target tasks. */
+  /** Called when the target tasks of all emits are known. */
   onEmitsResolved: (() => void) | null = null;
-  /** Tuples that are acked when the id is complete. Until then they keep the tree open. */
+  /** Tuples that are acked when the batch is complete. Until then they keep the tree open. */
   readonly held: Tuple[] = [];
 
-  /** `waitsForId`: an id tuple must come, too. */
+  /** If `waitsForId` is true, the batch also needs a tuple from the id stream. */
   constructor(waitsForId: boolean) {
     this.idReceived = !waitsForId;
   }
@@ -36,7 +36,7 @@ export class Tracking {
     }
   }
 
-  /** `sourceReports`: the number of reports to wait for. 0: this is the first bolt, and each tuple is all of its id. */
+  /** `sourceReports` is the number of reports to wait for. It is 0 for the first bolt, where each tuple is a batch. */
   isThrough(sourceReports: number): boolean {
     if (!this.idReceived) return false;
     return sourceReports === 0 || (this.reports === sourceReports && this.expected === this.received);

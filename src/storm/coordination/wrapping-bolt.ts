@@ -1,4 +1,4 @@
-/** A bolt that runs another one. What a subclass does not change is passed on. */
+/** The base class for bolts that wrap another bolt. It delegates every method that a subclass does not override. */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type {
   BoltComponent,
@@ -13,7 +13,6 @@ import type {
 type Wrapped = Pick<BoltComponent, "declareOutputFields" | "getComponentConfiguration" | "cleanup">;
 
 export abstract class WrappingBolt<B extends Wrapped = IRichBolt> implements IRichBolt {
-  /** The wrapped bolt. */
   protected readonly bolt: B;
 
   constructor(bolt: B) {

@@ -6,17 +6,14 @@ import { RunProcess, type RunProcessOptions } from "./run-process.ts";
 export type DevEvent =
   /** `changed` is empty for the first run. */
   | { readonly type: "runStarted"; readonly changed: readonly string[] }
-  /**
-   * The run has ended by itself, and has printed its result or its error. `signal`: the one that has ended its process.
-   */
+  /** The run ended by itself and printed its result or error. `signal` is set if a signal killed its process. */
   | { readonly type: "runEnded"; readonly hasFailed: boolean; readonly signal: string | null };
 
 export interface DevLoopOptions extends RunProcessOptions {
-  /** Returns the files to watch. Each run adds those that it imports. It is called every second. */
+  /** Called every second to list the files to watch, in addition to the files that each run imports. */
   readonly listSources: () => Promise<readonly string[]>;
   /**
-   * The process of the next run is started in advance, but only this long after a run has begun,
-   * which needs the processor first.
+   * The delay before the next run's process is started in advance, so that it does not compete with the current run.
    */
   readonly standbyAfterMs: number;
   readonly signal: AbortSignal;
@@ -24,8 +21,8 @@ export interface DevLoopOptions extends RunProcessOptions {
 }
 
 /**
- * Resolves after `signal` is aborted, when no process of a run is left.
- * Two runs never overlap, since both may need the same port.
+ * Resolves after `signal` is aborted, when no process of a run is left. Two runs never overlap, because both may need
+ * the same port.
  */
 export async function runDevLoop(runtime: Runtime, options: DevLoopOptions): Promise<void> {
   const { signal, onEvent } = options;
@@ -67,7 +64,7 @@ class Standby {
     this.#spawn = spawn;
   }
 
-  /** If the start fails, `take` tries again, and throws the error. */
+  /** Starts the process in advance. If that fails, `take` retries and throws the error. */
   prepare(): void {
     this.#next ??= this.#spawn().catch(() => null);
   }

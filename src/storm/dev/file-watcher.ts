@@ -1,13 +1,13 @@
 /**
- * Notices changes of a few files by polling. Unlike the system's own notifications, that works with every editor's way
- * to save, and on the shared folders of virtual machines and WSL.
+ * Detects file changes by polling. Unlike OS notifications, polling works however an editor saves, and on the shared
+ * folders of virtual machines and WSL.
  */
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 
 const pollMs = 50;
-/** Many files are polled less often, so that waiting costs little. */
+/** The poll interval grows with the number of files, to keep idle CPU use low. */
 const pollMsPerFile = 2;
-/** An editor may save in several steps. A change counts when the files have stayed the same for this long. */
+/** An editor may save in several steps. A change is reported once the files have been stable for this long. */
 const settleMs = 15;
 /** Listing may have to read files, so new files are looked for less often. */
 const listMs = 1000;
@@ -23,7 +23,7 @@ export class FileWatcher {
   #reportedMs: number;
   #listedMs = Number.NEGATIVE_INFINITY;
 
-  /** `list` returns further files, such as the sources in a folder. */
+  /** `list` returns additional files to watch, such as the sources in a folder. */
   constructor(runtime: Runtime, list: () => Promise<readonly string[]>) {
     this.#runtime = runtime;
     this.#list = list;
@@ -35,7 +35,7 @@ export class FileWatcher {
     this.#added.add(path);
   }
 
-  /** Returns the files that were written, made or removed since the last call; none when `signal` is aborted. */
+  /** Returns the files modified, created or deleted since the last call, or an empty list if `signal` is aborted. */
   async waitForChange(signal: AbortSignal): Promise<string[]> {
     if (signal.aborted) return [];
     const changed = new Set<string>();
@@ -45,7 +45,7 @@ export class FileWatcher {
     const hasSettled = await waitFor(this.#runtime, wait, async () => {
       const found = await this.#poll();
       for (const path of found) changed.add(path);
-      // A file that is written without end must not hold the change back.
+      // A file that is written continuously must not delay the report forever.
       return changed.size > 0 && (found.length === 0 || ++settling > 20);
     });
     if (!hasSettled) return [];
@@ -61,7 +61,7 @@ export class FileWatcher {
       for (const path of await this.#list()) this.add(path);
     }
     const paths = [...this.#added];
-    // Best effort: a file that becomes unreadable has changed, and the next run reports it.
+    // A file that becomes unreadable counts as changed, so that the next run reports the error.
     const stats = await Promise.all(paths.map((path) => this.#runtime.fs.stat(path).catch(() => null)));
     this.#versions = new Map();
     return paths.filter((path, at) => {

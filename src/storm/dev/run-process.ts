@@ -1,6 +1,6 @@
 /**
- * Both ends of the channel between `storm-lab dev` and the process of one run. Each run has a process of its own,
- * so that it gets fresh modules, and so that code that hangs or crashes cannot end `dev`.
+ * Both ends of the channel between `storm-lab dev` and the process of one run. Each run has a process of its own, so
+ * that it gets fresh modules, and so that code that hangs or crashes cannot affect `dev`.
  */
 
 import type { ResidentCompile } from "../../java/build/index.ts";
@@ -27,9 +27,9 @@ interface Dev {
   compile: ResidentCompile;
 }
 
-/** A process that does not answer in this time is blocked by the user's code. */
+/** A process that does not respond within this time is assumed to be blocked by user code. */
 const answerMs = 2000;
-/** The time for `close` and `cleanup`. A run has its own shorter limits for them. */
+/** The timeout for `close` and `cleanup`. The run applies its own, shorter timeouts. */
 const stopMs = 20_000;
 
 export interface RunProcessOptions {
@@ -40,7 +40,7 @@ export interface RunProcessOptions {
   readonly compile?: ResidentCompile | undefined;
 }
 
-/** The process of one run, as `dev` sees it. It loads storm-lab, and then waits for `start`. */
+/** A handle to the child process of one run, which loads storm-lab, and then waits for `start`. */
 export class RunProcess {
   hasExited = false;
   readonly exited: Child["exited"];
@@ -49,7 +49,7 @@ export class RunProcess {
   readonly #channel: Channel<Run, Dev>;
   #isStarted = false;
 
-  /** `onSource` gets each source file that the run reads. */
+  /** `onSource` is called with each source file that the run reads. */
   static async spawn(runtime: Runtime, options: RunProcessOptions, onSource: (path: string) => void) {
     const { args, env, compile = async () => null } = options;
     const scope = new Scope(runtime);
@@ -74,11 +74,11 @@ export class RunProcess {
     this.#channel.notify.start();
   }
 
-  /** Ends the run in order, or else by SIGKILL. Resolves when the process has ended. */
+  /** Stops the run gracefully, falling back to SIGKILL. Resolves when the process has exited. */
   async stop(): Promise<void> {
     const { timers } = this.#runtime;
     const kill = () => this.#scope.close();
-    // The call rejects if the process has ended, which is as good as an answer.
+    // The call rejects if the process has exited, which counts as a response.
     const answered = Promise.allSettled([this.#channel.call.stop()]);
     await withTimeout<unknown>(timers, stretchTimeout(timers, this.#isStarted ? answerMs : stopMs), answered, kill);
     await withTimeout<unknown>(timers, stretchTimeout(timers, stopMs), this.exited, kill);
@@ -86,11 +86,11 @@ export class RunProcess {
   }
 }
 
-/** `dev`, as the process of a run sees it. */
+/** The interface through which a run's process communicates with `dev`. */
 interface RunControl {
   /** Resolves when the run may read the user's files. */
   readonly started: Promise<void>;
-  /** Aborted when the run must end. That may come before its start. */
+  /** Aborted when the run must stop, possibly before it has started. */
   readonly stopped: AbortSignal;
   readonly compile: ResidentCompile;
   /** Asks `dev` to watch this file. */

@@ -1,8 +1,8 @@
-/** Lists the programs of multilang components. No module imports them, so no run reports them. */
+/** Lists the scripts of multilang components for the file watcher. Runs only report imported files. */
 import { dirname, join } from "../../platform/base/paths.ts";
 import { type FileSystem, listFiles } from "../../runtime/index.ts";
 
-/** Other files are left out: a component may write its output into the folder, and would start itself again. */
+/** Watch only scripts, because a component that writes its output into the folder would trigger its own restart. */
 const scriptName = /\.(py|rb|sh|pl|php|lua|[cm]?[jt]s)$/;
 
 /** Returns the scripts in the folder `resources` beside the topology's file. */

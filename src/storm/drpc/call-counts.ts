@@ -1,6 +1,6 @@
 /**
- * Counts the outcomes of calls by function. Clients choose the names, so only the first functions are counted by name;
- * all others share one count without a name.
+ * Counts call outcomes per function. Because clients choose the function names, only a limited number of names are
+ * tracked, and the rest share one unnamed counter.
  */
 import {
   counter,
@@ -26,7 +26,7 @@ export class CallCounts {
     return counts;
   }
 
-  /** `oldestMs`: how long the oldest call has waited for a topology. */
+  /** `oldestMs` is how long the oldest call has waited for a topology. */
   toFamilies(oldestMs: ReadonlyMap<FunctionCounts, number> = new Map()): MetricFamily[] {
     const all = [...this.#functions.values(), ...(this.#others.executed > 0 ? [this.#others] : [])];
     const mapCounts = (number: (counts: FunctionCounts) => number) =>
@@ -81,7 +81,7 @@ export class FunctionCounts {
   executed = 0;
   succeeded = 0;
   withdrawn = 0;
-  /** Calls that are open. */
+  /** The number of pending calls. */
   waiting = 0;
 
   constructor(labels: Labels) {

@@ -1,6 +1,6 @@
 /**
- * The DRPC daemon serves one set of calls on three ports. It stores nothing: when it ends, clients call another server,
- * and topologies find it again when it is back.
+ * The DRPC daemon, which listens on three ports. It persists nothing: if it exits, clients fail over to another server,
+ * and topologies reconnect after it restarts.
  */
 
 import { createPagesHandler, serveHttp } from "../../network/http/index.ts";
@@ -16,20 +16,19 @@ import { createClientHandlers, createInvocationHandlers } from "./thrift-calls.t
 
 export type DRPCPorts = Readonly<Record<"port" | "invocationsPort" | "httpPort", number>>;
 
-/** When the server stops, open calls are answered with SERVER_SHUTDOWN. */
+/** When the server stops, pending calls fail with SERVER_SHUTDOWN. */
 export interface RunningDRPC extends RunningDaemon {
-  /** The ports that it listens on. */
   readonly ports: DRPCPorts;
 }
 
 interface DRPCOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
-  /** Stops the server, also while it starts. */
+  /** Stops the server, even during startup. */
   readonly signal?: AbortSignal;
 }
 
-/** Resolves when it listens on all its ports. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN. */
+/** Resolves when the server is listening on all its ports. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN. */
 export async function startDRPC({ runtime, conf, signal }: DRPCOptions): Promise<RunningDRPC> {
   const scope = new Scope(runtime, signal);
   const ports = await scope.start(() => openPorts(runtime, scope, readSettings(conf)));
@@ -68,13 +67,13 @@ async function openPorts(runtime: Runtime, scope: Scope, settings: DRPCSettings)
   scope.defer(async () => {
     runtime.log.info("Shutting down Distributed RPC server");
     drpc.close();
-    // Open calls must get their answers before the connections end.
+    // Let the responses to pending calls be sent before the connections close.
     await new Promise<void>((resolve) => runtime.timers.soon(resolve));
   });
   return { port, invocationsPort, httpPort };
 }
 
-/** Returns the port; -1: there is none. */
+/** Returns the HTTP port, or -1 if HTTP is disabled. */
 async function openHttp(
   runtime: Runtime,
   { host, httpPort: port, maxFrameBytes: bodyBytesMax, names }: DRPCSettings,
@@ -101,11 +100,8 @@ async function openHttp(
   return server.port;
 }
 
-/** Each call of a stock client opens its own connection. */
+/** The limit is high because Storm's own clients open a connection for each call. */
 const connectionsMax = 20_000;
-/**
- * The most characters that calls and their arguments may hold. Above this, calls are refused.
- * Above the second limit, nothing more is read.
- */
+/** Limits on buffered calls. Above the first, new calls are rejected. Above the second, the server stops reading. */
 const heldCharactersMax = 128 * 1024 * 1024;
 const heldBytesMax = 256 * 1024 * 1024;

@@ -1,11 +1,10 @@
 /**
- * Matches DRPC calls with the topologies that answer them, with one queue for each function.
- * It knows no sockets, and answers each call once through a callback. A call ends with the first of these:
- * a result, a failure, its timeout, the departure of its client, or the server's stop. Everything later is ignored.
+ * Matches DRPC calls with topologies, using one queue per function. It does no I/O, and completes each call once
+ * through a callback. A call ends on a result, a failure, a timeout, a client disconnect or a server shutdown,
+ * whichever comes first.
  *
- * A topology either polls (`fetch`, Storm's own way), or waits (`poll`) until calls are pushed to it.
- * When a connection ends, the calls that were pushed over it go back to the head of their queues.
- * A fetched call stays with its topology, as with Storm.
+ * A topology either polls (`fetch`, as in Storm) or long-polls (`poll`). When a connection closes, the calls delivered
+ * by `poll` return to the front of their queues. As in Storm, a call delivered by `fetch` is never requeued.
  */
 
 import type { MetricFamily } from "../../network/metrics/index.ts";
@@ -28,15 +27,15 @@ import { RequestQueue } from "./request-queue.ts";
 export interface DRPCLimits {
   /** How long a call may take from its arrival. */
   readonly requestTimeoutMs: number;
-  /** The most open calls of one function. */
+  /** The maximum number of pending calls per function. */
   readonly functionWaitingMax: number;
-  /** The most characters in the arguments of all open calls. */
+  /** The maximum total length of the arguments of all pending calls. */
   readonly heldCharactersMax: number;
 }
 
-/** A call fails after this many spouts were lost with it, since the call itself may crash them. */
+/** A call fails after this many spouts have disconnected while holding it, because the call may be crashing them. */
 const deliveriesMax = 3;
-/** The most calls and characters of one push. A longer call is pushed alone. */
+/** The maximum number of calls and characters per push. A longer call is pushed alone. */
 const pushMax = 1024;
 const pushCharactersMax = 256 * 1024;
 
@@ -53,7 +52,7 @@ export class DRPC {
   readonly #runtime: Pick<Runtime, "clock" | "timers" | "random">;
   readonly #limits: DRPCLimits;
   readonly #functions = new Map<string, FunctionCalls>();
-  /** Open calls in the order of their arrival. They also time out in this order, since all have the same limit. */
+  /** Pending calls in arrival order. They also expire in this order, because all have the same timeout. */
   readonly #requests = new Map<string, Request>();
   #lastId: number;
   #heldCharacters = 0;
@@ -65,12 +64,10 @@ export class DRPC {
     this.#limits = limits;
     this.#scope = new Scope(runtime);
     this.#scope.defer(() => this.#timer?.cancel());
-    // Storm's ids begin at 1 in each run of a server, so a late result of one run may answer a call of the next.
-    // These begin at random.
+    // Start at a random id. Storm always starts at 1, so a late result from before a restart can match a new call.
     this.#lastId = runtime.random.uint32() * idsOfALife;
   }
 
-  /** The number of open calls. */
   get waitingCount(): number {
     return this.#requests.size;
   }
@@ -93,8 +90,8 @@ export class DRPC {
   }
 
   /**
-   * Takes a call. Returns an object to withdraw it, or null when the call was refused; its failure was reported then.
-   * The caller's `traceparent` travels to the spout inside the call's id.
+   * Accepts a call and returns a handle for `cancel`. If the call is rejected, reports the failure and returns null.
+   * The caller's `traceparent` is passed to the spout inside the call's id.
    */
   execute(functionName: string, args: string, waiting: ResultListener, traceparent?: string): Request | null {
     const counts = this.counts.getCounts(functionName);
@@ -128,13 +125,13 @@ export class DRPC {
     return request;
   }
 
-  /** Ends a call whose client has left. */
+  /** Cancels a call whose client has disconnected. */
   cancel(request: Request): void {
     if (request.state !== "over") request.counts.recordCancel();
     this.#end(request);
   }
 
-  /** Returns the oldest call at once, or null. Storm's topologies ask this way. */
+  /** Returns the oldest call without waiting, or null. Apache Storm's topologies use this method. */
   fetch(functionName: string): Request | null {
     const calls = this.#functions.get(functionName);
     const request = calls?.queue.peek() ?? null;
@@ -144,7 +141,7 @@ export class DRPC {
     return request;
   }
 
-  /** Answers as soon as there are calls, or with none after `waitMs`. Whoever has waited longest comes first. */
+  /** Responds as soon as there are calls, or with an empty list after `waitMs`. Pollers are served in FIFO order. */
   poll(functionName: string, max: number, waitMs: number, fetcher: Fetcher, respond: Poll["respond"]): void {
     if (this.#scope.signal.aborted) {
       respond([]);
@@ -166,7 +163,7 @@ export class DRPC {
     if (calls.queue.size > 0) this.#push(functionName, calls);
   }
 
-  /** Gives the calls of a lost topology to others. */
+  /** Requeues the calls of a topology that has disconnected. */
   onFetcherGone(fetcher: Fetcher): void {
     for (const poll of fetcher.polls) {
       const calls = this.#getCalls(poll.functionName);
@@ -189,13 +186,13 @@ export class DRPC {
     request.waiting.onResult(result);
   }
 
-  /** `failure`: the topology's own text. */
+  /** Fails a call. `failure` is the exception that the topology sent, if any. */
   fail(id: string, failure: DRPCExecutionException | null): void {
     const request = this.#requests.get(id);
     if (request !== undefined) this.#fail(request, failure === null ? requestFailedError() : toFailure(failure));
   }
 
-  /** Answers everybody who waits, and takes no more calls. */
+  /** Responds to all waiting clients and topologies, and rejects new calls. */
   close(): void {
     void this.#scope.close();
     for (const calls of [...this.#functions.values()]) {
@@ -222,13 +219,13 @@ export class DRPC {
     return calls;
   }
 
-  /** Clients choose the names, so a name that nobody waits for is forgotten. */
+  /** Removes an unused function, because clients could otherwise grow the map with arbitrary names. */
   #forgetIfUnused(functionName: string, calls: FunctionCalls): void {
     const isUnused = calls.waiting === 0 && calls.polls.size === 0;
     if (isUnused && this.#functions.get(functionName) === calls) this.#functions.delete(functionName);
   }
 
-  /** Runs after the I/O that is waiting, so that calls that come together are pushed together. */
+  /** Defers the push until pending I/O is handled, so that calls that arrive together are batched. */
   #pushSoon(functionName: string, calls: FunctionCalls): void {
     if (calls.isDue || calls.polls.size === 0) return;
     calls.isDue = true;
@@ -238,7 +235,7 @@ export class DRPC {
     });
   }
 
-  /** Spreads the calls evenly over those who wait. */
+  /** Distributes the calls evenly among the waiting polls. */
   #push(functionName: string, calls: FunctionCalls): void {
     while (calls.queue.size > 0) {
       const poll = calls.polls.peek();
@@ -322,5 +319,5 @@ export class DRPC {
   }
 }
 
-/** How many ids one run has before they reach those of another. An id stays an exact number. */
+/** The spacing between the first ids of different server runs. It is small enough that ids remain safe integers. */
 const idsOfALife = 2 ** 20;

@@ -1,4 +1,4 @@
-/** The reasons why a call has no result, in the words of Storm's DRPC server where it has them. */
+/** The failures of a DRPC call. Where possible, the messages match those of Storm's DRPC server. */
 import { DRPCExecutionException, type ThriftException } from "../../platform/wire/thrift/index.ts";
 
 export type Failure = ThriftException<DRPCExecutionException>;
@@ -42,7 +42,7 @@ export function requestFailedError(): Failure {
   return DRPCExecutionException.error({ msg: "Request failed", type: "FAILED_REQUEST" });
 }
 
-/** Returns the topology's own text. A failure without a kind is a failed request. */
+/** Converts an exception that a topology sent, keeping its message. The type defaults to FAILED_REQUEST. */
 export function toFailure({ msg, type = "FAILED_REQUEST" }: DRPCExecutionException): Failure {
   return DRPCExecutionException.error({ msg, type });
 }

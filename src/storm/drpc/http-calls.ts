@@ -1,13 +1,13 @@
 /**
- * Answers calls over HTTP like Storm: `GET /drpc/FUNCTION/ARGUMENTS`, `GET /drpc/FUNCTION`, and `POST /drpc/FUNCTION`
- * with the arguments as body. Source: Storm 2.8, DRPCResource and DRPCExceptionMapper.
+ * Serves DRPC calls over HTTP like Storm: `GET /drpc/FUNCTION/ARGUMENTS`, `GET /drpc/FUNCTION`, and `POST
+ * /drpc/FUNCTION` with the arguments as body. Source: Storm 2.8, DRPCResource and DRPCExceptionMapper.
  */
 import { errorResponse, type HttpHandler, type HttpResponse } from "../../network/http/index.ts";
 import type { HttpRequest } from "../../platform/wire/http/index.ts";
 import type { DRPC } from "./drpc.ts";
 import type { Failure } from "./failures.ts";
 
-/** `metrics` answers `/metrics` on the same port. */
+/** `metrics` serves `/metrics` on the same port. */
 export function createHttpHandler(drpc: DRPC, metrics: HttpHandler): HttpHandler {
   return (request, answer) => {
     if (request.target.split("?")[0] === "/metrics") return metrics(request, answer);

@@ -1,6 +1,5 @@
 /**
- * The calls of one function that wait to be fetched, in order.
- * A call can leave from any place at once, since its client may leave.
+ * A FIFO queue of DRPC calls with constant-time removal at any position, because a client can disconnect at any time.
  */
 
 export interface Queued<T> {

@@ -1,15 +1,15 @@
-/** An open DRPC call. */
+/** The types of a pending DRPC call and of the topologies that wait for calls. */
 import type { FunctionCounts } from "./call-counts.ts";
 import type { Failure } from "./failures.ts";
 import type { Queued } from "./request-queue.ts";
 
-/** The client of a call. One of the two functions is called, once. */
+/** Receives the outcome of a call. Exactly one of the two functions is called, once. */
 export interface ResultListener {
   onResult(result: string): void;
   onFailure(failure: Failure): void;
 }
 
-/** A call that can be withdrawn. */
+/** A call that can be cancelled. */
 export interface Request extends Queued<Request> {
   readonly id: string;
   readonly functionName: string;
@@ -17,30 +17,27 @@ export interface Request extends Queued<Request> {
   readonly dueMs: number;
   readonly waiting: ResultListener;
   readonly counts: FunctionCounts;
-  /** `queued`: waits for a topology. `fetched`: a topology has it. `over`: answered, failed or withdrawn. */
+  /** `queued`: waits for a topology. `fetched`: a topology has it. `over`: completed, failed or cancelled. */
   state: "queued" | "fetched" | "over";
-  /** If this connection is lost, the call goes back to the queue. */
+  /** The connection that holds the call. If it closes, the call is requeued. */
   holder: Fetcher | null;
-  /** How often the call was given to a connection that could be lost. */
+  /** How many times the call has been pushed to a topology. */
   deliveries: number;
 }
 
-/**
- * A topology's connection that calls are pushed to, with the calls that it has and the requests by
- * which it waits for more.
- */
+/** A topology's connection, with the calls that it holds and its pending polls. */
 export class Fetcher {
   readonly requests = new Set<Request>();
   readonly polls = new Set<Poll>();
 }
 
-/** An open `fetchRequests`. */
+/** A pending `fetchRequests` call. */
 export interface Poll extends Queued<Poll> {
   readonly functionName: string;
   readonly max: number;
   readonly fetcher: Fetcher;
-  /** Answers with the calls that have come, which may be none. */
+  /** Responds with the available calls, possibly none. */
   readonly respond: (requests: readonly Request[]) => void;
-  /** Stops the timer. */
+  /** Cancels the poll's timeout. */
   forgetTimeout: () => void;
 }

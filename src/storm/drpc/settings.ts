@@ -1,4 +1,4 @@
-/** A DRPC server reads these settings from storm.yaml once, when it starts. */
+/** Reads the DRPC server's settings from storm.yaml at startup. */
 import { listenHost } from "../../runtime/index.ts";
 import { listHostNames, type StormConf } from "../conf/index.ts";
 
@@ -8,13 +8,13 @@ export function readSettings(conf: StormConf) {
   const own = conf.get("storm.local.hostname");
   const httpPort = conf.getNumber("drpc.http.port");
   return {
-    /** Null means that it listens on every address of the machine. */
+    /** Null if the server listens on every address of the machine. */
     host: typeof own === "string" ? listenHost(own) : null,
     port: conf.getNumber("drpc.port"),
-    /** The server's names, for the check of HTTP requests. */
+    /** The server's host names, used to validate HTTP requests. */
     names: listHostNames(conf),
     invocationsPort: conf.getNumber("drpc.invocations.port"),
-    /** Null means that HTTP is not served. */
+    /** Null if HTTP is not served. */
     httpPort: httpPort === -1 ? null : httpPort,
     maxFrameBytes: conf.getNumber("drpc.max_buffer_size"),
     requestTimeoutMs: conf.getNumber("drpc.request.timeout.secs") * 1000,

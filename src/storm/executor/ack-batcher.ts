@@ -1,9 +1,8 @@
 /**
- * Collects what this worker has to tell the ackers, and sends it at the end of a turn.
- * Within a turn, the XORs of a root gather in the root itself. A flush sends one folded value for each root:
- * as the init if the acker has not heard of the root, else as an ack. Folding does not change the result,
- * because XOR is associative and commutative. An init of 0 says that the tree is complete already:
- * no acker has to remember it, and its spout, which runs here, is told at once.
+ * Batches this worker's messages to the ackers until the end of a scheduler turn. The XORs for a root accumulate in the
+ * root object, which is safe because XOR is associative and commutative. A flush sends one value per root: an init if
+ * the root is new to the acker, otherwise an ack. An init of 0 means that the tree is already complete, so the acker is
+ * bypassed and the local spout is notified directly.
  */
 
 import type { Target } from "./groupings.ts";
@@ -26,7 +25,7 @@ export class AckBatcher {
   #near: readonly number[] = [];
   readonly #remote: RemoteTasks;
   readonly #loop: Loop;
-  /** The streams by task id. An XOR is sent in the name of a task. */
+  /** The ack streams by task id, because each XOR is sent on behalf of a task. */
   readonly #streamsOfTask: Array<AckStreams | undefined> = [];
   #dirty: Root[] = [];
   /** Called with a root whose whole tree was processed before the acker was told of it. */
@@ -46,9 +45,9 @@ export class AckBatcher {
   }
 
   /**
-   * Makes the low half of a new root's id from a random one. The hash of the id chooses the root's acker.
-   * If this worker has an acker, its spouts' roots get ids that hash to it, so inits and completions need no network.
-   * The id loses only log₂(ackers / ackers here) of its 64 random bits, and nobody else needs to know.
+   * Adjusts the random low half of a new root id so that the id hashes to an acker in this worker, if there is one.
+   * Inits and completions then avoid the network. This costs only log₂(ackers / local ackers) of the 64 random bits,
+   * and needs no coordination with other workers.
    */
   chooseLowHalf(hi: number, lo: number): number {
     const near = this.#near;
@@ -86,15 +85,15 @@ export class AckBatcher {
   }
 
   /**
-   * Comes before the second ack or fail of a tuple. Ackers must hear the same XOR twice, and not both in one message:
-   * a tree that is not complete after the first ack never will be, as in Storm.
+   * Call before a tuple is acked or failed a second time. The acker must receive the two identical XORs in separate
+   * messages, so that, as in Storm, the tree completes after the first ack or never.
    */
   prepareRepeat(): void {
     this.flush();
   }
 
   fail(tuple: TaskTuple, taskId: number): void {
-    // The earlier acks may complete the tree without a late tuple.
+    // Flush first, because the earlier acks may complete the tree without a tuple that was anchored too late.
     if (hasLateRoot(tuple)) this.flush();
     this.#sendForEachRoot(tuple, taskId, "fail");
   }
@@ -103,13 +102,13 @@ export class AckBatcher {
     this.#sendForEachRoot(tuple, taskId, "resetTimeout");
   }
 
-  /** True means that `flush` has something to send. */
+  /** True if `flush` has something to send. */
   get pending(): boolean {
     return this.#dirty.length > 0;
   }
 
   flush(): void {
-    // The complete tree of a window's results acks a tuple in other trees.
+    // Loop, because completing the tree of a window's results adds acks to other trees.
     while (this.#dirty.length > 0) {
       const roots = this.#dirty;
       this.#dirty = [];

@@ -31,7 +31,7 @@ import { ackAck, ackFail, ackInit, ackResetTimeout, tickStream } from "./plan.ts
 interface Entry {
   xorHi: number;
   xorLo: number;
-  /** The spout's task id. 0: the init has not come yet, since an ack may overtake it. */
+  /** The spout's task id, or 0 if the init has not arrived yet, because an ack can overtake it. */
   spoutTask: number;
   failed: boolean;
   readonly startMs: number;

@@ -17,7 +17,7 @@ export class BoltCollector implements OutputCollector {
 
   /** The arguments are `(values)`, `(anchors, values)`, `(stream, values)` or `(stream, anchors, values)`. */
   emit(first: string | Anchors | readonly unknown[], second?: unknown, third?: unknown): readonly number[] {
-    // Nearly every bolt calls it this way, so this case comes first and is fast.
+    // Fast path for the most common form, `emit(tuple, values)`.
     if (first instanceof TaskTuple) {
       const out = this.#outputs.stream(null);
       out.check(second as readonly unknown[]);
@@ -55,7 +55,7 @@ export class BoltCollector implements OutputCollector {
     this.#task.report(error);
   }
 
-  /** `first` holds the anchors, or the values if `second` is left out. */
+  /** `first` holds the anchors, or the values if `second` is omitted. */
   #sendDirect(taskId: number, streamId: string | null, first: unknown, second: unknown): void {
     const { outputs } = this.#task;
     const values = (second === undefined ? first : second) as readonly unknown[];

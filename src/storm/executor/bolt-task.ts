@@ -13,13 +13,13 @@ import type { TaskTuple } from "./tuple.ts";
 export class BoltTask {
   /** How many of the acked tuples belonged to a tuple tree. */
   trackedAcks = 0;
-  /** How many tuples it has anchored to a tuple that it had acked or failed before. */
+  /** How many tuples the bolt anchored to a tuple that it had already acked or failed. */
   emitsAfterAck = 0;
   readonly context: TaskContext;
   readonly outputs: TaskOutputs;
-  /** Null means that the bolt has no window. */
+  /** Null if the bolt has no window. */
   readonly sharedAnchors: SharedAnchors | null;
-  /** Counters by the number of the input stream. An entry is made when the stream's first tuple comes. */
+  /** Counters indexed by input stream number. An entry is created when the stream's first tuple arrives. */
   readonly inputs: InputStats[] = [];
   /** The number of executions that have returned a promise which has not settled. */
   inFlight = 0;
@@ -35,13 +35,10 @@ export class BoltTask {
   /** The stream of the last tuple, and its counters. Most tasks read only one stream. */
   #stream: StreamInfo | null = null;
   #stats = new InputStats();
-  /** The tuple that is being executed, if it is measured. The next field tells whether it was acked meanwhile. */
+  /** The tuple being executed, if it is sampled. The next field records whether it was acked during the execution. */
   #sampled: TaskTuple | null = null;
   #ackedWithin = false;
-  /**
-   * Called with true when the task has as many executions under way as it may have, and with false when one
-   * of them has settled.
-   */
+  /** Called with true when the task reaches its limit of concurrent executions, and with false when one settles. */
   fullChanged: (full: boolean) => void = () => {};
 
   constructor(
@@ -65,7 +62,7 @@ export class BoltTask {
     const rate = context.conf["topology.stats.sample.rate"] as number;
     this.sampler = new Sampler(rate, (bound) => environment.random.below(bound));
     this.#inFlightMax = context.conf["storm-lab.task.execute.max.in.flight"] as number;
-    // With one execution at a time, one collector serves them all, and gets its input before each execution.
+    // Without concurrency, all executions share one collector, whose input is set before each execution.
     this.#shared =
       this.#basic !== null && this.#inFlightMax === 1 ? new BasicCollector(this, null as unknown as TaskTuple) : null;
   }
@@ -147,8 +144,8 @@ export class BoltTask {
   }
 
   /**
-   * On Storm the early ack reaches the acker first and completes the tree, so nobody replays a new tuple that is lost.
-   * Here that ack must leave now, or the new tuple's ack in another worker could overtake it, and keep the tree open.
+   * Flushes the early ack, so that the new tuple's ack from another worker cannot overtake it and keep the tree open.
+   * This matches Storm, where the early ack completes the tree, and a lost new tuple is not replayed.
    */
   #onEmitAfterAck(): void {
     this.emitsAfterAck++;
@@ -174,7 +171,7 @@ export class BoltTask {
     }
   }
 
-  /** A `FailedException` fails the input. Any other error ends the worker. */
+  /** A `FailedException` fails the input. Any other error is fatal to the worker. */
   #failBasic(tuple: TaskTuple, thrown: unknown): void {
     if (!isFailedException(thrown)) throw thrown;
     if (thrown.name === "ReportedFailedException") this.report(thrown);
@@ -206,8 +203,8 @@ export class BoltTask {
   }
 
   /**
-   * Reading the clock costs as much as a small bolt. So an ack within the execution uses the reading at its end,
-   * unless there are hooks.
+   * Starts timing a tuple. Reading the clock costs as much as a small bolt, so an ack during the execution reuses the
+   * end time, unless there are hooks.
    */
   #sample(tuple: TaskTuple): void {
     this.#sampled = this.#hooked ? null : tuple;

@@ -1,6 +1,6 @@
 /**
- * Plain data: what a task has counted for each stream since its start. Only this file copies the live counters.
- * Storm's executor statistics, Prometheus metrics and results are all made from its snapshot.
+ * Takes snapshots of a task's cumulative per-stream counters. Executor statistics, Prometheus metrics and results are
+ * all derived from these snapshots.
  */
 import type { BoltTask } from "./bolt-task.ts";
 import type { StreamInfo } from "./plan.ts";
@@ -23,7 +23,7 @@ export interface OutputCounters<S extends Samples = Samples> {
   readonly complete: S;
 }
 
-/** Counts of one stream that a bolt's task executes. Ticks are such a stream, too. */
+/** The counters for one input stream of a bolt task, including the tick stream. */
 export interface InputCounters<S extends Samples = Samples> {
   readonly componentId: string;
   readonly streamId: string;
@@ -38,7 +38,7 @@ export interface TaskCounters<S extends Samples = Samples> {
   readonly taskId: number;
   readonly componentId: string;
   readonly kind: "spout" | "bolt";
-  /** System streams are left out. */
+  /** System streams are omitted. */
   readonly outputs: readonly OutputCounters<S>[];
   readonly inputs: readonly InputCounters<S>[];
 }
@@ -49,7 +49,9 @@ export interface TaskSnapshot extends TaskCounters<LatencySnapshot> {
   readonly pending: number;
   /** Only for bolts: how many of the acked tuples belonged to a tuple tree. */
   readonly trackedAcks?: number;
-  /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
+  /**
+   * How many tuples a bolt anchored to an already acked or failed tuple. Losing such a tuple does not fail its tree.
+   */
   readonly emitsAfterAck?: number;
 }
 

@@ -1,7 +1,7 @@
 /**
  * Debug sampling (Storm's Nimbus.debug). The event logger gets a share of the tuples that a debugged component emits,
- * and some trees of a debugged spout are followed.
- * While no component is debugged or traced, the emit path does no extra work.
+ * and some trees of a debugged spout are traced. While no component is debugged or traced, the emit path does no extra
+ * work.
  */
 import type { Runtime } from "../../runtime/index.ts";
 import type { TupleStep } from "../topology/index.ts";
@@ -13,9 +13,9 @@ import { SpoutTask } from "./spout-task.ts";
 import { readTracingConf } from "./tracing-conf.ts";
 import { TupleTracer } from "./tuple-tracer.ts";
 
-/** Takes what debugging has seen of the tuples. */
+/** Receives the output of debug sampling. */
 export interface DebugSink {
-  /** Takes one line of the event logger, without its line end. */
+  /** Receives one line from the event logger, without a trailing newline. */
   readonly event: (line: string) => void;
   readonly step: (step: TupleStep) => void;
 }
@@ -23,7 +23,7 @@ export interface DebugSink {
 export interface DebugSamplerOptions {
   readonly runtime: Pick<Runtime, "clock" | "random">;
   readonly plan: TopologyPlan;
-  /** Null means that nobody looks. */
+  /** Null if the debug output has no consumer. */
   readonly sightings: DebugSink | null;
 }
 
@@ -40,7 +40,7 @@ export class DebugSampler {
     this.#options = options;
   }
 
-  /** `getPercent` gives the share by component id. It is the same in all workers. */
+  /** `getPercent` returns a component's sampling percentage, which is the same in all workers. */
   sample(getPercent: (componentId: string) => number, executors: readonly DebugTarget[]): void {
     const { runtime, plan, sightings } = this.#options;
     if (sightings === null) return;
@@ -68,7 +68,7 @@ export class DebugSampler {
     }
   }
 
-  /** Decides for each emit at random, as Storm's executors do. */
+  /** Samples each emit at random, as Storm's executors do. */
   #createSampler(percent: number): EmitSampler {
     const { runtime, plan } = this.#options;
     return (outputs, values) => {

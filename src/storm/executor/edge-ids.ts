@@ -1,14 +1,14 @@
 /**
- * Makes random 64-bit ids for roots and edges, as two 32-bit integers.
- * The generator is xoshiro128+, seeded by the runtime and inlined for speed.
+ * Generates random 64-bit ids for roots and edges, as two 32-bit integers. The generator is xoshiro128+, seeded by the
+ * runtime and inlined for speed.
  */
 import type { Random } from "../../runtime/index.ts";
 
-/** How many numbers are made at a time. A refill keeps the generator's state in registers. */
+/** Numbers are generated in batches of this size, so that the generator's state stays in registers. */
 const batchSize = 2048;
 
 export class EdgeIds {
-  /** The id that the last `next()` made. It is never 0 as a whole. */
+  /** The halves of the id from the last `next()`. They are never both 0. */
   hi = 0;
   lo = 0;
   readonly #state: Int32Array;
@@ -22,7 +22,7 @@ export class EdgeIds {
   next(): void {
     if (this.#used === batchSize) this.#refill();
     this.hi = this.#batch[this.#used] as number;
-    // An edge of 0 would change no XOR. So a low half of 0, one in 2³², becomes 1.
+    // An edge id of 0 would not affect the XOR, so a low half of 0 (one in 2³²) is replaced with 1.
     this.lo = (this.#batch[this.#used + 1] as number) || 1;
     this.#used += 2;
   }

@@ -1,7 +1,7 @@
 /**
- * Collects the edges of a tuple that has several anchors. The tuple has one edge in each tree.
- * If several anchors belong to the same tree, it gets the XOR of their edges.
- * A tree is known by its id, since two tuples from another worker may each have their own `Root` of the same tree.
+ * Collects the edges of a tuple that has several anchors. The tuple has one edge in each tree. If several anchors
+ * belong to the same tree, it gets the XOR of their edges. Trees are compared by id, because two tuples from another
+ * worker may each have their own `Root` of the same tree.
  */
 import type { EdgeIds } from "./edge-ids.ts";
 import type { ExtraAnchor, Root } from "./tuple.ts";

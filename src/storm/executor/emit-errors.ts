@@ -1,4 +1,4 @@
-/** The errors for an emit that a task may not make. */
+/** Defines the errors for invalid emits. */
 import { defineError, emitValuesError, exitCodes, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isSystemId } from "../topology/index.ts";

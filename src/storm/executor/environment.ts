@@ -1,4 +1,4 @@
-/** What the tasks of a worker share: the clock, the outlets, and the listener. */
+/** Defines the environment that the tasks of a worker share: the clock, the outlets and the listener. */
 import type { Log, Random } from "../../runtime/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
 import type { RemoteTasks } from "./outputs.ts";
@@ -11,12 +11,9 @@ export interface ComponentFailure {
 }
 
 export interface RunnerListener {
-  /**
-   * Called when user code threw or rejected. In Storm the worker dies of it.
-   * It is called once, and nothing runs afterwards.
-   */
+  /** Called once, when user code throws or rejects. Nothing runs afterwards, because in Storm this kills the worker. */
   onFailure(failure: ComponentFailure): void;
-  /** Called by a collector's `reportError`. The error is recorded, and the task goes on. */
+  /** Called by a collector's `reportError`. The error is recorded, and the task continues. */
   onReportedError(failure: ComponentFailure): void;
   /**
    * Called when the receive queue of these local tasks becomes full, and when it no longer is.
@@ -36,17 +33,19 @@ export interface TaskEnvironment {
   readonly listener: RunnerListener;
   /** A monotonic clock in milliseconds. */
   nowMs(): number;
-  /** Says that there is work. A turn will follow. */
+  /** Signals that there is work, which schedules a turn. */
   wake(): void;
-  /** Called when an executor can go on between two turns. It steps at once if there is time, else in the next turn. */
+  /**
+   * Called when an executor becomes runnable between turns. It runs immediately if time remains, else in the next turn.
+   */
   resume(executor: { step(limit: number): boolean }): void;
   /** Makes sure that a turn starts within this time. */
   wakeAfter(delayMs: number): void;
-  /** Stops everything and tells the listener. */
+  /** Stops everything and notifies the listener. */
   fail(failure: ComponentFailure): void;
 }
 
-/** Returns monotonic microseconds in 32 bits, never 0. Differences are right for up to half an hour. */
+/** Returns monotonic microseconds in 32 bits, never 0. Differences are valid for up to half an hour. */
 export function nowUs(environment: TaskEnvironment): number {
   return (environment.nowMs() * 1000) | 0 || 1;
 }

@@ -5,14 +5,16 @@
 import { truncateText } from "../../platform/base/index.ts";
 import { BaseRichBolt, type Conf, type OutputCollector, type TopologyContext, type Tuple } from "../topology/index.ts";
 
-/** The values that the stream declares. The tuple's own values are text already, so they need not be serializable. */
+/**
+ * The fields of the event log stream. The sampled tuple's values are sent as text, so they need not be serializable.
+ */
 type Values = readonly [componentId: string, messageId: string, timeMs: number, values: string];
 
 export class EventLogger extends BaseRichBolt {
   private readonly write: (line: string) => void;
   private collector!: OutputCollector;
 
-  /** `write` takes a line without its line end. */
+  /** `write` receives a line without a trailing newline. */
   constructor(write: (line: string) => void) {
     super();
     this.write = write;
@@ -33,16 +35,13 @@ export class EventLogger extends BaseRichBolt {
 
 const charactersMax = 1000;
 
-/**
- * Shows values as Java shows a list: `[the, cow]`. Line ends are escaped, so that the text stays one line.
- * It is cut after 1,000 characters.
- */
+/** Formats values like a Java list, `[the, cow]`, on one line. The text is truncated at 1,000 characters. */
 export function formatValues(values: readonly unknown[]): string {
   const text = `[${values.map(formatValue).join(", ")}]`.replaceAll(/[\r\n]/g, (end) => (end === "\n" ? "\\n" : "\\r"));
   return truncateText(text, charactersMax);
 }
 
-/** Shows a message id, or one value of a tuple. It never throws. */
+/** Formats a message id, or one value of a tuple. It never throws. */
 export function formatValue(value: unknown): string {
   if (value instanceof Uint8Array) return `[${value.length} bytes]`;
   if (typeof value !== "object" || value === null) return String(value).slice(0, charactersMax + 1);

@@ -1,13 +1,12 @@
 /**
- * An executor's receive queue: a ring of tuples with a high and a low mark.
- * It never refuses a tuple, because an emitted tuple must not be lost.
- * Above the high mark it asks its producers to stop, and below the low mark to go on. So it exceeds its size only by
- * what producers emit in one `execute` or `nextTuple`, and by tuples on their way from other workers.
+ * An executor's receive queue: a ring buffer with high and low watermarks. It never rejects a tuple. Instead, it pauses
+ * its producers above the high watermark and resumes them below the low one. It therefore exceeds its size only by the
+ * output of one `execute` or `nextTuple` per producer, plus the tuples in flight from other workers.
  */
 import type { Loop } from "./loop.ts";
 import type { TaskTuple } from "./tuple.ts";
 
-/** Told when the queue passes one of its marks. */
+/** Notified when the queue crosses a watermark. */
 export interface QueuePressure {
   onFull(): void;
   onDrained(): void;
@@ -38,7 +37,7 @@ export class ExecutorQueue {
     const { size } = this;
     this.#ring[(this.#head + size) & this.#mask] = tuple;
     this.size = size + 1;
-    // A tuple that comes while the loop is idle must wake it.
+    // A tuple that arrives while the loop is idle must wake it.
     if (size === 0) this.#loop.wake();
     if (size + 1 >= this.#highMark && !this.isFull) this.#fill();
   }

@@ -1,13 +1,8 @@
-/**
- * Releases what storm-lab's own components hold when their worker has failed, since `close` and `cleanup`
- * are not called then.
- */
+/** Releases the resources of built-in components after a worker failure, which skips `close` and `cleanup`. */
 import { getErrorMessage, pushAll } from "../../platform/base/index.ts";
 import type { Log } from "../../runtime/index.ts";
 
-/**
- * Runs each clean-up once. An error in one is only logged, so that it never replaces the error that ended the worker.
- */
+/** Runs each cleanup once. Cleanup errors are only logged, so that they never mask the worker's original error. */
 export class FailureCleanups {
   readonly #log: Log;
   readonly #waiting: (() => Promise<unknown>)[] = [];
@@ -18,7 +13,7 @@ export class FailureCleanups {
     this.#log = log;
   }
 
-  /** After the failure, the clean-up starts at once. */
+  /** Registers a cleanup. If the worker has already failed, the cleanup starts immediately. */
   add(cleanup: () => Promise<unknown>): void {
     this.#waiting.push(cleanup);
     if (this.#hasFailed) void this.run();

@@ -11,11 +11,11 @@ import { pickJavaRandomPair } from "./java-random.ts";
 
 export interface Target {
   readonly taskId: number;
-  /** Null means that the task runs in another thread or worker. */
+  /** Null if the task runs in another thread or worker. */
   queue: ExecutorQueue | null;
-  /** True means that the task belongs to this worker, whichever thread runs it. Default: it has a queue here. */
+  /** True if the task belongs to this worker, whichever thread runs it. Default: true if `queue` is set. */
   readonly isNear?: boolean;
-  /** `[taskId]`, made only once: `emit` returns it when there is a single target. */
+  /** A preallocated `[taskId]`, which `emit` returns when there is a single target. */
   readonly only: readonly number[];
 }
 
@@ -28,7 +28,7 @@ export type LoadLookup = (taskId: number) => number;
 
 export abstract class Route {
   readonly targets: readonly Target[];
-  /** True means that `pick` always returns an index. */
+  /** True if `pick` always returns an index. */
   readonly single: boolean;
   /** The choice after `pick` has returned −1, as indexes into `targets`. */
   picked: readonly number[] = [];
@@ -46,7 +46,7 @@ export abstract class Route {
 
 export class FieldsRoute extends Route {
   readonly #indexes: readonly number[];
-  /** A mask for the usual case: one field, and a number of tasks that is a power of two. Else −1. */
+  /** A bit mask for the common case of one field and a power-of-two task count. Otherwise −1. */
   readonly #mask: number;
 
   constructor(targets: readonly Target[], indexes: readonly number[]) {
@@ -116,7 +116,7 @@ export class NoneRoute extends Route {
   }
 }
 
-/** Each key has two candidates. It goes to the one that this source has used less. */
+/** Each key has two candidate tasks. A tuple goes to the candidate that this sender has used less. */
 export class PartialKeyRoute extends Route {
   readonly #indexes: readonly number[];
   readonly #sent: number[];
@@ -174,8 +174,8 @@ export function shuffle<T>(items: readonly T[], ids: EdgeIds): T[] {
 }
 
 /**
- * Returns Java's `Arrays.hashCode` of the bytes of the values' hash codes, highest first.
- * Source: PartialKeyGrouping of Storm 2.8.
+ * Returns Java's `Arrays.hashCode` of the values' hash codes as big-endian bytes. Source: PartialKeyGrouping of Storm
+ * 2.8.
  */
 function hashKey(values: readonly unknown[], indexes: readonly number[]): number {
   let hash = 1;

@@ -1,6 +1,6 @@
 /**
- * Finds out whether anything in a worker still moves.
- * At the end of a local run, it makes components release the tuples that they hold, and sends the last ticks.
+ * Detects whether a worker is idle. At the end of a local run, it also flushes the tuples that components are
+ * buffering, and sends the last ticks.
  */
 
 import { findMin } from "../../platform/base/index.ts";
@@ -28,17 +28,17 @@ export class IdleCheck {
     this.#lastTicks = new LastTicks(options.plan);
   }
 
-  /** True means that nothing is queued or pending, and every spout task says that it is exhausted. */
+  /** True if nothing is queued or pending, and every spout task says that it is exhausted. */
   get quiet(): boolean {
     return this.#checkAll((executor) => executor.quiet);
   }
 
-  /** True means that nothing moves, though components may hold tuples until others come. */
+  /** True if no tuples are being processed, although components may be buffering some. */
   get resting(): boolean {
     return this.#checkAll((executor) => executor.resting);
   }
 
-  /** The lowest depth of a component that holds tuples until others come. Null means that there is none. */
+  /** The smallest depth of any component that is buffering tuples, or null if there is none. */
   get keptAt(): number | null {
     const keeping = this.#listComponents().filter((executor) => executor.kept > 0);
     return keeping.length === 0 ? null : findMin(keeping.map((executor) => this.#getDepth(executor)));
@@ -49,19 +49,19 @@ export class IdleCheck {
     for (const executor of this.#listComponents())
       if (this.#getDepth(executor) === depth)
         for (const { context } of executor.tasks) {
-          // What the last windows print belongs to their task.
+          // Run in the task's scope, so that output printed by the final windows is attributed to the task.
           const scope = { componentId: context.thisComponentId, taskIds: [context.thisTaskId] };
           runInTaskScope(scope, () => context.holder?.releaseHeld());
         }
   }
 
-  /** The lowest depth of a bolt whose last tick is due. Null means that there is none. */
+  /** The lowest depth of a bolt whose last tick is due, or null if there is none. */
   get tickAt(): number | null {
     const due = this.#listDue();
     return due.length === 0 ? null : findMin(due.map((bolt) => this.#getDepth(bolt)));
   }
 
-  /** True means that such a bolt has inputs that it has not acked, so their spouts may wait for that tick. */
+  /** True if a bolt whose last tick is due has unacked inputs, so that spouts may be waiting for that tick. */
   get waitsForTick(): boolean {
     return this.#listDue().some((bolt) => this.#lastTicks.hasOpenInputs(bolt));
   }
@@ -75,7 +75,7 @@ export class IdleCheck {
     return this.#options.bolts.filter((bolt) => this.#lastTicks.isDue(bolt));
   }
 
-  /** A spout can hold tuples too: Trident's coordinator does so for the windows of its batches. */
+  /** Includes spouts, because Trident's coordinator spout also buffers tuples for windows. */
   #listComponents(): readonly Executor[] {
     return [...this.#options.spouts, ...this.#options.bolts];
   }

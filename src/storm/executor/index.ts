@@ -1,5 +1,5 @@
-/** Runs tasks: spout loop, bolt loop, groupings, acker and metrics. This code never sees a socket. */
-/** For a process that runs a single task. The caller provides the input and takes the output. */
+/** Runs tasks: spout loop, bolt loop, groupings, acker and metrics. This module does no network I/O. */
+/** These exports are for a process that runs a single task, where the caller handles input and output. */
 export { BoltTask } from "./bolt-task.ts";
 export {
   type InputCounters,

@@ -1,6 +1,6 @@
 /**
- * Does what partial key grouping needs of `java.util.Random`: a 48-bit linear congruential generator,
- * in two 24-bit halves.
+ * Implements the part of `java.util.Random` that partial key grouping uses: a 48-bit linear congruential generator,
+ * stored as two 24-bit halves.
  */
 
 const multiplierHigh = Math.floor(0x5deece66d / 0x1000000);

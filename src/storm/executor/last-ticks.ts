@@ -1,7 +1,4 @@
-/**
- * At the end of a local run, a bolt that has asked for ticks gets a last one, so that it gives the results
- * that it has gathered.
- */
+/** Sends a final tick to each bolt that uses ticks at the end of a local run, so that it emits its buffered results. */
 import { findCycles } from "../topology/index.ts";
 import type { BoltExecutor } from "./executor.ts";
 import { getComponent, type TopologyPlan } from "./plan.ts";
@@ -17,8 +14,7 @@ export class LastTicks {
   }
 
   /**
-   * A bolt that gets more input after its last tick, such as a replay, needs another one.
-   * On a cycle that might never end.
+   * A bolt that receives input after its last tick needs another tick, except on a cycle, where that might never end.
    */
   isDue(bolt: BoltExecutor): boolean {
     if (this.#getSeconds(bolt) === null) return false;
@@ -28,7 +24,7 @@ export class LastTicks {
     return this.#countInputs(bolt).executed > executed && !this.#onCycle.has(bolt.componentId);
   }
 
-  /** Returns true if the bolt has inputs that it has neither acked nor failed. It may do so at its next tick. */
+  /** Returns true if the bolt has inputs that it has neither acked nor failed. It may be waiting for a tick. */
   hasOpenInputs(bolt: BoltExecutor): boolean {
     const { executed, settled } = this.#countInputs(bolt);
     return settled < executed;
@@ -38,7 +34,7 @@ export class LastTicks {
     const executed = this.#countInputs(bolt).executed;
     this.#executedAtTick.set(bolt, executed);
     bolt.tick(this.#plan.tick, this.#getSeconds(bolt) as number);
-    // What the bolt emits at a further tick would make the bolts behind it due again.
+    // Suppress needless periodic ticks, because their output would make downstream bolts due for another last tick.
     bolt.needsTick = () => this.hasOpenInputs(bolt) || this.#countInputs(bolt).executed > executed;
   }
 
@@ -47,7 +43,7 @@ export class LastTicks {
     return typeof seconds === "number" ? seconds : null;
   }
 
-  /** Ticks and the markers of checkpoints bring no data. The ids of their streams begin with `__` and `$`. */
+  /** Excludes ticks and checkpoint markers, whose stream ids begin with `__` and `$`. */
   #countInputs({ tasks }: BoltExecutor): { executed: number; settled: number } {
     const counts = { executed: 0, settled: 0 };
     for (const { index, system, streamId } of this.#plan.streams) {

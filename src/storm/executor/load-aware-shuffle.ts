@@ -63,9 +63,8 @@ export class LoadAwareShuffleRoute extends Route {
   }
 
   /**
-   * In Storm, the queue of a thread that cannot keep up grows.
-   * Here executors share a thread, which stops asking spouts before queues grow long.
-   * So if the thread has no time left, its tasks count as loaded, however short their queues are.
+   * In Storm, an overloaded thread has a long queue. Here the executors share a thread, which stops polling spouts
+   * before queues grow. The tasks of a saturated thread therefore count as loaded even if their queues are short.
    */
   #moveScope(loads: readonly number[], busy: number): void {
     if (this.#local.length === 0 || this.#local.length === this.#all.length) return;

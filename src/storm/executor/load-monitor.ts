@@ -10,7 +10,7 @@ export interface LoadMonitorOptions {
   readonly runtime: Runtime;
   readonly turns: TurnScheduler;
   readonly calls: TaskCalls;
-  /** The tasks elsewhere that take no more tuples. */
+  /** The remote tasks that are applying backpressure. */
   readonly held: ReadonlySet<number>;
   readonly remote: RemoteOutlet;
   readonly findExecutor: (taskId: number) => Executor | undefined;
@@ -19,11 +19,11 @@ export interface LoadMonitorOptions {
 const refreshMs = 1000;
 
 export class LoadMonitor {
-  /** The share of the last second that turns took, from 0 to 1. */
+  /** The fraction of the last second that was spent running turns. */
   busyShare = 0;
   readonly #options: LoadMonitorOptions;
   #timer: Timer | null = null;
-  /** The processor time of the process at the last look. Null means that the system does not tell it. */
+  /** The CPU time of the process at the last measurement, or null if the OS does not report it. */
   #cpuMs: number | null = null;
 
   constructor(options: LoadMonitorOptions) {
@@ -38,10 +38,7 @@ export class LoadMonitor {
     this.#timer?.cancel();
   }
 
-  /**
-   * The share for the routes counts no more than the processor time of this process, since other
-   * workers lack the rest too.
-   */
+  /** Caps the busy share at the process's CPU time, because waiting for a CPU would affect other workers too. */
   #takeBusyShare(): number {
     const { processes } = this.#options.runtime;
     const before = this.#cpuMs;
@@ -59,7 +56,7 @@ export class LoadMonitor {
       if (executor !== undefined) return Math.min(1, executor.queue.load);
       return held.has(taskId) ? 1 : remote.getLoad(taskId);
     };
-    // The tasks of one component share routes.
+    // Refresh each route only once, because the tasks of a component share routes.
     const done = new Set<Route>();
     for (const executor of executors) {
       for (const { context, outputs, sampler } of executor.tasks) {

@@ -1,11 +1,11 @@
 /**
- * Runs the worker's turns. While there is work, one turn follows the other, and waiting I/O is served in between.
- * Without work nothing runs until something wakes the loop.
+ * Runs the worker's scheduler turns back to back while there is work, yielding to I/O between them. An idle loop does
+ * nothing until it is woken.
  */
 import type { Timer, Timers } from "../../runtime/index.ts";
 
 export class Loop {
-  /** True means that the loop has started, and no turn is running or due. Whoever brings work must call `wake`. */
+  /** True if the loop has started, and no turn is running or due. Code that adds work must call `wake`. */
   idle = false;
   readonly #timers: Timers;
   readonly #turn: () => boolean;
@@ -13,13 +13,13 @@ export class Loop {
   #alarmDelayMs = 0;
   #stopped = false;
 
-  /** `turn` returns true if there is more to do at once. */
+  /** `turn` returns true if more work is ready. */
   constructor(timers: Timers, turn: () => boolean) {
     this.#timers = timers;
     this.#turn = turn;
   }
 
-  /** Starts the first turn. Work that came earlier waits for it, since components may not be ready yet. */
+  /** Starts the first turn. No work runs before this call, because components may not be ready. */
   start(): void {
     this.idle = true;
     this.wake();

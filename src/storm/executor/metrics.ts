@@ -13,23 +13,25 @@ export interface TaskMetrics extends UserMetrics {
   readonly transferred: number;
   readonly acked: number;
   readonly failed: number;
-  /** Only for bolts. */
+  /** The number of executed tuples. Only for bolts. */
   readonly executed: number;
   /** Only for bolts that run in a worker of storm-lab: how many of the acked tuples belonged to a tuple tree. */
   readonly trackedAcks?: number;
-  /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
+  /**
+   * How many tuples a bolt anchored to an already acked or failed tuple. Losing such a tuple does not fail its tree.
+   */
   readonly emitsAfterAck?: number;
   /** Only for spouts: the number of tracked tuples that are neither acked nor failed. */
   readonly pending: number;
   readonly execute: LatencySnapshot;
   readonly process: LatencySnapshot;
   readonly complete: LatencySnapshot;
-  /** Counts by stream id (emitted) and by `component:stream` (executed). Only ticks are there of the system streams. */
+  /** Counts by stream id (emitted) and by `component:stream` (executed). Excludes system streams other than ticks. */
   readonly emittedByStream: Readonly<Record<string, number>>;
   readonly executedByStream: Readonly<Record<string, number>>;
 }
 
-/** The metrics of a component over all its tasks, in the words and units of Storm's UI. */
+/** The metrics of a component over all its tasks, with the names and units of Storm's UI. */
 export interface ComponentMetrics {
   readonly kind: "spout" | "bolt";
   readonly tasks: number;
@@ -49,7 +51,8 @@ export interface ComponentMetrics {
   /** The user's counters by name, summed over the tasks. */
   readonly counters: Readonly<Record<string, number>>;
   /**
-   * The user's gauges by name, then by task id. They are not summed, since a size or an age may have no meaningful sum.
+   * The user's gauges by name, then by task id. They are not summed, because a size or an age may have no meaningful
+   * sum.
    */
   readonly gauges: Readonly<Record<string, Readonly<Record<number, number>>>>;
   /**

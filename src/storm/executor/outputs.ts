@@ -1,6 +1,6 @@
 /**
- * The emit path of one task. It checks the values, asks each route for its target, makes the tuples,
- * and puts them into queues or hands them to the transport. It makes no promise and no closure for a tuple.
+ * The emit path of one task. It validates the values, routes them, creates the tuples, and enqueues them or passes them
+ * to the transport. It allocates no promise or closure per tuple.
  */
 
 import type { TaskHook } from "../topology/index.ts";
@@ -20,16 +20,16 @@ import { SpoutStats } from "./stats.ts";
 import { hasLateRoot, lateEdgeHi, Root, TaskTuple } from "./tuple.ts";
 import type { TupleTracer } from "./tuple-tracer.ts";
 
-/** Takes tuples for tasks of other workers. They are sent at the end of the turn. */
+/** Accepts tuples for tasks of other workers. They are sent at the end of the turn. */
 export interface RemoteTasks {
   send(tuple: TaskTuple): void;
 }
 
 /** The connection to the other workers. */
 export interface RemoteOutlet extends RemoteTasks {
-  /** True means that something was sent since the last flush. */
+  /** True if something was sent since the last flush. */
   readonly sending: boolean;
-  /** Called at the end of a turn. What was sent leaves now. */
+  /** Transmits the buffered tuples. Called at the end of a turn. */
   flush(): void;
   /** The last known load of a task in another worker, from 0 to 1. */
   getLoad: LoadLookup;
@@ -42,11 +42,11 @@ export class OutStream {
   /** The targets that subscribe by direct grouping. */
   readonly directTargets: ReadonlyMap<number, Target>;
   emitted = 0;
-  /** The number of deliveries beyond one for each emit. */
+  /** The total number of deliveries minus the number of emits. */
   #further = 0;
   /** Counters of a spout's tracked tuples on this stream. */
   readonly tracked = new SpoutStats();
-  /** The only route, if it always picks a single target and nobody listens to emits. This is the fastest path. */
+  /** The only route, if it always picks a single target and emits are not observed. This is the fastest path. */
   sole: Route | null;
   readonly #only: Route | null;
   readonly #width: number;
@@ -64,7 +64,7 @@ export class OutStream {
     return this.emitted + this.#further;
   }
 
-  /** Says whether somebody wants to know of each emit. */
+  /** Sets whether emits are observed, which disables the fast path. */
   setObserved(isListened: boolean): void {
     this.sole = isListened ? null : this.#only;
   }
@@ -100,9 +100,9 @@ export class TaskOutputs {
   #sampler: EmitSampler | null = null;
   /** The message id of the spout's current emit. It is set only while emits are sampled. */
   messageId: unknown = null;
-  /** Null means that no tuple is followed. */
+  /** Null if tracing is off. */
   tracer: TupleTracer | null = null;
-  /** Called before a tuple leaves whose anchor is already acked or failed. */
+  /** Called before sending a tuple whose anchor is already acked or failed. */
   onEmitAfterAck: () => void = () => {};
   /** The stream "default". Null means that there is none, or `close` was called. */
   #defaultStream: OutStream | null = null;
@@ -124,13 +124,13 @@ export class TaskOutputs {
     this.#defaultStream = this.streams.get("default") ?? null;
   }
 
-  /** These hooks are told of every emit. */
+  /** Sets the hooks that are called for every emit. */
   setHooks(hooks: readonly TaskHook[]): void {
     this.#hooks = hooks;
     this.#listen();
   }
 
-  /** Null means that emits are no longer sampled. */
+  /** Sets the emit sampler. Null turns sampling off. */
   sampleBy(sampler: EmitSampler | null): void {
     this.#sampler = sampler;
     this.#listen();
@@ -167,7 +167,9 @@ export class TaskOutputs {
     );
   }
 
-  /** Emits a root's first tuples. Their edges gather in the root, which then has to send the acker an init. */
+  /**
+   * Emits a root's first tuples. Their edge ids accumulate in the root, for the init that is later sent to the acker.
+   */
   emitRoot(out: OutStream, values: readonly unknown[], root: Root): readonly number[] {
     const { sole } = out;
     out.emitted++;
@@ -258,7 +260,7 @@ export class TaskOutputs {
     return tuple;
   }
 
-  /** Makes a tuple with one edge for each anchor, and does not send it. */
+  /** Creates a tuple with one edge per anchor, without sending it. */
   createMultiChild(
     stream: StreamInfo,
     values: readonly unknown[],
@@ -286,7 +288,7 @@ export class TaskOutputs {
     return tuple;
   }
 
-  /** Adds a new edge below a tuple, in all its trees. */
+  /** Adds the edge of a new child tuple to all trees of `anchor`. */
   #addEdge(edge: EdgeIds, anchor: TaskTuple): void {
     anchor.root?.fold(edge.hi, edge.lo);
     if (anchor.more !== null) for (const { root } of anchor.more) root.fold(edge.hi, edge.lo);

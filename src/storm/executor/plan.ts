@@ -1,8 +1,8 @@
 /**
- * Plans the tasks, the executors and the numbered streams of a topology, with the system components,
- * from its description and conf. This code is pure and deterministic:
- * every worker makes the same plan, so workers can send numbers instead of names. Source of the numbering:
- * Storm's StormCommon (components in sorted order, tasks from 1, a contiguous range for each executor).
+ * Plans the tasks, the executors and the numbered streams of a topology, with the system components, from its
+ * description and conf. This code is pure and deterministic: every worker computes the same plan, so workers can send
+ * numbers instead of names. Source of the numbering: Storm's StormCommon (components in sorted order, tasks from 1, a
+ * contiguous range for each executor).
  */
 import { assert, must } from "../../platform/base/index.ts";
 import {
@@ -43,11 +43,9 @@ export class StreamInfo {
   readonly streamId: string;
   readonly fields: Fields;
   readonly direct: boolean;
-  /** True means that the stream carries acks, ticks or samples. It is not counted as the user's. */
+  /** True if the stream carries acks, ticks or debug samples. Such streams are excluded from the user's metrics. */
   readonly system: boolean;
-  /**
-   * True means that the stream carries acks. All its values are integers, and the two halves of the root come first.
-   */
+  /** True if the stream carries acks. All its values are integers, and the two halves of the root come first. */
   readonly acks: boolean;
 
   constructor(index: number, componentId: string, streamId: string, fields: readonly string[], direct: boolean) {
@@ -66,7 +64,7 @@ export interface PlannedComponent {
   readonly kind: ComponentKind | "acker" | "event-logger";
   readonly conf: Conf;
   readonly inputs: readonly InputSpec[];
-  /** In ascending order. */
+  /** The task ids, in ascending order. */
   readonly tasks: readonly number[];
   readonly streams: readonly StreamInfo[];
 }
@@ -80,10 +78,10 @@ export interface ExecutorPlan {
 export interface TopologyPlan {
   readonly conf: Conf;
   readonly components: ReadonlyMap<string, PlannedComponent>;
-  /** The index is the task id − 1. */
+  /** The component id of each task, indexed by task id − 1. */
   readonly componentOfTask: readonly string[];
   readonly streams: readonly StreamInfo[];
-  /** In the order of their tasks. */
+  /** Ordered by task id. */
   readonly executors: readonly ExecutorPlan[];
   readonly ackerTasks: readonly number[];
   readonly tick: StreamInfo;
@@ -93,8 +91,8 @@ export interface TopologyPlan {
 export type ExecutorRange = readonly [first: number, last: number];
 
 /**
- * `conf` overrides the defaults, and what counts of a component's own conf overrides `conf`. `ranges` are the executors
- * after a rebalance. Without it, the parallelism hints decide. The tasks are the same either way.
+ * `conf` overrides the defaults, and a component's own settings override `conf`. `ranges` gives the executors after a
+ * rebalance; by default they follow from the parallelism hints. The tasks are the same either way.
  */
 export function planTopology(
   description: TopologyDescription,
@@ -154,12 +152,12 @@ export function getComponent(plan: TopologyPlan, taskId: number): PlannedCompone
 }
 
 /**
- * Returns the number of steps on the longest way from a spout, by component id. On a cycle it is at most the number
- * of components. Executors step in this order, so a tuple can pass the whole topology in one turn.
- * The XORs of its tree then fold into 0 before an acker hears of it.
+ * Returns each component's depth: the length of the longest path from a spout, capped at the number of components.
+ * Executors run in order of depth, so that a tuple can cross the whole topology in one turn, and its tree can complete
+ * without an acker.
  */
 export function computeDepths(plan: TopologyPlan): Map<string, number> {
-  // Ackers and event loggers read from every component, so they have their own place in a turn.
+  // Ackers and event loggers read from every component, so they are scheduled separately.
   const components = [...plan.components.values()].filter(({ kind }) => !isSystemKind(kind));
   const found = new Map(components.map(({ id }) => [id, 0]));
   let deepened = true;
@@ -182,7 +180,7 @@ export function isSystemKind(kind: PlannedComponent["kind"]): kind is "acker" | 
   return kind === "acker" || kind === "event-logger";
 }
 
-/** Null means one for each worker, as in Storm. */
+/** As in Storm, a null setting means one event logger per worker. */
 function countEventLoggers(conf: Conf): number {
   const count = conf["topology.eventlogger.executors"];
   return (count === null ? conf["topology.workers"] : (count ?? 0)) as number;

@@ -1,26 +1,24 @@
-/** Reads what a task has published: all of it, or only the largest entries of what is large. This code is pure. */
+/** Reads a task's published values, optionally truncating large values to their top entries. This code is pure. */
 import { writeJson } from "../../platform/base/index.ts";
 import type { Published, PublishedEntries, PublishedState } from "../topology/index.ts";
 
-/** What a task can publish. */
+/** The kinds of value that a task can publish. */
 export type PublishedSource = Published | PublishedState | PublishedEntries;
 
-/** What is missing from a value. Both numbers are 0 if only something inside its entries is missing. */
+/** Summarizes the entries omitted from a truncated value. Both numbers are 0 if only nested values were truncated. */
 export interface Omission {
   readonly entries: number;
-  /** The sum of the missing entries that are numbers. */
+  /** The sum of the omitted numeric entries. */
   readonly sum: number;
 }
 
 export interface PublishedPart {
   readonly value: Published;
-  /** Null means that the value is whole. */
+  /** Null if the value is complete. */
   readonly omission: Omission | null;
 }
 
-/**
- * A map or list of up to this many entries is always read whole. So the results of a classroom's topology are exact.
- */
+/** A map or list with at most this many entries is never truncated, so that typical classroom results are exact. */
 const wholeEntriesMax = 10_000;
 
 /**
@@ -36,7 +34,7 @@ export function readPublished(source: PublishedSource, entriesMax: number): Publ
   return readMap(entries ?? toMapEntries(source), entriesMax);
 }
 
-/** Returns null if it is an ordinary value. */
+/** Returns the entries of a published state, or null for an ordinary value. */
 function toStateEntries(source: object): PublishedEntries | null {
   if ("formatKey" in source && typeof source.formatKey === "function") return source as PublishedEntries;
   if (!("put" in source && Symbol.iterator in source)) return null;
@@ -99,7 +97,7 @@ function selectLargest(entries: PublishedEntries, entriesMax: number): { kept: C
   const candidatesMax = Math.max(wholeEntriesMax, 2 * entriesMax);
   const kept: Candidate[] = [];
   const omission = { entries: 0, sum: 0 };
-  // No rank is at or below NaN.
+  // Every comparison with NaN is false, so initially no entry is dropped.
   let threshold = Number.NaN;
   const omit = (rank: number): void => {
     omission.entries++;
@@ -119,7 +117,7 @@ function selectLargest(entries: PublishedEntries, entriesMax: number): { kept: C
   return { kept, omission };
 }
 
-/** A value that is no number comes first, so that a part of a map is a map of numbers only if the whole is one. */
+/** Non-numeric values rank highest, so that a truncated map is all numbers only if the full map is. */
 function toRank(value: unknown): number {
   if (typeof value === "number") return Number.isNaN(value) ? Number.NEGATIVE_INFINITY : value;
   return typeof value === "bigint" ? Number(value) : Number.POSITIVE_INFINITY;

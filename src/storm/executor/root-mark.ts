@@ -1,8 +1,6 @@
-/**
- * A spout marks a followed root in the high half of its id. So all workers know it, and no further data has to be sent.
- */
+/** A spout marks a traced root in the high half of its id, so that every worker recognizes it without extra data. */
 
-/** The mark has 20 bits. So one in a million roots of a spout that is not debugged is followed by chance. */
+/** The mark has 20 bits, so one in a million roots of a spout that is not being debugged is traced by chance. */
 export const markMask = 0xfffff;
 export const mark = 0x5702a;
 
@@ -10,7 +8,7 @@ export function isMarked(hi: number): boolean {
   return (hi & markMask) === mark;
 }
 
-/** Returns a random high half that surely lacks the mark. */
+/** Returns a high half that is guaranteed not to have the mark. */
 export function removeMark(hi: number): number {
   return isMarked(hi) ? hi ^ 1 : hi;
 }

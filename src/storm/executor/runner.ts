@@ -1,6 +1,6 @@
 /**
- * Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns.
- * Tuples for other tasks go to `remote`.
+ * Creates, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks
+ * go to `remote`.
  */
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -44,20 +44,20 @@ export interface RunnerOptions {
   readonly topology: StormTopology;
   readonly plan: TopologyPlan;
   readonly worker: WorkerIdentity;
-  /** Only for a further thread: those tasks of the worker that it runs. */
+  /** Set only in additional threads: the worker's tasks that this thread runs. */
   readonly threadTasks?: readonly number[];
   readonly remote: RemoteOutlet;
   readonly listener: RunnerListener;
   /** Every task that runs user code gets these hooks. */
   readonly hooks: readonly TaskHook[];
-  /** Takes what debugging sees. Without it nothing is reported. */
+  /** Receives debug events and trace steps. If absent, none are reported. */
   readonly sightings?: DebugSink;
 }
 
 /**
- * The maximum number of tuples in a queue, even if `topology.executor.receive.buffer.size` allows more.
- * It is two steps of an executor. With Storm's default of 32,768, each garbage collection copies whole queues of live
- * tuples, and two workers reach a sixth less throughput.
+ * The maximum number of tuples in a queue, even if `topology.executor.receive.buffer.size` allows more. An executor
+ * drains it in two steps. With Storm's default of 32,768, each garbage collection copies whole queues of live tuples,
+ * and two workers lose a sixth of their throughput.
  */
 const queueTuplesMax = 2048;
 
@@ -84,7 +84,7 @@ export class TaskRunner {
   #made = false;
   #halted = false;
   #failed = false;
-  /** The error of a user's constructor or grouping, thrown while the tasks were made. `open` reports it. */
+  /** The error of a user's constructor or grouping, thrown while the tasks were created. `open` reports it. */
   #unmade: ComponentFailure | null = null;
   readonly #cleanups: FailureCleanups;
 
@@ -142,7 +142,7 @@ export class TaskRunner {
       for (const executor of executors) this.#addExecutor(executor);
       const depths = computeDepths(plan);
       this.#bolts.sort((a, b) => (depths.get(a.componentId) ?? 0) - (depths.get(b.componentId) ?? 0));
-      // Routes need all queues, so they are made after all executors.
+      // Routes need all queues, so they are created after all executors.
       acks.setAckers(plan.ackerTasks.map((taskId) => wiring.getTarget(taskId)));
       this.#wire(wiring);
     } catch (thrown) {
@@ -173,7 +173,7 @@ export class TaskRunner {
     return [...this.#spouts, ...this.#bolts];
   }
 
-  /** Call it before `open`. The executor is not prepared, and its tuples wait, until `admit` or `release`. */
+  /** Defers preparing an executor, and queues its tuples, until `admit` or `release`. Must be called before `open`. */
   withhold(executor: BoltExecutor): void {
     this.#withheld.add(executor);
     executor.blocked++;
@@ -187,7 +187,7 @@ export class TaskRunner {
   }
 
   /**
-   * Gives an executor that was never opened to another thread. Waiting tuples go to `remote`. Throws SL-TUPLE-VALUE.
+   * Hands an unopened executor over to another thread, forwarding its queued tuples to `remote`. Throws SL-TUPLE-VALUE.
    */
   release(executor: Executor): void {
     executor.stopTicks();
@@ -208,7 +208,7 @@ export class TaskRunner {
     return this.#calls.awaited;
   }
 
-  /** Stops at once and for good: no turn and no timer runs, and no user code is called any more. */
+  /** Stops immediately and permanently. No more turns, timers or user code will run. */
   abandon(): void {
     this.#failed = true;
     this.#halt();
@@ -247,14 +247,14 @@ export class TaskRunner {
     this.#debugging.sample(getPercent, this.executors);
   }
 
-  /** Takes a tuple from another worker. Returns false if its task is not here. */
+  /** Accepts a tuple from another worker. Returns false if the target task does not run in this thread. */
   receive(tuple: TaskTuple): boolean {
     const executor = this.#executorOfTask.get(tuple.targetTask);
     executor?.queue.push(tuple);
     return executor !== undefined;
   }
 
-  /** Says whether a task of another worker is full. Local producers wait while it is. */
+  /** Sets whether a remote task's queue is full. Local producers pause while it is. */
   setHeld(taskId: number, held: boolean): void {
     if (this.#held.has(taskId) === held) return;
     if (held) this.#held.add(taskId);
@@ -264,8 +264,8 @@ export class TaskRunner {
   }
 
   /**
-   * The component and tasks whose code runs now, also in a timer or after an `await`.
-   * Null means that no user code runs.
+   * The component and tasks whose code is running, even in a timer or after an `await`. Null means that no user code
+   * runs.
    */
   get executing(): ExecutorPlan | null {
     const scope = getUserCodeScope();
@@ -273,18 +273,18 @@ export class TaskRunner {
     return executor === undefined ? null : { componentId: executor.componentId, tasks: executor.taskIds };
   }
 
-  /** The share of the last second that turns took, from 0 to 1. */
+  /** The fraction of the last second that was spent running turns. */
   get load(): number {
     return this.#loads.busyShare;
   }
 
-  /** Throws the error of a user's gauge, after the listener was told. `results` does the same. */
+  /** If a user's gauge throws, notifies the listener and rethrows, as `results` does. */
   metrics(): TaskMetrics[] {
     const readUserMetrics = (context: TaskContext) => this.#calls.runSync(context, () => context.userMetrics());
     return this.#mapSnapshots((snapshot, context) => summarizeTask(snapshot, readUserMetrics(context)));
   }
 
-  /** The roots that this worker's ackers remember. */
+  /** The roots that this worker's ackers are tracking. */
   get pendingRoots(): readonly PendingRoot[] {
     return this.#ackers.flatMap(({ entries }) => entries);
   }

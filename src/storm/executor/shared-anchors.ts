@@ -14,10 +14,10 @@ import { removeMark } from "./root-mark.ts";
 import type { TaskContext } from "./task-context.ts";
 import { hasLateRoot, Root, TaskTuple } from "./tuple.ts";
 
-/** Fewer anchors cost less than the further messages to an acker. */
+/** With fewer anchors than this, direct anchoring is cheaper than the extra acker messages. */
 const sharedAnchorsMin = 32;
 
-/** The acker has as many, so it forgets a tree first. */
+/** Matches the acker's bucket count, so that a tree expires in the acker first. */
 const bucketCount = 3;
 
 export class SharedAnchors {
@@ -25,12 +25,12 @@ export class SharedAnchors {
   readonly #outputs: TaskOutputs;
   readonly #ids: EdgeIds;
   readonly #environment: TaskEnvironment;
-  /** Infinite: trees do not time out. */
+  /** Infinity if trees do not time out. */
   readonly #timeoutMs: number;
   /** The hidden tuples, by the roots of their results. */
   readonly #hidden = new RotatingMap<TaskTuple>(bucketCount);
   #rotatedMs: number;
-  /** The list that emits share now, and what stands for it since the first of them. */
+  /** The anchor list that emits currently share, and its substitute, which the first such emit creates. */
   #list: readonly TaskTuple[] | null = null;
   #resolved: readonly TaskTuple[] | null = null;
   /** The first tuple of the results' tree. The tree stays open until it is acked. */
@@ -61,7 +61,7 @@ export class SharedAnchors {
     return this.#resolved;
   }
 
-  /** Handles a message of an acker. */
+  /** Handles a message from an acker. */
   receive({ stream: { streamId }, values }: TaskTuple): void {
     const [hi, lo] = values as readonly [number, number];
     const hidden = this.#hidden.get(hi, lo);
@@ -105,7 +105,7 @@ export class SharedAnchors {
     return [this.#parent, ...own];
   }
 
-  /** If a result is lost, no message comes. The spouts then fail the window's tuples by their own clocks. */
+  /** Expires old trees, because a lost result produces no acker message. The spouts time out the window's tuples. */
   #forgetTimedOut(): void {
     const nowMs = this.#environment.nowMs();
     if (nowMs - this.#rotatedMs < this.#timeoutMs) return;
@@ -115,8 +115,8 @@ export class SharedAnchors {
 }
 
 /**
- * Somebody who follows a tuple wants to see its results.
- * An anchor that was acked or failed keeps Storm's rules for that mistake.
+ * True for a traced anchor, so that its results appear in the trace, and for an anchor that is already acked or failed,
+ * so that this mistake behaves as in Storm.
  */
 function needsOwnEdge(anchor: TaskTuple): boolean {
   const isFollowed = anchor.root?.isMarked === true || anchor.more?.some(({ root }) => root.isMarked) === true;

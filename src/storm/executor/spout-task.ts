@@ -12,13 +12,13 @@ import { Root, type TaskTuple } from "./tuple.ts";
 interface Pending {
   readonly messageId: unknown;
   readonly out: OutStream;
-  /** 0: the tuple is not sampled. */
+  /** 0 if the tuple is not sampled. */
   readonly startUs: number;
 }
 
 type Outcome = "completed" | "given-up" | "timed-out";
 
-/** A tree that has ended while `nextTuple` was under way. */
+/** A tuple tree that completed or failed while `nextTuple` was in progress. */
 interface Deferred {
   readonly entry: Pending;
   readonly hi: number;
@@ -27,15 +27,15 @@ interface Deferred {
   readonly latencyUs: number | undefined;
 }
 
-/** Storm rotates two buckets every message timeout. So a tuple fails after one to two timeouts. */
+/** Storm rotates two buckets every message timeout, so a tuple fails after one to two timeouts. */
 const pendingBuckets = 2;
 
 export class SpoutTask {
   readonly context: TaskContext;
   readonly outputs: TaskOutputs;
-  /** True means that the last `nextTuple` said that the spout is exhausted, and nothing has happened since. */
+  /** True if the last `nextTuple` said that the spout is exhausted, and nothing has happened since. */
   exhausted = false;
-  /** True means that an asynchronous `nextTuple` is under way. */
+  /** True if an asynchronous `nextTuple` is in progress. */
   awaiting = false;
   /** Called when an asynchronous `nextTuple` is done. The argument tells whether it emitted. */
   settled: (emitted: boolean) => void = () => {};
@@ -43,7 +43,7 @@ export class SpoutTask {
   readonly #environment: TaskEnvironment;
   readonly #ids: EdgeIds;
   readonly sampler: Sampler;
-  /** The share of new roots to follow, in percent, while there is a follower. */
+  /** The percentage of new roots to trace while a tracer is set. */
   tracePercent = 0;
   readonly #tracked: boolean;
   #pending = new RotatingMap<Pending>(pendingBuckets);
@@ -100,7 +100,7 @@ export class SpoutTask {
     }
   }
 
-  /** Returns true if it emitted, or may still emit because it returned a promise. */
+  /** Returns true if the spout emitted, or may still emit because it returned a promise. */
   nextTuple(): boolean {
     if (this.context.savepoints.isPaused) return false;
     const before = this.#emits;
@@ -131,8 +131,7 @@ export class SpoutTask {
   }
 
   /**
-   * Tells the spout of the trees that have ended during its last `nextTuple`.
-   * Returns their number, and counts each call in `scope`.
+   * Delivers the acks and fails deferred during the last `nextTuple`. Returns their number, and counts them in `scope`.
    */
   reportDeferred(scope: { calls: number }): number {
     const deferred = this.#deferred;
@@ -146,7 +145,7 @@ export class SpoutTask {
     return deferred.length;
   }
 
-  /** Handles the messages of ackers, and ticks. */
+  /** Handles acker messages and ticks. */
   receive(tuple: TaskTuple): void {
     const hi = tuple.values[0] as number;
     const lo = tuple.values[1] as number;
@@ -168,7 +167,7 @@ export class SpoutTask {
     }
   }
 
-  /** A message id of null means none, as in Storm. */
+  /** As in Storm, a null message id means that the tuple is not tracked. */
   #createCollector(): SpoutOutputCollector {
     return {
       emit: (first: string | readonly unknown[], second?: unknown, third?: unknown) =>
@@ -188,7 +187,7 @@ export class SpoutTask {
 
   #emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
     const out = this.#begin(streamId, values, messageId);
-    // A refused tuple must not get a root.
+    // Validate first, so that a rejected emit does not create a root.
     out.checkNotDirect();
     if (messageId === undefined) return this.outputs.emitUntracked(out, values);
     if (!this.#tracked) {
@@ -234,10 +233,7 @@ export class SpoutTask {
     return root;
   }
 
-  /**
-   * The spout hears of a tree only between two calls of `nextTuple`.
-   * That wait is no part of the latency, which Storm's acker measures.
-   */
+  /** Acks and fails are delivered only between `nextTuple` calls. As in Storm, that delay does not count as latency. */
   #onEnded(entry: Pending | undefined, hi: number, lo: number, outcome: Outcome): void {
     if (entry === undefined) return;
     const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);

@@ -1,10 +1,13 @@
-/** Counts for a task. Counts are exact, and times are measured for one tuple in `1 / topology.stats.sample.rate`. */
+/**
+ * Collects a task's statistics. Counts are exact, and times are measured for one tuple in `1 /
+ * topology.stats.sample.rate`.
+ */
 
 /** The mean and the distribution of sampled durations. */
 class Latency {
   count = 0;
   totalUs = 0;
-  /** Made with the first sample, since most streams of most tasks have none. */
+  /** Allocated on the first sample, because most streams of most tasks are never sampled. */
   #buckets: Uint32Array | null = null;
 
   record(us: number): void {
@@ -97,7 +100,7 @@ export class SpoutStats {
   readonly complete = new Latency();
 }
 
-/** More samples in a second would not make any number better, and reading the clock costs as much as a small bolt. */
+/** A higher rate would not improve accuracy, and reading the clock costs as much as a small bolt. */
 const samplesPerSecondMax = 2000;
 
 /**
@@ -107,9 +110,7 @@ const samplesPerSecondMax = 2000;
 export class Sampler {
   #everyMin: number;
   #every: number;
-  /**
-   * The number of tuples up to the next measured one. The field below holds the tuples that then remain of this round.
-   */
+  /** The number of tuples until the next sample. The next field is the number left in the round after that sample. */
   #until: number;
   #after: number;
   #samples = 0;
@@ -138,7 +139,7 @@ export class Sampler {
     this.#after = 0;
   }
 
-  /** Called once a second. */
+  /** Adjusts the sampling interval to the task's throughput. Called once a second. */
   adapt(): void {
     if (this.#everyMin === 1) return;
     const targetCount = Math.ceil((this.#every * this.#samples) / samplesPerSecondMax);

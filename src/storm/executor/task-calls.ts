@@ -20,7 +20,7 @@ export class TaskCalls {
     this.#log = log;
   }
 
-  /** If the call throws, the task fails and the error is thrown again. */
+  /** If the call throws, the task fails and the error is rethrown. */
   runSync<T>(context: TaskContext, call: () => T): T {
     try {
       return runInTaskScope(toScope(context), call);
@@ -30,7 +30,7 @@ export class TaskCalls {
     }
   }
 
-  /** Does the same for a call that opens the task. The task counts as open once the call has succeeded. */
+  /** Like `runSync`, for a call that opens the task. The task counts as open once the call has succeeded. */
   async open(context: TaskContext, open: () => Promise<void>): Promise<void> {
     this.awaited = toScope(context);
     try {

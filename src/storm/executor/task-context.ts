@@ -1,4 +1,4 @@
-/** Implements `TopologyContext` with a plan. */
+/** Implements `TopologyContext` on top of the topology plan. */
 import { componentUnknownError, exitCodes, must, type ReportableError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { TaskAgent, takesPart } from "../savepoint/index.ts";
@@ -27,30 +27,28 @@ import { type PublishedPart, type PublishedSource, readPublished } from "./publi
 export interface WorkerIdentity {
   readonly topologyId: string;
   readonly topologyName: string;
-  /** Null means that the worker is not part of a cluster. */
+  /** Null if the worker is not part of a cluster. */
   readonly host: string | null;
   readonly port: number;
-  /** In ascending order. */
+  /** The worker's task ids, in ascending order. */
   readonly tasks: readonly number[];
   readonly codeDirectory: string;
-  /**
-   * For components that are processes: their working directory, and the directory for their process ids (null: none).
-   */
+  /** The working directory of subprocess components, and the directory for their pid files (null if there is none). */
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
   readonly losses: LossStore;
-  /** For a component that is a process, whose plan knows only its neighbours. Default: the components of the plan. */
+  /** Set for a subprocess component, whose plan contains only its neighbours. Default: the plan's components. */
   readonly components?: SystemContext["components"];
 }
 
-/** What a SystemContext knows about its task's surroundings. */
+/** The members of SystemContext that describe a task's environment. */
 export type TaskSystem = Pick<
   SystemContext,
   "runtime" | "wakeUp" | "fail" | "reportError" | "isBlocked" | "addFailureCleanup"
 >;
 
-/** The user's counters and gauges by name. Gauges are read now. */
+/** The current values of the user's counters and gauges, by name. */
 export interface UserMetrics extends TaskProgress {
   readonly counters: Readonly<Record<string, number>>;
   readonly gauges: Readonly<Record<string, number>>;
@@ -85,7 +83,7 @@ export class TaskContext implements SystemContext {
   unfinished = 0;
   holder: TupleHolder | null = null;
   readProgress: SystemContext["readProgress"] = null;
-  /** It does nothing in a process of its own, since the worker makes the trees there. */
+  /** A no-op in a subprocess, where the parent worker manages the tuple trees. */
   shareAnchors: SystemContext["shareAnchors"] = () => {};
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
@@ -199,7 +197,7 @@ export class TaskContext implements SystemContext {
     this.#gauges.set(name, read);
   }
 
-  /** Returns the published values, read now and whole. */
+  /** Returns the current published values, untruncated. */
   results(): Map<string, Published> {
     return new Map([...this.readResults(Number.POSITIVE_INFINITY)].map(([name, { value }]) => [name, value]));
   }

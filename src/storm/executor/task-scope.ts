@@ -1,27 +1,25 @@
-/**
- * Knows whose code runs. A timer or a promise that a user's call leaves behind still belongs to its task when it runs.
- */
+/** Tracks which task's code is running, including in timers and promises that the task started earlier. */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 
 export interface TaskScope {
   readonly componentId: string;
   /** One task, or all tasks of the executor if it is not known which one. */
   readonly taskIds: readonly number[];
-  /** The number of calls that an executor has begun in its step. It tells one long call from many. */
+  /** The number of calls that an executor has begun in its step. Distinguishes one long call from many short ones. */
   readonly calls?: number;
 }
 
-/** The scope of a task, or of the module that makes the topology. */
+/** The scope of a task, or of the module that builds the topology. */
 export type UserCodeScope = TaskScope | "module";
 
 const scopes = new AsyncLocalStorage<UserCodeScope>();
 
-/** The scope of the code that runs now. Returns null if it is not user code. */
+/** Returns the scope of the running code, or null if it is not user code. */
 export function getUserCodeScope(): UserCodeScope | null {
   return scopes.getStore() ?? null;
 }
 
-/** The user's module is loaded in this scope. */
+/** Runs `call` in the scope that is used to load the user's module. */
 export function runInModuleScope<T>(call: () => T): T {
   return scopes.run("module", call);
 }
@@ -30,7 +28,7 @@ export function runInTaskScope<T>(scope: TaskScope, call: () => T): T {
   return scopes.run(scope, call);
 }
 
-/** Makes a scope that can be entered many times at a low cost, with `runInAsyncScope`. */
+/** Creates a scope that can be entered many times at a low cost, with `runInAsyncScope`. */
 export function openTaskScope(scope: TaskScope): AsyncResource {
   return scopes.run(scope, () => new AsyncResource("storm-lab-executor"));
 }

@@ -8,7 +8,7 @@ import type { Conf } from "../topology/index.ts";
 export interface TracingConf {
   /** The share of new roots that are traced, from 0 to 1. */
   readonly share: number;
-  /** The URL that takes spans. */
+  /** The URL to which spans are exported. */
   readonly endpoint: string;
   readonly service: string;
 }

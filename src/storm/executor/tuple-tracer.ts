@@ -1,4 +1,6 @@
-/** Follows some tuples of a debugged or traced spout: every worker reports each step of their trees. */
+/**
+ * Traces a sample of a spout's tuples for debugging and OpenTelemetry. Each worker reports every step of their trees.
+ */
 import type { Clock, Random } from "../../runtime/index.ts";
 import type { TupleStep } from "../topology/index.ts";
 import { formatId } from "./edge-ids.ts";
@@ -7,13 +9,13 @@ import { getComponent, type TopologyPlan } from "./plan.ts";
 import { isMarked, mark, markMask, removeMark } from "./root-mark.ts";
 import type { ExtraAnchor, Root, TaskTuple } from "./tuple.ts";
 
-/** People look at the trees one by one, and each tree takes some kilobytes. */
+/** The debugging rate is low because users inspect trees one at a time, and each tree takes several kilobytes. */
 const rootsPerSecondMax = 2;
-/** A spout task traces no more roots than this, whatever their share. */
+/** The maximum number of roots that a spout task traces per second, regardless of the sampling ratio. */
 const tracedPerSecondMax = 100;
-/** The maximum for one tree in one worker. */
+/** The maximum number of steps reported per tree and worker. */
 const stepsMax = 500;
-/** If the clocks differ by more than this, somebody has set the clock. */
+/** If the wall clock shifts against the monotonic clock by more than this, the system time has been changed. */
 const clockStepMs = 2;
 /** The maximum number of trees whose steps are counted. */
 const treesMax = 256;
@@ -22,7 +24,7 @@ type RootStep = "rooted" | "completed" | "given-up" | "timed-out";
 
 interface Tree {
   readonly root: string;
-  /** The number of its tuples' steps in this worker. */
+  /** The number of steps of this tree in this worker. */
   steps: number;
 }
 
@@ -36,20 +38,20 @@ export interface TupleTracerOptions {
 }
 
 /**
- * `traceEmit` and `traceTuple` take any tuple, but they allocate. So the hot path first looks at `root.isMarked`
- * and `more`. That test is written out at each place, because a function for it changes what V8 inlines.
+ * `traceEmit` and `traceTuple` accept any tuple but allocate, so hot paths check `root.isMarked` and `more` first. That
+ * check is repeated at each call site, because extracting it into a function changes what V8 inlines.
  */
 export class TupleTracer {
   readonly #options: TupleTracerOptions;
   readonly #tracedBelow: number;
-  /** The time from which a spout task may follow another root, by task id. */
+  /** The earliest time at which each spout task may trace another root for debugging, by task id. */
   readonly #nextMs = new Map<number, number>();
   /** The current second and the roots that were traced in it, by task id. */
   readonly #traced = new Map<number, readonly [second: number, count: number]>();
   /** How far the wall clock is ahead of the monotonic clock. */
   #aheadMs = Number.NEGATIVE_INFINITY;
   readonly #trees = new Map<number, Tree>();
-  /** Only people who debug see a tuple's values. Spans have none. */
+  /** Tuple values are included only for debugging, never in spans. */
   includesValues = true;
 
   constructor(options: TupleTracerOptions) {
@@ -57,12 +59,9 @@ export class TupleTracer {
     this.#tracedBelow = Math.ceil(options.tracedShare * (markMask + 1)) | 0;
   }
 
-  /**
-   * Makes the high half of a new root's id from a random one.
-   * It has the mark if the root is to be followed, and surely not otherwise.
-   */
+  /** Takes the random high half of a new root id, and sets the mark if the root should be traced, or else clears it. */
   markRoot(hi: number, taskId: number, percent: number): number {
-    // The bits that the mark replaces are random, so they decide the sampling.
+    // The id's bits under the mark are random, so they can be used for the sampling decision.
     const bits = hi & markMask;
     return bits >= this.#tracedBelow && bits !== mark && percent === 0 ? hi : this.#sampleRoot(hi, taskId, percent);
   }
@@ -157,9 +156,9 @@ export class TupleTracer {
   }
 
   /**
-   * Returns the wall-clock time with fractions of a millisecond, since a few microseconds matter.
-   * All workers of a machine agree on it. The wall clock has only whole milliseconds. The greatest difference to the
-   * monotonic clock that was seen is the right one, because it was read just after a millisecond began.
+   * Returns the wall-clock time with sub-millisecond precision, consistent across the workers of a machine. The wall
+   * clock has only whole milliseconds, so this adds an offset to the monotonic clock. The largest offset seen is the
+   * most accurate, because it was read just after the wall clock ticked.
    */
   #nowMs(): number {
     const { clock } = this.#options;
@@ -170,14 +169,14 @@ export class TupleTracer {
   }
 }
 
-/** Returns the tuple's edge in each followed tree. */
+/** Returns the tuple's edge in each traced tree. */
 function listTracedEdges(tuple: TaskTuple): ExtraAnchor[] {
   const { root, edgeHi, edgeLo, more } = tuple;
   const own = root?.isMarked ? [{ root, edgeHi, edgeLo }] : [];
   return more === null ? own : [...own, ...more.filter((edge) => edge.root.isMarked)];
 }
 
-/** Returns the 44 bits of a followed root's id that are not the mark. */
+/** Returns the 44 bits of a traced root's id that are not the mark. */
 function toTreeKey(hi: number, lo: number): number {
   return (hi >>> 20) * 2 ** 32 + (lo >>> 0);
 }

@@ -1,6 +1,6 @@
 /**
- * The tuple in a worker's memory. There is one object for each delivery, since each has its own edge in the tree.
- * The values are shared. Ids have 64 bits, held as two 32-bit integers.
+ * The tuple in a worker's memory. There is one object for each delivery, because each has its own edge in the tree. The
+ * values are shared. Ids have 64 bits, held as two 32-bit integers.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Fields, isTick, NamedValues, type Tuple } from "../topology/index.ts";
@@ -8,30 +8,30 @@ import type { StreamInfo } from "./plan.ts";
 import { isMarked } from "./root-mark.ts";
 
 /**
- * The root of a tree in this worker. All its tuples here share it. XORs for the acker gather in it and are sent once
- * a turn, folded into one. In Storm an edge is sent together with the ack of the tuple that it is anchored to.
- * Here it may be sent earlier. This closes no tree too early, because the edge of that tuple itself is not acked yet.
+ * The root of a tuple tree, shared by the tree's tuples in this worker. It accumulates their XORs, which are sent to
+ * the acker once per turn. Storm sends a new edge with the ack of its anchor, whereas here it may be sent earlier. That
+ * cannot complete a tree prematurely, because the anchor's own edge is still unacked.
  */
 export class Root {
   readonly hi: number;
   readonly lo: number;
-  /** True means that a tracer reports the steps of this tree. */
+  /** True if a tracer reports the steps of this tree. */
   readonly isMarked: boolean;
   /**
-   * True means that its tuples descend from one that was anchored after the anchor's ack.
-   * The acker does not expect their acks, so the tree completes only if all other acks come first, as in Storm.
-   * Therefore these tuples have a root of their own, and their acks are not folded.
+   * True if this root's tuples descend from a tuple whose anchor was already acked. The acker does not expect their
+   * acks, so, as in Storm, the tree completes only if all other acks arrive first. These tuples therefore get a
+   * separate Root object, and their acks are not combined.
    */
   readonly isLate: boolean;
   xorHi = 0;
   xorLo = 0;
-  /** True means that the root is in the list of roots whose XOR has to be sent. */
+  /** True if the root is in the list of roots whose XOR has to be sent. */
   dirty = false;
-  /** The task in whose name the XOR is sent. */
+  /** The task on whose behalf the XOR is sent. */
   sender = 0;
   /** The spout's task id if the root was emitted in this thread, else 0. */
   spoutTask = 0;
-  /** True means that the acker has not been told of the root yet. */
+  /** True if the acker has not been told of the root yet. */
   needsInit = false;
 
   constructor(hi: number, lo: number, isLate = false) {
@@ -48,13 +48,10 @@ export class Root {
   }
 }
 
-/**
- * The high half of the edge of each tuple whose root `isLate`. It tells other workers so.
- * Another edge with it only costs a message.
- */
+/** An edge id with this high half tells other workers that its root `isLate`. A random match only costs a message. */
 export const lateEdgeHi = 0;
 
-/** A further tree of the tuple, beyond its first. */
+/** An additional tree of a tuple that belongs to several trees. */
 export interface ExtraAnchor {
   readonly root: Root;
   readonly edgeHi: number;
@@ -64,9 +61,9 @@ export interface ExtraAnchor {
 export interface TaskTuple extends Omit<NamedValues, "values" | "getFields"> {}
 
 /**
- * A worker makes millions of these in a second, so the constructor does all the work. The fields are only declared,
- * and the class gets the methods of `NamedValues` without `extends`: V8 does not inline `super()` inside a `try`.
- * A word count gains about 6 % by it.
+ * A worker creates millions of tuples per second, so the constructor does all the work. The fields are only declared,
+ * and the class gets the methods of `NamedValues` without `extends`: V8 does not inline `super()` inside a `try`. This
+ * speeds up a word count by about 6%.
  */
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: the statement below the class supplies the interface's methods.
 export class TaskTuple implements Tuple {
@@ -74,12 +71,12 @@ export class TaskTuple implements Tuple {
   declare readonly stream: StreamInfo;
   declare readonly sourceTask: number;
   declare readonly targetTask: number;
-  /** Null means that the tuple is not tracked. */
+  /** Null if the tuple is not tracked. */
   declare readonly root: Root | null;
   declare readonly edgeHi: number;
   declare readonly edgeLo: number;
   declare more: readonly ExtraAnchor[] | null;
-  /** True means that the tuple was acked or failed. */
+  /** True if the tuple was acked or failed. */
   declare settled: boolean;
   /** The worker's clock in microseconds when the tuple was received, if it is sampled. Else 0. */
   declare sampledUs: number;

@@ -13,14 +13,14 @@ const stepTuplesMax = 1024;
 const turnMsMax = 2;
 const turnStepsMax = 64;
 /**
- * The maximum time of a turn that has tuples for other workers. These wait for the end of the turn.
- * With a longer turn and a limit on pending tuples, workers would take turns instead of working together.
- * Shorter turns make more frames, and each frame costs some 20 µs.
+ * The maximum duration of a turn that has tuples for other workers, which are sent only when the turn ends. With longer
+ * turns and a limit on pending tuples, workers would alternate instead of running in parallel. Shorter turns produce
+ * more frames, which cost about 20 µs each.
  */
 const sendingTurnMsMax = 0.5;
 /**
- * The maximum number of times that executors go on between two turns.
- * Their time is limited too, but that limit does not work when a test's clock stands still.
+ * The maximum number of executor resumes between two turns. There is also a time limit, but it has no effect while a
+ * test's clock is frozen.
  */
 const resumesMax = 4096;
 
@@ -28,12 +28,12 @@ export interface TurnSchedulerOptions {
   readonly clock: Clock;
   readonly acks: AckBatcher;
   readonly spouts: readonly SpoutExecutor[];
-  /** In the order of their depth. */
+  /** Ordered by depth. */
   readonly bolts: readonly BoltExecutor[];
   /** The executors of ackers and event loggers. */
   readonly systemBolts: readonly BoltExecutor[];
   readonly remote: Pick<RemoteOutlet, "sending" | "flush">;
-  /** True means that slow executors take fewer tuples in a step, so that their output leaves soon. Default false. */
+  /** True if slow executors take fewer tuples in a step, so that their output is sent promptly. Default false. */
   readonly keepsStepsShort?: boolean;
 }
 
@@ -52,7 +52,7 @@ export class TurnScheduler {
     this.#stepTuples = options.keepsStepsShort === true ? 1 : stepTuplesMax;
   }
 
-  /** Returns true if there is more to do at once. */
+  /** Runs a turn. Returns true if more work is ready. */
   take(): boolean {
     const { clock, remote } = this.#options;
     const startMs = clock.monotonicMs();
@@ -73,15 +73,15 @@ export class TurnScheduler {
   }
 
   /**
-   * Called when an asynchronous bolt has answered. If its next tuple waited for the next turn, each tuple would cost
-   * a turn. But I/O must be served as often as after a turn.
+   * Resumes a bolt as soon as its asynchronous call settles, because otherwise each tuple would take a whole turn. It
+   * still yields to I/O as often as a turn does.
    */
   resume(executor: Pick<BoltExecutor, "step">): void {
     if (this.#ended || this.#resumes++ >= resumesMax) return;
     if (this.#options.clock.monotonicMs() - this.stepMs < turnMsMax) executor.step(stepTuplesMax);
   }
 
-  /** No executor steps any more, in this turn or a later one. */
+  /** Stops scheduling executors, including in the current turn. */
   end(): void {
     this.#ended = true;
   }
@@ -93,7 +93,7 @@ export class TurnScheduler {
     return busyMs;
   }
 
-  /** A step grows slowly, since a short one may only have had few tuples. */
+  /** The step size grows slowly, because a step may have been fast only for lack of tuples. */
   #adaptStepSize(tookMs: number): void {
     const fitting = Math.floor((this.#stepTuples * turnMsMax) / Math.max(tookMs, Number.EPSILON));
     this.#stepTuples = Math.max(1, Math.min(fitting, this.#stepTuples + 1, stepTuplesMax));
@@ -107,7 +107,7 @@ export class TurnScheduler {
     }
     for (let i = 0; i < bolts.length && !this.#ended; i++) {
       const bolt = bolts[i] as BoltExecutor;
-      // Most of a thousand executors have nothing to do, and entering one costs more than looking at its queue.
+      // Check the queue first: in a large topology most executors are idle, and entering one is more expensive.
       if (bolt.queue.size > 0 && bolt.enter(this.#stepTuples)) progress = true;
     }
     acks.flush();

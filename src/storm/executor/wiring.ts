@@ -1,4 +1,4 @@
-/** Makes the routes from the plan: which queues and which tasks of other workers each task of this worker feeds. */
+/** Builds the routes from each task of this worker to the local queues and remote tasks that it sends to. */
 import { AssertionFailure, pushAll } from "../../platform/base/index.ts";
 import { findCycles, groupingProperties, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
@@ -26,7 +26,7 @@ export interface WiringOptions {
   readonly ids: EdgeIds;
   /** The tasks of this worker, in all its threads. */
   readonly near: ReadonlySet<number>;
-  /** False means that shuffles are even, and ignore the load. Default: true. */
+  /** False if shuffles are even, and ignore the load. Default: true. */
   readonly isLoadKnown?: boolean;
   /** Returns the executor of a task of this thread. */
   findExecutor(taskId: number): Executor | undefined;
@@ -78,8 +78,8 @@ export class Wiring {
   }
 
   /**
-   * Makes each executor wait for the queues that it feeds, except on cycles.
-   * Returns the executors here that feed a task of another worker, by task id.
+   * Makes each executor pause when a downstream queue is full, except on cycles. Returns the local producers of each
+   * remote task, by task id.
    */
   connectBackpressure(executors: readonly Executor[]): Map<number, Executor[]> {
     const feeders = new Map<number, Executor[]>();
@@ -128,7 +128,7 @@ export class Wiring {
 
   #listSubscriptions(info: StreamInfo) {
     const found: Array<{ consumer: PlannedComponent; input: InputSpec; inputIndex: number }> = [];
-    // Acks and inits go to the ackers through `Acks`, folded. They are not emits of the task.
+    // Acks and inits are sent by the ack batcher, not emitted by the task.
     if (info.acks) return found;
     for (const consumer of this.#options.plan.components.values()) {
       for (const [inputIndex, input] of consumer.inputs.entries()) {

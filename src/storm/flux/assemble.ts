@@ -1,4 +1,4 @@
-/** Puts components and streams together with the topology builder, and finds out which of them the builder refuses. */
+/** Assembles a Flux topology with the topology builder, and identifies the component or stream that causes an error. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import {
   type BoltComponent,
@@ -23,7 +23,7 @@ export interface Part {
 /** The grouping objects of CUSTOM streams. */
 export type CustomGroupings = ReadonlyMap<StreamDef, unknown>;
 
-/** Each stream must lead to a bolt among the parts. Throws the errors of `createTopology`. */
+/** Each stream's target must be one of the given bolts. Throws the errors of `createTopology`. */
 export function assemble(
   parts: readonly Part[],
   streams: readonly StreamDef[],
@@ -43,8 +43,8 @@ export function assemble(
 }
 
 /**
- * Returns the part or stream that gives the same error when it is tried alone, with a spout that is surely valid.
- * Returns null if the error needs several of them.
+ * Returns the component or stream that reproduces the error in isolation, with a known valid spout. Returns null if
+ * only a combination causes the error.
  */
 export function findFailingPart(
   parts: readonly Part[],

@@ -1,6 +1,6 @@
 /**
- * Builds a topology from a definition. It is called for each task, and makes every object anew.
- * Source: Storm's FluxBuilder, 2.8.
+ * Builds a topology from a definition. It is called for each task, and creates new objects each time. Source: Storm's
+ * FluxBuilder, 2.8.
  */
 import { isStormLabError, verbatim } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -23,8 +23,8 @@ import { loadFromSource, type SourceResult } from "./topology-source.ts";
 type Built = TopologyDefinition | Promise<TopologyDefinition>;
 
 /**
- * Throws SL-FLUX-FILE, SL-FLUX-CLASS, SL-TOPOLOGY-NAME and the errors of `createTopology`, each with its line.
- * It also throws what user code throws.
+ * Throws SL-FLUX-FILE, SL-FLUX-CLASS, SL-TOPOLOGY-NAME and the errors of `createTopology`, each with a line number.
+ * Errors from user code propagate.
  */
 export function buildTopology({ definition, locations, warnings }: FluxTopology, modules: ModulesExports): Built {
   const maker = new ObjectFactory(modules, locations);
@@ -54,7 +54,7 @@ function assembleDefinition(definition: TopologyDef, maker: ObjectFactory, locat
     (def): Part => ({ def, isSpout: spouts.includes(def), made: maker.make(def) }),
   );
   const ends = new Set(streams.map(({ to }) => to));
-  // Flux makes bolts that no stream leads to, but leaves them out of the topology.
+  // Flux instantiates bolts that have no input stream, but omits them from the topology.
   const used = parts.filter(({ def, isSpout }) => isSpout || ends.has(def.id));
   const leftOut = parts.filter((part) => !used.includes(part));
   for (const stream of streams) checkEnds(stream, used, locations);
@@ -142,10 +142,7 @@ function checkEnds(stream: StreamDef, parts: readonly Part[], locations: SourceL
     );
 }
 
-/**
- * Storm's own BaseWorkerHook does nothing, so it is permitted.
- * Any other hook would do something, and storm-lab's workers call none.
- */
+/** Rejects worker hooks, because storm-lab's workers never call them. Storm's no-op BaseWorkerHook is allowed. */
 function refuseHooks({ workerHooks = [] }: TopologyDef, locations: SourceLocations): void {
   const hook = workerHooks.find(({ className }) => className !== "org.apache.storm.hooks.BaseWorkerHook");
   if (hook === undefined) return;

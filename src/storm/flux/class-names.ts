@@ -1,17 +1,14 @@
-/**
- * Reads class names such as `./bolts.ts#WordCount`: a class of a module, with the module's path relative to
- * the file that names it.
- */
+/** Parses class names such as `./bolts.ts#WordCount`, whose module path is relative to the YAML file. */
 import { relative, resolve } from "../../platform/base/paths.ts";
 
 export interface ModuleClass {
-  /** The path as it is written. */
+  /** The module path as written in the YAML file. */
   readonly file: string;
   /** Null means the module's default export. */
   readonly exportName: string | null;
 }
 
-/** Returns null if the name is not a module's class but a Java class. */
+/** Returns null for a Java class name. */
 export function parseModuleClass(className: string): ModuleClass | null {
   const [, file, exportName = null] = /^([^#]+\.[cm]?[jt]s)(?:#(.+))?$/.exec(className) ?? [];
   return file === undefined ? null : { file, exportName };

@@ -4,17 +4,14 @@
  */
 import type { Conf } from "../topology/index.ts";
 
-/**
- * Says how an object is made: by its constructor or a static method.
- * Then its properties are set and its methods are called.
- */
+/** Describes how to create an object: call a constructor or static method, then set properties and call methods. */
 export interface ObjectDef {
   /**
    * A Java class that storm-lab also has, or `./file.ts#Name`.
    * Once the file is read, the path is relative to the directory of the topology's own file.
    */
   readonly className: string;
-  /** An element `{ ref: ID }` or `{ reflist: [ID, …] }` stands for components. */
+  /** An element `{ ref: ID }` or `{ reflist: [ID, …] }` refers to components. */
   readonly constructorArgs?: readonly unknown[];
   readonly factory?: string;
   readonly factoryArgs?: readonly unknown[];
@@ -39,15 +36,15 @@ export interface BeanDef extends ObjectDef {
 
 /** A spout or a bolt. A number below 0 counts as not set, as in Flux. */
 export interface VertexDef extends BeanDef {
-  /** The default is 1. */
+  /** The number of executors. Default: 1. */
   readonly parallelism?: number;
   readonly numTasks?: number;
-  /** In MB. */
+  /** The heap memory per executor, in MB. */
   readonly onHeapMemoryLoad?: number;
   readonly offHeapMemoryLoad?: number;
-  /** In percent of a core. */
+  /** The CPU per executor, in percent of a core. */
   readonly cpuLoad?: number;
-  /** New in Storm 3. */
+  /** The component's own configuration, which Flux supports since Storm 3. */
   readonly config?: Conf;
 }
 
@@ -64,16 +61,16 @@ export const groupingTypes = [
 
 export interface GroupingDef {
   readonly type: (typeof groupingTypes)[number];
-  /** Without it, the stream is `default`. */
+  /** Default: `default`. */
   readonly streamId?: string;
   /** For FIELDS: the field names. */
   readonly args?: readonly string[];
-  /** Only for CUSTOM. */
+  /** The grouping object of a CUSTOM grouping. */
   readonly customClass?: ObjectDef;
 }
 
 export interface StreamDef {
-  /** A name to show to people. */
+  /** A display name. */
   readonly name?: string;
   readonly from: string;
   readonly to: string;
@@ -82,15 +79,15 @@ export interface StreamDef {
 
 export interface IncludeDef {
   readonly file: string;
-  /** In Storm: a resource of the class path. */
+  /** In Storm, true means that the file is a class path resource. */
   readonly resource?: boolean;
-  /** True means that the included file overrides what is already there. */
+  /** True if the included file overrides existing definitions. */
   readonly override?: boolean;
 }
 
-/** An object with a method that makes the topology. */
+/** An object with a method that builds the topology. */
 export interface TopologySourceDef extends ObjectDef {
-  /** The default is `getTopology`. */
+  /** The method that builds the topology. Default: `getTopology`. */
   readonly methodName?: string;
 }
 

@@ -1,4 +1,4 @@
-/** Makes the errors for a Flux file. Each names the line. */
+/** Defines the errors for Flux files. Each error includes a line number. */
 import { defineError, exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
@@ -13,7 +13,7 @@ const othersShown = 8;
 
 const correctIt: Text = { en: "correct the line", zh: "改正这一行" };
 
-/** The first fault is the error's message. The others are listed below it. */
+/** The first problem becomes the error's message, and the others are listed below it. */
 export const fluxFileError = defineError({
   code: "SL-FLUX-FILE",
   meaning: {
@@ -58,7 +58,7 @@ export const fluxClassError = defineError({
   }),
 });
 
-/** Adds the place in the file to an error from other code. */
+/** Prefixes an existing error with its location in the YAML file. */
 export function locateError(location: string, error: StormLabError): StormLabError {
   const { what, why, hint } = error.messages;
   const { code, exitCode, trace, cause } = error;

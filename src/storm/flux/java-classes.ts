@@ -84,7 +84,7 @@ const classes: readonly (readonly [name: string, JavaClass])[] = [
 export const javaClasses: ReadonlyMap<string, JavaClass> = new Map(classes);
 export const javaClassNames: readonly string[] = [...javaClasses.keys()];
 
-/** Only Java classes are checked, since a user's class may take any arguments. Throws SL-FLUX-CLASS. */
+/** Only Java classes are checked, because a user's class may take any arguments. Throws SL-FLUX-CLASS. */
 export function checkCall(className: string, name: string, args: readonly unknown[], location: string): void {
   const known = javaClasses.get(className);
   if (known === undefined) return;

@@ -1,4 +1,4 @@
-/** Finds the modules whose classes a definition names. */
+/** Resolves the modules whose classes a Flux definition refers to. */
 import { dirname, resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { parseModuleClass } from "./class-names.ts";
@@ -6,7 +6,7 @@ import type { ObjectDef } from "./definition.ts";
 import { fluxClassError } from "./flux-errors.ts";
 import type { FluxTopology } from "./read-flux.ts";
 
-/** Returns absolute paths by the path in the definition. Throws SL-FLUX-CLASS if a module does not exist. */
+/** Maps each module path in the definition to an absolute path. Throws SL-FLUX-CLASS if a module does not exist. */
 export async function resolveModules(runtime: Runtime, flux: FluxTopology): Promise<ReadonlyMap<string, string>> {
   const { definition, locations } = flux;
   const modules = new Map<string, string>();

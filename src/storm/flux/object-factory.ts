@@ -1,6 +1,6 @@
 /**
- * Makes objects from their definitions, as Flux does.
- * Source: Storm's FluxBuilder (buildObject, applyProperties and others), 2.8.
+ * Creates objects from their definitions, as Flux does. Source: Storm's FluxBuilder (buildObject, applyProperties and
+ * others), 2.8.
  */
 import { findNearest, verbatim } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -10,7 +10,7 @@ import { fluxClassError, fluxFileError } from "./flux-errors.ts";
 import { type AnyClass, checkCall, javaClasses, javaClassNames } from "./java-classes.ts";
 import type { SourceLocations } from "./source-locations.ts";
 
-/** The exports of the modules that a definition names, by the path in the definition. */
+/** The exports of the modules that a definition refers to, keyed by the path in the definition. */
 export type ModulesExports = ReadonlyMap<string, Readonly<Record<string, unknown>>>;
 
 type Members = Record<string, unknown>;
@@ -25,12 +25,12 @@ export class ObjectFactory {
     this.#locations = locations;
   }
 
-  /** Makes a component that later definitions can refer to. */
+  /** Creates a component that later definitions can refer to. */
   makeComponent(def: BeanDef): void {
     this.#components.set(def.id, this.make(def));
   }
 
-  /** Throws SL-FLUX-CLASS, SL-FLUX-FILE and what user code throws. */
+  /** Throws SL-FLUX-CLASS and SL-FLUX-FILE. Errors from user code propagate. */
   make(def: ObjectDef): unknown {
     const made = this.#construct(def, this.resolveClass(def)) as Members;
     for (const property of def.properties ?? []) {

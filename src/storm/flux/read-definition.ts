@@ -1,4 +1,4 @@
-/** Reads one Flux file: from its text to a definition with keys and values that Flux knows. */
+/** Parses and validates one Flux file. */
 
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -24,18 +24,17 @@ import { checkUnresolvedVariables, unresolvedVariableError } from "./unresolved-
 import { fillVariables, listVariables, type VariableSources } from "./variables.ts";
 
 export interface DefinitionText {
-  /** The name of the file in errors. */
+  /** The file name to show in error messages. */
   readonly file: string;
   readonly text: string;
-  /** Null means that a submit has made the text. Then nothing in it is a variable, and its lines are not the user's. */
+  /** Null if `submit` generated the text, which then has no variables, and whose line numbers are not the user's. */
   readonly variables: VariableSources | null;
-  /** See `Spot`. */
+  /** Rewrites a class's module path so that it is relative to the topology's file. */
   readonly classNameHere: (className: string) => string;
 }
 
 export interface ReadDefinition {
   readonly definition: TopologyDef;
-  /** One sentence for each warning. */
   readonly warnings: readonly Text[];
 }
 
@@ -157,7 +156,7 @@ const topology = record<TopologyDef>(
   [],
 );
 
-/** If several elements have the same id, Flux silently uses the last one. */
+/** Rejects duplicate ids, whereas Flux silently uses the last definition. */
 function withIds<T extends BeanDef>(element: Shape<T>): Shape<readonly T[]> {
   const list = listOf(element);
   return (value, spot) => {

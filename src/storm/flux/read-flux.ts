@@ -18,11 +18,10 @@ export interface FluxFile {
   /** An absolute path. */
   readonly workingDirectory: string;
   /**
-   * True means that `formatResolvedYaml` has made the file.
-   * Then nothing in it is a variable, and its lines are not the user's.
+   * True if `formatResolvedYaml` generated the file. It then has no variables, and its line numbers are not the user's.
    */
   readonly isResolved: boolean;
-  /** Gets the path of each included file, and of the file of the variables, before it is read. Default: nobody. */
+  /** Called with the path of each included file and of the properties file, before it is read. */
   readonly onRead?: (path: string) => void;
 }
 
@@ -32,7 +31,10 @@ export interface FluxTopology extends ReadDefinition {
   readonly locations: SourceLocations;
 }
 
-/** Throws SL-FLUX-FILE, SL-FLUX-VARIABLE, SL-TOPOLOGY-ARGUMENT and SL-CONF-VALUE. Errors in the file name the line. */
+/**
+ * Throws SL-FLUX-FILE, SL-FLUX-VARIABLE, SL-TOPOLOGY-ARGUMENT and SL-CONF-VALUE. Errors in the file include a line
+ * number.
+ */
 export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTopology> {
   const { path, args, workingDirectory, isResolved, onRead = () => {} } = file;
   const variables = isResolved ? null : await readVariableSources(runtime, args, workingDirectory, onRead);

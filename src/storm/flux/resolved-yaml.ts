@@ -1,6 +1,6 @@
 /**
- * Writes a YAML topology as a Flux file without includes and variables.
- * A submit sends this text, since variables and included files exist only on its own machine.
+ * Writes a YAML topology as a Flux file without includes and variables. `submit` uploads this text, because variables
+ * and included files exist only on the submitting machine.
  */
 import { formatYaml } from "../conf/index.ts";
 import type { FluxTopology } from "./read-flux.ts";

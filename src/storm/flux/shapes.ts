@@ -1,6 +1,6 @@
 /**
- * Checks and converts the value of each key. The wanted type decides, like in Flux: `"2"` becomes a number where a
- * number is wanted, and 2 becomes a text where a text is wanted. So a variable in quotes works everywhere.
+ * Validates each value and coerces it to the expected type, as Flux does: `"2"` can become a number, and 2 a string. A
+ * quoted variable therefore works everywhere.
  */
 import { findNearest, isRecord, padLatinStart, truncateText, writeJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -8,14 +8,14 @@ import type { YamlPath } from "../conf/index.ts";
 import type { Problem } from "./flux-errors.ts";
 import type { Locate, SourceLocations } from "./source-locations.ts";
 
-/** One value of a file. */
+/** The position and context of one value in a YAML file. */
 export interface Spot {
   readonly path: YamlPath;
   readonly locate: Locate;
   /** See `YamlText`. It is needed because YAML 1.1 reads `id: n` as false. */
   readonly getRawText: (path: YamlPath) => string | null;
   readonly locations: SourceLocations;
-  /** All faults are collected and reported at once. The values are not used then. */
+  /** Collects all errors, so that they can be reported together. If there are any, the parsed values are discarded. */
   readonly faults: Problem[];
   /** Rewrites the module path of a class so that it is relative to the topology's own file. */
   readonly classNameHere: (className: string) => string;
@@ -70,7 +70,7 @@ export function listOf<T>(element: Shape<T>): Shape<readonly T[]> {
   };
 }
 
-/** `name` is the name of the whole record, to show to people. A key without a value counts as missing. */
+/** `name` describes the record in error messages. A key without a value counts as missing. */
 export function record<T extends object>(
   name: Text,
   shapes: { readonly [K in keyof T]-?: Shape<NonNullable<T[K]>> },

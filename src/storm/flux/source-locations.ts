@@ -1,7 +1,7 @@
-/** Remembers where each part of a definition stands in its file, so that a later error can name the line. */
+/** Records the source location of each part of a definition, so that later errors can include a line number. */
 import type { YamlPath } from "../conf/index.ts";
 
-/** Returns a place such as `topology.yaml:12`. */
+/** Returns a location such as `topology.yaml:12`. */
 export type Locate = (path: YamlPath) => string;
 
 export class SourceLocations {
@@ -11,13 +11,13 @@ export class SourceLocations {
     this.#spots.set(part, { locate, path });
   }
 
-  /** Says that `part` was made from `original`, and perhaps from others. */
+  /** Gives `part` the location of `original`, from which it was derived. */
   recordAs(part: object, original: object): void {
     const spot = this.#spots.get(original);
     if (spot !== undefined) this.#spots.set(part, spot);
   }
 
-  /** Returns the place of a part of a definition, or of what a path leads to from there. */
+  /** Returns the location of `part`, or of the value at `path` within it. */
   get(part: object, ...path: YamlPath): string {
     const spot = this.#spots.get(part);
     return spot === undefined ? "" : spot.locate([...spot.path, ...path]);

@@ -1,7 +1,7 @@
 /**
- * Handles `topologySource`: code that makes the whole topology and gets its name and conf from the YAML file.
- * It is an object with a method `getTopology(config)`, as in Flux, or a topology module such as `./topology.ts`,
- * whose function gets the `constructorArgs`.
+ * Handles `topologySource`: code that builds the whole topology and gets its name and conf from the YAML file. It is an
+ * object with a method `getTopology(config)`, as in Flux, or a topology module such as `./topology.ts`, whose function
+ * gets the `constructorArgs`.
  */
 import { verbatim } from "../../platform/base/index.ts";
 import type { StormTopology, TopologyDefinition, TopologyFunction } from "../topology/index.ts";
@@ -12,7 +12,7 @@ import type { SourceLocations } from "./source-locations.ts";
 
 export type SourceResult = Omit<TopologyDefinition, "name"> & Partial<Pick<TopologyDefinition, "name">>;
 
-/** Throws SL-FLUX-CLASS and what user code throws. */
+/** Throws SL-FLUX-CLASS. Errors from user code propagate. */
 export function loadFromSource(
   source: TopologySourceDef,
   config: Readonly<Record<string, unknown>>,

@@ -1,6 +1,6 @@
 /**
- * Handles variables without a value. With a filter they stay in the text, with a warning, as in Storm: `${HOME}` may be
- * meant for a shell. Without a filter nothing could have replaced them, so this is an error, also as in Storm.
+ * Handles unresolved variables as Storm does. With a filter, they are left in the text with a warning, because
+ * `${HOME}` may be meant for a shell. Without a filter, they are an error.
  */
 
 import type { StormLabError } from "../../platform/base/index.ts";

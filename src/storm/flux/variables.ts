@@ -13,7 +13,9 @@ export interface VariableSources {
 
 export interface FilledText {
   readonly text: string;
-  /** The line of the file, from 1, for each line of the text. They differ when a value has line ends. */
+  /**
+   * Maps each line of the substituted text to its 1-based line in the file. They differ if a value contains newlines.
+   */
   readonly lines: readonly number[];
   /** The names of variables without a value. They stay in the text. */
   readonly left: ReadonlySet<string>;

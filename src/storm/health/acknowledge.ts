@@ -22,7 +22,9 @@ export async function fetchLastingProblems({ runtime, conf, calls }: ClusterClie
   );
 }
 
-/** Returns the problems that no view shows from now on. Rejects with the errors of nimbus and of ZooKeeper. */
+/**
+ * Acknowledges problems so that they are no longer shown, and returns them. Rejects with nimbus or ZooKeeper errors.
+ */
 export async function acknowledgeProblems({ runtime, conf, calls }: ClusterClient, name: string): Promise<Problem[]> {
   const { TransactionalZnodes } = await import("../cluster-state/index.ts");
   const state = new TransactionalZnodes(runtime, getTransactionalSettings(conf));

@@ -1,4 +1,4 @@
-/** Collects the facts about a cluster from its daemons. Each request has a time limit. */
+/** Collects the facts about a cluster from its daemons. Each request has a timeout. */
 import { retryProbe } from "../../platform/base/index.ts";
 import { type ClusterSummary, NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -47,7 +47,7 @@ export async function collectFacts(runtime: Runtime, source: HealthSource): Prom
   };
 }
 
-/** A silent daemon is asked again, unless its process explains the silence. */
+/** Probes an unresponsive daemon again, unless the state of its process explains the missing response. */
 async function probeDaemons(
   runtime: Runtime,
   source: HealthSource,
@@ -100,7 +100,7 @@ async function fetchTopologies(
   };
 }
 
-/** Gives each expected supervisor one of those that nimbus knows, and adds those that somebody else has started. */
+/** Matches the expected supervisors to those registered with nimbus, and adds any that storm-lab did not start. */
 function matchSupervisors(daemons: readonly DaemonFacts[], { supervisors }: ClusterSummary): DaemonFacts[] {
   const expected = daemons.filter(({ role }) => role === "supervisor");
   const unmatched = new Set(expected.filter((daemon) => !isHalted(daemon)));

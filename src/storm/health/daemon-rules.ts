@@ -6,7 +6,7 @@ import type { Subject } from "./report.ts";
 export function findDaemonProblems(facts: HealthFacts): Problem[] {
   const { daemons, otherNimbus: address } = facts;
   const halted = daemons.filter(isHalted).map(reportHalted);
-  // All answers may be those of the other cluster.
+  // Skip the checks that rely on responses, because all of them may have come from the other cluster.
   if (address !== null)
     return [
       createProblem("error", "SL-DOCTOR-OTHER-CLUSTER", { role: "nimbus" }, { address }, "up --ports free"),
@@ -39,8 +39,8 @@ function reportHalted(daemon: DaemonFacts): Problem {
 }
 
 /**
- * Silence alone proves nothing to an observer outside the cluster: a process that runs may be busy or behind a
- * firewall, and if no daemon answers, the observer's own network may be down.
+ * From outside the cluster, a missing response does not prove that a daemon is down. A running process may be busy or
+ * behind a firewall, and if no daemon responds, the observer's own network may be down.
  */
 function isDown(daemon: DaemonFacts, { isInside, daemons }: HealthFacts): boolean {
   if (isHalted(daemon)) return true;
@@ -62,7 +62,7 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
   if (address !== undefined) return [createProblem("error", "SL-DOCTOR-OWN-SERVER", subject, { title, address })];
   if (role === "supervisor" && process === "running")
     return [createProblem("error", "SL-DOCTOR-SUPERVISOR", subject, values, logs)];
-  // Only a command can look at the processes of another host.
+  // Suggest `doctor`, because only a CLI command can inspect processes on another host.
   const next = isManaged && process === "unknown" ? "doctor" : logs;
   return [createProblem(isDown(daemon, facts) ? "error" : "unknown", "SL-DOCTOR-SILENT", subject, values, next)];
 }
@@ -86,7 +86,7 @@ function checkQuorum(facts: HealthFacts): Problem[] {
     : [];
 }
 
-/** If no nimbus answers, the problem of each one says so. */
+/** If no nimbus responds, that is already reported for each nimbus. */
 function checkLeader({ daemons, summary }: HealthFacts): Problem[] {
   const nimbuses = daemons.filter(({ role }) => role === "nimbus");
   if (hasLeader(summary) || !nimbuses.some(({ mode }) => mode === "looking")) return [];

@@ -1,4 +1,4 @@
-/** Judges the errors that a topology has reported: whether they go on, or are over. This code is pure. */
+/** Classifies a topology's reported errors as ongoing or resolved. This code is pure. */
 import { escapeControls, getErrorHeadline, quoteTypedArg } from "../../platform/base/index.ts";
 import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { ErrorInfo, TopologyInfo } from "../../platform/wire/thrift/index.ts";
@@ -10,23 +10,26 @@ import { hasOnlyFailures } from "./tuple-rules.ts";
 import { isStarting, listSilentSlots } from "./worker-rules.ts";
 
 export interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
-  /** Null means the worker itself. */
+  /** Null for an error of the worker itself. */
   readonly component: string | null;
   /** The worker's `host:port`. */
   readonly worker: string;
   readonly secondsAgo: number;
-  /** The line that says what went wrong. It is safe for a terminal. */
+  /** The main line of the error, sanitized for terminal output. */
   readonly headline: string;
 }
 
-/** An error that goes on is reported again within `topology.error.throttle.interval.secs`, which is 10. */
+/** An ongoing error is reported again within `topology.error.throttle.interval.secs`, which is 10. */
 const recoveredSecs = 15;
-/** A worker that dies again and again has reported its error within this time. */
+/** A worker in a crash loop reports its error at least this often. */
 const restartSecs = 60;
 /** The codes and classes by which Node, Java and Python report a missing file or program. */
 const missingFilePattern = /\b(ENOENT|FileNotFound(Exception|Error)|NoSuchFileException|error=2|Errno 2)\b/;
 
-/** Returns the newest error of each component within the last ten minutes. `nowSecs` counts if nimbus tells no time. */
+/**
+ * Returns the newest error of each component within the last ten minutes. `nowSecs` is used if nimbus does not report
+ * its time.
+ */
 export function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentError[] {
   return [...info.errors].flatMap(([id, [newest]]) => {
     if (newest === undefined) return [];
@@ -38,7 +41,7 @@ export function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentErr
   });
 }
 
-/** Returns the problems of the errors that can heal. */
+/** Returns the problems for recoverable errors. */
 export function findErrorProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {
   return listRecentErrors(topology.info, facts.nowSecs)
     .filter((error) => !isLasting(error))
@@ -52,7 +55,7 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   const values = { topology: name, host: worker, error: headline, seconds: secondsAgo };
   const getErrors = `get-errors ${quoteTypedArg(name)}`;
   const memory = parseMemoryError(recent.error);
-  // A lack of memory comes back when the state has grown again.
+  // A memory error will recur once the state has grown again.
   if (memory !== null) {
     const next = memory.suggestedMb === null ? undefined : formatRaiseArgs(name, memory.suggestedMb);
     return createProblem(memory.isFatal ? "error" : "warning", "SL-DOCTOR-WORKER-MEMORY", subject, values, next);

@@ -1,25 +1,25 @@
-/** The facts about a cluster from which its problems follow. A fact that could not be read is null or "unknown". */
+/** The cluster facts that the diagnosis is based on. A fact that could not be read is null or "unknown". */
 import type { ClusterSummary, TopologyInfo, TopologySummary } from "../../platform/wire/thrift/index.ts";
 import type { ServerMode } from "../../zookeeper/index.ts";
 import type { Conf, LastingRecords, SqliteFileRecord } from "../topology/states.ts";
 
 /** A daemon that the cluster should have. */
 export interface ExpectedDaemon {
-  /** Such as `supervisor2`, as `storm-lab ps` prints it. */
+  /** The id that `storm-lab ps` prints, such as `supervisor2`. */
   readonly id: string;
   /** Such as `supervisor` or `kafka`. */
   readonly role: string;
-  /** The role's name for people, such as `DRPC`. */
+  /** The role's display name, such as `DRPC`. */
   readonly title: string;
-  /** Such as `node3`. A daemon that storm-lab does not manage has its host here. */
+  /** The node's name, such as `node3`, or the host name if storm-lab does not manage the daemon. */
   readonly node: string;
-  /** The name by which nimbus knows the node. */
+  /** The host name under which the node is registered with nimbus. */
   readonly host: string;
-  /** Where this machine asks the daemon. Null means that it is not asked directly. */
+  /** The address at which to probe the daemon, or null if it is not probed directly. */
   readonly address: { readonly host: string; readonly port: number } | null;
-  /** True means that storm-lab's commands can start it. */
+  /** True if storm-lab's commands can start it. */
   readonly isManaged: boolean;
-  /** The `host:port` of a service that the user runs. A node asks it, with the login from cluster.yaml. */
+  /** The `host:port` of a user-managed service. It is probed from a node, with the credentials in cluster.yaml. */
   readonly externalAddress?: string;
 }
 
@@ -28,18 +28,18 @@ export type ProcessState = "running" | "paused" | "stopped" | "lost" | "unknown"
 
 export interface ProcessFacts {
   readonly id: string;
-  /** The name by which nimbus knows the process's node. */
+  /** The host name under which the process's node is registered with nimbus. */
   readonly host: string;
   readonly state: ProcessState;
-  /** Present for a worker. */
+  /** Set only if the process is a worker. */
   readonly worker?: { readonly topologyId: string; readonly port: number; readonly isJava: boolean };
 }
 
 export interface DaemonFacts extends ExpectedDaemon {
   readonly process: ProcessState;
-  /** For a supervisor: whether nimbus gets its heartbeats. Null means that it could not be asked. */
+  /** Whether the daemon responds or, for a supervisor, whether nimbus receives its heartbeats. Null if unknown. */
   readonly responds: boolean | null;
-  /** The answer of a ZooKeeper server or a nimbus. `looking`: it knows no leader. */
+  /** The mode that a ZooKeeper server or nimbus reports. `looking` means that it knows of no leader. */
   readonly mode?: ServerMode | "standby";
   /** For a DRPC server: the functions whose calls no topology fetches, with the longest wait of each. */
   readonly waitingCalls?: readonly { readonly name: string; readonly seconds: number }[];
@@ -47,37 +47,37 @@ export interface DaemonFacts extends ExpectedDaemon {
 
 export interface TopologyFacts {
   readonly summary: TopologySummary;
-  /** With the newest error of each component. */
+  /** Includes the newest error of each component. */
   readonly info: TopologyInfo;
-  /** Only the keys that the rules read, since a conf may hold passwords. */
+  /** Only the keys that the rules read, because a conf may hold passwords. */
   readonly conf: Conf;
-  /** The readable names of components, by id. An id that is missing is its own name. */
+  /** The readable names of components, by id. A component without an entry is shown by its id. */
   readonly names: ReadonlyMap<string, string>;
   /** The ids of the bolts that hold their tuples on purpose, until a window has passed. */
   readonly windowedBolts: readonly string[];
   /** The keys of `topology.blobstore.map` that nimbus does not have. */
   readonly missingBlobs: readonly string[];
-  /** Null means that ZooKeeper has not answered. */
+  /** Null if ZooKeeper did not respond. */
   readonly lasting: LastingRecords | null;
 }
 
 export interface HealthFacts {
-  /** The observer's time, since 1970. */
+  /** The observer's time, in seconds since the epoch. */
   readonly nowSecs: number;
-  /** True means that the observer runs on a node. A daemon that does not answer it does not serve the cluster. */
+  /** True if the observer runs on a cluster node, so that an unresponsive daemon can be considered down. */
   readonly isInside: boolean;
   readonly daemons: readonly DaemonFacts[];
   /** All processes of the hosts to which the observer has access. */
   readonly processes: readonly ProcessFacts[];
-  /** Null means that no nimbus has given one. */
+  /** Null if no nimbus returned a summary. */
   readonly summary: ClusterSummary | null;
-  /** A topology of the summary is missing here if nimbus has not described it. */
+  /** Omits any topology in the summary whose details nimbus did not return. */
   readonly topologies: readonly TopologyFacts[];
-  /** The files of states. They are read only if a topology has no worker. */
+  /** The SQLite files of states. They are looked up only if a topology has no worker. */
   readonly stateFiles: readonly SqliteFileRecord[];
-  /** The topologies whose code no nimbus has. The disks are searched only if no nimbus leads. */
+  /** The topologies whose code no nimbus has. The disks are searched only if there is no leader. */
   readonly lostCode: readonly { readonly id: string; readonly name: string }[];
-  /** The `host:port` at which the nimbus of another cluster answers in place of this cluster's. */
+  /** The `host:port` at which another cluster's nimbus responds instead of this cluster's. */
   readonly otherNimbus: string | null;
 }
 
@@ -95,7 +95,7 @@ export function hasLeader(summary: ClusterSummary | null): boolean {
   return summary?.nimbuses.some(({ isLeader }) => isLeader) === true;
 }
 
-/** Only storm-lab's nimbus sends its time. */
+/** Detects Apache's nimbus by the absence of a timestamp, which only storm-lab's nimbus sends. */
 export function isFromApacheNimbus(info: TopologyInfo): boolean {
   return info.now_secs === undefined;
 }

@@ -1,4 +1,4 @@
-/** Asks one daemon whether it works, each in its own protocol. */
+/** Probes the health of a daemon, using that daemon's protocol. */
 import { type Calls, connectThrift } from "../../network/rpc/index.ts";
 import { type ClusterSummary, isApplicationError, Nimbus } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
@@ -12,9 +12,9 @@ export interface ProbeResult extends Pick<DaemonFacts, "responds" | "mode" | "wa
   readonly summary?: ClusterSummary;
 }
 
-/** A daemon that starts is asked again soon, so a missing answer must not delay that. */
+/** Kept short, because a starting daemon is probed repeatedly and a missing response must not delay the next probe. */
 const responseTimeoutMs = 2000;
-/** A daemon refuses host names that are not its own, and each one answers to localhost. */
+/** Daemons reject unknown Host headers, but always accept localhost. */
 const metricsRequest = "GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
 const responseLengthMax = 1024 * 1024;
 
@@ -33,7 +33,7 @@ export async function probeDaemon(runtime: Runtime, { role, host, address }: Exp
   return { responds: response !== "", waitingCalls };
 }
 
-/** Sends requests to one nimbus, whether it leads or not. Each gets two seconds. Rejects with their errors. */
+/** Calls a specific nimbus, leader or not, with a timeout of two seconds per request. Rejects if a request fails. */
 export async function callNimbusAt<T>(
   runtime: Runtime,
   { host, port }: Address,
@@ -67,8 +67,8 @@ async function probeNimbus(runtime: Runtime, address: Address, host: string): Pr
 }
 
 /**
- * Returns the raw HTTP response to a request for /metrics, or "" if none comes within two seconds.
- * An accepted connection proves nothing: where ports are published, the container engine accepts it.
+ * Returns the raw HTTP response to a request for /metrics, or "" if none comes within two seconds. Connecting alone is
+ * not enough, because a container engine accepts connections on all published ports.
  */
 export async function fetchMetricsResponse({ net, timers }: Runtime, { host, port }: Address): Promise<string> {
   const timeoutMs = stretchTimeout(timers, responseTimeoutMs);

@@ -1,4 +1,4 @@
-/** Defines a problem, and puts it into words. This code is pure. */
+/** Defines a health problem and formats its message. This code is pure. */
 import { escapeControls, type Hint } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextValue, type TextValues } from "../../platform/i18n/index.ts";
 import type { DescribedProblem, Severity, Subject } from "./report.ts";
@@ -12,20 +12,22 @@ export interface Problem {
   readonly code: ProblemCode;
   readonly severity: Severity;
   readonly subject: Subject;
-  /** The values for the text of the code. */
+  /** The values for the placeholders in the problem's message. */
   readonly values: Readonly<Record<string, TextValue>>;
-  /** Absent means that the hint of the code is the next step. */
+  /** The suggested next step. Default: the hint for the problem's code. */
   readonly next?: NextStep | undefined;
 }
 
 export interface NextStep {
-  /** The arguments of each command of storm-lab, without the option that names the cluster. */
+  /** The arguments of each suggested storm-lab command, without the cluster option. */
   readonly commands: readonly string[];
-  /** It has `{0}`, `{1}` in the places of the commands. Default: the first command alone. */
+  /** A template in which `{0}`, `{1}` and so on are replaced by the commands. Default: just the first command. */
   readonly text?: Text;
 }
 
-/** The compiler checks that `values` fill the text of `code`. A string as `next` is the arguments of one command. */
+/**
+ * `values` is type-checked against the message's placeholders. If `next` is a string, it is one command's arguments.
+ */
 export function createProblem<Code extends ProblemCode>(
   severity: Severity,
   code: Code,
@@ -36,7 +38,7 @@ export function createProblem<Code extends ProblemCode>(
   return { code, severity, subject, values, next: typeof next === "string" ? { commands: [next] } : next };
 }
 
-/** `clusterOption`: how a command reaches the cluster, such as `--cluster classroom`. It may be empty. */
+/** `clusterOption` is added to suggested commands, such as `--cluster classroom`. It may be empty. */
 export function describeProblem(problem: Problem, clusterOption: string): DescribedProblem {
   const { code, severity, subject, values } = problem;
   const what = escapeText(fillStoredText(problemTexts[code].what, values));

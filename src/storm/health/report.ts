@@ -1,35 +1,36 @@
-/** The diagnosis as the views show it. This file imports only types, so a browser can load it. */
+/**
+ * Defines the health report that the user interfaces display. This file imports only types, so a browser can load it.
+ */
 import type { Text } from "../../platform/i18n/index.ts";
 
 /**
- * The worst comes first.
- * `error`: something does not work, or a result may be wrong. `unknown`: no check was possible.
- * `warning`: it works, but needs attention. `resolved`: it is over, and has changed no result.
+ * Most severe first. `error`: something is broken, or a result may be wrong. `unknown`: the check could not run.
+ * `warning`: working, but needs attention. `resolved`: the problem has ended without affecting results.
  */
 export const severities = ["error", "unknown", "warning", "resolved"] as const;
 export type Severity = (typeof severities)[number];
 
 export const severityMarks = { error: "✗", unknown: "?", warning: "⚠", resolved: "✓" } as const;
 
-/** Returns true if a command that finds such a problem must not end as if all were well. */
+/** Returns true if a problem of this severity should make a command fail. */
 export function isFailure(severity: Severity): boolean {
   return severity === "error" || severity === "unknown";
 }
 
 /**
- * What a problem is about: a daemon, all daemons of a role, a topology, or one of its components.
- * `topology` is a name, and `component` is Storm's id.
+ * The subject of a problem: a daemon, all daemons of a role, a topology, or one of its components. `topology` is a
+ * name, and `component` is Storm's id.
  */
 export type Subject =
   | { readonly role: string; readonly daemon?: string | undefined; readonly node?: string | undefined }
   | { readonly topology: string; readonly component?: string | undefined };
 
 export interface DescribedProblem {
-  /** `storm-lab explain` knows it. */
+  /** An error code that `storm-lab explain` accepts. */
   readonly code: string;
   readonly severity: Severity;
   readonly subject: Subject;
-  /** One sentence, which is safe for a terminal. */
+  /** One sentence, sanitized for terminal output. */
   readonly what: Text;
   /** The next step, with the commands that its text contains. Null means that nothing needs to be done. */
   readonly next: (Text & { readonly commands: readonly string[] }) | null;
@@ -41,15 +42,17 @@ export interface DescribedDaemon {
   readonly title: string;
   readonly node: string;
   readonly host: string;
-  /** Such as `leader`, `follower` or `standby`. Null means that the role has no modes, or the daemon is silent. */
+  /**
+   * Such as `leader`, `follower` or `standby`. Null means that the role has no modes, or the daemon did not respond.
+   */
   readonly mode: string | null;
-  /** True means that it has answered or, if it is not asked, that its process runs. */
+  /** True if the daemon responded or, for a daemon that is not probed, if its process is running. */
   readonly isUp: boolean;
 }
 
 export interface HealthReport {
   readonly daemons: readonly DescribedDaemon[];
-  /** The worst come first. */
+  /** Most severe first. */
   readonly problems: readonly DescribedProblem[];
 }
 
@@ -57,7 +60,7 @@ type Selector = Readonly<Partial<Record<"role" | "daemon" | "node" | "topology" 
 type Rated = Pick<DescribedProblem, "subject" | "severity">;
 
 /**
- * Returns the problems whose subjects have all values of `selector`.
+ * Returns the problems whose subjects match every field of `selector`.
  *
  * @example
  * selectProblems(problems, { topology: "words" }); // those of the topology and of its components
@@ -67,7 +70,7 @@ export function selectProblems<Problem extends Rated>(problems: readonly Problem
   return problems.filter(({ subject }) => keys.every((key) => (subject as Selector)[key] === selector[key]));
 }
 
-/** Returns the worst severity of the selected problems that are not resolved. Null means that there is none. */
+/** Returns the worst severity of the selected problems that are not resolved, or null if there is none. */
 export function findSeverity(
   problems: readonly Rated[],
   selector: Selector = {},
@@ -77,7 +80,7 @@ export function findSeverity(
   return worst === undefined || worst === "resolved" ? null : worst;
 }
 
-/** A daemon has its own problems, and those of its whole role. */
+/** Considers both the daemon's own problems and those that concern all daemons of its role. */
 export function findDaemonSeverity(problems: readonly Rated[], { id, role }: Pick<DescribedDaemon, "id" | "role">) {
   return findSeverity(problems, { daemon: id }) ?? findSeverity(problems, { role, daemon: undefined });
 }

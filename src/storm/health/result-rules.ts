@@ -1,4 +1,4 @@
-/** Finds whatever may have changed a topology's results, and is not acknowledged. This code is pure. */
+/** Finds unacknowledged errors and data losses that may have affected a topology's results. This code is pure. */
 import { getErrorHeadline, must, quoteTypedArg } from "../../platform/base/index.ts";
 import type { TextValue } from "../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
@@ -39,21 +39,21 @@ export function findLastingProblems(topology: TopologyFacts): Problem[] {
   return [...problems, createProblem("unknown", "SL-DOCTOR-UNREAD", subject, { ...subject, daemon: "ZooKeeper" })];
 }
 
-/** Returns true for an error that cannot heal. One from Apache's workers has the code in its text. */
+/** Returns true for a lasting error. Errors from Apache's workers are recognized by the error code in their text. */
 export function isLasting({ kind, error }: Pick<ErrorInfo, "kind" | "error">): boolean {
   return kind === "lasting" || error.includes(lastingProblemCode);
 }
 
 /**
- * A topology that continues the state of an earlier submit inherits its lasting errors. `--replace` carries a state in
- * memory over by a restore. Apache's nimbus does not say either.
+ * A topology that continues an earlier submission's state, including in-memory state restored by `--replace`, inherits
+ * its lasting errors. Apache's nimbus does not report whether this is the case.
  */
 function continuesState({ conf, info }: TopologyFacts): boolean {
   const hasRunBefore = [conf[stateKeys.earlierComponents] ?? []].flat().length > 0;
   return hasRunBefore || conf[savepointKeys.restoreId] !== undefined || isFromApacheNimbus(info);
 }
 
-/** A worker may have ended after it has reported an error, and before it has stored it. */
+/** Returns the lasting errors that were reported but not stored, because a worker can exit between the two steps. */
 function listUnstored({ info }: TopologyFacts, { stored, acknowledged }: Records): Doubt[] {
   return [...info.errors].flatMap(([component, [newest]]) => {
     if (newest === undefined || !isLasting(newest) || newest.error_time_secs <= (acknowledged?.errorTimeSecs ?? 0))
@@ -63,7 +63,7 @@ function listUnstored({ info }: TopologyFacts, { stored, acknowledged }: Records
   });
 }
 
-/** Adds the losses of earlier submits to those that nimbus counts, and takes the acknowledged ones off. */
+/** Adds the losses of earlier submits to those that nimbus counts, and subtracts the acknowledged losses. */
 function sumLosses({ info, names }: TopologyFacts, { stored, acknowledged }: Records): Doubt[] {
   const losses = [
     ...(info.losses ?? []),

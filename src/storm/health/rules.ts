@@ -1,4 +1,6 @@
-/** The one diagnosis of a cluster. `status`, `doctor`, the dashboard and the page only show it. This code is pure. */
+/**
+ * Diagnoses a cluster. `status`, `doctor`, the dashboard and the web page all display this result. This code is pure.
+ */
 import { findDaemonProblems } from "./daemon-rules.ts";
 import { findErrorProblems } from "./error-rules.ts";
 import { type HealthFacts, isHalted } from "./facts.ts";
@@ -8,17 +10,17 @@ import { findLastingProblems } from "./result-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 import { findWorkerProblems, isStarting } from "./worker-rules.ts";
 
-/** A topology fetches a call within milliseconds. If its worker is being replaced, it takes seconds. */
+/** A DRPC call that waits longer is a problem. Fetching takes milliseconds, or seconds while a worker is replaced. */
 const callWaitSecsMax = 5;
 
-/** Returns the worst problems first. What merely follows from another problem is left out. */
+/** Returns the problems, most severe first, omitting those that are only a consequence of another problem. */
 export function findProblems(facts: HealthFacts): Problem[] {
   return [...findDaemonProblems(facts), ...findTopologyProblems(facts), ...findWaitingCalls(facts)].sort(
     (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
   );
 }
 
-/** Returns the daemons, and their problems in words. For `clusterOption`, see `describeProblem`. */
+/** Returns the daemons and the formatted problems. For `clusterOption`, see `describeProblem`. */
 export function buildHealthReport(facts: HealthFacts, clusterOption: string): HealthReport {
   return {
     daemons: facts.daemons.map(({ id, role, title, node, host, mode = null, process, responds }) => {
@@ -31,7 +33,7 @@ export function buildHealthReport(facts: HealthFacts, clusterOption: string): He
 
 function findTopologyProblems(facts: HealthFacts): Problem[] {
   const alive = (facts.summary?.topologies ?? []).filter(({ status }) => status !== "KILLED");
-  // Each topology repeats the failure of a user's scheduler.
+  // Report a custom scheduler's failure once, although it is recorded on every topology.
   const [reason] = alive.flatMap(({ sched_detail }) => sched_detail?.failure ?? []);
   const problems = alive.flatMap(({ id, name }) => {
     const topology = facts.topologies.find(({ summary }) => summary.id === id);

@@ -1,10 +1,10 @@
-/** Defines what an observer knows about a cluster before it asks the daemons. */
+/** Defines the input of a health check: the information about a cluster that is available before probing it. */
 import { parseConnectString } from "../../zookeeper/index.ts";
 import { getConnectString, listNimbusSeeds, type StormConf } from "../conf/index.ts";
 import type { TransactionalState } from "../topology/states.ts";
 import type { ExpectedDaemon, HealthFacts, ProcessFacts } from "./facts.ts";
 
-/** Runs `query` on what topologies keep in ZooKeeper. Null means that ZooKeeper has not answered in time. */
+/** Runs `query` on the state that topologies store in ZooKeeper. Returns null if ZooKeeper does not respond in time. */
 export type StateQuery = <T>(query: (state: TransactionalState) => Promise<T>) => Promise<T | null>;
 
 /** The optional parts need access to the cluster's machines. */
@@ -12,11 +12,11 @@ export interface HealthSource {
   readonly daemons: readonly ExpectedDaemon[];
   /** See `HealthFacts`. */
   readonly isInside: boolean;
-  /** How a command reaches the cluster, such as `--cluster classroom`. It may be empty. */
+  /** The option that selects the cluster, such as `--cluster classroom`. It may be empty. */
   readonly clusterOption: string;
   readonly queryState: StateQuery;
   listProcesses?(): Promise<readonly ProcessFacts[]>;
-  /** Returns whether each service answers, by its role. A service that could not be asked is missing. */
+  /** Returns whether each service responds, keyed by role. Services that could not be probed are omitted. */
   probeServices?(): Promise<ReadonlyMap<string, boolean>>;
   findLostCode?(): Promise<HealthFacts["lostCode"]>;
   findOtherNimbus?(): Promise<string | null>;
@@ -24,12 +24,12 @@ export interface HealthSource {
 
 const titles = new Map(Object.entries({ zookeeper: "ZooKeeper", drpc: "DRPC", ui: "UI", prometheus: "Prometheus" }));
 
-/** Returns the name for people of one of Storm's roles. */
+/** Returns the display name of a daemon role. */
 export function getRoleTitle(role: string): string {
   return titles.get(role) ?? role;
 }
 
-/** Describes the daemons of a role that somebody else has started. A port below 1 is not asked. */
+/** Describes daemons that storm-lab did not start. A daemon whose port is below 1 is not probed. */
 export function listForeignDaemons(
   role: string,
   addresses: readonly { host: string; port: number }[],
@@ -40,7 +40,7 @@ export function listForeignDaemons(
   });
 }
 
-/** Returns the daemons that a storm.yaml names. Only nimbus knows the supervisors. */
+/** Returns the daemons listed in storm.yaml. Supervisors are not included, because only nimbus has a list of them. */
 export function listConfiguredDaemons(conf: StormConf): ExpectedDaemon[] {
   const port = Number(conf.get("drpc.http.port"));
   const drpcServers = [conf.get("drpc.servers") ?? []].flat().map((host) => ({ host: String(host), port }));

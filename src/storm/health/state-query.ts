@@ -1,11 +1,11 @@
-/** Reads what topologies keep in ZooKeeper, for callers that must go on without an answer. */
+/** Queries the state that topologies store in ZooKeeper, for callers that must continue if there is no response. */
 import { type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
 import { getTransactionalSettings, type StormConf } from "../conf/index.ts";
 import type { TransactionalState } from "../topology/states.ts";
 
 const queryTimeoutMs = 3000;
 
-/** Runs `query` in a session of its own. Null means that it has failed, or has not ended within 3 s. */
+/** Runs `query` in a new session. Returns null if it fails or takes longer than 3 s. */
 export async function queryTransactional<T>(
   runtime: Runtime,
   conf: StormConf,
@@ -22,7 +22,7 @@ export async function queryTransactional<T>(
   return answer;
 }
 
-/** Waits for a query in a session that is open already. Null means the same as above. */
+/** Waits for a query in an existing session. Returns null if it fails or takes longer than 3 s. */
 export function awaitStateQuery<T>({ timers }: Runtime, answer: Promise<T>): Promise<T | null> {
   return withTimeout<T | null>(timers, stretchTimeout(timers, queryTimeoutMs), answer, () => null).catch(() => null);
 }

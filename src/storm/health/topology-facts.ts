@@ -1,4 +1,6 @@
-/** Asks nimbus and ZooKeeper about one topology. A healthy one without a state costs two requests. */
+/**
+ * Fetches the health facts of one topology from nimbus and ZooKeeper. A healthy, stateless topology takes two requests.
+ */
 import { findBottlenecks, getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
@@ -30,7 +32,7 @@ export async function fetchTopologyFacts(
   for (const { key } of listMappedBlobs(wholeConf))
     if (!(await calls.isRemoteBlobExists({ blobKey: key }))) missingBlobs.push(key);
   const hasErrors = info.losses !== undefined || [...info.errors.values()].some(({ length }) => length > 0);
-  // Our nimbus gives each topology with a state a generation. Apache's does not.
+  // storm-lab's nimbus assigns a generation to every stateful topology. Apache's does not.
   const mayKeepState = stateKeys.generation in wholeConf || isFromApacheNimbus(info);
   const lasting =
     hasErrors || mayKeepState

@@ -11,7 +11,7 @@ export interface TupleCounts {
   readonly executed: number;
   readonly acked: number;
   readonly failed: number;
-  /** The highest mean of an executor: a spout's complete latency, or a bolt's process latency. */
+  /** The highest mean latency of any executor: complete latency for a spout, process latency for a bolt. */
   readonly latencyMs: number;
   /** The highest share of its time that an executor has spent in `execute`. */
   readonly capacity: number;
@@ -23,7 +23,7 @@ export interface TupleCounts {
 /** Two of the windows of Storm's statistics. Ten minutes are the shortest. */
 type StatsWindow = "600" | ":all-time";
 
-/** Leaves out Storm's own components and streams, such as ackers and ticks. */
+/** Omits Storm's own components and streams, such as ackers and ticks. */
 export function countTuples(executors: readonly ExecutorSummary[], window: StatsWindow): TupleCounts[] {
   const reporting = executors.filter(({ component_id, stats }) => stats !== undefined && !isSystemId(component_id));
   return [

@@ -14,17 +14,17 @@ interface Cause {
   readonly bolt?: TupleCounts | undefined;
 }
 
-/** A replay after one lost worker is acked within this time. */
+/** After a single worker loss, replayed tuples are acked within this time. */
 const failingSecsMin = 4;
 /** A spout without an ack or a failure for two of Storm's default timeouts is idle. */
 const idleSecs = 60;
-/** Java counts one tuple in 20, so two counts of the same tuples differ by up to this much for each executor. */
+/** Java samples one tuple in 20, so two counts of the same tuples differ by up to this much for each executor. */
 const samplingErrorMax = 40;
-/** From this capacity on, a bolt cannot keep up. */
+/** At or above this capacity, a bolt cannot keep up. */
 const fullCapacity = 0.8;
 /** Workers that were started together come up within this time of each other. */
 const sameStartSecs = 15;
-/** Java workers do not tell when a tuple last failed. A restart explains at most this share of failures. */
+/** Java workers do not report when a tuple last failed. A restart explains at most this share of failures. */
 const restartShareMax = 0.25;
 
 export function findTupleProblems(topology: TopologyFacts): Problem[] {
@@ -33,7 +33,7 @@ export function findTupleProblems(topology: TopologyFacts): Problem[] {
   const allTime = countTuples(topology.info.executors, ":all-time");
   const checkSpout = (spout: TupleCounts) => {
     if (spout.failed > 0) return reportFailures(spout, recent, topology);
-    // A spout may have ended its input long ago, without a single ack.
+    // Check the all-time counts too, because a spout may have finished its input long ago without a single ack.
     const total = allTime.find(({ id, acked, failed }) => id === spout.id && acked === 0 && failed > 0);
     if (total !== undefined) return reportFailures(total, allTime, topology);
     return listDownstream(spout, recent).some((bolt) => isWindowed(bolt, topology))
@@ -43,7 +43,10 @@ export function findTupleProblems(topology: TopologyFacts): Problem[] {
   return recent.filter(({ isSpout }) => isSpout).flatMap(checkSpout);
 }
 
-/** Returns true for a spout's executor whose tuples fail while none is acked. Java shows only the last ten minutes. */
+/**
+ * Returns true for a spout's executor whose tuples fail while none is acked. Java workers report only the last ten
+ * minutes.
+ */
 export function hasOnlyFailures(executor: ExecutorSummary): boolean {
   const { isSpout, acked, failed } = countExecutor(executor, "600");
   const { failing_secs: failingSecs = 0, failure_age_secs: ageSecs = 0 } = executor.stats ?? {};
@@ -89,7 +92,7 @@ function findCause(spout: TupleCounts, bolts: readonly TupleCounts[], topology: 
   return { kind: windowed === undefined ? "timeout" : "window", bolt: windowed };
 }
 
-/** Returns true if the bolt lacks about as many acks as tuples have failed, apart from the tuples that it works on. */
+/** Returns true if the bolt's missing acks, excluding tuples in progress, roughly match the number of failures. */
 function lacksAcks(
   { executed, acked, failed, latencyMs, seconds, executors }: TupleCounts,
   spout: TupleCounts,
@@ -103,7 +106,7 @@ function isWindowed({ id }: TupleCounts, { windowedBolts }: TopologyFacts): bool
   return windowedBolts.includes(id);
 }
 
-/** The tuples that were in a worker when it ended fail within two timeouts, as Storm's RotatingMap expires them. */
+/** The tuples that were in a worker when it exited fail within two timeouts, as Storm's RotatingMap expires them. */
 function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   const restartSecs = Math.min(...topology.info.executors.map(({ uptime_secs }) => uptime_secs));
   if (spout.acked === 0 || restartSecs + sameStartSecs >= spout.seconds) return false;
@@ -112,14 +115,14 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   return restartSecs - ageSecs <= 2 * getTimeoutSecs(topology);
 }
 
-/** Replays may have counted twice, so only those that a restart must cause are no problem. */
+/** Replayed tuples may be counted twice, so failures are harmless only if a restart made them unavoidable. */
 function rateFailures(spout: TupleCounts, { kind }: Cause, topology: TopologyFacts): Severity {
   if (spout.acked === 0 || spout.executors.some(hasOnlyFailures)) return "error";
   if (kind === "restart") return "resolved";
   const isOver = (getFailureAgeSecs(spout) ?? 0) > 2 * getTimeoutSecs(topology);
-  // A replayed batch counts once.
+  // Trident counts a replayed batch only once.
   if (isOver) return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";
-  // Replays add to the load of a bolt that is too slow, so that does not end by itself.
+  // Replays add load to a bolt that is already too slow, so the problem will not resolve itself.
   return kind === "slow" || getFailedShare(spout) >= 0.5 ? "error" : "warning";
 }
 
@@ -142,7 +145,7 @@ function isNearTimeout({ latencyMs }: TupleCounts, topology: TopologyFacts): boo
   return latencyMs > (getTimeoutSecs(topology) * 1000) / 2;
 }
 
-/** Returns the number of tuples that each executor of the spout gets acked within a quarter of the timeout. */
+/** Suggests a pending limit: the number of tuples that each spout executor completes in a quarter of the timeout. */
 function suggestPending({ acked, seconds, executors }: TupleCounts, topology: TopologyFacts): number {
   const pending = ((acked / seconds / executors.length) * getTimeoutSecs(topology)) / 4;
   return Math.max(1, Math.floor(Number(pending.toPrecision(1))));
@@ -152,7 +155,7 @@ function getFailedShare({ acked, failed }: TupleCounts): number {
   return failed / (acked + failed);
 }
 
-/** Null means that the workers do not tell. */
+/** Returns null if the workers do not report the time of the last failure. */
 function getFailureAgeSecs({ executors }: TupleCounts): number | null {
   const ages = executors.flatMap(({ stats }) => stats?.failure_age_secs ?? []);
   return ages.length === 0 ? null : Math.min(...ages);

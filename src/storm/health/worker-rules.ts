@@ -48,7 +48,7 @@ export function isStarting(topology: TopologyFacts, facts: HealthFacts): boolean
   const hasFailed = [...info.errors.values()]
     .flat()
     .some(({ host, port, error_time_secs }) => slots.includes(`${host}:${port}`) && error_time_secs >= startSecs);
-  // A rebalance replaces workers, but after a submit, a silent worker that has sent a heartbeat has died.
+  // After a submit, a worker whose heartbeats stopped has died. After a rebalance, it may just have been replaced.
   const hasDied =
     info.rebalance_age_secs === undefined &&
     info.executors.some(({ host, port, stats }) => stats !== undefined && slots.includes(`${host}:${port}`));
@@ -73,7 +73,7 @@ function explainNoWorker(topology: TopologyFacts, facts: HealthFacts): Problem[]
       }),
     ];
   if (isStarting(topology, facts)) return [];
-  // A free slot may be of no use, such as one without Java. The scheduler says why.
+  // A free slot may be unusable, for example if its node has no Java. The scheduler reports the reason.
   if (free.length === 0) return [reportSlots(topology, facts)];
   const reason = sched_detail ?? describeScheduling(sched_status || "-", undefined);
   return [createProblem("error", "SL-DOCTOR-UNSCHEDULED", subject, { ...subject, reason })];
@@ -95,7 +95,7 @@ function findMissingStates({ summary: { id, name }, conf }: TopologyFacts, facts
   });
 }
 
-/** Apache's nimbus does not say so, so its slots are counted. */
+/** Apache's nimbus does not report a shortage of slots, so in that case the slots are counted here. */
 function lacksSlots(topology: TopologyFacts, facts: HealthFacts): boolean {
   const { sched_detail, num_workers } = topology.summary;
   return sched_detail?.lacksSlots ?? (countFreeSlots(facts) === 0 && num_workers < countWantedWorkers(topology));

@@ -1,4 +1,4 @@
-/** A run waits for its components to close, but only for a limited time, like a cluster's supervisor. */
+/** Waits for a local run's components to close, with a timeout like that of a cluster's supervisor. */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -7,12 +7,12 @@ import { type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.t
 /** How long components may take to close. */
 export const closeMsMax = 5000;
 
-/** Resolves when `closed` has settled, or when the time is over; then it calls `late`. */
+/** Waits for `closed` to settle. On timeout, calls `late` and resolves anyway. */
 export function closeInTime(runtime: Runtime, closed: Promise<void>, late: () => void): Promise<void> {
   return withTimeout(runtime.timers, stretchTimeout(runtime.timers, closeMsMax), closed, late);
 }
 
-/** `who`: what has not closed within `waitedMs`. */
+/** `who` describes the component or worker that did not close within `waitedMs`. */
 export const closeTimeoutError = defineError({
   code: "SL-CLOSE-LATE",
   meaning: {

@@ -1,6 +1,5 @@
 /**
- * Runs a topology with mocked spouts to its end, and returns what every component has emitted.
- * With it, a bolt's test needs five lines.
+ * Runs a topology with mocked spouts to completion for a test, and returns the tuples that each component emitted.
  * Source: Storm's `Testing.completeTopology`.
  */
 import { defineError, exitCodes, requireKnownOptions } from "../../platform/base/index.ts";
@@ -31,16 +30,16 @@ export type MockedTuple =
       readonly values: readonly unknown[];
     };
 
-/** What `completeTopology` emits, and how long it may take. */
+/** The options of `completeTopology`. */
 export interface CompleteTopologyOptions {
   /**
-   * The tuples that each spout emits instead of its own, by spout id.
-   * They are emitted in order and tracked, and again when they fail. Other spouts run as they are.
+   * The tuples that each spout emits instead of its own, by spout id. They are emitted in order and tracked, and are
+   * replayed if they fail. Other spouts run normally.
    */
   readonly mockSources: Readonly<Record<string, readonly MockedTuple[]>>;
   /** The topology's conf. A key that is not set keeps its default. */
   readonly conf?: ConfLike;
-  /** Default: the real world. */
+  /** The runtime that the topology uses. Default: the real runtime. */
   readonly runtime?: Runtime;
   /**
    * The milliseconds that the run may take before SL-DEADLINE is thrown.
@@ -59,7 +58,7 @@ export interface EmittedTuple {
   readonly values: readonly unknown[];
 }
 
-/** What `completeTopology` has seen. */
+/** The result of `completeTopology`. */
 export interface CompletedTopology {
   /** Returns the tuples that a component has emitted on one stream (default `default`), in order. */
   emitted(componentId: string, stream?: string): readonly EmittedTuple[];
@@ -68,8 +67,8 @@ export interface CompletedTopology {
 }
 
 /**
- * Runs a topology with mocked spouts to its end, and returns what its components have emitted.
- * Throws SL-MOCK-SOURCE, SL-DEADLINE and errors of user code.
+ * Runs a topology with mocked spouts to completion, and returns what its components have emitted. Throws
+ * SL-MOCK-SOURCE, SL-DEADLINE and errors of user code.
  *
  * @example
  * const builder = new TopologyBuilder();
@@ -144,7 +143,7 @@ class MockedSpout extends BaseRichSpout {
 
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    // The first task emits all tuples, so they come once and in order, even with several tasks.
+    // Only the first task emits, so that the tuples arrive once and in order at any parallelism.
     if (context.thisTaskIndex > 0) this.queue.length = 0;
   }
 

@@ -1,9 +1,8 @@
 /**
- * Decides when a local run has nothing left to do. That is so when every worker is quiet, everything that was
- * sent has been received, and a second look finds the same counters: then no tuple was under way between the looks
- * (Mattern's four counters). Some components, such as windows, hold tuples until others come.
- * They are told that none will come, those nearest to the spouts first, since they may send tuples to the others.
- * Bolts with ticks get a last one in the same order.
+ * Detects when a local run is complete: every worker is idle, all sent tuples have been received, and a second poll
+ * finds the same counters, which proves that no tuple was in flight (Mattern's four-counter method). Components that
+ * buffer tuples, such as windows, are then flushed in order of depth, because their output may reach later components.
+ * Bolts with ticks get a final tick in the same order.
  */
 import { findMin } from "../../platform/base/index.ts";
 import type { LocalProgress } from "../worker/index.ts";
@@ -15,10 +14,7 @@ import type { LocalProgress } from "../worker/index.ts";
 export type CompletionState = "over" | { readonly keptAt: number } | { readonly tickAt: number };
 
 export interface CompletionSettings {
-  /**
-   * True means that the run is stopped at its end, so bolts with ticks get a last one before.
-   * Default: false; ticks go on.
-   */
+  /** If true, bolts with ticks get a final tick, because the run stops on completion. Default: false. */
   readonly sendsLastTicks?: boolean;
 }
 
@@ -30,7 +26,7 @@ export class Completion {
     this.#sendsLastTicks = sendsLastTicks;
   }
 
-  /** `progress`: the answers of all workers from one round. Null means that something is under way. */
+  /** `progress` contains one poll's responses from all workers. Returns null while work is in progress. */
   check(progress: readonly LocalProgress[]): CompletionState | null {
     const ending = computeState(progress, this.#sendsLastTicks);
     const now =
@@ -48,8 +44,7 @@ function computeState(progress: readonly LocalProgress[], sendsLastTicks: boolea
   const isQuiet = progress.every((worker) => worker.quiet);
   const keptAt = findMin(progress.flatMap((worker) => worker.keptAt ?? []));
   const tickAt = findMin(progress.flatMap((worker) => worker.tickAt ?? []));
-  // Other pending tuples may still be replayed, or a bolt acks them later from a timer.
-  // A tick now would not be the last.
+  // Other pending tuples may still be replayed, or acked later from a timer. A tick now would not be the last.
   const isAtEnd = isQuiet || Number.isFinite(keptAt) || progress.some((worker) => worker.waitsForTick);
   if (sendsLastTicks && isAtEnd && Number.isFinite(tickAt) && tickAt <= keptAt) return { tickAt };
   if (isQuiet) return "over";

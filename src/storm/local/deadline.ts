@@ -1,4 +1,4 @@
-/** Waits for a topology, for a limited time. */
+/** Waits for a topology to complete, with a deadline. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 

@@ -31,13 +31,11 @@ export interface InProcessOptions extends CompletionSettings {
   readonly codeDirectory: string;
   /** Every task gets these hooks, for instance to see its emits. */
   readonly hooks?: readonly TaskHook[];
-  /** Only for one worker whose topology comes from a file. Default: one thread. */
+  /** Enables additional threads. Requires a single worker and a topology that was loaded from a file. */
   readonly threads?: ThreadOptions;
-  /** True means that the topology never completes, since more input may come. Default: false. */
+  /** True if the topology never completes, because more input may come. Default: false. */
   readonly stays?: boolean;
-  /**
-   * Gets reported errors and problems between workers; the topology goes on. An error that ends it rejects `completed`.
-   */
+  /** Called with non-fatal errors from components and the transport. A fatal error rejects `completed` instead. */
   readonly onError?: (error: StormLabError) => void;
 }
 
@@ -49,17 +47,17 @@ export class InProcessTopology {
    * Never settles after `stop`.
    */
   readonly completed: Promise<void>;
-  /** An error of user code that came after `completed` had settled, or during `stop`. */
+  /** An error of user code that occurred after `completed` had settled, or during `stop`. */
   lateFailure: StormLabError | null = null;
   readonly #options: InProcessOptions;
   readonly #workers: Worker[];
-  /** It is open until the run has completed, failed or stopped. */
+  /** Stays open until the run has completed, failed or stopped. */
   readonly #scope: Scope;
   readonly #startedMs: number;
   #failure: StormLabError | null = null;
   readonly #settle: { reject: (error: StormLabError) => void };
 
-  /** Makes the components; nothing runs before `open`. */
+  /** Creates the components; nothing runs before `open`. */
   constructor(options: InProcessOptions) {
     const { runtime, topology, conf, hooks } = options;
     this.#options = options;
@@ -135,15 +133,14 @@ export class InProcessTopology {
     return this.#workers.map((worker) => worker.runner.awaited).find((scope) => scope !== null) ?? null;
   }
 
-  /** Throws the error that `completed` rejects with when user code fails while its values are read. */
+  /** If user code throws while its values are read, this throws the same error that `completed` rejects with. */
   report(results = true): TopologyReport {
     const reports = this.#workers.map((worker) => this.#readReport(worker, results));
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
   /**
-   * Works like `report`, after the further threads have answered.
-   * `entriesMax`: the most entries of a task's large value.
+   * Like `report`, but first collects from the additional threads. `entriesMax` limits the entries of a large value.
    */
   async gatherReport(results: boolean, entriesMax = Number.POSITIVE_INFINITY): Promise<TopologyReport> {
     if (!results) {
@@ -159,10 +156,7 @@ export class InProcessTopology {
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
-  /**
-   * Warns when the memory gets short, and ends the topology when it is full.
-   * Only for one worker that has the process to itself.
-   */
+  /** Warns when memory is low, and fails the topology when it runs out. Use only if the process has a single worker. */
   watchMemory(limitMb: number | null): Timer {
     const { runtime, onError } = this.#options;
     return watchMemory({
@@ -182,7 +176,7 @@ export class InProcessTopology {
     for (const worker of this.#workers) worker.setActive(false);
   }
 
-  /** Ends the topology with an error that user code has thrown outside of the components' methods. */
+  /** Fails the topology with an error that user code has thrown outside of the components' methods. */
   fail(error: StormLabError): void {
     for (const worker of this.#workers) worker.abandon();
     this.#end(error);

@@ -16,11 +16,11 @@ import type { TopologyReport } from "../worker/index.ts";
 import { completeWithin } from "./deadline.ts";
 import { InProcessTopology } from "./in-process.ts";
 
-/** The surroundings of a LocalCluster. */
+/** The options of a LocalCluster. */
 export interface LocalClusterOptions {
-  /** Default: the real world. A simulated process's runtime gives virtual time. */
+  /** The runtime to use. A simulated runtime provides virtual time. Default: the real runtime. */
   readonly runtime?: Runtime;
-  /** Gets errors that components report or throw, and problems between workers. Default: the log. */
+  /** Called with errors that components report or throw, and with transport errors. By default they are logged. */
   readonly onError?: (error: StormLabError) => void;
 }
 
@@ -34,7 +34,7 @@ export interface LocalTopology {
   report(): TopologyReport;
   /** Lets the spouts emit again after `deactivate`. */
   activate(): void;
-  /** Stops the calls of `nextTuple`. Tuples that are under way are still processed. */
+  /** Stops the calls of `nextTuple`. Tuples that are in flight are still processed. */
   deactivate(): void;
   /** Stops the topology, like `LocalCluster.killTopology`. Throws SL-TOPOLOGY-UNKNOWN if it is already killed. */
   kill(): Promise<void>;
@@ -57,7 +57,7 @@ export class LocalCluster implements AsyncDisposable {
   readonly #overs = new Map<string, () => void>();
   #submitted = 0;
 
-  /** Makes an empty cluster in this process. End it with `shutdown`, or declare it with `await using`. */
+  /** Creates an empty cluster in this process. Stop it with `shutdown`, or declare it with `await using`. */
   constructor(options: LocalClusterOptions = {}) {
     requireKnownOptions("LocalCluster", options, { runtime: true, onError: true });
     this.#runtime = options.runtime ?? createRealRuntime({ name: "local", self: { command: [] } });
@@ -101,8 +101,8 @@ export class LocalCluster implements AsyncDisposable {
   }
 
   /**
-   * Waits until `exhausted()` of every spout task has returned true and nothing is pending or queued. `deadlineMs`:
-   * default 60,000 times `STORM_LAB_TIMEOUT_FACTOR`. Throws SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of user code.
+   * Waits until every spout task has called `exhausted()` and nothing is pending or queued. `deadlineMs`: default
+   * 60,000 times `STORM_LAB_TIMEOUT_FACTOR`. Throws SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of user code.
    */
   async waitForCompletion(name: string, deadlineMs?: number): Promise<TopologyReport> {
     const topology = this.#getRunning(name);

@@ -4,7 +4,7 @@ import type { Conf } from "../topology/index.ts";
 import type { LocalProgress, MemoryProblem, WorkerReport } from "../worker/index.ts";
 import type { ConnectableWorker } from "./worker-group.ts";
 
-/** A local run names a call that has lasted this long. */
+/** A local run reports a component call as hanging after this long. */
 export const hangSecs = 5;
 
 export interface WorkerSpec {
@@ -29,13 +29,13 @@ export interface LocalWorker extends ConnectableWorker {
   report(results: boolean, entriesMax: number): Promise<WorkerReport>;
   releaseHeld(depth: number): void;
   sendLastTicks(depth: number): void;
-  /** Closes the components, and ends the process. */
+  /** Closes the components, and exits the process. */
   stop(): Promise<void>;
 }
 
 export interface LocalWorkerListener {
   onMemoryLow(problem: MemoryProblem): void;
-  /** The run goes on after such an error. */
+  /** Reports a non-fatal error. */
   onError(error: ErrorData): void;
   onFailure(error: ErrorData): void;
 }

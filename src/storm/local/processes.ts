@@ -28,17 +28,17 @@ export interface ProcessesOptions {
   /** The storm-lab command that runs a worker. */
   readonly workerCommand: string;
   readonly order: Omit<WorkerSpec, "worker">;
-  /** True means that the topology never completes, since more input may come. Default: false. */
+  /** True if the topology never completes, because more input may come. Default: false. */
   readonly stays?: boolean;
   readonly onError: (error: StormLabError) => void;
-  /** Gets the lines that user code prints. */
+  /** Called with each line that user code prints. */
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
 }
 
 const completionPollMs = 20;
 /** A worker has this long to report its counters and results; a healthy one needs milliseconds. */
 const responseTimeoutMs = 5000;
-/** A worker that has finished is only late because its results are large. */
+/** The timeout for final results is longer, because a finished worker is slow only if its results are large. */
 const finalResultsMsMax = 90_000;
 
 export class ProcessesTopology {
@@ -50,9 +50,9 @@ export class ProcessesTopology {
   readonly #group: WorkerGroup<LocalWorker, LocalWorkerListener>;
   readonly #workers: readonly number[];
   readonly #completion = Promise.withResolvers<void>();
-  /** It closes when the topology has completed, has failed, or is stopped. */
+  /** Closed when the topology has completed, failed or stopped. */
   readonly #running: Scope;
-  /** The last warning of each worker, and the workers whose heap V8 has found full. */
+  /** The last memory warning of each worker. The next field lists the workers whose V8 heap ran out. */
   readonly #warned = new Map<number, MemoryProblem>();
   readonly #heapFull = new Set<number>();
   readonly #absent = new Set<number>();
@@ -100,8 +100,8 @@ export class ProcessesTopology {
   }
 
   /**
-   * With `results`, the answer is as large as the topology makes it; otherwise it has only counters.
-   * A worker that is busy in one long `execute` is left out after a while, and `onError` hears of it.
+   * Collects the counters and, if `results` is true, the published values, which can be large. A worker that is stuck
+   * in a long `execute` is omitted after a timeout, and reported to `onError`.
    */
   async report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): Promise<TopologyReport> {
     const { runtime, onError } = this.#options;
@@ -120,14 +120,14 @@ export class ProcessesTopology {
     return mergeReports(reports, runtime.clock.monotonicMs() - this.#startedMs);
   }
 
-  /** Ends the topology with the error of a worker, or of user code in this process, which only builds the topology. */
+  /** Fails the topology with an error from a worker, or from the user code that builds the topology in this process. */
   fail(error: StormLabError): void {
     if (this.#running.signal.aborted) this.lateFailure ??= error;
     this.#running.fail(error);
     this.#completion.reject(error);
   }
 
-  /** Stops in good order. Kills a worker that does not end in time. */
+  /** Stops the workers gracefully, and kills any that do not exit in time. */
   async stop(): Promise<void> {
     await using group = this.#group;
     await this.#running.close();
@@ -182,7 +182,7 @@ export class ProcessesTopology {
     return answer.finally(() => this.#absent.delete(worker));
   }
 
-  /** Calls also reject because the topology has ended, which is no further failure. */
+  /** Ignores calls that reject only because the topology has already ended. */
   #failOnError(work: Promise<void>): Promise<void> {
     return work.catch((thrown: unknown) => {
       if (!this.#running.signal.aborted) this.fail(toWorkerError(thrown));

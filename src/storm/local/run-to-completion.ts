@@ -1,6 +1,6 @@
 /**
- * Takes a loaded run through its life: it opens the components, waits for the end or an interruption,
- * reports, and closes them.
+ * Drives the lifecycle of a local run: it opens the components, waits for the end or an interruption, reports, and
+ * closes them.
  */
 import type { StormLabError } from "../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../runtime/index.ts";
@@ -9,7 +9,7 @@ import type { LocalRun } from "./run.ts";
 
 export interface ProgressOptions {
   readonly intervalMs: number;
-  /** How often the results are read anew, since they may be large. Null means that they stay empty. */
+  /** The interval for rereading the results, which can be large. If null, progress reports contain no results. */
   readonly resultsIntervalMs: number | null;
   /** `seconds` counts from the start of the run. A report that is still being read delays the next one. */
   readonly onProgress: (report: TopologyReport, seconds: number) => void;
@@ -18,9 +18,9 @@ export interface ProgressOptions {
 export interface CompletionOptions {
   /** Ends the run early. The components are still closed. */
   readonly signal: AbortSignal;
-  /** Null means that nobody watches. */
+  /** Null disables progress reports. */
   readonly progress: ProgressOptions | null;
-  /** The most entries of a task's large value in the last report. Default: all. */
+  /** The maximum number of entries per large value and task in the final report. Default: all. */
   readonly entriesMax?: number;
   /** Called when the components are open. */
   readonly onOpen?: () => void;
@@ -29,18 +29,18 @@ export interface CompletionOptions {
 }
 
 export interface RunOutcome {
-  /** The last numbers, with results. Null means that the run was interrupted before its components were open. */
+  /** The final report, with results. Null means that the run was interrupted before its components were open. */
   readonly report: TopologyReport | null;
-  /** The time until the end or the interruption, without the closing. */
+  /** The duration of the run, excluding the time to close the components. */
   readonly seconds: number;
-  /** An error that came while the components were closed. */
+  /** An error that occurred while the components were closing. */
   readonly closeError: StormLabError | null;
 }
 
-/** While the run goes on, a task hands over this many entries of a large value. */
+/** The maximum number of entries per large value and task in a progress report. */
 const progressEntriesMax = 100;
 
-/** Always stops the run. Rejects with the run's own error, even if the closing brings another. */
+/** Always stops the run. Rejects with the run's own error, even if closing also fails. */
 export async function runToCompletion(
   runtime: Runtime,
   run: LocalRun,
@@ -93,7 +93,7 @@ function pollProgress(
         onProgress({ ...(withResults ?? report), components: report.components }, elapsedSecs());
       })
       .catch(() => {
-        // The run is over, and its own promise tells why.
+        // Ignore the error: the run has ended, and `completed` reports why.
       });
   });
 }

@@ -1,4 +1,4 @@
-/** Runs a topology file to its end: `storm-lab local`. */
+/** Runs a topology file to completion: `storm-lab local`. */
 
 import type { StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
@@ -24,7 +24,7 @@ import { hangSecs, type WorkerSpec } from "./messages.ts";
 import { ProcessesTopology } from "./processes.ts";
 import { sortByFlow } from "./sort-by-flow.ts";
 
-/** When a run ends: as soon as no data moves any more, or when the user stops it. */
+/** When a run ends: as soon as it is idle, or when the user stops it. */
 export type Until = "idle" | "ctrl-c";
 
 export interface LocalRunOptions {
@@ -37,14 +37,14 @@ export interface LocalRunOptions {
   readonly workerCommand: string;
   /** Overrides keys of the topology's own conf, except `topology.workers`. Default: none. */
   readonly conf?: Conf;
-  /** True means that states in a database start anew, as after `submit --fresh`. Default: false. */
+  /** True if states in a database start empty, as after `submit --fresh`. Default: false. */
   readonly fresh?: boolean;
-  /** Default: a run stays until Ctrl-C if it reads Kafka. */
+  /** When the run ends. By default it continues until Ctrl-C if it reads from Kafka. */
   readonly until?: Until | undefined;
-  /** Gets reported errors and problems; the run goes on. */
+  /** Called with non-fatal errors. */
   readonly onError: (error: StormLabError) => void;
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
-  /** Gets a call of a further thread that does not return. Default: nobody. */
+  /** Called when a component call hangs in an additional thread. */
   readonly onHang?: (hang: Hang) => void;
 }
 
@@ -54,11 +54,11 @@ export interface LocalRun {
   readonly warnings: readonly Text[];
   /** The topology's own conf. Default: none. */
   readonly conf?: Conf;
-  /** What the spouts of storm-lab read from Kafka. Default: nothing. */
+  /** The Kafka sources that storm-lab's spouts read. Default: none. */
   readonly kafkaSources?: readonly KafkaSource[];
-  /** True means that `completed` never resolves. Default: false. */
+  /** True if `completed` never resolves. Default: false. */
   readonly stays?: boolean;
-  /** Component ids, each after those that feed it. */
+  /** The component ids in data flow order. */
   readonly flow: readonly string[];
   /** The readable names of the components. Default: their ids. */
   readonly names?: ComponentNames;
@@ -69,15 +69,15 @@ export interface LocalRun {
   /** Describes what `open` waits for. */
   describePending(): Text;
   /**
-   * Reading `results` takes longer the more the topology has published. Without them they are empty.
-   * `entriesMax`: the most entries of a task's large value. Default: all.
+   * Returns the counters and, if `results` is true, the published values, which can be slow to read. `entriesMax`
+   * limits the entries per large value and task. Default: all.
    */
   report(results: boolean, entriesMax?: number): TopologyReport | Promise<TopologyReport>;
-  /** Ends the run with an error of user code that nobody has caught, as if a component had thrown it. */
+  /** Fails the run with an uncaught error from user code, as if a component had thrown it. */
   fail(error: StormLabError): void;
   /**
-   * May be called at any time and repeatedly. Closes what was opened, and waits a few seconds at most.
-   * Returns an error that came meanwhile, or null.
+   * Closes the open components, waiting a few seconds at most, and returns any error that occurred meanwhile. Can be
+   * called at any time, and more than once.
    */
   stop(): Promise<StormLabError | null>;
 }

@@ -1,4 +1,4 @@
-/** Sorts components in the order in which tuples pass them. */
+/** Sorts components in data flow order. */
 
 /** Returns ids: first the spouts, then breadth-first along the streams, then components that no spout reaches. */
 export function sortByFlow(
@@ -7,7 +7,7 @@ export function sortByFlow(
   const readers = new Map<string, string[]>(components.map(({ id }) => [id, []]));
   for (const { id, inputs } of components) for (const { componentId } of inputs) readers.get(componentId)?.push(id);
   const order = new Set(components.filter(({ kind }) => kind === "spout").map(({ id }) => id));
-  // The set grows during the loop.
+  // The loop also visits the ids that it adds.
   for (const id of order) for (const reader of readers.get(id) ?? []) order.add(reader);
   return [...new Set([...order, ...readers.keys()])];
 }

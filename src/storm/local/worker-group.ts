@@ -16,7 +16,7 @@ import {
 import { toWorkerError } from "../worker/index.ts";
 
 export interface ConnectableWorker {
-  /** Gets the addresses of all workers, and again when one was replaced. */
+  /** Receives the addresses of all workers. Called again whenever a worker is replaced. */
   connect(addresses: ReadonlyMap<number, string>): void;
 }
 
@@ -26,19 +26,19 @@ export interface WorkerGroupOptions<Local> {
   createHandlers(worker: number): Local;
   onOutput?(worker: number, stream: "stdout" | "stderr", line: string): void;
   toExitError(worker: number, status: ExitStatus): StormLabError;
-  /** Gets the error of `fail`, or that of a worker that has ended unasked. */
+  /** Called with the error passed to `fail`, or when a worker exits unexpectedly. */
   onFailure(worker: number, error: StormLabError): void;
 }
 
 type Call<Remote, Result> = (call: Calls<Remote>, worker: number) => Promise<Result>;
 
-/** Workers are numbered from 0. Disposing kills them. */
+/** A group of worker processes, numbered from 0. Disposing of the group kills them. */
 export class WorkerGroup<Remote extends ConnectableWorker, Local extends object> implements AsyncDisposable {
   /** Sends an event to every worker. */
   readonly notifyAll = createNotifier<Remote>(() => this.#listChildren());
   readonly #options: WorkerGroupOptions<Local>;
   readonly #scope: Scope;
-  /** A worker leaves this map when its end is wanted. */
+  /** A worker is removed from this map before it is stopped deliberately. */
   readonly #members = new Map<number, ChildChannel<Remote, Local>>();
   readonly #addresses = new Map<number, string>();
 
@@ -48,8 +48,8 @@ export class WorkerGroup<Remote extends ConnectableWorker, Local extends object>
   }
 
   /**
-   * Starts these workers, and connects them with each other and with those that run.
-   * `load` returns the address of its worker.
+   * Starts these workers, and connects them with each other and with the running workers. `load` returns the address of
+   * its worker.
    */
   async launch(workers: readonly number[], load: Call<Remote, string>): Promise<void> {
     await Promise.all(workers.map(async (worker) => this.#addresses.set(worker, await this.spawn(worker, load))));
@@ -85,7 +85,7 @@ export class WorkerGroup<Remote extends ConnectableWorker, Local extends object>
     return createNotifier(() => workers.flatMap((worker) => this.#members.get(worker)?.child ?? []));
   }
 
-  /** Reports the failure of a worker. It may never answer again, so its waiting calls reject. */
+  /** Reports the failure of a worker, and rejects its pending calls because it may never respond. */
   fail(worker: number, error: StormLabError): void {
     this.#options.onFailure(worker, error);
     this.#members.get(worker)?.channel.rejectCalls(error);
@@ -98,7 +98,7 @@ export class WorkerGroup<Remote extends ConnectableWorker, Local extends object>
     await child?.exited;
   }
 
-  /** Call it when the workers were told to end. Returns those that still run after `limitMs`. */
+  /** Call after telling the workers to stop. Returns the workers that are still running after `limitMs`. */
   async waitForExits(limitMs: number): Promise<number[]> {
     const running = new Map(this.#members);
     this.#members.clear();
@@ -108,7 +108,7 @@ export class WorkerGroup<Remote extends ConnectableWorker, Local extends object>
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    // All get their signal at once, so that none sees its peers die.
+    // Signal all workers at once, so that none sees its peers die.
     await Promise.all([...[...this.#members.keys()].map((worker) => this.kill(worker)), this.#scope.close()]);
   }
 

@@ -1,6 +1,6 @@
 /**
- * A worker process of a local run. It loads the same module as its parent, runs its share of the tasks,
- * and obeys the parent.
+ * A worker process of a local run. It loads the same module as its parent, runs its share of the tasks, and is
+ * controlled by the parent.
  */
 import { must, toErrorData } from "../../platform/base/index.ts";
 import { Channel, type ParentChannel, type Runtime, type Timer } from "../../runtime/index.ts";
@@ -29,15 +29,15 @@ const keepAliveMs = 60_000;
 export interface WorkerProcessOptions {
   readonly runtime: Runtime;
   readonly parent: ParentChannel;
-  /** Passes each error that nobody has caught to `claim` before the process ends. */
+  /** Passes each uncaught error to `claim` before the process exits. */
   readonly claimErrors: (claim: (thrown: unknown) => boolean) => void;
-  /** Gets the function for `startLoopWatchdog`. */
+  /** Registers the callback for `startLoopWatchdog`. */
   readonly watchLoop: (blocked: (secs: number) => void) => void;
-  /** Shows a call that does not return. The event loop may be blocked. */
+  /** Reports a hanging call. The event loop may be blocked at that time. */
   readonly onHang: (hang: Hang) => void;
 }
 
-/** Resolves when the parent has sent stop. If the parent dies, this process ends, too. */
+/** Resolves when the parent has sent stop. If the parent dies, this process exits too. */
 export async function runWorkerProcess(options: WorkerProcessOptions): Promise<void> {
   const { runtime, parent, claimErrors } = options;
   const channel = new Channel<LocalWorkerListener, LocalWorker>(parent);

@@ -1,9 +1,10 @@
 /**
- * Finds the line of a process's output that says why it ended. Interpreters write it before, in or after a stack trace.
+ * Finds the line of a process's output that explains why it exited. Interpreters write it before, in or after a stack
+ * trace.
  */
 
 const nameOfError = /\b\w*(?:Error|Exception|Interrupt)\b/;
-/** When more lines than this follow an error, it was not the reason. */
+/** An error that is followed by more lines than this is assumed not to have caused the exit. */
 const stackLinesMax = 30;
 
 export class ErrorLineFinder {
@@ -11,7 +12,7 @@ export class ErrorLineFinder {
   #error = "";
   #linesSinceError = 0;
 
-  /** An empty string means that the process has said nothing. */
+  /** Empty if the process has printed nothing. */
   get text(): string {
     return this.#error !== "" && this.#linesSinceError <= stackLinesMax ? this.#error : this.#line;
   }

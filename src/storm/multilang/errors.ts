@@ -12,14 +12,14 @@ import {
 import { isAbsolute, join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
-/** The command and the process id, as people search for them. */
+/** Identifies a process in error messages by its command and pid. */
 export interface ProcessName {
   readonly command: readonly string[];
-  /** Null before the start. */
+  /** Null until the process has started. */
   readonly pid: number | null;
 }
 
-/** A program may be given as a whole script, so its text is shortened. */
+/** Long arguments are truncated, because an argument may be an entire inline script. */
 const argLengthMax = 60;
 
 export function formatArgs({ command }: ProcessName): string[] {
@@ -65,7 +65,7 @@ export const cannotStartError = defineError({
   },
 });
 
-/** `last`: the last message on standard error or by `error`; empty: none. */
+/** `last` is the last message from standard error or the `error` command, or empty if there was none. */
 export const processEndedError = defineError({
   code: "SL-MULTILANG-ENDED",
   meaning: {
@@ -252,8 +252,8 @@ export const unknownSerializerError = defineError({
 });
 
 /**
- * Returns the script's path from the topology's folder.
- * The program runs in `resources`, and its options come before the script.
+ * Returns the script's path relative to the topology's folder. The program runs in `resources`, and its options come
+ * before the script.
  */
 function getScriptPath({ command: [program = "", ...args] }: ProcessName): string {
   const script = args.find((arg) => !arg.startsWith("-")) ?? program;

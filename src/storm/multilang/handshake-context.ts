@@ -47,7 +47,7 @@ function toHandshakeGroupings(
   );
 }
 
-/** Uses the names of Thrift's `Grouping`. Other groupings are Java objects there. */
+/** Uses the names of Thrift's `Grouping`. Storm represents all other groupings as Java objects. */
 function toHandshakeGrouping(grouping: GroupingSpec): HandshakeGrouping {
   switch (grouping.type) {
     case "fields":

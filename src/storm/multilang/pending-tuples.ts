@@ -1,10 +1,7 @@
-/** Tracks the tuples that a bolt's process has got but neither acked nor failed. */
+/** Tracks the tuples that a bolt's process has received but neither acked nor failed. */
 import type { Tuple } from "../topology/index.ts";
 
-/**
- * This many open tuples keep a process at full speed.
- * With thousands, Storm's adapter for Node makes long lists and becomes ten times slower.
- */
+/** This many pending tuples keep a process busy. With thousands, Storm's Node adapter becomes ten times slower. */
 const givenMax = 400;
 
 export class PendingTuples {
@@ -13,12 +10,12 @@ export class PendingTuples {
   #max = givenMax;
   #capacityWaiter: PromiseWithResolvers<void> | null = null;
 
-  /** `ask`: asks the process to confirm that it has read everything so far; then call `hasRead`. */
+  /** `ask` requests confirmation that the process has read all input. Call `hasRead` when the confirmation arrives. */
   constructor(ask: () => void) {
     this.#requestSync = ask;
   }
 
-  /** Null means that there is room for another tuple. Otherwise resolves when there is. */
+  /** Null if there is room for another tuple. Otherwise resolves when there is. */
   get whenNotFull(): Promise<void> | null {
     if (this.#capacityWaiter === null && this.#tuples.size >= this.#max) {
       this.#capacityWaiter = Promise.withResolvers();
@@ -42,7 +39,9 @@ export class PendingTuples {
     this.#releaseWaiter();
   }
 
-  /** The process has read all of these tuples and keeps them, for instance to join them, so it needs more. */
+  /**
+   * Allows more tuples, because the process has read all pending tuples and is buffering them, for example in a join.
+   */
   hasRead(): void {
     if (this.#capacityWaiter === null) return;
     this.#max = 2 * this.#tuples.size;

@@ -1,8 +1,8 @@
 /**
- * Chooses the folder in which a component's program works. Node reads a `.js` file as the nearest package.json says.
- * On a cluster, `resources` has left its project, so a script in CommonJS runs there whatever the project says.
- * Elsewhere a copy of the folder has the same effect. A project for Maven has its scripts in `multilang/resources`,
- * and gets Storm's Python module from a library.
+ * Chooses the working directory of a component's script. Node takes the module type of a `.js` file from the nearest
+ * package.json. On a cluster, `resources` is outside its project, so CommonJS scripts always work. Local runs copy the
+ * folder to get the same behaviour. Maven projects keep scripts in `multilang/resources`, and get Storm's Python module
+ * from a library.
  */
 import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
 import {
@@ -20,20 +20,17 @@ const pythonModule = "storm.py";
 const importsModule = /^(import storm\b|from storm import\b)/m;
 
 /**
- * `usual`: the folder `resources` beside a topology's file.
- * Returns it, unless it is missing and the project has the other one.
+ * Returns `usual`, the `resources` folder next to the topology's file, or `multilang/resources` if only that exists.
  */
 export async function findScriptFolder(fs: FileSystem, usual: string): Promise<string> {
   if ((await fs.stat(usual)) !== null) return usual;
-  // A project has its Flux files in its own folder, or in one of these.
+  // Flux files are either in the project root or in its resources folder.
   const project = dirname(resolve(usual)).replace(/(\/src\/main)?\/resources$/, "");
   const folder = join(project, "multilang", "resources");
   return (await fs.stat(folder))?.kind === "directory" ? folder : usual;
 }
 
-/**
- * Returns storm-lab's `storm.py` by its name if a script of the folder imports that module, and the folder lacks it.
- */
+/** Returns storm-lab's `storm.py`, keyed by file name, if a script imports it and the folder does not contain it. */
 export async function supplyModules(fs: FileSystem, folder: string): Promise<Map<string, Uint8Array>> {
   const names = await listFolderIfExists(fs, folder);
   if (names.includes(pythonModule) || names.includes("storm")) return new Map();
@@ -45,7 +42,7 @@ export async function supplyModules(fs: FileSystem, folder: string): Promise<Map
   return new Map();
 }
 
-/** Returns the user's own folder where it can. Disposing removes only a copy. `args`: the program's command line. */
+/** Returns the user's folder if possible, or else a copy that is deleted on disposal. `args` is the command line. */
 export async function openScriptFolder(
   runtime: Runtime,
   usual: string,

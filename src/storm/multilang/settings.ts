@@ -6,13 +6,13 @@ import { unknownSerializerError } from "./errors.ts";
 
 export interface ShellSettings {
   readonly codec: Codec;
-  /** A process that is silent this long hangs. */
+  /** A process that sends nothing for this long is considered hung. */
   readonly timeoutMs: number;
-  /** A start may take longer than an answer, since an interpreter loads its libraries. */
+  /** Startup may take longer than a response, because the interpreter has to load its libraries. */
   readonly startTimeoutMs: number;
-  /** The most tuples that wait for a process whose pipe is full. */
+  /** The maximum number of tuples queued for a process whose pipe is full. */
   readonly maxPending: number;
-  /** A process that uses more memory is ended before the machine suffers. */
+  /** A process that exceeds this limit is killed, to protect the machine. */
   readonly memoryBytesMax: number;
 }
 
@@ -29,7 +29,7 @@ export async function loadShellSettings(conf: Conf): Promise<ShellSettings> {
   };
 }
 
-/** Compares only the last part of the class's name, since several packages have a class for MessagePack. */
+/** Compares only the last part of the class's name, because several packages have a class for MessagePack. */
 async function loadCodec(className: string): Promise<Codec> {
   const name = className.split(".").at(-1);
   if (name === "JsonSerializer") return jsonCodec;

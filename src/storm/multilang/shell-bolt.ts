@@ -1,4 +1,4 @@
-/** A bolt in any language. Source: ShellBolt of Storm 2.8. */
+/** Runs a bolt written in any language as a subprocess. Source: ShellBolt of Storm 2.8. */
 
 import type { Text } from "../../platform/i18n/index.ts";
 import { type ChildMessage, heartbeatStream, type TupleMessage } from "../../platform/wire/multilang/index.ts";
@@ -18,16 +18,16 @@ import { loadShellSettings } from "./settings.ts";
 import { createShellCommand, type ShellCommand, toShellComponent } from "./shell-command.ts";
 import { ShellProcess } from "./shell-process.ts";
 
-/** A process that has read all its tuples, and says nothing about them for this long, has done its work. */
+/** A process that has read all its tuples and then sends nothing for this long is considered finished. */
 const idleMs = 5000;
 
 /**
- * Gives each tuple to a process and does what the process says.
- * Extend it and declare what the process emits, as in Storm.
+ * Sends each tuple to a subprocess, and performs the emits, acks and fails that it requests. Extend it and declare what
+ * the process emits, as in Storm.
  *
- * The process works in the folder `resources` beside the topology's file, which travels with it.
- * When the process ends, hangs or breaks the protocol, the worker ends and starts again (SL-MULTILANG-…),
- * and tuples that were not acked are replayed.
+ * The process runs in the `resources` folder next to the topology's file, which is submitted with it. If the process
+ * exits, hangs or violates the protocol, the worker restarts (SL-MULTILANG-…), and tuples that were not acked are
+ * replayed.
  *
  * @example
  * class SplitSentence extends ShellBolt {
@@ -40,7 +40,7 @@ const idleMs = 5000;
  * }
  */
 export class ShellBolt extends BaseRichBolt {
-  /** How its process is started; `setEnv` and `changeChildCWD` change it. */
+  /** The command that starts the process. `setEnv` and `changeChildCWD` modify it. */
   command: ShellCommand;
   private context!: SystemContext;
   private collector!: OutputCollector;
@@ -48,18 +48,18 @@ export class ShellBolt extends BaseRichBolt {
   private inputs!: PendingTuples;
   private lastId = 0;
   private isBeating = false;
-  /** True means that another heartbeat must follow. */
+  /** True if another heartbeat must be sent after the pending one. */
   private beatsAgain = false;
   private heartbeatId = 0;
-  /** A local run waits only for the open tuples with a higher id. `unfinished` counts them. */
+  /** A local run waits only for the pending tuples with a higher id. `unfinished` counts them. */
   private finishedId = 0;
   private unfinished = 0;
   private hasTicks = false;
-  /** True means that a tuple or a message other than a sync has passed since the last sync. */
+  /** True if a tuple or a message other than a sync was exchanged since the last sync. */
   private hasMoved = false;
   private movedMs = 0;
 
-  /** The program and its arguments. */
+  /** Creates the bolt. `command` is the program, followed by its arguments. */
   constructor(...command: readonly string[]) {
     super();
     this.command = createShellCommand(command);
@@ -70,13 +70,13 @@ export class ShellBolt extends BaseRichBolt {
     return toShellComponent(this.command);
   }
 
-  /** Adds variables to the process's environment, which has those of the worker. */
+  /** Adds environment variables to those that the process inherits from the worker. */
   setEnv(env: Readonly<Record<string, string>>): this {
     this.command = { ...this.command, env };
     return this;
   }
 
-  /** Whether the process works in `resources`, which is the default, or in the worker's own folder. */
+  /** Sets whether the process runs in `resources`, which is the default, or in the worker's own folder. */
   changeChildCWD(inResources: boolean): this {
     this.command = { ...this.command, inResources };
     return this;
@@ -113,7 +113,7 @@ export class ShellBolt extends BaseRichBolt {
     return process.busy ?? this.inputs.whenNotFull ?? undefined;
   }
 
-  /** Ends the process. */
+  /** Stops the process. */
   override async cleanup(): Promise<void> {
     await this.process?.close();
   }
@@ -128,7 +128,7 @@ export class ShellBolt extends BaseRichBolt {
     const { tuple = [] } = message;
     this.hasMoved = true;
     const ids = message.anchors ?? [];
-    // There is nearly always one anchor.
+    // Fast path for the common case of a single anchor.
     let anchors: Tuple | Tuple[];
     if (typeof ids === "string") anchors = this.getAnchor(ids);
     else if (ids.length === 1) anchors = this.getAnchor(ids[0] as string);
@@ -171,7 +171,7 @@ export class ShellBolt extends BaseRichBolt {
     return "a tuple";
   }
 
-  /** Sends one heartbeat at a time: behind many tuples, more of them would show nothing new. */
+  /** Keeps at most one heartbeat outstanding, because more would only queue up behind the same tuples. */
   private sendHeartbeat(): void {
     this.beatsAgain = this.isBeating;
     if (this.isBeating) return;
@@ -194,9 +194,9 @@ export class ShellBolt extends BaseRichBolt {
   }
 
   /**
-   * The process has read all its tuples. It need not ack a tick or a tuple that is not tracked,
-   * and it may keep others until a tick. So a local run stops waiting for them:
-   * at once if there are ticks, and else when the process has been idle for a while.
+   * Called when the process has read all its tuples. It may never ack ticks or untracked tuples, and may buffer others
+   * until a tick. A local run therefore stops waiting for them: immediately if the bolt has ticks, otherwise once the
+   * process is idle.
    */
   private finishReadTuples(): void {
     const nowMs = this.context.runtime.clock.monotonicMs();

@@ -1,7 +1,7 @@
 /**
- * Starts the process of one task, greets it, reads its messages and ends it.
- * Source: ShellProcess, ShellBolt and ShellSpout of Storm 2.8. Unlike there, nothing blocks:
- * messages leave once a turn, answers sooner, and a process that reads slowly makes its bolt wait.
+ * Manages the subprocess of one task: startup, handshake, messages and shutdown. Unlike in Storm, nothing blocks:
+ * messages are flushed once per turn (responses sooner), and a slow reader causes backpressure. Source: ShellProcess,
+ * ShellBolt and ShellSpout of Storm 2.8.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import {
@@ -30,23 +30,23 @@ import { openScriptFolder } from "./script-folder.ts";
 import type { ShellSettings } from "./settings.ts";
 import type { ShellCommand } from "./shell-command.ts";
 
-/** An error that one of these methods throws at a message ends the process and the worker. */
+/**
+ * Handles the messages from a subprocess. An error thrown while handling one is fatal to the process and the worker.
+ */
 export interface ShellListener {
-  /** Returns the tasks that got the tuple. Returns null if the process has named the `task` itself; 0 names none. */
+  /** Returns the tasks that received the tuple, or null for a direct emit. `task` is 0 unless the emit is direct. */
   emit(message: ChildMessage, stream: string, task: number): readonly number[] | null;
   reportError(error: Error): void;
-  /** Gets acks, fails and syncs. */
+  /** Handles acks, fails and syncs. */
   onMessage(message: ChildMessage): void;
-  /**
-   * Called every second. Returns a text that says what the silent process should do. Returns null if it may be silent.
-   */
+  /** Called every second. Describes the response that is expected from the process, or returns null if none is. */
   checkLiveness(): string | null;
 }
 
 const checkIntervalMs = 1000;
-/** How long a process that is no longer needed may take to end. */
+/** How long a process that is no longer needed may take to exit. */
 const endMs = 1000;
-/** Output of a component waits while the next components are full. This is how often that is checked. */
+/** The poll interval while the process's output is paused because downstream queues are full. */
 const blockedPollMs = 2;
 
 export class ShellProcess {
@@ -60,9 +60,9 @@ export class ShellProcess {
   readonly #writer: MessageWriter;
   readonly #checkTimer: { cancel(): void };
   readonly #greeted = Promise.withResolvers<void>();
-  /** The process leaves a file with its id in this folder. */
+  /** The folder in which the process creates its pid file. */
   readonly #pids: string;
-  /** The id that the process sends. If a shell has started it, the child's id is another one. */
+  /** The pid that the process reports. It differs from the child's pid if a shell started the process. */
   #pid = 0;
   /** Resolves when a full pipe has room again. */
   #drainWaiter: PromiseWithResolvers<void> | null = null;
@@ -102,7 +102,7 @@ export class ShellProcess {
       this.#errorLine.add(line);
       log.info(`${context.thisComponentId}: ${line}`);
     });
-    // The promise may reject before anybody waits for it.
+    // Avoid an unhandled rejection if the promise rejects before it is awaited.
     this.#greeted.promise.catch(() => {});
     this.#gone = child.exited.then(async ({ code, signal }) => {
       this.#end(processEndedError(this.name, signal ?? `code ${code}`, this.#errorLine.text));
@@ -115,7 +115,7 @@ export class ShellProcess {
     });
   }
 
-  /** Resolves when the process has sent its id. Throws SL-MULTILANG-START, and errors of the first messages. */
+  /** Resolves when the process has sent its pid. Throws SL-MULTILANG-START, and any handshake error. */
   static async launch(
     command: ShellCommand,
     context: SystemContext,
@@ -126,7 +126,7 @@ export class ShellProcess {
     const [program = "", ...args] = command.args;
     const folder = command.inResources ? await openScriptFolder(runtime, resourcesDirectory, command.args) : null;
     const cwdOption = folder === null ? {} : { cwd: folder.path };
-    // Only on a cluster does a worker have its own session.
+    // A worker has its own process session only on a cluster.
     const inSession = context.pidDirectory !== null;
     let child: Child;
     try {
@@ -148,7 +148,7 @@ export class ShellProcess {
     return started;
   }
 
-  /** The message leaves with the others of this turn, or with `flush`. */
+  /** Queues a message until the end of this turn or the next `flush`. */
   send(message: unknown): void {
     if (this.#isOver) return;
     this.#writer.write(message);
@@ -166,19 +166,17 @@ export class ShellProcess {
     if (!this.#pipe.write(this.#writer.take())) this.#drainWaiter = Promise.withResolvers();
   }
 
-  /**
-   * Null means that the process takes more. Otherwise it reads too slowly, and the promise resolves when it takes more.
-   */
+  /** Null if the process can accept more input. Otherwise a promise that resolves when it can. */
   get busy(): Promise<void> | null {
     return this.#drainWaiter !== null && this.#pending >= this.#settings.maxPending ? this.#drainWaiter.promise : null;
   }
 
-  /** Measures the process's silence from now on. */
+  /** Restarts the inactivity timeout. */
   restartClock(): void {
     this.#lastReceivedMs = this.#context.runtime.clock.monotonicMs();
   }
 
-  /** Resolves when the process has ended, by itself or by force. */
+  /** Stops the process, killing it if necessary, and resolves when it has exited. */
   async close(): Promise<void> {
     if (this.#isOver) return this.#gone;
     this.#markEnded();
@@ -197,7 +195,7 @@ export class ShellProcess {
     const timer = timers.after(startTimeoutMs, () =>
       this.#end(noHandshakeError(this.name, `nothing came for ${startTimeoutMs / 1000} s`)),
     );
-    // The worker's folder may be relative, and the process works in another one.
+    // Use an absolute path, because the process has a different working directory.
     const pidDir = (await fs.realPath(this.#pids)) ?? this.#pids;
     this.send({ conf, pidDir, context: toHandshakeContext(this.#context) } satisfies Handshake);
     try {
@@ -208,9 +206,8 @@ export class ShellProcess {
   }
 
   /**
-   * Records the process's identity, so that whoever ends the worker finds its processes, and does not confuse
-   * them with later ones of the same id. This comes late on purpose: Storm's Python adapter makes the file, empty,
-   * after it has sent its id.
+   * Writes the process's identity to its pid file, so that it can be killed with the worker without risk from pid
+   * reuse. This is deliberately delayed, because Storm's Python adapter creates the file, empty, after sending its pid.
    */
   #record(pid: number): void {
     const { fs, processes, log } = this.#context.runtime;
@@ -237,7 +234,7 @@ export class ShellProcess {
       );
       return;
     }
-    // Most processes do nothing until they get an answer.
+    // Flush now, because most processes block until they receive the response.
     this.flush();
     if (this.#context.isBlocked()) this.#waitForDownstream();
   }
@@ -259,7 +256,7 @@ export class ShellProcess {
   }
 
   #emit(message: ChildMessage): void {
-    // Some adapters write null for absent fields. Only the lower half of the task's number counts, as in Storm.
+    // Some adapters write null for absent fields. Only the low 32 bits of the task id are used, as in Storm.
     const tasks = this.#listener.emit(message, message.stream ?? "default", (message.task ?? 0) | 0);
     if (tasks !== null && message.need_task_ids !== false) this.send(tasks);
   }
@@ -270,8 +267,8 @@ export class ShellProcess {
   }
 
   /**
-   * Adds to the counter with that name. Without a number it adds 1, like Storm's CountShellMetric.
-   * Apache Storm ends a component that sends a metric which its parent has not registered.
+   * Adds to the named counter, by 1 if no number is given, like Storm's CountShellMetric. Unlike Apache Storm, this
+   * accepts metrics that were not registered.
    */
   #count({ name = "unnamed", params }: ChildMessage): void {
     this.#context.registerCounter(name).increment(typeof params === "number" ? params : 1);
@@ -302,7 +299,7 @@ export class ShellProcess {
       else this.#pipe.resume();
     };
     this.#pipe.pause();
-    // The next component may be in this very worker, and needs a turn.
+    // The downstream component may be in this worker, so yield to let it run.
     this.#context.runtime.timers.soon(poll);
   }
 
@@ -320,7 +317,7 @@ export class ShellProcess {
       this.#end(processTimeoutError(this.name, timeoutMs / 1000, awaited, host === null ? null : topologyName));
   }
 
-  /** The process has failed. The worker ends with it, and the supervisor starts another. */
+  /** Handles a failure of the process. The worker exits too, and the supervisor restarts it. */
   #end(reason: unknown): void {
     if (this.#isOver) return;
     this.#kill(reason);

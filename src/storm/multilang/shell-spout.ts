@@ -1,4 +1,4 @@
-/** A spout in any language. Source: ShellSpout of Storm 2.8. */
+/** Runs a spout written in any language as a subprocess. Source: ShellSpout of Storm 2.8. */
 
 import type { ChildMessage, SpoutCommand } from "../../platform/wire/multilang/index.ts";
 import {
@@ -28,24 +28,24 @@ type Command = SpoutCommand["command"];
  * }
  */
 export class ShellSpout extends BaseRichSpout {
-  /** How its process is started; `setEnv` and `changeChildCWD` change it. */
+  /** The command that starts the process. `setEnv` and `changeChildCWD` modify it. */
   command: ShellCommand;
   private collector!: SpoutOutputCollector;
   private process: ShellProcess | null = null;
   /**
-   * The number of commands without a `sync`.
-   * They are only counted, since Storm's JavaScript adapter answers in any order.
+   * The number of commands that await a `sync`. Only a count is kept, because Storm's JavaScript adapter responds in
+   * any order.
    */
   private unanswered = 0;
-  /** Whether the process answers each command; absent: not known yet. */
+  /** Whether the process responds to each kind of command. A missing entry means that this is not known yet. */
   private readonly repliesTo = new Map<Command, boolean>();
-  /** A command that was sent alone, to see whether it gets an answer. The others wait. */
+  /** A command that was sent alone to test whether the process responds to it. Other commands wait meanwhile. */
   private probe: Command | null = null;
   private held: (readonly [command: Command, id: unknown])[] = [];
   private isProbeOld = false;
   private pendingNext: PromiseWithResolvers<void> | null = null;
 
-  /** The program and its arguments. */
+  /** Creates the spout. `command` is the program, followed by its arguments. */
   constructor(...command: readonly string[]) {
     super();
     this.command = createShellCommand(command);
@@ -56,13 +56,13 @@ export class ShellSpout extends BaseRichSpout {
     return toShellComponent(this.command);
   }
 
-  /** Adds variables to the process's environment, which has those of the worker. */
+  /** Adds environment variables to those that the process inherits from the worker. */
   setEnv(env: Readonly<Record<string, string>>): this {
     this.command = { ...this.command, env };
     return this;
   }
 
-  /** Whether the process works in `resources`, which is the default, or in the worker's own folder. */
+  /** Sets whether the process runs in `resources`, which is the default, or in the worker's own folder. */
   changeChildCWD(inResources: boolean): this {
     this.command = { ...this.command, inResources };
     return this;
@@ -89,7 +89,7 @@ export class ShellSpout extends BaseRichSpout {
     this.sendCommand("deactivate", "");
   }
 
-  /** Storm waits for the answer to each command. Here only `next` waits, for the answers to all commands before it. */
+  /** Sends the command `next`, and waits for the responses to all commands so far. Storm waits after each command. */
   override nextTuple(): Promise<void> {
     this.pendingNext = Promise.withResolvers();
     this.sendCommand("next", "");
@@ -107,7 +107,7 @@ export class ShellSpout extends BaseRichSpout {
     this.sendCommand("fail", messageId);
   }
 
-  /** Ends the process. */
+  /** Stops the process. */
   override async close(): Promise<void> {
     await this.process?.close();
   }
@@ -119,16 +119,16 @@ export class ShellSpout extends BaseRichSpout {
     }
     this.process?.send({ command, id } satisfies SpoutCommand);
     if (this.repliesTo.get(command) === false) return;
-    // The process's silence counts from the first open command.
+    // The inactivity timeout starts with the first outstanding command.
     if (this.unanswered++ === 0) this.process?.restartClock();
     if (this.isToBeTried(command)) this.probe = command;
     this.isProbeOld = false;
   }
 
   /**
-   * Storm's JavaScript adapter never answers `activate`, `ack` or `fail` unless its user has written them,
-   * and Apache Storm then waits until the worker is killed. So the first `activate` is sent alone.
-   * If it gets no answer within a second, each other command is also sent alone once.
+   * Storm's JavaScript adapter does not respond to `activate`, `ack` or `fail` unless the user implements them, which
+   * hangs Apache Storm's worker. The first `activate` is therefore sent alone as a probe. If it gets no response within
+   * a second, each other command is also probed once.
    */
   private isToBeTried(command: Command): boolean {
     if (command === "next" || this.repliesTo.has(command)) return false;

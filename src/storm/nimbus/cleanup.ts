@@ -1,7 +1,7 @@
 /**
- * Removes what topologies leave behind: heartbeats, errors and back-pressure in ZooKeeper, and blobs. It removes only
- * what has belonged to no topology for a while, since a submission stores its blobs before its topology is known.
- * Source: Nimbus.doCleanup of Storm 2.8.
+ * Removes what topologies leave behind: heartbeats, errors and back-pressure in ZooKeeper, and blobs. Data must have
+ * been orphaned for a while, because a submission stores its blobs before it registers its topology. Source:
+ * Nimbus.doCleanup of Storm 2.8.
  */
 
 import { getErrorMessage } from "../../platform/base/index.ts";

@@ -64,7 +64,7 @@ export function createNimbusContext({
   const actions = new TopologyActions(runtime, state, {
     messageTimeoutSecs: async (id) => {
       const own = (await store.read(id))?.conf ?? {};
-      // A kill must not wait as long as a breakpoint may hold.
+      // Ignore the debugger's very long message timeout, which would delay a kill.
       return getConfNumber(hasDebugger(own) ? {} : own, "topology.message.timeout.secs", settings.messageTimeoutSecs);
     },
     updateBlobs: (id, rebalance, term) => updateTopology(store, id, rebalance, term),

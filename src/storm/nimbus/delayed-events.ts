@@ -1,6 +1,6 @@
 /**
- * Runs events of topologies after their delays. Only the newest delay of an event and a topology counts.
- * All delays end with the nimbus's term.
+ * Schedules delayed topology events. A new delay replaces an earlier one for the same event and topology. All are
+ * cancelled when this nimbus loses leadership.
  */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { TopologyEvent } from "./topology-states.ts";

@@ -9,19 +9,19 @@ import type { Clock } from "../../runtime/index.ts";
 import type { Executor } from "./system-topology.ts";
 
 export interface LivenessRules {
-  /** An executor that is silent this long is dead. */
+  /** An executor without a heartbeat for this long is considered dead. */
   readonly timeoutSecs: number;
-  /** An executor that was assigned to a running supervisor less than this ago is alive even without a heartbeat. */
+  /** The grace period in which an executor newly assigned to a running supervisor needs no heartbeat. */
   readonly launchSecs: number;
 }
 
 interface LastHeartbeat {
-  /** On the monotonic clock. */
+  /** The arrival time on the monotonic clock. */
   readonly atMs: number;
   readonly node: string | null;
 }
 
-/** Heartbeats come from outside, so heartbeats for unknown topologies must not fill the memory. */
+/** Limits memory use, because any client can send heartbeats for unknown topologies. */
 const topologiesMax = 10_000;
 const executorsMax = 100_000;
 
@@ -29,10 +29,10 @@ export class HeartbeatCache {
   readonly #clock: Clock;
   /** The last heartbeat of each executor, by topology. */
   readonly #lastBeats = new Map<string, Map<string, LastHeartbeat>>();
-  /** A new leader has no heartbeats yet. Every executor counts as heard at this moment. */
+  /** When this nimbus became the leader. Every executor is treated as having sent a heartbeat at that time. */
   #sinceMs = Number.NEGATIVE_INFINITY;
 
-  /** When this nimbus has joined the cluster, on both clocks. */
+  /** When this nimbus joined the cluster, on the monotonic clock and the wall clock. */
   #start = { monotonicMs: Number.NEGATIVE_INFINITY, secs: Number.NEGATIVE_INFINITY };
 
   constructor(clock: Clock) {
@@ -40,9 +40,8 @@ export class HeartbeatCache {
   }
 
   /**
-   * Call it when nimbus has started and reached ZooKeeper. The whole cluster may be starting, one host after the other.
-   * So executors that were assigned earlier get the time of a launch for their first heartbeat,
-   * and stay where they were.
+   * Call once nimbus has connected to ZooKeeper. The whole cluster may be starting host by host, so previously assigned
+   * executors get the launch timeout for their first heartbeat instead of being reassigned.
    */
   recordStart(): void {
     this.#start = { monotonicMs: this.#clock.monotonicMs(), secs: Math.floor(this.#clock.nowMs() / 1000) };
@@ -53,7 +52,7 @@ export class HeartbeatCache {
     this.#sinceMs = this.#clock.monotonicMs();
   }
 
-  /** `node`: the supervisor that sent it; null when the worker itself did. */
+  /** `node` is the supervisor that forwarded the heartbeat, or null if the worker sent it directly. */
   record({ storm_id, executors }: SupervisorWorkerHeartbeat, node: string | null): void {
     const known = this.#lastBeats.get(storm_id);
     if (known === undefined && this.#lastBeats.size >= topologiesMax) return;
@@ -67,8 +66,8 @@ export class HeartbeatCache {
   }
 
   /**
-   * Returns the executors that are alive. An executor without a start time in the assignment is not placed, and so
-   * not alive. `present`: the supervisors that can launch workers. Nobody waits for another one to launch a worker.
+   * Returns the live executors. An executor without a start time is unassigned, and therefore not alive. The launch
+   * grace period applies only to the supervisors in `present`, which can launch workers.
    */
   findAlive(
     id: string,
@@ -97,7 +96,7 @@ export class HeartbeatCache {
     });
   }
 
-  /** A worker that still runs at the executor's old place does not count. */
+  /** Ignores heartbeats from a worker that still runs on the executor's previous node. */
   #getLastMs(beat: LastHeartbeat | undefined, node: string | undefined): number {
     const counts = beat !== undefined && (beat.node === null || beat.node === node);
     return counts ? Math.max(beat.atMs, this.#sinceMs) : this.#sinceMs;

@@ -1,14 +1,11 @@
-/**
- * Remembers which topologies ran here, for users who still want to read their logs.
- * It is kept in LocalState, as in Storm.
- */
+/** Records past topologies in LocalState, as Storm does, so that users can still find their logs. */
 
 import { type LSTopoHistory, LSTopoHistoryList } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { LocalState } from "../cluster-state/index.ts";
 
 const key = "topo-hist";
-/** When there are more entries, the oldest are removed. */
+/** The maximum number of entries. The oldest are removed first. */
 const entriesMax = 1000;
 
 export class TopologyHistory {

@@ -1,7 +1,7 @@
 /**
- * Clients upload their archives before they submit.
- * The archives are files in `nimbus/inbox` of the local directory, and a location is the file's path, as in Storm.
- * Only paths inside the inbox are accepted back: a client could name any file of this machine.
+ * Clients upload their archives before they submit. The archives are files in `nimbus/inbox` of the local directory,
+ * and a location is the file's path, as in Storm. Only paths inside the inbox are accepted, because a client could
+ * otherwise name any file on this machine.
  */
 
 import { applicationError } from "../../platform/wire/thrift/index.ts";
@@ -15,7 +15,7 @@ interface Upload {
   bytes: number;
 }
 
-/** This is larger than any bundle of a classroom, and smaller than a disk. */
+/** Large enough for any classroom topology, but small enough not to fill the disk. */
 const uploadBytesMax = 512 * 1024 * 1024;
 const uploadsMax = 100;
 const archiveName = /^stormjar-[0-9a-f-]{36}\.jar$/;
@@ -40,7 +40,7 @@ export class Inbox {
     });
   }
 
-  /** Returns the location. */
+  /** Starts an upload and returns its location. */
   async begin(): Promise<string> {
     await makeDurableDirectory(this.#runtime.fs, this.#directory);
     const path = `${this.#directory}/stormjar-${createUuid(this.#runtime.random)}.jar`;
@@ -80,7 +80,7 @@ export class Inbox {
     this.#runtime.log.info(`Finished uploading file from client: ${location}`);
   }
 
-  /** Returns null when the location is no file of the inbox. */
+  /** Reads an uploaded file in chunks. Throws if the location is not in the inbox. */
   async *read(location: string): AsyncGenerator<Uint8Array> {
     const file = await this.#runtime.fs.open(this.#requireInboxFile(location), "read");
     try {
@@ -100,14 +100,12 @@ export class Inbox {
     return this.#isOwn(location) && (await this.#runtime.fs.stat(location))?.kind === "file";
   }
 
-  /**
-   * Removes the archive of a topology that was too large to be read. Never rejects: `clean` removes later what is left.
-   */
+  /** Deletes the upload of an oversized submission. Never rejects, because `clean` removes any leftovers later. */
   async discard(location: string): Promise<void> {
     if (this.#isOwn(location)) await this.#runtime.fs.remove(location).catch(() => undefined);
   }
 
-  /** Removes files that are older than this. */
+  /** Removes files that are older than `expirationMs`. */
   async clean(expirationMs: number): Promise<void> {
     const { fs, clock, log } = this.#runtime;
     for (const name of await listFolderIfExists(this.#runtime.fs, this.#directory)) {

@@ -1,4 +1,4 @@
-/** The nimbus daemon takes topologies, places them, keeps their code and answers Storm's clients. */
+/** The nimbus daemon accepts and schedules topologies, stores their code and serves Storm's clients. */
 export { type RunningNimbus, startNimbus } from "./nimbus.ts";
 export type { SchedulerListener, SchedulerRequest, SchedulerThread } from "./scheduling/scheduler-file.ts";
 export { aggregateTopologyStats } from "./stats/topology-stats.ts";

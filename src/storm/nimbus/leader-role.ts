@@ -1,7 +1,7 @@
 /**
- * Decides whether this nimbus leads. The latch says who is first in line.
- * The first one leads only if it has the code of every topology; otherwise it steps back and lets another one try.
- * Source: LeaderListenerCallback and LeaderElectorImp of Storm 2.8.
+ * Decides whether this nimbus is the leader. The winner of the leader latch becomes the leader only if it has the code
+ * of every topology. Otherwise it withdraws so that another nimbus can try. Source: LeaderListenerCallback and
+ * LeaderElectorImp of Storm 2.8.
  */
 import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import { applicationError } from "../../platform/wire/thrift/index.ts";
@@ -16,7 +16,7 @@ import {
   parseNimbusInfo,
 } from "../cluster-state/index.ts";
 
-/** The time from the moment this nimbus leads until it no longer does. */
+/** One continuous period in which this nimbus is the leader. */
 export interface Term {
   readonly writes: LeaderWrites;
   /** Aborted when the term ends. */
@@ -27,16 +27,16 @@ export interface LeaderRoleOptions {
   readonly info: NimbusInfo;
   /** Aborted when nimbus stops. */
   readonly signal: AbortSignal;
-  /** Called before this nimbus leads. Returns a reason against it in words, or null. */
+  /** Called before this nimbus becomes the leader. Returns the reason why it cannot, or null. */
   readonly prepare: () => Promise<string | null>;
   readonly begun: (term: Term) => void;
-  /** Called when this nimbus no longer leads, or did not come to lead. */
+  /** Called when this nimbus loses leadership or fails to assume it. */
   readonly ended: () => void;
-  /** How long this nimbus steps back when it lacks code, so that another one can try. */
+  /** How long this nimbus withdraws from the election when it lacks code, so that another one can try. */
   readonly stepBackMs: number;
 }
 
-/** The next try after an error that has nothing to do with code. */
+/** The retry delay after any error other than missing code. */
 const troubleMs = 1000;
 
 export class LeaderRole {
@@ -54,23 +54,22 @@ export class LeaderRole {
     this.#options = options;
   }
 
-  /** Joins the line. This nimbus must listen on its port by then. */
+  /** Joins the election. This nimbus must already be listening on its port. */
   start(): void {
     this.#latch = this.#state.joinLeaderLatch({
       id: formatNimbusInfo(this.#options.info),
-      // The latch may be lost and gained again before the first `#onLeadershipGained` is over,
-      // so they run one after the other.
+      // Serialize the calls, because the latch can be lost and regained before `#onLeadershipGained` finishes.
       onGained: (leadership) => void this.#queue.run(() => this.#onLeadershipGained(leadership)),
     });
     this.#runtime.log.info("Queued up for leader lock.");
   }
 
-  /** Null while this nimbus does not lead. */
+  /** Null unless this nimbus is the leader. */
   get term(): Term | null {
     return this.#current?.leadership.held === true ? this.#current.term : null;
   }
 
-  /** Throws Storm's error when this nimbus does not lead. */
+  /** Returns the current term, or throws Storm's error if this nimbus is not the leader. */
   async require(): Promise<Term> {
     const { term } = this;
     if (term !== null) return term;
@@ -82,18 +81,18 @@ export class LeaderRole {
     throw applicationError("INTERNAL_ERROR", `not a leader, current leader is ${name}`);
   }
 
-  /** The nimbus that is first in line. Null means that there is none. */
+  /** Returns the nimbus that holds the leader latch, or null if none does. */
   async findLeader(): Promise<NimbusInfo | null> {
     const [first] = await this.#state.listLeaderQueue();
     return first === undefined ? null : parseNimbusInfo(first);
   }
 
-  /** True while it steps back because it lacks code. */
+  /** True while this nimbus has withdrawn from the election because it lacks code. */
   get isBack(): boolean {
     return this.#isBack;
   }
 
-  /** Call it when nothing is missing any more. */
+  /** Call once this nimbus has the code of all topologies. */
   rejoinElection(): void {
     if (!this.#isBack) return;
     this.#isBack = false;
@@ -101,7 +100,7 @@ export class LeaderRole {
     this.#latch?.requeue();
   }
 
-  /** Leaves the line. */
+  /** Leaves the election. */
   async stop(): Promise<void> {
     await this.#latch?.close();
   }

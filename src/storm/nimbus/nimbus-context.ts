@@ -1,4 +1,4 @@
-/** The parts of a nimbus that its calls use. */
+/** Defines the context that the Thrift handlers of nimbus share. */
 
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -22,11 +22,11 @@ export interface NimbusOptions {
   readonly conf: StormConf;
   /** The machine's name, by which others reach it. `storm.local.hostname` overrides it. */
   readonly hostName: string;
-  /** The owner of all topologies. Security is off, so everybody is the user that nimbus runs as. */
+  /** The owner of all topologies. There is no authentication, so this is the user that nimbus runs as. */
   readonly user: string;
-  /** Results are read from them. Default: the cluster has none. */
+  /** The cluster's services, from which stored results are read. Default: none. */
   readonly services?: ClusterServices;
-  /** Stops nimbus, also while it starts. */
+  /** Stops nimbus, even during startup. */
   readonly signal?: AbortSignal;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The life of a nimbus from its first connection to its end: it waits, follows or leads.
- * Everything in its memory can be read again after a restart.
+ * Manages the lifecycle of nimbus: waiting for ZooKeeper, standby and leader. All in-memory state can be reloaded after
+ * a restart.
  */
 
 import type { MetricFamily } from "../../network/metrics/index.ts";
@@ -31,7 +31,7 @@ import { AssignmentPush } from "./scheduling/assignment-push.ts";
 import type { NimbusSettings } from "./settings.ts";
 import { readTopologyBases } from "./topology-names.ts";
 
-/** A cleanup reads three lists from ZooKeeper, and nothing that it removes is urgent. */
+/** The minimum cleanup interval. Each cleanup reads three lists from ZooKeeper, and is never urgent. */
 const cleanupEveryMinMs = 10_000;
 const retryMs = 1000;
 
@@ -87,7 +87,7 @@ export class NimbusDaemon {
     return this.#reading.collectFamilies();
   }
 
-  /** Joins the cluster in the background. The scope fails when nimbus cannot go on. */
+  /** Joins the cluster in the background. The scope fails on a fatal error. */
   start(readiness: Readiness): void {
     const scope = this.#scope;
     scope.defer(() => this.#close());
@@ -121,7 +121,7 @@ export class NimbusDaemon {
     this.#startWatching();
   }
 
-  /** Waits for ZooKeeper, since the daemons of a cluster may start in any order. */
+  /** Waits for ZooKeeper, because the daemons of a cluster may start in any order. */
   async #waitForZooKeeper(): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
@@ -135,7 +135,7 @@ export class NimbusDaemon {
     }
   }
 
-  /** Returns a reason against leading: code that no running nimbus has. */
+  /** Returns why this nimbus cannot be the leader, if no running nimbus has some topology's code. Otherwise null. */
   async #prepare(): Promise<string | null> {
     await this.#sync.stop();
     const missing = await this.#sync.complete(await this.#listCodeKeys());
@@ -152,7 +152,9 @@ export class NimbusDaemon {
     return [...bases.keys()].flatMap((id) => Object.values(getTopologyBlobKeys(id)));
   }
 
-  /** Storm's nimbus waits `nimbus.code.sync.freq.secs`, two minutes. Nobody could take over in that time. */
+  /**
+   * Rejoins as soon as the code is complete. Storm waits `nimbus.code.sync.freq.secs` (two minutes), delaying failover.
+   */
   async #rejoinElection(): Promise<void> {
     const { leader, blobs } = this.#context;
     if (!leader.isBack) return;
@@ -168,7 +170,7 @@ export class NimbusDaemon {
     this.#armDelays(term);
   }
 
-  /** Repeated until it succeeds: a topology whose kill is not scheduled again would run for ever. */
+  /** Retries until it succeeds, because a killed topology whose removal is not rescheduled would run forever. */
   #armDelays(term: Term): void {
     this.#context.actions.begin(term).catch((error: unknown) => {
       if (term.over.aborted) return;
@@ -179,7 +181,7 @@ export class NimbusDaemon {
     });
   }
 
-  /** Copies the other nimbuses' blobs while this one does not lead. */
+  /** Copies the other nimbuses' blobs while this nimbus is a standby. */
   #startWatching(): void {
     if (!this.#scope.signal.aborted && this.#context.leader.term === null) this.#sync.start();
   }
@@ -192,7 +194,7 @@ export class NimbusDaemon {
     }
   }
 
-  /** Calls that wait for ZooKeeper end when the connection closes, so they are awaited after that. */
+  /** Closes the ZooKeeper connection before awaiting pending calls, because closing it unblocks them. */
   async #close(): Promise<void> {
     const parts = [this.#context.leader, this.#sync, this.#blobService, this.#context.inbox];
     const stopped = Promise.allSettled(parts.map((part) => part.stop()));

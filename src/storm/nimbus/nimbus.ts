@@ -1,6 +1,6 @@
 /**
- * Starts the nimbus daemon. It can be killed at any moment and started again. It opens its port first, so that two on
- * one machine notice each other. Then it connects to ZooKeeper, loads its blobs, and joins the line for leadership.
+ * Starts the nimbus daemon, which can safely be killed at any time. It opens its port first, to detect a second
+ * instance on the machine. It then connects to ZooKeeper, loads its blobs and joins the leader election.
  */
 
 import { servePages } from "../../network/http/index.ts";
@@ -16,15 +16,14 @@ import { Readiness } from "./readiness.ts";
 import { readSettings } from "./settings.ts";
 
 export interface RunningNimbus extends RunningDaemon {
-  /** The port that it listens on. */
   readonly port: number;
-  /** True while it leads, as far as ZooKeeper has confirmed. */
+  /** True while ZooKeeper confirms that this nimbus is the leader. */
   readonly leads: boolean;
 }
 
 /**
- * Resolves when it listens. It answers calls and joins the line for leadership as soon as ZooKeeper is there,
- * however long that takes. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN.
+ * Resolves once nimbus is listening. It serves calls and joins the election as soon as ZooKeeper is reachable, however
+ * long that takes. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN.
  */
 export function startNimbus(options: NimbusOptions): Promise<RunningNimbus> {
   const scope = new Scope(options.runtime, options.signal);
@@ -60,8 +59,8 @@ async function openNimbus(scope: Scope, options: NimbusOptions): Promise<Running
   daemon.start(readiness);
   scope.defer(() => {
     runtime.log.info("Shutting down master");
-    // The connections end first, so that clients try another nimbus instead of getting the error of a closed
-    // ZooKeeper client. The end is awaited last, since the next leader need not wait until the clients are gone.
+    // Start closing the connections first, so that clients fail over instead of seeing a ZooKeeper error. Await that
+    // last, so that slow clients do not delay the next leader.
     void server.close();
   });
   return {

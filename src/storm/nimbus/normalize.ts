@@ -1,6 +1,6 @@
 /**
- * Completes a submission before it is stored, so that every worker sees the same values, whatever its own defaults are.
- * Source: Nimbus.normalizeConf and normalizeTopology, ServerUtils.getComponentParallelism of Storm 2.8.
+ * Normalizes a submission before it is stored, so that every worker sees the same values, whatever its own defaults
+ * are. Source: Nimbus.normalizeConf and normalizeTopology, ServerUtils.getComponentParallelism of Storm 2.8.
  */
 import { writeJson } from "../../platform/base/index.ts";
 import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
@@ -37,14 +37,14 @@ const notTheTopologys = [
 ];
 
 /**
- * Returns the conf to store: the topology's own, with the cluster's values below it.
- * Storm's client sends all of them, and every reader of the conf expects them, even Apache's nimbus.
+ * Returns the conf to store: the cluster's values, overridden by the topology's. Storm's client sends the merged conf,
+ * and all readers expect it, including Apache's nimbus.
  */
 export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topology }: Submission): ConfObject {
   const merged: ConfObject = { ...cluster.values, ...conf };
   const workers = getConfNumber(merged, "topology.workers", 1);
   const users = Array.isArray(conf["topology.users"]) ? conf["topology.users"] : [];
-  // Storm's workers ask for some keys only whether they are there, so a key without a value is left out.
+  // Omit keys without a value, because Storm's workers test only the presence of some keys.
   const ofEveryTopology = Object.entries(omitDefaultEmitInterval(cluster.values)).filter(
     ([key, value]) => key.startsWith("topology.") && value !== null && !isLeftToNode(key, value),
   );
@@ -71,19 +71,23 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   return hasDebugger(normalized) ? { ...normalized, ...debuggerConf } : normalized;
 }
 
-/** The stored conf wins over a worker's storm.yaml, so it has only a wait strategy that the user has chosen. */
+/** The stored conf overrides a worker's storm.yaml, so a wait strategy is stored only if the user chose it. */
 function isLeftToNode(key: string, value: unknown): boolean {
   return key in blockingWaitStrategies && value === knownKeys[key]?.default;
 }
 
-/** Returns the serializers by class. Null means Kryo's own. In a list, a class stands alone or with its serializer. */
+/**
+ * Maps each class to its serializer, or to null for Kryo's default. A list entry is a class or a class-serializer pair.
+ */
 function normalizeKryoRegister(conf: ConfObject): object {
   const classes = conf["topology.kryo.register"] ?? {};
   if (!Array.isArray(classes)) return classes;
   return Object.assign({}, ...classes.map((each) => (typeof each === "string" ? { [each]: null } : each)));
 }
 
-/** Writes the number of tasks into each component's conf. `conf`: the cluster's, overridden by the topology's. */
+/**
+ * Writes the number of tasks into each component's conf. `conf` is the cluster's conf, overridden by the topology's.
+ */
 export function normalizeTopology(conf: ConfObject, topology: StormTopology, version: string): StormTopology {
   const counted = withCommon(topology, (component) => {
     const own = getComponentConf(component);

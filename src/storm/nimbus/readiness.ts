@@ -1,4 +1,4 @@
-/** Holds calls back until nimbus has started: before that, it would answer from data that it has not read yet. */
+/** Delays incoming calls until nimbus has loaded its state. */
 
 import type { Handlers } from "../../network/rpc/index.ts";
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
@@ -15,7 +15,7 @@ export class Readiness {
   readonly #ready = Promise.withResolvers<void>();
   #calls: Readonly<Record<string, AnyHandler>> | null = null;
 
-  /** `timeoutMs`: how long a call waits. */
+  /** `timeoutMs` is how long a call may wait for nimbus to become ready. */
   constructor(runtime: Runtime, timeoutMs: number) {
     this.#runtime = runtime;
     this.#timeoutMs = timeoutMs;
@@ -26,12 +26,12 @@ export class Readiness {
     this.#ready.resolve();
   }
 
-  /** Ends the calls that still wait. Their connections must be closed by now. */
+  /** Ends the waiting calls. Their connections must already be closed. */
   close(): void {
     this.#ready.resolve();
   }
 
-  /** Returns handlers for the server, before the real ones exist. */
+  /** Returns proxy handlers that the server can use before the real handlers exist. */
   handlers(): Handlers<typeof Nimbus.methods> {
     const createHandler = (name: string) => (args: never, call: never) =>
       this.#calls === null

@@ -1,6 +1,6 @@
 /**
- * The memory and cpu that topologies ask for and get: memory in MB, cpu in percent of a core.
- * Source: TopologyResources of Storm 2.8.
+ * Computes the requested and assigned resources of topologies: memory in MB, and CPU in percent of a core. Source:
+ * TopologyResources of Storm 2.8.
  */
 
 import {
@@ -15,7 +15,7 @@ import { buildSystemTopology, getAllComponents } from "./system-topology.ts";
 
 export type TopologyResources = Readonly<ReturnType<typeof computeTopologyResources>>;
 
-/** `conf`: the cluster's, overridden by the topology's. */
+/** `conf` is the cluster's conf, overridden by the topology's. */
 export function computeTopologyResources(
   conf: ConfObject,
   topology: StormTopology,
@@ -49,7 +49,7 @@ export function computeTopologyResources(
   };
 }
 
-/** Returns what one executor of each component asks for. */
+/** Returns the resources requested per executor for each component. */
 export function getComponentRequests(conf: ConfObject, topology: StormTopology): Map<string, Request> {
   const components = getAllComponents(buildSystemTopology(conf, topology));
   return new Map([...components].map(([id, each]) => [id, readRequest({ id, conf: getComponentConf(each) }, conf)]));

@@ -1,6 +1,6 @@
 /**
- * Clients upload, download and list over several calls. A session keeps their state between the calls.
- * A session that is silent too long is dropped, as in Storm's TimeCacheMap, and their number is limited.
+ * Clients upload, download and list over several calls. A session keeps their state between the calls. Idle sessions
+ * expire, as in Storm's TimeCacheMap, and the number of sessions is limited.
  */
 import { defineError, exitCodes, getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
@@ -9,10 +9,10 @@ import { createUuid } from "../cluster-state/index.ts";
 export interface SessionsOptions<T> {
   /** The name in messages, such as `upload`. */
   readonly name: string;
-  /** A session that is silent this long is dropped. */
+  /** A session expires after being idle for this long. */
   readonly expiryMs: number;
   readonly max: number;
-  /** Releases what a dropped session holds. */
+  /** Releases the resources of a dropped session. */
   readonly giveUp: (value: T) => Promise<void>;
 }
 
@@ -36,7 +36,7 @@ export class Sessions<T> {
     this.#options = options;
   }
 
-  /** Returns the session's id. Throws SL-NIMBUS-SESSIONS; the caller then releases the value. `id`: uses this id. */
+  /** Starts a session and returns its id. If it throws SL-NIMBUS-SESSIONS, the caller must release `value`. */
   begin(value: T, id = createUuid(this.#runtime.random)): string {
     const { name, max, expiryMs } = this.#options;
     if (this.#open.size >= max) throw tooManySessionsError(name, max, expiryMs);
@@ -50,7 +50,7 @@ export class Sessions<T> {
     return (await this.#open.get(id)?.queue.run(async () => this.#runSerially(id, work))) ?? null;
   }
 
-  /** Ends the session in good order. */
+  /** Ends a session that completed normally. */
   end(id: string): void {
     this.#open.delete(id);
     if (this.#open.size > 0) return;

@@ -1,4 +1,4 @@
-/** Nimbus reads these settings from storm.yaml once, when it starts. Times are in ms where a timer takes them. */
+/** Nimbus reads these settings from storm.yaml once, when it starts. Timer durations are converted to ms. */
 import { stretchTimeout, type Timers } from "../../runtime/index.ts";
 import { getMetricsAddress, type StormConf } from "../conf/index.ts";
 
@@ -8,7 +8,7 @@ export function readSettings(conf: StormConf, timers: Timers) {
   const readMs = (key: string) => conf.getNumber(key) * 1000;
   return {
     port: conf.getNumber("nimbus.thrift.port"),
-    /** Null means that metrics are not served. */
+    /** Null if metrics are not served. */
     metrics: getMetricsAddress(conf, "storm-lab.nimbus.metrics.port"),
     maxFrameBytes: conf.getNumber("nimbus.thrift.max_buffer_size"),
     localDirectory: conf.getString("storm.local.dir").replace(/\/+$/, ""),

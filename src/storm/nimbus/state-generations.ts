@@ -1,6 +1,6 @@
 /**
- * Remembers which components have kept a state under a topology's name, and begins that state anew
- * on request (docs/design/state.md).
+ * Records which components have stored state under a topology's name, and resets that state on request
+ * (docs/design/state.md).
  */
 import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import { TransactionalZnodes } from "../cluster-state/index.ts";
@@ -21,9 +21,9 @@ import type { NimbusContext } from "./nimbus-context.ts";
 import { getAllComponents } from "./system-topology.ts";
 
 /**
- * Records the submit, and returns `conf` with the generation of the topology's state.
- * A fresh submit removes the older generations from ZooKeeper.
- * What an old worker writes there afterwards goes with the next fresh submit. `topology` must be normalized.
+ * Records the submit, and returns `conf` with the generation of the topology's state. A fresh submit removes the older
+ * generations from ZooKeeper. Late writes by old workers are removed by the next fresh submit. `topology` must be
+ * normalized.
  */
 export async function assignStateGeneration(
   { runtime, conf: cluster }: Pick<NimbusContext, "runtime" | "conf">,
@@ -38,7 +38,7 @@ export async function assignStateGeneration(
   try {
     const path = getGenerationsPath(name);
     const recorded = parseGenerationRecord(await state.get(path));
-    // Another nimbus may have had a clock that is ahead.
+    // Keep generations increasing even if the previous leader's clock was ahead.
     const newGeneration = Math.max(Math.floor(runtime.clock.nowMs()), (recorded?.generation ?? 0) + 1);
     const generation = fresh === true ? newGeneration : (recorded?.generation ?? getStateGeneration(conf));
     const earlier = fresh === true ? [] : (recorded?.components ?? []);
@@ -58,7 +58,9 @@ export async function assignStateGeneration(
   }
 }
 
-/** Such a topology stays in generation 0. Its spouts' positions begin anew only with its states, by a restore. */
+/**
+ * A topology with a database stream stays in generation 0. Only a restore resets its offsets, along with its states.
+ */
 function hasDatabaseStream(conf: ConfObject, topology: StormTopology): boolean {
   return [...getAllComponents(topology)].some(
     ([, each]) => getStateKind({ ...conf, ...getComponentConf(each) }) === "database",

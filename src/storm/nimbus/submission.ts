@@ -1,7 +1,7 @@
 /**
- * Turns a client's submission into a running topology. It is checked and completed, and its blobs are stored
- * and copied to as many nimbuses as it asks for. Only then the topology becomes known.
- * If something fails, the stored blobs belong to no topology, and a cleanup removes them.
+ * Turns a client's submission into a running topology. The submission is validated and normalized, and its blobs are
+ * stored and replicated. Only then is the topology registered. After a failure, the periodic cleanup removes the
+ * orphaned blobs.
  */
 import { getErrorMessage, isStormLabError, settleAll, writeJson } from "../../platform/base/index.ts";
 import {
@@ -37,7 +37,7 @@ type SharedContext = Pick<
 >;
 
 export interface SubmissionContext extends SharedContext {
-  /** The version of Storm for topologies that name none. */
+  /** The Storm version for topologies that do not specify one. */
   readonly stormVersion: string;
   /** The owner of all topologies. Security is off, so it is the user that nimbus runs as. */
   readonly user: string;
@@ -52,13 +52,13 @@ export interface SubmitRequest {
   readonly options: SubmitOptions;
 }
 
-/** How often nimbus checks who has copied the code. */
+/** The poll interval while waiting for the code to be replicated. */
 const replicationPollMs = 250;
-/** A nimbus whose session has expired needs a new session to lead again. A submit waits this long for that. */
+/** How long a submission waits for this nimbus to regain leadership after its ZooKeeper session has expired. */
 const newTermTimeoutMs = 10_000;
 const newTermPollMs = 250;
 
-/** The term has ended before the topology was created, so the submit may be repeated. */
+/** Leadership was lost before the topology was created, so the submission can be retried. */
 class LeadLostError extends Error {}
 
 export class Submissions {
@@ -78,11 +78,11 @@ export class Submissions {
   }
 
   /**
-   * Throws AlreadyAliveException and InvalidTopologyException. The uploaded archive stays until the inbox expires,
-   * as in Storm 2.8.3. So a corrected submit, or another topology, can name it again.
+   * Throws AlreadyAliveException and InvalidTopologyException. As in Storm 2.8.3, the upload is kept until it expires,
+   * so another submission can reuse it.
    *
-   * If this nimbus loses the lead before the topology exists, it tries once more when it leads again.
-   * If it does not lead again, it throws Storm's "not a leader".
+   * If this nimbus loses leadership before the topology exists, it retries once after regaining it, and otherwise
+   * throws Storm's "not a leader".
    */
   async submit(request: SubmitRequest): Promise<void> {
     const { runtime, leader } = this.#context;
@@ -152,7 +152,7 @@ export class Submissions {
       ]);
       await this.#awaitReplication(id, merged, term);
       await term.writes.setupTopology(id);
-      // A supervisor opens this node to the login of Java workers when it starts them, so it must exist by then.
+      // Java topologies always get a credentials znode, because the supervisor grants their workers access to it.
       const { creds = isJavaTopology(topology) ? { creds: new Map() } : undefined } = request.options;
       if (creds !== undefined) await term.writes.setCredentials(id, creds);
       const base = this.#buildStormBase(request, merged, topology, second);
@@ -160,7 +160,7 @@ export class Submissions {
       const created = await actions.runSerially(() => term.writes.createStorm(id, base));
       if (!created) throw applicationError("INTERNAL_ERROR", `${id} exists already; submit again`);
     } catch (error) {
-      // A topology that may have been created keeps its code.
+      // Do not delete the code if the topology may have been created.
       if (known) throw error;
       await this.#discard(id, term);
       const isLeadLost =
@@ -172,14 +172,14 @@ export class Submissions {
     runtime.log.info(`Activating ${name}: ${id}`);
   }
 
-  /** A cleanup removes later what cannot be removed now. */
+  /** Best effort: the periodic cleanup removes any leftovers. */
   async #discard(id: string, term: Term): Promise<void> {
     for (const key of Object.values(getTopologyBlobKeys(id))) {
       await this.#context.blobs.delete(key, term.writes).catch(() => undefined);
     }
   }
 
-  /** The counter in ids starts again with each leader, so the id may be taken already. */
+  /** The counter in topology ids restarts with each leader, so an id may already be in use. */
   async #findFreeId(name: string, second: number): Promise<string> {
     const { blobs, state } = this.#context;
     const known = new Set([...blobs.topologyIds, ...(await state.listIdsWithData())]);

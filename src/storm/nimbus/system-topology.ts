@@ -1,7 +1,6 @@
 /**
- * Adds the system's components and streams to the user's topology.
- * The numbers of tasks and the ranges of executors follow from the result.
- * They are the same in nimbus, in workers and in Storm's own tools. Source: StormCommon of Storm 2.8.
+ * Adds the system's components and streams to the user's topology. The result determines the task ids and executor
+ * ranges, which are the same in nimbus, in workers and in Storm's own tools. Source: StormCommon of Storm 2.8.
  */
 import { writeJson } from "../../platform/base/index.ts";
 import {
@@ -39,7 +38,7 @@ export function getParallelismHint({ common }: WithCommon): number {
   return common.parallelism_hint ?? 1;
 }
 
-/** `topologyConf`: the cluster's conf, overridden by the topology's. */
+/** `topologyConf` is the cluster's conf, overridden by the topology's. */
 export function buildSystemTopology(topologyConf: ConfObject, topology: StormTopology): StormTopology {
   const timeoutSecs = getConfNumber(topologyConf, "topology.message.timeout.secs", 30);
   const eventLoggers = getConfNumber(topologyConf, "topology.eventlogger.executors", 0);
@@ -78,7 +77,7 @@ export function mapTasksToComponents(topologyConf: ConfObject, topology: StormTo
   return tasks;
 }
 
-/** Sorted by tasks. `counts`: the number of executors of each component. */
+/** Returns the executors, sorted by task id. `counts` is the number of executors of each component. */
 export function computeExecutors(
   counts: ReadonlyMap<string, number>,
   components: ReadonlyMap<number, string>,
@@ -94,7 +93,7 @@ export function computeExecutors(
   );
 }
 
-/** Returns how many executors each component starts with, with the system's components. */
+/** Returns how many executors each component starts with, including system components. */
 export function startExecutors(topologyConf: ConfObject, topology: StormTopology): Map<string, number> {
   const components = getAllComponents(buildSystemTopology(topologyConf, topology));
   return new Map([...components].map(([id, component]) => [id, getParallelismHint(component)]));
@@ -160,7 +159,7 @@ function createEventLogger(count: number, topology: StormTopology): Bolt {
   });
 }
 
-/** Returns a bolt for each metrics consumer, by id. The second bolt of one class has `#2` behind its id. */
+/** Returns a bolt for each metrics consumer, by id. The second bolt of one class gets the suffix `#2`. */
 export function createMetricsConsumers(topologyConf: ConfObject, sources: readonly string[]): [string, Bolt][] {
   const consumers = (topologyConf["topology.metrics.consumer.register"] ?? []) as readonly ConfObject[];
   const inputs = sources.map((componentId) => [{ componentId, streamId: "__metrics" }, { shuffle: {} }] as const);
@@ -204,7 +203,7 @@ function withSystemStreams<C extends Component>(components: ReadonlyMap<string, 
   return new Map([...components].map(([id, component]) => [id, withStreams(component, streams)]));
 }
 
-/** Returns the topology with another `common` for each component. */
+/** Returns a copy of the topology with each component's `common` replaced. */
 export function withCommon(
   topology: StormTopology,
   common: (component: Component, id: string) => ComponentCommon,

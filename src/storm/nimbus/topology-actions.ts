@@ -1,7 +1,6 @@
 /**
- * Carries out the transitions of `topology-states.ts`. Changes happen one at a time:
- * each reads the topology, decides, and writes over exactly the version that it has read, while this nimbus leads.
- * An event with a delay is repeated until it succeeds or the term is over.
+ * Applies the transitions in `topology-states.ts` one at a time. Each reads the topology and writes it back,
+ * conditional on its version and on leadership. A delayed event is retried until it succeeds or leadership is lost.
  */
 import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import {
@@ -18,20 +17,20 @@ import type { Term } from "./leader-role.ts";
 import { type TopologyEvent, type Transition, transitions } from "./topology-states.ts";
 
 export interface TopologyActionsOptions {
-  /** `topology.message.timeout.secs`, the delay when a kill or rebalance names none. */
+  /** Returns `topology.message.timeout.secs`, the default delay of a kill or rebalance. */
   readonly messageTimeoutSecs: (id: string) => Promise<number>;
   /** Writes the new conf and resources of a rebalance into the blobs. */
   readonly updateBlobs: (id: string, options: RebalanceOptions, term: Term) => Promise<void>;
-  /** Places this topology anew. When it resolves, the assignment is written. */
+  /** Reschedules the topology, and resolves once the assignment is written. */
   readonly rescheduleFromScratch: (id: string) => Promise<void>;
-  /** `before`: the last assignment. */
+  /** Called after a topology is removed. `before` is its last assignment. */
   readonly removed: (id: string, before: Assignment | null) => void;
 }
 
 /** The options that a user gives with KILL and REBALANCE. */
 export type EventOptions = { readonly kill: KillOptions } | { readonly rebalance: RebalanceOptions } | null;
 
-/** A delayed event that failed is repeated after this time: ZooKeeper may be away for a moment. */
+/** The retry delay for a delayed event that failed, for example because ZooKeeper was briefly unavailable. */
 const retryMs = 1000;
 
 export class TopologyActions {
@@ -49,20 +48,19 @@ export class TopologyActions {
     this.#options = options;
   }
 
-  /** Starts the delays that an earlier leader had started, each in full. */
+  /** Restarts the previous leader's pending delays from the beginning. */
   async begin(term: Term): Promise<void> {
     this.#delayed = { term, delay: createEventDelay(this.#runtime, term.over) };
     for (const id of await this.#state.listTopologyIds()) await this.#apply(term, id, "GAIN_LEADERSHIP", null, false);
   }
 
-  /** Handles a user's event. Refuses what the table does not allow, in Storm's words, with the reason. */
+  /** Handles a user's event. Rejects an invalid transition with Storm's message and the reason. */
   async request(term: Term, id: string, event: TopologyEvent, options: EventOptions = null): Promise<void> {
     await this.#apply(term, id, event, options, true);
   }
 
   /**
-   * Changes the topology's base apart from its status, for instance debug options.
-   * Returns false when there is no such topology.
+   * Updates StormBase fields other than the status, such as debug options. Returns false if the topology is missing.
    */
   async change(term: Term, id: string, changed: (base: StormBase) => StormBase): Promise<boolean> {
     return this.#queue.run(async () => {
@@ -74,7 +72,7 @@ export class TopologyActions {
   }
 
   /**
-   * Runs in the same order as all changes, so that nothing can happen to the topology between its check and its start.
+   * Runs `work` in the queue of all changes, so that nothing can intervene between checking and starting a topology.
    */
   runSerially<T>(work: () => Promise<T>): Promise<T> {
     return this.#queue.run(work);
@@ -104,7 +102,7 @@ export class TopologyActions {
       try {
         await this.#execute(term, id, transition, read, options);
       } catch (error) {
-        // The change may have been written although the answer was lost. No other call would then start the delay.
+        // The write may have succeeded although its response was lost, and no other call would then start the delay.
         if (byUser) this.#arm(term, id, "GAIN_LEADERSHIP", retryMs / 1000);
         throw error;
       }
@@ -168,7 +166,7 @@ export class TopologyActions {
     this.#options.removed(id, before);
   }
 
-  /** If the leader dies on the way, the topology stays REBALANCING, and the next leader repeats all of it. */
+  /** If the leader dies midway, the topology stays REBALANCING, and the next leader repeats all of it. */
   async #rebalance(term: Term, id: string, { value: base, version }: Versioned<StormBase>): Promise<void> {
     const options = base.topology_action_options?.rebalance_options ?? {};
     await this.#options.updateBlobs(id, options, term);

@@ -3,7 +3,7 @@
 import { NotAliveException, type StormBase } from "../../platform/wire/thrift/index.ts";
 import type { ClusterState } from "../cluster-state/index.ts";
 
-/** Returns topologies of every status: one that is being killed still has its name. */
+/** Returns topologies of every status, because a topology that is being killed still holds its name. */
 export async function readTopologyBases(state: ClusterState): Promise<Map<string, StormBase>> {
   return new Map(
     [...(await state.getStormBases())].flatMap(([id, base]) => (base === null ? [] : [[id, base] as const])),

@@ -4,7 +4,7 @@
  */
 import type { TopologyStatus } from "../../platform/wire/thrift/index.ts";
 
-/** Users send the first four events. Nimbus sends the others after a delay, or when it begins to lead. */
+/** Users send the first four events. Nimbus sends the others after a delay, or when it becomes the leader. */
 export type TopologyEvent =
   | "ACTIVATE"
   | "INACTIVATE"
@@ -23,10 +23,10 @@ export type Transition =
   | "kill"
   /** Sets the status REBALANCING, and sends DO_REBALANCE after the delay. */
   | "rebalance"
-  /** Applies the new numbers, places the topology anew, and restores its status. */
+  /** Applies the new parallelism, reschedules the topology and restores its status. */
   | "do-rebalance"
   | "remove"
-  /** A new leader waits the whole delay again, since it does not know how long the old one has waited. */
+  /** A new leader waits the whole delay again, because it does not know how long the old one has waited. */
   | "delay-remove"
   | "delay-do-rebalance";
 

@@ -1,6 +1,6 @@
 /**
  * Reads each topology's normalised structure and conf from their blobs. They stay in memory as long as the blob's
- * version stays the same, since every page and every round of scheduling needs them.
+ * version stays the same, because every page and every round of scheduling needs them.
  */
 
 import { gunzipSync, gzipSync } from "node:zlib";
@@ -15,11 +15,10 @@ export interface StoredTopology {
   readonly topology: StormTopology;
 }
 
-/** The largest size of an unpacked conf. */
+/** The maximum size of a decompressed conf. */
 const confBytesMax = 16 * 1024 * 1024;
 /**
- * How many topologies stay in memory. A round of scheduling reads all of them, so with one more than this it would read
- * every one from disk.
+ * The cache must hold all topologies: each scheduling round reads them all, so one too many makes every read a miss.
  */
 const cachedMax = 10_000;
 
@@ -31,7 +30,7 @@ export class TopologyStore {
     this.#blobs = blobs;
   }
 
-  /** Returns null when there is no such topology here. */
+  /** Returns null if this nimbus does not have the topology's blobs. */
   async read(id: string): Promise<StoredTopology | null> {
     const { code, conf } = getTopologyBlobKeys(id);
     if (!this.#blobs.has(code) || !this.#blobs.has(conf)) return null;

@@ -1,6 +1,5 @@
 /**
- * Checks a topology before nimbus takes it.
- * The texts of the InvalidTopologyException reach the student unchanged, so they say what to change.
+ * Validates a submitted topology. Users see the InvalidTopologyException messages unchanged, so each explains the fix.
  * Source: StormCommon.validateBasic and validateStructure, Utils.validateTopologyName of Storm 2.8.
  */
 import { getErrorMessage, isStormLabError, parseJsonObject, truncateText } from "../../platform/base/index.ts";
@@ -24,9 +23,9 @@ import {
   systemId,
 } from "./system-topology.ts";
 
-/** The most tasks of a topology. A classroom needs far fewer, and nimbus can handle far more. */
+/** The maximum number of tasks per topology. A classroom needs far fewer, and nimbus can handle far more. */
 const tasksMax = 100_000;
-/** A supervisor uses these names in the folders of a topology's code and of its workers. */
+/** These names are reserved, because the supervisor uses them in the code and worker folders. */
 const namesOfNodes = [
   ...["stormjar.jar", "stormcode.ser", "stormconf.ser", "resources", "dependencies"],
   ...["pids", "heartbeats", "tmp", "port", "topology", "storm.yaml", "artifacts"],
@@ -61,7 +60,7 @@ export function validateConfText(jsonConf: string, isJava = false): ConfObject {
   return conf;
 }
 
-/** Throws InvalidTopologyException. `conf`: the cluster's, overridden by the topology's. */
+/** Throws InvalidTopologyException. `conf` is the cluster's conf, overridden by the topology's. */
 export function validateTopology(topology: StormTopology, conf: ConfObject, cluster: StormConf): void {
   validateIds(topology);
   if (topology.spouts.size === 0) {
@@ -114,7 +113,7 @@ function validateIds(topology: StormTopology): void {
     throw invalidTopologyError("State spouts are not supported, in no version of Storm");
 }
 
-/** Refuses groupings in Java, which only Apache Storm's worker has. */
+/** Rejects custom groupings written in Java, which only Apache Storm's worker can run. */
 function refuseForeign(topology: StormTopology): void {
   try {
     topologyFromThrift(topology);
@@ -192,9 +191,9 @@ function formatName(name: string): string {
 }
 
 /**
- * Throws InvalidTopologyException if a client of another major version has serialized the Java topology,
- * since the workers could not read it. A topology that names no version is accepted.
- * Source: Nimbus.submitTopologyWithOpts of Storm 2.8.
+ * Throws InvalidTopologyException if a client of another major version has serialized the Java topology, because the
+ * workers could not read it. A topology without a version is accepted. Source: Nimbus.submitTopologyWithOpts of Storm
+ * 2.8.
  */
 export function validateStormVersion({ storm_version: submitted }: StormTopology, ofWorkers: string): void {
   const [major, workersMajor] = [submitted ?? ofWorkers, ofWorkers].map((version) => Number.parseInt(version, 10));

@@ -1,23 +1,17 @@
-/**
- * Replaces the cut values of workers by whole ones. It fetches the listings of all workers side by side,
- * one part after the other.
- */
+/** Replaces truncated results with complete ones, by fetching the listings of all workers in parallel, in chunks. */
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { ListingRequest, NodeResults, WorkerResults } from "./types.ts";
 import { mergeSaved, type SavedReport } from "./values.ts";
 
-/**
- * The characters of one answer of nimbus, over all workers.
- * Each may take several bytes, and a frame of Thrift has 16 MB.
- */
+/** The character limit per response, over all workers. A character may take several bytes of a 16 MB Thrift frame. */
 const charactersMax = 2_000_000;
-/** A worker answers nothing while it makes a large listing. It has this long for a part. */
+/** The timeout per chunk. It is long because a worker does not respond while it builds a large listing. */
 const partMsMax = 30_000;
 const retryMs = 200;
 
 type Ask = (listing: ListingRequest) => Promise<readonly NodeResults[]>;
 
-/** A worker that does not hand over all parts keeps its cut values, and their note. */
+/** If a worker does not return all chunks, its values stay truncated and are marked as such. */
 export async function completeValues(
   runtime: Runtime,
   nodes: readonly NodeResults[],
@@ -37,7 +31,7 @@ export async function completeValues(
   }));
 }
 
-/** Returns the listings that have come whole, by slot. */
+/** Returns the listings that were received completely, by slot. */
 async function fetchListings(
   runtime: Runtime,
   slots: ReadonlySet<string>,

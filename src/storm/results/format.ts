@@ -14,15 +14,15 @@ export { tabulate };
 
 export interface FormatResultsOptions {
   readonly language: Language;
-  /** The terminal's width. Bars fill a part of it, and long cells are cut. Default: no bars, and nothing is cut. */
+  /** The terminal's width, used to scale bars and truncate cells. By default there are no bars and no truncation. */
   readonly columns?: number;
-  /** True means that bars consist of `#`. Default: false. */
+  /** True if bars consist of `#`. Default: false. */
   readonly ascii?: boolean;
-  /** The most rows of each table. Default: 8. */
+  /** The maximum number of rows per table. Default: 8. */
   readonly rowsMax?: number | undefined;
-  /** The most lines of each task. Default: all that are kept, which is 10. */
+  /** The maximum number of printed lines per task. Default: all 10 that are retained. */
   readonly linesMax?: number;
-  /** Rewrites a command line in a note, so that it works as it is printed. Default: it stays. */
+  /** Rewrites a command in a note so that the user can run it as printed. By default it is unchanged. */
   readonly formatCommand?: (commandLine: string) => string;
 }
 
@@ -32,15 +32,12 @@ const cellColumnsMin = 16;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: programs print colours
 const colours = /\u001b\[[0-9:;]*m/g;
 
-/**
- * Returns the notes, the published values and the printed lines. It never returns nothing:
- * without results, a note says why.
- */
+/** Returns the notes, the published values and the printed lines. If there are no results, a note explains why. */
 export function formatResults(results: TopologyResults, options: FormatResultsOptions): string[] {
   return formatResultsView(buildResultsView(results, options.rowsMax ?? defaultRowsMax), options);
 }
 
-/** Like `formatResults`, for what the ui daemon answers. `rowsMax` has no effect here. */
+/** Like `formatResults`, for a response of the ui daemon. `rowsMax` has no effect here. */
 export function formatResultsView({ tables, printed, notes }: UiResults, options: FormatResultsOptions): string[] {
   const { language, linesMax, formatCommand = (command) => command } = options;
   const t = createTranslator(texts, language);
@@ -59,7 +56,7 @@ export function formatResultsView({ tables, printed, notes }: UiResults, options
   );
 }
 
-/** Formats the merged values of a local run. A note follows if some are cut. */
+/** Formats the merged values of a local run. A note follows if some are truncated. */
 export function formatValues(
   values: Readonly<Record<string, ResultValue>>,
   options: FormatResultsOptions,
@@ -96,7 +93,7 @@ function formatResultTable(table: UiResultTable, options: FormatResultsOptions):
   return [title, ...formatCurve(curve, options), size > rows.length ? `  ${t("newestRows", values)}` : "", ...lines];
 }
 
-/** Returns the span of time, and a line for each series that ends with its last value. */
+/** Returns the time range, and one sparkline per series followed by its latest value. */
 function formatCurve(curve: UiResultCurve, { language, columns = 80, ascii = false }: FormatResultsOptions): string[] {
   const { from, to, series, seriesCount: count } = curve;
   const format = (sparklines: readonly string[]) => {

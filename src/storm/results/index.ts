@@ -1,4 +1,6 @@
-/** The results of a running topology: what its tasks publish and print, from its workers to a screen. */
+/**
+ * Collects and displays the results of a running topology: the values that its tasks publish and the lines they print.
+ */
 export { formatResults } from "./format.ts";
 export { ResultsClient, type ResultsClientOptions } from "./results-client.ts";
 export { throttle } from "./throttle.ts";

@@ -1,13 +1,12 @@
 /**
- * A listing is the JSON of all that a worker has published at one moment.
- * It may be larger than a message, so it is fetched in parts.
+ * A listing is a JSON snapshot of all of a worker's published values. It can exceed a message, so it is read in chunks.
  */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { ListingPart, ListingRequest } from "./types.ts";
 
-/** A listing that nobody has asked for during this time is dropped. */
+/** A listing expires if it is not read for this long. */
 const keptMs = 30_000;
-/** Each one is a copy of the worker's values. The oldest one gives way. */
+/** The limit is low because each listing is a full copy of the worker's values. The oldest is evicted. */
 const listingsMax = 2;
 
 export class Listings {
@@ -15,15 +14,15 @@ export class Listings {
   readonly #read: () => Promise<string | null>;
   readonly #kept = new Map<string, { readonly text: Promise<string | null>; readonly timer: Timer }>();
 
-  /** `read` makes a new listing, or returns null if it cannot. */
+  /** `read` creates a new listing, or returns null if it cannot. */
   constructor(runtime: Pick<Runtime, "timers">, read: () => Promise<string | null>) {
     this.#runtime = runtime;
     this.#read = read;
   }
 
   /**
-   * A request for the start of an unknown listing makes it. Returns null if there is no such listing.
-   * Rejects with the errors of `read`.
+   * Requesting offset 0 of an unknown listing creates it. Returns null if the listing is missing. Rejects if `read`
+   * does.
    */
   async readPart({ id, offset, length }: ListingRequest): Promise<ListingPart | null> {
     const text = this.#kept.get(id)?.text ?? (offset === 0 ? this.#read() : null);

@@ -11,17 +11,17 @@ const outputsMax = 64;
 
 const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}) (\S+) (.{1,300}?) \[(TRACE|DEBUG|INFO|WARN|ERROR)\] ?/;
 const executor = /-executor\[(\d+), (\d+)\]$/;
-/** Both kinds of workers write this before a line that a component in another language logs. */
+/** The prefix that both kinds of worker add to the log lines of a multilang component. */
 const shellLog = /^ShellLog pid:\d+, name:(\S+)(?: exitCode:-?\d+, errorString:\S*)? ?/;
 /**
- * The loggers of Storm and of the libraries in it, as Log4j shortens them (`%c{1.}`). The examples of storm-starter and
- * the classes for tests and for Trident's debugging are the exceptions: they are there to print.
+ * Matches the loggers of Storm and its libraries, as Log4j abbreviates them (`%c{1.}`). Excludes storm-starter, the
+ * testing classes and Trident's debug classes, whose purpose is to print.
  */
 const stormLogger =
   /^o\.a\.s\.(?!(?:s\.(?:[bst]\.)?(?!Shell|Checkpoint|Serialization|State)[A-Z]|t\.Test|t\.o\.b\.Debug|f\.w\.b\.LogInfoBolt))/;
 /**
- * Kafka's client logs all its settings, and each seek, at the level INFO. Its warnings may explain why no record comes.
- * The same holds for the connections that storm-lab's agent reports.
+ * Loggers whose warnings are useful but whose INFO lines are noise: Kafka's client, which logs every setting and seek,
+ * and storm-lab's connection agent.
  */
 const chattyLogger = /^(o\.a\.k\.|s\.s\.ConnectionHooks$)/;
 
@@ -29,10 +29,10 @@ type Output = TaskOutput & { readonly lines: TaskOutput["lines"][number][] };
 
 export class PrintedLines {
   readonly #outputs = new Map<string, Output>();
-  /** A line without a time belongs to the entry before it. */
+  /** The current log entry, to which lines without a timestamp belong. */
   #open: { readonly output: Output; readonly time: string } | null = null;
 
-  /** Takes the next line of the log. */
+  /** Parses the next line of the log. */
   add(line: string): void {
     const [prefix, time = "", logger = "", thread = "", level = ""] = head.exec(line) ?? [];
     let text = line;
@@ -56,7 +56,7 @@ export class PrintedLines {
     this.#open = null;
   }
 
-  /** The log does not tell the component of most tasks, so it is null here. */
+  /** `component` is null for most tasks, because the log does not contain it. */
   list(): TaskOutput[] {
     const outputs = [...this.#outputs.values()].filter(({ lines }) => lines.length > 0);
     return outputs.map((output) => ({ ...output, lines: [...output.lines] }));
@@ -71,8 +71,8 @@ export class PrintedLines {
 }
 
 /**
- * Sorts the outputs of all workers by task.
- * Lines without a task come from several workers, and are joined by their time.
+ * Sorts the outputs of all workers by task. Lines without a task come from several workers, and are merged by
+ * timestamp.
  */
 export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
   const unnamed = Map.groupBy(
@@ -87,7 +87,7 @@ export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
   return [...outputs.filter(({ tasks }) => tasks !== null).sort((a, b) => getOrder(a) - getOrder(b)), ...joined];
 }
 
-/** In storm-lab's workers, a component logs through the worker's own logger. Errors there are the worker's reports. */
+/** True for user output. In storm-lab's workers, components share the worker's logger, whose errors are excluded. */
 function isOfAuthor(logger: string, level: string, isInTask: boolean): boolean {
   if (level === "INFO" && chattyLogger.test(logger)) return false;
   return logger === "worker" ? isInTask && level !== "ERROR" : !stormLogger.test(logger);

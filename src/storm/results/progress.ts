@@ -1,4 +1,4 @@
-/** Adds up what the tasks of a topology tell about their progress. This code is pure. */
+/** Aggregates the progress that the tasks of a topology report. This code is pure. */
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { UiPipeline } from "../client/index.ts";
 import { attributeLateTuples, mergeWatermarks } from "../client/ui-snapshot.ts";
@@ -6,7 +6,7 @@ import type { PublishedValues } from "./values.ts";
 
 export type TopologyProgress = Partial<Pick<UiPipeline, "watermarks" | "records">>;
 
-/** Leaves out the lists that are empty. `isComplete`: all workers of the topology run, and are among `workers`. */
+/** Omits empty lists. `isComplete` is true if all the topology's workers are running and included in `workers`. */
 export function mergeProgress(
   workers: readonly PublishedValues[],
   isComplete: boolean,
@@ -17,7 +17,7 @@ export function mergeProgress(
   const findLate = (component: string | undefined) =>
     losses.find((loss) => loss.kind === "late-tuples" && loss.component === component)?.count;
   const watermarks = components.flatMap(([component, tasks]) => {
-    // Nimbus has the count of earlier workers too, but Apache Storm's has none.
+    // Prefer nimbus's count, which includes earlier workers. Apache Storm's nimbus does not keep one.
     const counted = findLate(component) ?? tasks.reduce((sum, task) => sum + task.late, 0);
     const late = counted || attributeLateTuples(findLate(undefined) ?? 0, isComplete && components.length === 1);
     return mergeWatermarks(tasks).map((status) => ({ component, ...status, late }));

@@ -1,6 +1,6 @@
 /**
- * Fetches the results of a running topology. storm-lab's nimbus collects them from the supervisors, so whoever reaches
- * nimbus can see them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
+ * Fetches the results of a running topology from storm-lab's nimbus, which collects them from the supervisors. Apache
+ * Storm's nimbus cannot do that, so its workers' files are read instead, if they are on this machine.
  */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
@@ -20,32 +20,32 @@ export interface ResultsClientOptions {
   readonly runtime: Runtime;
   readonly calls: NimbusCalls;
   /**
-   * Returns `storm.log.dir` of a host. Null means that it is not on this machine. Only Apache Storm needs it.
-   * Default: no host is.
+   * Returns a host's `storm.log.dir`, or null (the default) if it is not on this machine. Used only for Apache Storm.
    */
   readonly findLogDir?: (host: string) => Promise<string | null>;
-  /** The services that this machine reaches. Only Apache Storm needs it. Default: none. */
+  /** The services that are reachable from this machine. Used only for Apache Storm. Default: none. */
   readonly services?: ClusterServices | undefined;
   /**
-   * The entries that are wanted of each task's large value, up to 10,000. `all`: every entry; a fetch then rejects with
-   * SL-RESULTS-TOO-LARGE if there are more than 5 million. Default: 100.
+   * The number of entries to fetch per large value and task, up to 10,000. `all`: every entry; a fetch then rejects
+   * with SL-RESULTS-TOO-LARGE if there are more than 5 million. Default: 100.
    */
   readonly entriesMax?: number | "all";
 }
 
 type Executors = TopologyInfo["executors"];
 
-/** Without a limit, a task hands over this many entries of a large value. That is enough for a table on a screen. */
+/** The default number of entries per large value and task, which is enough to fill a screen. */
 const defaultEntriesMax = 100;
 /**
- * V8 becomes very slow with an object of more than about 8 million keys, and each worker must hold a copy of its own.
+ * V8 becomes very slow with an object of more than about 8 million keys, and each worker must hold a copy of its
+ * entries.
  */
 const listedEntriesMax = 5_000_000;
-/** How often `watch` asks. */
+/** The poll interval of `watch`. */
 const pollMs = 100;
-/** It asks more often during its first second, since `dev` then waits for the first result. */
+/** `watch` polls faster during its first second, when `dev` is waiting for the first result. */
 const firstPolls = { pollMs: 25, forMs: 1000 } as const;
-/** Nimbus waits less than half of this for its supervisors. */
+/** More than twice the time that nimbus waits for its supervisors. */
 const timeoutMs = 20_000;
 
 export class ResultsClient {
@@ -53,7 +53,7 @@ export class ResultsClient {
   readonly #openStored: ReturnType<typeof deferStoredReader>;
   readonly #names: ComponentNameCache;
   readonly #reader: WorkerResultsReader;
-  /** Null means that nimbus has not refused to collect results so far. */
+  /** Set once nimbus has turned out not to support collecting results. */
   #engineWithoutResults: Engine | null = null;
 
   constructor(options: ResultsClientOptions) {
@@ -86,9 +86,8 @@ export class ResultsClient {
   }
 
   /**
-   * Yields the results at once, and then whenever they have changed, until `signal` is aborted.
-   * Returns null if no topology has this name now. It goes on with a new topology of the same name.
-   * Rejects with the errors of `NimbusClient`.
+   * Yields the results immediately and on every change, until `signal` is aborted. Yields null while no topology has
+   * this name, and continues if one is submitted. Rejects with the errors of `NimbusClient`.
    */
   async *watch(name: string, signal: AbortSignal): AsyncGenerator<TopologyResults | null> {
     const { clock, timers } = this.#options.runtime;
@@ -146,7 +145,7 @@ export class ResultsClient {
     return (await this.#openStored()).readServices(id, rowsMax);
   }
 
-  /** Returns null if this nimbus does not know the call. */
+  /** Returns null if this nimbus does not implement the method. */
   async #askNimbus(id: string, request: ResultsRequest): Promise<NodeResults[] | null> {
     const { calls } = this.#options;
     if (this.#engineWithoutResults === "apache-storm") return null;
@@ -174,7 +173,7 @@ export class ResultsClient {
   }
 }
 
-/** Results are for people, so their components have readable names in place of generated ids. */
+/** Replaces generated component ids with readable names. */
 function applyNames(results: TopologyResults, names: ComponentNames): TopologyResults {
   const rename = <T extends { readonly component: string | null }>(item: T): T => ({
     ...item,
@@ -238,19 +237,19 @@ function assembleResults(
     printed: joinOutputs(printed),
     ...mergeProgress(found, isComplete, info.losses),
     workers: workers.map(({ host, port, answer }) => {
-      // A supervisor that answers without this worker has not read its assignment yet.
+      // If the supervisor's response omits this worker, the supervisor has not read its assignment yet.
       return { host, port, state: answer?.state ?? (reached.has(host) ? "starting" : "unreachable") };
     }),
     errors: [...info.errors].flatMap(([component, [newest]]) => {
       if (newest === undefined) return [];
-      // Whole minutes, or `watch` would see a change each second.
+      // Round to minutes, so that `watch` does not see a change every second.
       const secondsAgo = Math.max(0, Math.floor((nowMs / 1000 - newest.error_time_secs) / 60) * 60);
       return [{ component, error: newest.error, secondsAgo }];
     }),
   };
 }
 
-/** Leaves out Storm's own tasks, and those that have moved to another worker. */
+/** Omits Storm's own tasks, and those that have moved to another worker. */
 function nameOutput(output: TaskOutput, executors: Executors): TaskOutput[] {
   if (output.tasks === null) return [output];
   const [first, last] = output.tasks;

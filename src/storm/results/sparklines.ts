@@ -2,7 +2,7 @@
 import type { UiResultCurve } from "../client/index.ts";
 import { findValueRange } from "../client/ui-snapshot.ts";
 
-/** All lines have the same scales. A column shows the highest point in it. Columns between points join them. */
+/** All lines share one scale. Each column shows its highest point, and columns between points are interpolated. */
 export function drawSparklines(curve: UiResultCurve, width: number, ascii: boolean): string[] {
   const levels = ascii ? "_.-=+*#" : "▁▂▃▄▅▆▇";
   const [low, high] = findValueRange(curve);

@@ -1,7 +1,4 @@
-/**
- * Chooses the form in which a published value is shown. This code does not know what the topology computes,
- * and goes by the type.
- */
+/** Chooses how to display a published value, based only on its type. */
 import { findMax } from "../../platform/base/index.ts";
 import type { UiResultTable } from "../client/index.ts";
 import { isObject, type PublishedValues, type ResultValue, toNumberEntries } from "./values.ts";
@@ -48,7 +45,7 @@ function toTable(value: ResultValue, rowsMax: number): Pick<UiResultTable, "size
   return head.length === 0 || head.length > columnsMax ? null : { size: value.length, head, rows };
 }
 
-/** Rows get bars if they have one column of numbers that are not negative, and it is the last one. */
+/** Rows get bars if the last column is the only numeric one and has no negative values. */
 function toRows(rows: readonly (readonly (ResultValue | undefined)[])[]): UiResultTable["rows"] {
   const lengths = rows.map((row) =>
     row.findIndex((cell) => typeof cell === "number") === row.length - 1 ? row.at(-1) : -1,

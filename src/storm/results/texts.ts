@@ -1,4 +1,4 @@
-/** What is said about results. */
+/** The messages that are displayed with results. */
 import type { Catalogue, TextValues } from "../../platform/i18n/index.ts";
 
 export const texts = {
@@ -101,7 +101,7 @@ type KeyWithCommand = {
 }[NoteKey];
 type NoteCommands = Record<KeyWithCommand, string> & Partial<Record<NoteKey, string>>;
 
-/** Returns the `{command}` of each note that has one. `name`: the quoted name of the topology. */
+/** Returns the `{command}` of each note that has one. `name` is the quoted name of the topology. */
 export function listNoteCommands(name: string): NoteCommands {
   return {
     listAll: `storm-lab results ${name} --all`,

@@ -1,12 +1,9 @@
-/** Bounds what a process spends on results, however many people watch them. */
+/** Limits the time that a process spends reading results, regardless of the number of viewers. */
 import type { Runtime } from "../../runtime/index.ts";
 
 const defaultIntervalMs = 50;
 
-/**
- * Returns a function that calls `read`, or repeats its last answer if that is too recent.
- * `read` takes at most `shareMax` of the time.
- */
+/** Wraps `read` so that a recent result is reused, and reading takes at most the fraction `shareMax` of the time. */
 export function throttle<T>(
   { clock }: Pick<Runtime, "clock">,
   shareMax: number,

@@ -8,14 +8,14 @@ import type { TopologyProgress } from "./progress.ts";
 import type { PublishedValues } from "./values.ts";
 
 /**
- * `running`: its results are current. `starting`: its components are not open yet. `silent`: it is dead or blocked,
- * so its values are the ones that it has saved last. `unreachable`: nothing is known of it.
+ * `running`: the results are current. `starting`: the components are not open yet. `silent`: the worker is dead or
+ * blocked, so its last saved values are used. `unreachable`: its state is unknown.
  */
 export type WorkerState = "running" | "starting" | "silent" | "unreachable";
 
 /** The last lines that one executor has printed. */
 export interface TaskOutput {
-  /** Null means that the lines come from code outside of all tasks, such as the top of a module. */
+  /** Null if the lines come from code outside of all tasks, such as the top of a module. */
   readonly component: string | null;
   /** The first and the last task of the executor. Null means that the log does not name them. */
   readonly tasks: readonly [number, number] | null;
@@ -25,7 +25,7 @@ export interface TaskOutput {
 
 /** A client sends this as JSON, through nimbus and the supervisors to the workers. */
 export interface ResultsRequest {
-  /** The entries that are wanted of each task's large value: the largest numbers, or else the first entries. */
+  /** The number of entries to return per large value and task: the largest numbers, or else the first entries. */
   readonly entriesMax: number;
   /** Asks for a part of each worker's listing, instead of values. */
   readonly listing?: ListingRequest;
@@ -38,18 +38,18 @@ interface StatesRequest {
   readonly rowsMax: number;
 }
 
-/** What a state, or a service of the cluster, holds. */
+/** The contents of a stored state or of a cluster service. */
 export interface StoredResult {
-  /** Such as `MySQL`, or `counts (Redis)` for a state. */
+  /** A display name such as `MySQL`, or `counts (Redis)` for a state. */
   readonly source: string;
   readonly tables: readonly UiResultTable[];
-  /** True means that it has further tables. */
+  /** True if the source has more tables than are included. */
   readonly isPartial: boolean;
-  /** Present while a scan is incomplete. Its tables are then missing, or are those of the last complete scan. */
+  /** Present while a scan is incomplete. The tables are then missing, or come from the last complete scan. */
   readonly scan?: ScanProgress | undefined;
-  /** What the store says about single tables. Default: nothing. */
+  /** Notes about individual tables. Default: none. */
   readonly notes?: readonly Text[] | undefined;
-  /** Why it cannot be read now; the tables are then those that were read last. Null means that it was read. */
+  /** Why the source cannot be read, or null on success. After a failure, the tables come from the previous read. */
   readonly problem: Text | null;
 }
 
@@ -62,7 +62,7 @@ export interface ListingRequest {
 
 export interface ListingPart {
   readonly text: string;
-  /** The characters of the whole listing. */
+  /** The length of the whole listing, in characters. */
   readonly size: number;
 }
 
@@ -76,9 +76,9 @@ export interface WorkerResults extends PublishedValues {
   readonly state: WorkerState;
   readonly isJava: boolean;
   readonly printed: readonly TaskOutput[];
-  /** If it is absent, none was asked for, or the worker has not answered. Null means that it has no such listing. */
+  /** Absent if no listing was requested or the worker did not respond. Null if the worker has no such listing. */
   readonly listing?: ListingPart | null;
-  /** The states of the components whose first task it has. Default: none. */
+  /** The states of the components whose first task runs in this worker. Default: none. */
   readonly stored?: readonly StoredResult[];
 }
 
@@ -86,17 +86,17 @@ export interface TopologyResults extends PublishedValues, TopologyProgress {
   /** A topology that is submitted again has the same name, but another id. */
   readonly id: string;
   readonly name: string;
-  /** Storm's word, such as `ACTIVE` or `KILLED`. */
+  /** The topology's status, such as `ACTIVE` or `KILLED`. */
   readonly status: string;
-  /** The scheduler's words, in English. */
+  /** The scheduler's status message, in English. */
   readonly scheduling: string;
   readonly schedulingDetail?: SchedulingDetail | undefined;
   readonly engine: Engine;
-  /** True means that Apache Storm's own workers run it. */
+  /** True if the topology runs on Apache Storm's Java workers. */
   readonly isJava: boolean;
-  /** Its states in databases, and the services that it uses. Default: none. */
+  /** The contents of the topology's stored states and of the services that it uses. Default: none. */
   readonly stored?: readonly StoredResult[];
-  /** In the order of the tasks. */
+  /** Ordered by task id. */
   readonly printed: readonly TaskOutput[];
   readonly workers: readonly { readonly host: string; readonly port: number; readonly state: WorkerState }[];
   /** The newest error of each component that has one, as nimbus has it. Its age is rounded down to minutes. */

@@ -1,4 +1,4 @@
-/** Merges published values, and cuts them to a size that can be sent. This code is pure. */
+/** Merges published values, and truncates them to a size that can be sent. This code is pure. */
 import type { TaskProgress } from "../client/ui-snapshot.ts";
 
 /** A value that JSON can hold; maps have become objects. */
@@ -9,10 +9,7 @@ export type ResultObject = { [key: string]: ResultValue };
 /** Published values by their name, with one value for each task. */
 export type ValuesByTask = Readonly<Record<string, readonly ResultValue[]>>;
 
-/**
- * Has the names whose values are cut. `entries` is the number of missing entries; a key that several tasks have counts
- * once for each. `sum` is that of the missing numbers.
- */
+/** For each truncated value, by name: the number of omitted entries, counted once per task, and their numeric sum. */
 export type Omissions = Readonly<Record<string, { readonly entries: number; readonly sum: number }>>;
 
 type ComponentTask = TaskProgress & { readonly componentId: string };
@@ -21,18 +18,18 @@ export interface PublishedValues {
   /** The merged value of each published name. */
   readonly values: Readonly<Record<string, ResultValue>>;
   readonly omitted: Omissions;
-  /** Only the tasks that tell any. */
+  /** Includes only the tasks that report progress. */
   readonly progress?: readonly (ComponentTask & { readonly late: number })[];
 }
 
-/** What a worker has read from its tasks. */
+/** The results that a worker has collected from its tasks. */
 export interface SavedReport {
   readonly results: ValuesByTask;
   readonly omitted?: Omissions;
   readonly tasks?: readonly (ComponentTask & { readonly counters?: Readonly<Record<string, number>> })[];
 }
 
-/** The values of one worker take about this many characters of JSON at most. */
+/** The approximate limit on the JSON length of one worker's values. */
 const charactersMax = 256 * 1024;
 
 /** Returns a copy that JSON can hold. */
@@ -85,9 +82,7 @@ export function countOmittedEntries(omitted: Omissions): number {
   return Object.values(omitted).reduce((sum, { entries }) => sum + entries, 0);
 }
 
-/**
- * Small values stay whole, and the large ones share the room that is left. A map of numbers keeps its largest entries.
- */
+/** Truncates large values to share the space that small values leave. A map of numbers keeps its largest entries. */
 export function limitValues({ values, omitted: earlier, ...rest }: PublishedValues): PublishedValues {
   const sized = Object.entries(values).map(([name, value]) => ({ name, value, size: measure(value) }));
   const kept = copyObject(values);
@@ -105,7 +100,7 @@ export function limitValues({ values, omitted: earlier, ...rest }: PublishedValu
   return { ...rest, values: kept, omitted: mergeOmissions(omissions) };
 }
 
-/** Returns null if the value is no map of numbers. */
+/** Returns null if the value is not a map of numbers. */
 export function toNumberEntries(value: ResultValue): Array<[string, number]> | null {
   if (!isObject(value)) return null;
   const entries = Object.entries(value);
@@ -125,7 +120,7 @@ function mergeInto(object: ResultObject, key: string, value: ResultValue): void 
   object[key] = Object.hasOwn(object, key) ? mergeValues(object[key] as ResultValue, value) : value;
 }
 
-/** Adds numbers, joins lists, and merges objects key by key. For everything else the later value counts. */
+/** Adds numbers, joins lists, and merges objects key by key. For everything else the later value wins. */
 function mergeValues(a: ResultValue, b: ResultValue): ResultValue {
   if (typeof a === "number" && typeof b === "number") return a + b;
   if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];

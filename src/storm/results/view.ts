@@ -1,6 +1,4 @@
-/**
- * Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure.
- */
+/** Prepares results for display as size-limited tables, with notes that explain missing data. This code is pure. */
 import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextKey, type TextValues } from "../../platform/i18n/index.ts";
 import { describeAge, describeScheduling, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
@@ -15,10 +13,10 @@ interface Note extends Text {
 }
 
 const errorCharactersMax = 200;
-/** These lines of a stack belong to an npm package, to Java or to Storm. */
+/** Matches stack frames from npm packages, Java and Storm. */
 const foreignFrame = /\/node_modules\/|^at (java|javax|jdk|sun|clojure|org\.apache\.storm(?!\.starter))\./;
 
-/** `rowsMax`: the most rows of each table. */
+/** `rowsMax` is the maximum number of rows per table. */
 export function buildResultsView(results: TopologyResults, rowsMax: number): UiResults {
   const stored = (results.stored ?? []).flatMap(({ tables }) => tables);
   return {
@@ -35,7 +33,7 @@ export function buildResultsView(results: TopologyResults, rowsMax: number): UiR
   };
 }
 
-/** Returns `count[3-4]`, as `submit` names an executor. */
+/** Formats an executor like `count[3-4]`, as `submit` does. */
 function formatTask({ component, tasks }: TaskOutput): string | null {
   if (tasks === null) return component;
   return `${component}[${tasks[0] === tasks[1] ? tasks[0] : tasks.join("-")}]`;
@@ -103,12 +101,12 @@ function summarizeError(error: string): string {
     .slice(Math.max(0, causeAt) + 1)
     .flatMap((line) => (/^\s+at /.test(line) ? [line.trim()] : []))
     .find((line) => !foreignFrame.test(line));
-  // A whole path would push the line's number off the screen.
+  // Shorten the path so that the line number stays on screen.
   const place = frame === undefined ? [] : [`  ${frame.replace(/(?<=^at |\()(file:)?\/.*\//, "")}`];
   return [lines[0] ?? "", ...place].map((line) => truncateText(line, errorCharactersMax)).join("\n");
 }
 
-/** Returns null if another note has the reason. */
+/** Explains why there are no results. Returns null if another note already does. */
 function explainEmpty({
   workers,
   status,

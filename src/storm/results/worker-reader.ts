@@ -1,4 +1,4 @@
-/** Reads the results of the workers on this machine: it asks each one for its values, and follows its log. */
+/** Reads the results of the workers on this machine: it asks each one for its values, and tails its log. */
 
 import { splitLines } from "../../platform/base/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
@@ -18,13 +18,13 @@ export interface WorkerQuery {
   readonly executors: readonly { readonly task_start: number; readonly task_end: number }[];
 }
 
-/** One reading takes at most this much from the end of a log. */
+/** The maximum number of bytes read from the end of a log at a time. */
 const logBytesMax = 1024 * 1024;
 /** A larger file of saved values is not read. */
 const savedBytesMax = 16 * 1024 * 1024;
-/** More workers than a node has; the one that was asked for first is forgotten first. */
+/** The size of the worker cache, more than any node needs. The oldest entry is evicted first. */
 const workersMax = 256;
-/** Much of this time is spent waiting for the disk. */
+/** The maximum fraction of time spent reading. It can be high because much of it is spent waiting for the disk. */
 const timeShareMax = 0.3;
 
 type Reader = (request: ResultsRequest) => Promise<WorkerResults>;
@@ -66,7 +66,7 @@ function createReader(runtime: Runtime, query: WorkerQuery): Reader {
     Array.from({ length: last - first + 1 }, (_, index) => first + index),
   );
   const readPrinted = throttle(runtime, timeShareMax, followLog(runtime, log));
-  // A component below Apache Storm's worker is a process of its own, with a file of its own.
+  // Under Apache Storm's worker, each task is a subprocess that writes its own file.
   const names = ["results.json", ...tasks.map((task) => `results-${task}.json`)];
   const paths = names.map((name) => `${address.artifacts}/${name}`);
   const readSaved = throttle(runtime, timeShareMax, async () =>
@@ -110,7 +110,7 @@ async function readSavedReports({ fs }: Runtime, paths: readonly string[], bytes
   return saved;
 }
 
-/** Makes a listing of the files of Apache Storm's worker. Their writers limit their size. */
+/** Builds a listing from the result files of an Apache Storm worker. Their size was limited when they were written. */
 async function listSaved(runtime: Runtime, paths: readonly string[]): Promise<string> {
   const { values, omitted } = mergeSaved(await readSavedReports(runtime, paths, Number.POSITIVE_INFINITY));
   const results = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, [value]]));

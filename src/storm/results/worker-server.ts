@@ -1,4 +1,4 @@
-/** A worker tells its published values to the programs of its own machine. It reads them only when somebody asks. */
+/** Serves a worker's published values to local processes. The values are read only on request. */
 import { connectThrift, serveThrift } from "../../network/rpc/index.ts";
 import { WorkerService } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
@@ -11,7 +11,7 @@ export interface WorkerAddress {
   /** The folder of the worker's log. */
   readonly artifacts: string;
   readonly topologyId: string;
-  /** The port of its slot. */
+  /** The worker's slot port. */
   readonly port: number;
 }
 
@@ -25,20 +25,20 @@ export interface ResultsSource {
   readWhole(): Promise<string | null>;
 }
 
-/** A worker that ends writes all entries into this file, if its `results.json` has only the largest ones. */
+/** At shutdown, a worker writes all entries to this file if its `results.json` is truncated. */
 export const wholeResultsFile = "results-all.json";
 
 const host = "127.0.0.1";
-/** The worker listens on any free port, and writes it into this file. */
+/** The worker listens on any free port, and writes the number to this file. */
 const portFile = "results.port";
-/** A worker that takes longer is in a long call of user code. */
+/** A worker that takes longer to respond is assumed to be blocked in user code. */
 const answerMsMax = 2000;
-/** The time for a part of a listing, if nobody waits in between. */
+/** The timeout for one chunk of a listing that is fetched directly from the worker. */
 const listingMsMax = 30_000;
 const partCharactersMax = 2_000_000;
-/** The tuples wait while the values are read. */
+/** The maximum fraction of time spent reading values, because that pauses tuple processing. */
 const timeShareMax = 0.1;
-/** A request is rounded up to one of these limits, so that those who look share their answers. */
+/** A request is rounded up to one of these limits, so that viewers can share cached responses. */
 const entryLimits = [100, 10_000] as const;
 
 /** Rejects with SL-RPC-LISTEN and `FsError`. */
@@ -66,7 +66,7 @@ export async function serveResults(
     port: 0,
     service: WorkerService,
     handlers: {
-      // The file outlives its worker, and another worker may get the same port.
+      // Check that the request is for this worker: the port file outlives its worker, and the port can be reused.
       getPublished: (asked) =>
         asked.id === topologyId && asked.port === port ? answer(parseRequest(asked.request)) : null,
     },
@@ -80,7 +80,7 @@ export function parseRequest(json: string): ResultsRequest {
   return JSON.parse(json) as ResultsRequest;
 }
 
-/** Never rejects. `absent`: no worker has ever listened there. */
+/** Never rejects. Returns `absent` if no worker has ever listened in that slot. */
 export async function fetchPublished(
   runtime: Runtime,
   address: WorkerAddress,
@@ -100,8 +100,8 @@ export function fetchListingPart(
 }
 
 /**
- * Returns JSON like that of `results.json` with all entries, from a worker on this machine.
- * Returns null if it does not answer.
+ * Returns JSON like that of `results.json` with all entries, from a worker on this machine. Returns null if it does not
+ * respond.
  */
 export async function fetchListing(runtime: Runtime, address: WorkerAddress): Promise<string | null> {
   const id = `${runtime.processes.pid}-${runtime.clock.monotonicMs()}`;
@@ -120,7 +120,7 @@ async function askWorker<T>(
   request: ResultsRequest,
   timeoutMs: number,
 ): Promise<T | "absent" | "silent" | null> {
-  // Best effort: "silent" tells the caller that the worker could not be asked.
+  // Any failure is reported to the caller as "silent".
   try {
     const listening = Number(await readTextIfExists(runtime.fs, `${artifacts}/${portFile}`));
     if (listening === 0) return "absent";

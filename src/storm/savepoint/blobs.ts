@@ -1,11 +1,11 @@
-/** Moves the sections of a task through the cluster's blob store. */
+/** Transfers a task's savepoint sections through the cluster's blob store. */
 import { discardBlobs, downloadBlob, NimbusClient, openBlobMeta, writeBlob } from "../client/index.ts";
 import { StormConf } from "../conf/index.ts";
 import type { SystemContext } from "../topology/index.ts";
 
 type Task = Pick<SystemContext, "runtime" | "conf">;
 
-/** Returns the number of bytes. Rejects like a call of nimbus, and with what `content` throws. */
+/** Returns the number of bytes uploaded. Rejects if a nimbus call fails or `content` throws. */
 export async function uploadSection(
   { runtime, conf }: Task,
   key: string,
@@ -20,7 +20,7 @@ export async function* downloadSection({ runtime, conf }: Task, key: string): As
   yield* (await downloadBlob(client, key)).chunks;
 }
 
-/** A blob that is gone already is no error. Never rejects. */
+/** Ignores blobs that no longer exist. Never rejects. */
 export async function deleteSections({ runtime, conf }: Task, keys: readonly string[]): Promise<void> {
   await using client = new NimbusClient({ runtime, conf: new StormConf(conf), retryTimes: 0 });
   await discardBlobs(client, keys);

@@ -1,6 +1,6 @@
 /**
- * The file of a savepoint: a line of JSON that lists the sections, their bytes one after the other,
- * and a last line with the SHA-256 of all that. Nothing here holds more than one chunk of it.
+ * Reads and writes savepoint files, one chunk at a time. A file consists of a JSON line that lists the sections, the
+ * concatenated sections, and a final line with the SHA-256 of everything before it.
  */
 import { createHash } from "node:crypto";
 import type { StormLabError } from "../../platform/base/index.ts";
@@ -29,8 +29,8 @@ export interface SavepointFile extends SavepointHeader, AsyncDisposable {
 }
 
 /**
- * Writes the file whole or not at all, so that only its owner can read it. `readSection` returns as many bytes as the
- * section says. Returns the file's size in bytes. Throws `FsError`, and what `readSection` throws.
+ * Writes the file atomically, readable only by its owner, and returns its size in bytes. `readSection` must return
+ * exactly the section's declared size. Throws `FsError` and any error from `readSection`.
  */
 export async function writeSavepointFile(
   fs: FileSystem,

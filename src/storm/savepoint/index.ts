@@ -1,7 +1,4 @@
-/**
- * Savepoints: the tasks' side, what they and the command tell each other, and the file.
- * The command's side is in `submit`.
- */
+/** Exports the task side of savepoints, their protocol and their file format. The command side is in `submit`. */
 
 export { savepointFileError, savepointRestoreError } from "./errors.ts";
 export { openSavepointFile, type SavepointFile, writeSavepointFile } from "./file.ts";

@@ -1,14 +1,14 @@
 /**
- * What the savepoint command and the tasks tell each other.
- * Both engines have ZooKeeper and a blob store, so it needs nothing else.
+ * The protocol between the savepoint command and the tasks. It uses only ZooKeeper and the blob store, which both
+ * engines have.
  *
- * To save, the command writes a request, and renews it all the time. Each task answers with a report.
- * First the spouts pause. When all reports say "at rest" twice, with no change in between, each task uploads its
- * sections as blobs. A last report that still shows no change proves that the sections belong to one moment.
- * A task goes on when the request is gone, or has not been renewed for `leaseMs`.
+ * To save, the command writes a request and keeps renewing it, and each task responds with reports. First the spouts
+ * pause. When all tasks report "at rest" twice with no change in between, each uploads its sections as blobs. A final
+ * unchanged report proves that the sections are consistent. A task resumes when the request is deleted, or has not been
+ * renewed for `leaseMs`.
  *
- * To restore, the command uploads the sections, and writes a plan with a pending node for each task.
- * A task with such a node loads its sections while it opens, and then removes the node.
+ * To restore, the command uploads the sections and writes a plan with a pending znode for each task. A task with such a
+ * znode loads its sections while it opens, and then deletes the znode.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import {
@@ -20,14 +20,14 @@ import {
   stateKeys,
 } from "../topology/index.ts";
 
-/** A task goes on by itself if the request has not changed for so long. */
+/** A paused task resumes if the request has not been renewed for this long. */
 export const leaseMs = 30_000;
 
 export interface SavepointRequest {
   readonly id: string;
   /** `stopped`: the topology is killed, so its spouts stay paused. */
   readonly phase: "pausing" | "writing" | "stopped";
-  /** It rises with each renewal. */
+  /** Incremented on each renewal. */
   readonly round: number;
 }
 
@@ -44,7 +44,7 @@ export interface Section {
    */
   readonly name?: string;
   readonly txid?: number;
-  /** Only for a bolt that is restored with another number of tasks: the number of fields of its grouping. */
+  /** Only for a bolt that is restored with a different task count: the number of fields in its grouping. */
   readonly groupingFields?: number;
   readonly entries: number;
   readonly bytes: number;
@@ -55,34 +55,34 @@ export interface StoredSection extends Section {
 }
 
 export interface TaskReport {
-  /** The id and the round of the request that it answers. */
+  /** The id and the round of the request that this report responds to. */
   readonly id: string;
   readonly round: number;
   readonly isAtRest: boolean;
-  /** It changes with the task's content, and when the task has started again or gone on meanwhile. */
+  /** Changes whenever the task's data changes, or the task restarts or resumes. */
   readonly version: string;
-  /** The entries that it has uploaded so far. */
+  /** The number of entries that the task has uploaded so far. */
   readonly entries: number;
-  /** Absent until all are uploaded. */
+  /** Absent until all sections are uploaded. */
   readonly sections?: readonly StoredSection[];
-  /** True means that the task has a state that no savepoint can hold. */
+  /** True if the task has a state that savepoints do not support. */
   readonly hasForeignState?: boolean;
   /** Why the upload has failed. */
   readonly error?: Text;
 }
 
 export interface RestorePlan {
-  /** False means that the sources' positions are not written yet. */
+  /** False if the sources' positions are not written yet. */
   readonly isReady: boolean;
   readonly sections: readonly StoredSection[];
 }
 
-/** `conf`: the component's own. All spouts take part, and the bolts that keep something. */
+/** True for spouts and for bolts with state, which take part in savepoints. `conf` is the component's conf. */
 export function takesPart(isSpout: boolean, conf: Conf): boolean {
   return isSpout || stateKeys.kind in conf || savepointKeys.states in conf;
 }
 
-/** The paths are those of the `TransactionalState`. */
+/** All paths in this file are relative to the root of the `TransactionalState`. */
 export function getTopologyPath(topologyId: string): string {
   return `__savepoints/${topologyId}`;
 }
@@ -91,19 +91,17 @@ export function getRequestPath(topologyId: string): string {
   return `${getTopologyPath(topologyId)}/request`;
 }
 
-/** The children are named by task ids. */
+/** The znode has one child per task, named after the task id. */
 export function getReportsPath(topologyId: string): string {
   return `${getTopologyPath(topologyId)}/reports`;
 }
 
-/**
- * The node has the plan. The children are the pending nodes, each with the number of entries that its task has read.
- */
+/** The znode contains the restore plan. Each child is a pending task, with the number of entries that it has read. */
 export function getRestorePath(restoreId: string): string {
   return `__restores/${restoreId}`;
 }
 
-/** The node has the id of a restore of this topology that has begun, and has not loaded everything. */
+/** The znode contains the id of the topology's restore that has started but not finished. */
 export function getUnfinishedPath(topologyName: string): string {
   return `__unfinished-restores/${topologyName}`;
 }
@@ -112,14 +110,14 @@ export function getPendingPath(restoreId: string, component: string, taskIndex: 
   return `${getRestorePath(restoreId)}/${encodeURIComponent(component)}#${taskIndex}`;
 }
 
-/** A section is a line for each entry. JSON has no tab and no line break. */
+/** Writes one line per entry. Tabs and newlines are safe separators, because JSON escapes them. */
 export function formatEntries(entries: readonly SavedEntry[]): Uint8Array {
   let text = "";
   for (const [key, value] of entries) text += `${key}\t${value}\n`;
   return Buffer.from(text);
 }
 
-/** Returns the entries of each chunk. A line may go on in the next chunk. */
+/** Returns the entries of each chunk. A line may continue in the next chunk. */
 export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<readonly SavedEntry[]> {
   const decoder = new TextDecoder();
   let rest = "";
@@ -135,8 +133,8 @@ export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGen
 }
 
 /**
- * Returns the index of the task to which a grouping by so many fields sends a saved key of a bolt. The key of one field
- * is its value, and that of several is the list of their values. Returns null if the key is no such list.
+ * Returns the index of the task to which a fields grouping routes a saved key. With one grouping field, the key is its
+ * value. With several, the key must be a list of their values, or the result is null.
  */
 export function chooseTaskOfKey(savedKey: string, groupingFields: number, tasks: number): number | null {
   const key = decodeKey(savedKey);
@@ -147,17 +145,19 @@ export function chooseTaskOfKey(savedKey: string, groupingFields: number, tasks:
 
 const blobPrefix = "storm-lab-savepoint-";
 
-/** `parts` tell this section from all others: `save` or `restore`, the id of the request or plan, and numbers. */
+/** `parts` identify the section: `save` or `restore`, the id of the request or plan, and numbers. */
 export function toBlobKey(topologyName: string, ...parts: readonly (string | number)[]): string {
   return `${toBlobPrefix(topologyName, ...parts)}section`;
 }
 
-/** Returns the beginning of the keys whose first parts are these. A topology's name has no dot. */
+/**
+ * Returns the prefix of the blob keys that start with `parts`. It is unambiguous because topology names have no dots.
+ */
 export function toBlobPrefix(topologyName: string, ...parts: readonly (string | number)[]): string {
   return `${blobPrefix}${[topologyName, ...parts].join(".")}.`;
 }
 
-/** Returns true if the blob holds a section on its way to or from a file. */
+/** Returns true for a temporary blob that holds a savepoint section. */
 export function isSavepointBlob(key: string): boolean {
   return key.startsWith(blobPrefix);
 }

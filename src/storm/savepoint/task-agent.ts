@@ -1,7 +1,4 @@
-/**
- * Answers the requests for a savepoint in one task, and restores one when the task opens.
- * protocol.ts describes the exchange.
- */
+/** Handles savepoint requests for one task, and restores a savepoint when the task opens. See protocol.ts. */
 import { getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import { Scope, withTimeout } from "../../runtime/index.ts";
 import type { RestoredContent, SavepointPart, SystemContext, TaskSavepoints } from "../topology/index.ts";
@@ -18,16 +15,16 @@ import {
 import { TaskRestore } from "./task-restore.ts";
 import { saveSection } from "./task-sections.ts";
 
-/** The pause between two polls of ZooKeeper: without a request, and with one. */
+/** The ZooKeeper poll intervals while idle and during a request. */
 const idlePollMs = 1000;
 const busyPollMs = 100;
-/** How long a task waits for ZooKeeper when its lease has run out. */
+/** How long a task waits for ZooKeeper when its lease has expired. */
 const lastLookMs = 5000;
 
 /** The task's work on one request. */
 interface Session {
   readonly id: string;
-  /** Tells this session from an earlier one for the same request. */
+  /** Distinguishes this session from an earlier one for the same request. */
   readonly nonce: number;
   round: number;
   renewedAtMs: number;
@@ -38,7 +35,7 @@ interface Session {
 
 export class TaskAgent implements TaskSavepoints {
   phase: TaskSavepoints["phase"] = "none";
-  /** True means that the spout's `nextTuple` must not be called. */
+  /** True if the spout's `nextTuple` must not be called. */
   isPaused = false;
   readonly #context: SystemContext;
   readonly #isEnabled: boolean;
@@ -67,8 +64,8 @@ export class TaskAgent implements TaskSavepoints {
   }
 
   /**
-   * Calls `openComponent`, which loads what `findRestored` returns, and then begins to look for requests.
-   * `spout` stands for a spout's pending tuples. Rejects like `openComponent`, and with SL-SAVEPOINT-RESTORE.
+   * Calls `openComponent`, which loads the data from `findRestored`, and then starts polling for requests. `spout`
+   * represents a spout's pending tuples. Rejects if `openComponent` does, and with SL-SAVEPOINT-RESTORE.
    */
   open(openComponent: () => void | Promise<void>, spout?: SavepointPart): void | Promise<void> {
     return this.#isEnabled ? this.#openEnabled(openComponent, spout) : openComponent();
@@ -125,7 +122,7 @@ export class TaskAgent implements TaskSavepoints {
     if (request !== null) await this.#answer(request, request.phase);
   }
 
-  /** A paused worker has missed the renewals, so the task polls once more. Without an answer, the lease has expired. */
+  /** Polls once more, because a frozen worker may have missed renewals. If that fails, the lease counts as expired. */
   async #hasExpired({ id, round, renewedAtMs }: Session): Promise<boolean> {
     const { transactional, topologyId, runtime } = this.#context;
     if (runtime.clock.monotonicMs() - renewedAtMs <= leaseMs) return false;
@@ -152,7 +149,7 @@ export class TaskAgent implements TaskSavepoints {
     await transactional.set(this.#reportPath, JSON.stringify(report));
   }
 
-  /** Never rejects: the report has the error. */
+  /** Never rejects. An error is written to the task's report instead. */
   async #upload(session: Session): Promise<void> {
     const onEntries = (count: number): void => {
       if (this.#session !== session || this.#scope.signal.aborted) throw new Error("the savepoint was given up");
@@ -179,7 +176,7 @@ export class TaskAgent implements TaskSavepoints {
     }
   }
 
-  /** The task goes on first, whatever happens to the rest. */
+  /** Resumes the task first, so that a failed cleanup cannot leave it paused. */
   async #endSession(): Promise<void> {
     const session = this.#session;
     this.#session = null;

@@ -12,7 +12,7 @@ import {
   type StoredSection,
 } from "./protocol.ts";
 
-/** A task tells how far it is at most so often. */
+/** The minimum interval between a task's progress reports. */
 const progressMs = 500;
 
 export class TaskRestore {
@@ -65,8 +65,8 @@ export class TaskRestore {
   }
 
   /**
-   * Call it when the task is open. The last task removes the plan and its blobs.
-   * Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors.
+   * Marks this task as restored. Call it once the task is open. The last task removes the plan and its blobs. Throws
+   * SL-SAVEPOINT-RESTORE and SL-ZK-… errors.
    */
   async finish(): Promise<void> {
     const { transactional, thisComponentId, thisTaskIndex } = this.#context;

@@ -1,8 +1,8 @@
-/** Uploads what the parts of a task hold, as sections of a savepoint. */
+/** Uploads a task's states and source positions as savepoint sections. */
 import { resolveStatePath, type SavedContent, type SavedEntries, type SystemContext } from "../topology/index.ts";
 import { formatEntries, type StoredSection } from "./protocol.ts";
 
-/** `onEntries` gets the number of entries after each part, and throws to stop the upload. */
+/** `onEntries` is called with the number of entries after each chunk, and may throw to stop the upload. */
 export async function saveSection(
   context: SystemContext,
   content: Exclude<SavedContent, { kind: "foreign" | "refused" }>,
@@ -18,7 +18,7 @@ export async function saveSection(
       yield formatEntries(part);
     }
   }
-  // Most workers never need a client of nimbus for this.
+  // Imported lazily, because most workers never upload a savepoint.
   const bytes = await (await import("./blobs.ts")).uploadSection(context, blobKey, listChunks());
   return {
     kind: content.kind,
@@ -33,10 +33,7 @@ export async function saveSection(
   };
 }
 
-/**
- * Each entry is a path and the text of its node. A path of `paths` is listed even without a node,
- * so that a restore empties it.
- */
+/** Yields each path with its znode's content. Missing znodes in `paths` are included, so that a restore clears them. */
 async function* listPositions(context: SystemContext, paths: readonly string[]): SavedEntries {
   const { transactional } = context;
   const waiting = [...paths];

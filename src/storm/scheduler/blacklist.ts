@@ -1,7 +1,7 @@
 /**
- * Storm's BlacklistScheduler. It avoids a supervisor for a while that was missing, or lacked slots, in several of the
- * last rounds, unless its slots are needed. There is no clock: time is counted in rounds of nimbus.monitor.freq.secs,
- * as in Storm. Source: BlacklistScheduler and DefaultBlacklistStrategy, 2.8.
+ * Storm's BlacklistScheduler. If a supervisor or its slots were missing in several recent rounds, it is avoided for a
+ * while unless its slots are needed. As in Storm, time is counted in rounds of nimbus.monitor.freq.secs. Source:
+ * BlacklistScheduler and DefaultBlacklistStrategy, 2.8.
  */
 import type { Conf } from "../topology/index.ts";
 import { buildCluster, type Cluster } from "./cluster.ts";
@@ -16,10 +16,10 @@ export interface Blacklist {
   readonly known: ReadonlyMap<string, Ports>;
   /** For each of the last rounds, oldest first, the ports that supervisors lacked. */
   readonly window: readonly ReadonlyMap<string, Ports>[];
-  /** For each avoided supervisor, the rounds until it is used again. */
+  /** For each blacklisted supervisor, the number of rounds until it is used again. */
   readonly avoided: ReadonlyMap<string, number>;
   readonly hosts: ReadonlySet<string>;
-  /** Supervisors that would be avoided, but whose slots are needed in this round. */
+  /** Supervisors that would be blacklisted, but whose slots are needed in this round. */
   readonly greylisted: ReadonlySet<string>;
 }
 
@@ -31,7 +31,7 @@ export const emptyBlacklist: Blacklist = {
   greylisted: new Set(),
 };
 
-/** `conf`: that of nimbus. */
+/** `conf` is the configuration of nimbus. */
 export function readBlacklistRules(conf: Conf) {
   const readNumber = (key: string, missing: number): number => {
     const found = conf[key];
@@ -39,17 +39,17 @@ export function readBlacklistRules(conf: Conf) {
   };
   const roundSecs = readNumber("nimbus.monitor.freq.secs", 10);
   return {
-    /** How many past rounds count. */
+    /** The number of past rounds in which failures are counted. */
     windowRounds: Math.max(1, Math.floor(readNumber("blacklist.scheduler.tolerance.time.secs", 300) / roundSecs)),
-    /** This many bad rounds among them are too many. */
+    /** The number of failed rounds in the window at which a supervisor is blacklisted. */
     toleranceCount: readNumber("blacklist.scheduler.tolerance.count", 3),
     resumeRounds: Math.floor(readNumber("blacklist.scheduler.resume.time.secs", 1800) / roundSecs),
-    /** True means that a supervisor that lacks one of its slots is bad, too. */
+    /** True if a missing slot counts as a failure of its supervisor. */
     badSlots: conf["blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot"] !== false,
   };
 }
 
-/** Remembers between its rounds who was missing. Each call of `schedule` is a round. */
+/** Tracks missing supervisors across rounds. Each call of `schedule` is one round. */
 export class BlacklistScheduler<Result = Schedule> implements Scheduler<Result> {
   readonly name: string;
   readonly #scheduler: Scheduler<Result>;
@@ -57,7 +57,7 @@ export class BlacklistScheduler<Result = Schedule> implements Scheduler<Result> 
   readonly #report: (message: string) => void;
   #blacklist = emptyBlacklist;
 
-  /** `report`: hears who is avoided from now on, and who no longer is. */
+  /** `report` is called when supervisors are added to or removed from the blacklist. */
   constructor(scheduler: Scheduler<Result>, rules: BlacklistRules, report: (message: string) => void) {
     this.name = scheduler.name;
     this.#scheduler = scheduler;
@@ -84,7 +84,7 @@ export class BlacklistScheduler<Result = Schedule> implements Scheduler<Result> 
   }
 }
 
-/** Returns who is avoided in the round of this snapshot. */
+/** Returns the blacklist for the round of this snapshot. */
 export function nextBlacklist(rules: BlacklistRules, before: Blacklist, snapshot: ClusterSnapshot): Blacklist {
   const cluster = buildCluster({ ...snapshot, blacklistedHosts: new Set() }, 0);
   const here = new Map<string, Ports>();

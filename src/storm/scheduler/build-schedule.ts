@@ -1,4 +1,4 @@
-/** Turns the cluster at the end of a round into nimbus's answer: assignments, and a sentence for each topology. */
+/** Converts the cluster at the end of a round into a schedule: assignments and a status message for each topology. */
 
 import type { Text } from "../../platform/i18n/index.ts";
 import { fullyScheduled, type SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
@@ -7,7 +7,7 @@ import type { Cluster } from "./cluster.ts";
 import type { PlannedTopology } from "./planned-topology.ts";
 import type { AssignedWorker, Schedule, TopologyStatus } from "./snapshot.ts";
 
-/** `messages`: the scheduler's own words, by topology id. */
+/** `messages` are the scheduler's status messages, by topology id. */
 export function buildSchedule(
   cluster: Cluster,
   messages: ReadonlyMap<string, Text & Partial<SchedulingDetail>> = new Map(),
@@ -49,7 +49,7 @@ function describeSuccess(host: unknown): Text {
   return { en: `Fully Scheduled on ${host} (${topologyHostKey})`, zh: `已全部调度到 ${host}（${topologyHostKey}）` };
 }
 
-/** Says what the missing slots are needed for. Returns null if none is missing. */
+/** Explains what the missing slots are needed for. Returns null if none is missing. */
 function describeSlotNeed(
   { usefulWorkers, executors }: PlannedTopology,
   workers: number,
@@ -76,7 +76,6 @@ function describeOnlyHost(cluster: Cluster, host: string): Text {
   };
 }
 
-/** Says why there are no slots. */
 function explainNoSlots(cluster: Cluster): Text {
   let all = 0;
   let closed = 0;

@@ -1,7 +1,6 @@
 /**
- * The cluster during a round of scheduling: who has which slot.
- * Nodes and workers are never changed but replaced, so an attempt is undone by putting the old ones back.
- * Source of the rules: Storm's Cluster and Nimbus.computeNewSchedulerAssignments, 2.8.
+ * Tracks slot ownership during a scheduling round. Nodes and workers are immutable, so an attempt is undone by
+ * restoring the old objects. Source of the rules: Storm's Cluster and Nimbus.computeNewSchedulerAssignments, 2.8.
  */
 import { assert, must } from "../../platform/base/index.ts";
 import { type PlannedExecutor, type PlannedTopology, sortByAge } from "./planned-topology.ts";
@@ -21,24 +20,22 @@ export interface Worker {
   readonly topology: PlannedTopology;
   readonly slot: Slot;
   readonly executors: readonly PlannedExecutor[];
-  /** What the worker needs, without what it shares with others on its node. */
+  /** The worker's resource request, excluding memory shared across its node. */
   readonly total: Request;
   readonly resources: WorkerResources;
 }
 
 export interface Node {
   readonly id: string;
-  /**
-   * Undefined means that the supervisor is absent. The node's workers may be alive, but nothing new is placed there.
-   */
+  /** Undefined if the supervisor is absent. The node's workers may be alive, but nothing new is placed there. */
   readonly supervisor: SupervisorDetails | undefined;
   /** A node without a supervisor counts as a host of its own. */
   readonly host: string;
-  /** False means that the host is avoided, or belongs to one topology. */
+  /** False if the host is blacklisted or reserved for one topology. */
   readonly open: boolean;
   /** The ports that may be used, taken or not, in ascending order. Empty when the node is not open. */
   readonly ports: readonly number[];
-  /** The ports that no worker has. */
+  /** The ports without a worker. */
   readonly free: readonly number[];
   readonly workers: ReadonlyMap<number, Worker>;
   readonly offer: Offer;
@@ -50,7 +47,7 @@ interface ClusterContents {
   readonly topologies: readonly PlannedTopology[];
   readonly minWorkerCpu: number;
   readonly nodes: Map<string, Node>;
-  /** Workers by topology id, then by `toSlotKey` the slot. */
+  /** Workers by topology id, then by `toSlotKey(slot)`. */
   readonly workers: Map<string, ReadonlyMap<string, Worker>>;
   readonly greylisted: ReadonlySet<string>;
   readonly deadPorts: ReadonlyMap<string, ReadonlySet<number>>;
@@ -75,17 +72,17 @@ export class Cluster {
     this.#workers = contents.workers;
   }
 
-  /** Marks this moment, for `rollBackTo`. */
+  /** A marker for the current state, to pass to `rollBackTo`. */
   get moment(): number {
     return this.#undo.length;
   }
 
-  /** Undoes all changes since that moment. */
+  /** Undoes all changes made since `moment`. */
   rollBackTo(moment: number): void {
     while (this.#undo.length > moment) this.#undo.pop()?.();
   }
 
-  /** Sorted by id. */
+  /** All nodes, sorted by id. */
   get nodes(): Iterable<Node> {
     return this.#nodes.values();
   }
@@ -103,7 +100,7 @@ export class Cluster {
     return must(this.#nodes.get(id), `node ${id}`);
   }
 
-  /** Sorted by node and port. */
+  /** Returns the topology's workers, sorted by node and port. */
   getWorkers(topology: PlannedTopology): Worker[] {
     return [...(this.#workers.get(topology.id)?.values() ?? [])].sort(compareBySlot);
   }
@@ -112,7 +109,7 @@ export class Cluster {
     return this.#nodes.get(node)?.workers.get(port);
   }
 
-  /** Sorted by tasks. */
+  /** Returns the unassigned executors, sorted by task id. */
   listUnassigned(topology: PlannedTopology): PlannedExecutor[] {
     const workers = this.#workers.get(topology.id);
     if (workers === undefined) return [...topology.executors];
@@ -167,7 +164,7 @@ export class Cluster {
   }
 }
 
-/** Returns a worker with these executors, and what it asks for. */
+/** Returns a worker with these executors, and its resource request. */
 export function createWorker(
   topology: PlannedTopology,
   slot: Slot,
@@ -212,7 +209,7 @@ export function computeSharedMemory(workers: Iterable<Worker>): number {
   return memory;
 }
 
-/** `conf`: that of nimbus. Dead executors have no place, but their slots are not free in this round. */
+/** Dead executors become unassigned, but their slots are not free until the next round. */
 export function buildCluster(snapshot: ClusterSnapshot, minWorkerCpu: number): Cluster {
   const topologies = sortByAge(snapshot.topologies);
   const deadPorts = findDeadPorts(snapshot);
@@ -245,7 +242,7 @@ export function compareBySlot(a: { readonly slot: Slot }, b: { readonly slot: Sl
   return a.slot.port - b.slot.port;
 }
 
-/** Takes over the living part of the topology's assignment, without slots that an older topology has. */
+/** Carries over the live part of a topology's assignment, except for slots that an older topology holds. */
 function takeOver(cluster: Cluster, topology: PlannedTopology, snapshot: ClusterSnapshot): void {
   const gone = new Set((snapshot.deadExecutors?.get(topology.id) ?? []).map((tasks) => topology.findExecutor(tasks)));
   for (const { slot, executors } of [...(snapshot.assignments.get(topology.id) ?? [])].sort(compareBySlot)) {

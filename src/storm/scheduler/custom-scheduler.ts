@@ -1,7 +1,6 @@
 /**
- * A scheduler that a user has written: a function from supervisors and topologies to slots.
- * This file makes its question, checks its answer, and deals the executors to the slots that it has chosen.
- * docs/cluster.md describes the function.
+ * Supports user-written schedulers, which are functions from supervisors and topologies to slots (see docs/cluster.md).
+ * This file builds the input, validates the output, and distributes the executors over the chosen slots.
  */
 import { inspect } from "node:util";
 import { compareText, must } from "../../platform/base/index.ts";
@@ -11,22 +10,22 @@ import { buildCluster, type Cluster } from "./cluster.ts";
 import { assignRoundRobin, findBadSlots, scheduleByDefault } from "./even-scheduler.ts";
 import type { ClusterSnapshot, Schedule, Slot } from "./snapshot.ts";
 
-/** The two arguments of the function. A slot is written `host:port`. */
+/** The two arguments of a custom scheduler function. A slot is written `host:port`. */
 export interface SchedulerInput {
   readonly supervisors: readonly {
     readonly id: string;
     readonly host: string;
-    /** All that may be given out, taken or not. */
+    /** All assignable slots of the supervisor, whether in use or free. */
     readonly slots: readonly string[];
   }[];
-  /** The oldest first. */
+  /** Oldest topology first. */
   readonly topologies: readonly {
     readonly id: string;
     readonly name: string;
     readonly numWorkers: number;
-    /** Where its workers live. A worker outlives its supervisor, so no supervisor may offer such a slot. */
+    /** The topology's current slots. A slot may belong to no listed supervisor, because workers outlive supervisors. */
     readonly slots: readonly string[];
-    /** The ids of supervisors that cannot run it. If it is absent, all can. */
+    /** The ids of the supervisors that cannot run the topology. Absent if all can. */
     readonly closedSupervisors?: readonly string[];
   }[];
 }
@@ -34,7 +33,7 @@ export interface SchedulerInput {
 /** The slots of each topology, by its id. */
 export type SchedulerOutput = Readonly<Record<string, readonly string[]>>;
 
-/** `ask` resolves with what the function has returned, or with the reason why it has not. */
+/** `ask` calls the user's function, and resolves with its result or the reason why it failed. */
 export async function scheduleByFunction(
   snapshot: ClusterSnapshot,
   minWorkerCpu: number,
@@ -44,7 +43,7 @@ export async function scheduleByFunction(
   const question = buildSchedulerInput(cluster);
   const response = await ask(question);
   const fault = "fault" in response ? response.fault : (findOutputProblem(question, response.answer)?.en ?? null);
-  // Dead workers still need new slots.
+  // Fall back to the default scheduler, because dead workers still need new slots.
   if ("fault" in response || fault !== null) {
     scheduleByDefault(cluster, cluster.topologies);
     return { ...buildSchedule(cluster), fault };
@@ -62,10 +61,7 @@ export async function scheduleByFunction(
   return { ...buildSchedule(cluster, new Map(lacks)), fault };
 }
 
-/**
- * Says why no cluster can follow this answer.
- * Returns null if it is a `SchedulerOutput` that can be followed, be it wise or not.
- */
+/** Returns why the output is invalid, or null if it is a `SchedulerOutput` that can be applied. */
 export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): Text | null {
   if (typeof answer !== "object" || answer === null || Object.getPrototypeOf(answer) !== Object.prototype) {
     const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';
@@ -122,7 +118,7 @@ function buildSchedulerInput(cluster: Cluster): SchedulerInput {
   };
 }
 
-/** A worker that keeps its slot keeps its executors, too, unless the shares must change. */
+/** A worker that keeps its slot keeps its executors, too, unless they must be redistributed to stay even. */
 function applyOutput(cluster: Cluster, answer: SchedulerOutput): void {
   const known = new Map<string, Slot>();
   for (const { id: node, ports, workers } of cluster.nodes)

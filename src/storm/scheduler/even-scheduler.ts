@@ -1,20 +1,20 @@
 /**
- * Storm's EvenScheduler and DefaultScheduler. They spread a topology's workers over the nodes, and deal its executors
- * to the workers in turn. Each topology is placed by itself. Source: their code and the page Storm-Scheduler, 2.8.
+ * Storm's EvenScheduler and DefaultScheduler. They spread a topology's workers over the nodes, and assign its executors
+ * round-robin. Each topology is scheduled independently. Source: their code and the page Storm-Scheduler, 2.8.
  */
 import { must } from "../../platform/base/index.ts";
 import { type Cluster, compareBySlot, type Node } from "./cluster.ts";
 import type { PlannedExecutor, PlannedTopology } from "./planned-topology.ts";
 import type { Slot } from "./snapshot.ts";
 
-/** Places executors without a slot; running ones stay. */
+/** Assigns the unassigned executors without moving running ones. */
 export function scheduleEvenly(cluster: Cluster, topologies: readonly PlannedTopology[]): void {
   for (const topology of listNeedingScheduling(cluster, topologies)) assignEvenly(cluster, topology);
 }
 
 /**
- * Works like `scheduleEvenly`. But when executors wait, or more workers can be had, it first frees workers that have
- * more or fewer executors than an even share.
+ * Like `scheduleEvenly`, but first frees workers with an uneven share of executors, if some executors are unassigned or
+ * more workers are available.
  */
 export function scheduleByDefault(cluster: Cluster, topologies: readonly PlannedTopology[]): void {
   for (const topology of listNeedingScheduling(cluster, topologies)) {
@@ -31,9 +31,7 @@ export function scheduleByDefault(cluster: Cluster, topologies: readonly Planned
   }
 }
 
-/**
- * Topologies with waiting executors come before those that only want more workers, so that spreading keeps nobody out.
- */
+/** Topologies with unassigned executors come before those that only want more workers, so that none is starved. */
 function listNeedingScheduling(cluster: Cluster, topologies: readonly PlannedTopology[]): PlannedTopology[] {
   const all = topologies.filter((topology) => cluster.needsScheduling(topology));
   const hasUnassigned = (topology: PlannedTopology) => cluster.listUnassigned(topology).length > 0;
@@ -72,7 +70,7 @@ function assignEvenly(cluster: Cluster, topology: PlannedTopology): void {
   assignRoundRobin(cluster, topology, slots);
 }
 
-/** Deals the executors that wait to these free slots, in turn. */
+/** Assigns the unassigned executors to the given free slots, round-robin. */
 export function assignRoundRobin(cluster: Cluster, topology: PlannedTopology, slots: readonly Slot[]): void {
   if (slots.length === 0) return;
   const hands: PlannedExecutor[][] = slots.map(() => []);
@@ -98,7 +96,7 @@ export function findBadSlots<W extends { readonly slot: Slot; readonly executors
   });
 }
 
-/** Returns how many shares there are of each size. */
+/** Divides `items` into `shares` near-equal parts, and returns the number of parts of each size. */
 function divideEvenly(items: number, shares: number): Map<number, number> {
   const smaller = Math.floor(items / shares);
   const larger = items % shares;

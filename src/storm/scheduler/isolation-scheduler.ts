@@ -1,7 +1,7 @@
 /**
- * Storm's IsolationScheduler. The topologies in `isolation.scheduler.machines` get whole machines;
- * the others share the rest. While an isolated topology lacks a machine, the others get nothing.
- * Source: its code and the page Storm-Scheduler, 2.8. Storm picks machines at random; here their names decide.
+ * Storm's IsolationScheduler. The topologies in `isolation.scheduler.machines` get whole machines; the others share the
+ * rest. While an isolated topology lacks a machine, the others get nothing. Source: its code and the page
+ * Storm-Scheduler, 2.8. Storm picks machines at random; here they are picked by name.
  */
 
 import type { Text } from "../../platform/i18n/index.ts";
@@ -40,7 +40,7 @@ export function scheduleIsolated(cluster: Cluster, machines: Machines): Readonly
   ]);
 }
 
-/** What an isolated topology still needs. */
+/** The remaining requirements of an isolated topology. */
 type IsolationSpec = Readonly<ReturnType<typeof createIsolationSpec>>;
 
 function createIsolationSpec(topology: PlannedTopology, machines: number) {
@@ -106,7 +106,7 @@ function takeMachines(cluster: Cluster, wishes: readonly IsolationSpec[]): void 
   }
 }
 
-/** Sorted by name. */
+/** The result is sorted by host name. */
 function groupNodesByHost(cluster: Cluster): Map<string, Node[]> {
   const hosts = new Map<string, Node[]>();
   for (const node of cluster.nodes) hosts.set(node.host, [...(hosts.get(node.host) ?? []), node]);

@@ -1,4 +1,4 @@
-/** A topology with what schedulers need often: its executors in order, their components and requests. */
+/** Precomputes the data that schedulers need about a topology: its sorted executors, their components and requests. */
 import { must } from "../../platform/base/index.ts";
 import { type Request, readRequest } from "./resources.ts";
 import type { ComponentDetails, Executor, SharedMemory, TopologyDetails } from "./snapshot.ts";
@@ -11,7 +11,7 @@ export interface PlannedExecutor {
 
 export class PlannedTopology {
   readonly details: TopologyDetails;
-  /** Sorted by tasks. */
+  /** Sorted by task id. */
   readonly executors: readonly PlannedExecutor[];
   readonly #byFirstTask: ReadonlyMap<number, PlannedExecutor>;
   readonly #requests = new Map<string, Request>();
@@ -28,7 +28,7 @@ export class PlannedTopology {
     return this.details.id;
   }
 
-  /** With more workers than executors, some would have nothing to do. */
+  /** The requested number of workers, capped at the number of executors. */
   get usefulWorkers(): number {
     return Math.min(this.details.numWorkers, this.executors.length);
   }
@@ -47,7 +47,7 @@ export class PlannedTopology {
     return request;
   }
 
-  /** Returns the memory that these executors share, each piece once. */
+  /** Returns the distinct shared memory regions of these executors. */
   listSharedMemory(executors: Iterable<PlannedExecutor>): SharedMemory[] {
     const all = this.details.sharedMemory;
     if (all === undefined) return [];

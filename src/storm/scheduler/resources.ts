@@ -1,6 +1,6 @@
 /**
- * What executors ask for and what nodes offer.
- * Source: Storm's normalization package and Resource_Aware_Scheduler_overview, 2.8.
+ * Models the resource requests of executors and the capacity of nodes. Source: Storm's normalization package and
+ * Resource_Aware_Scheduler_overview, 2.8.
  */
 import type { Conf } from "../topology/index.ts";
 import type { ComponentDetails, WorkerResources } from "./snapshot.ts";
@@ -26,7 +26,7 @@ const onHeapName = "onheap.memory.mb";
 const offHeapName = "offheap.memory.mb";
 const memoryName = "memory.mb";
 
-/** The resource that each conf key stands for. */
+/** Maps each conf key to its normalized resource name. */
 const normalName: Readonly<Record<string, string>> = {
   "topology.component.cpu.pcore.percent": cpuName,
   "topology.component.resources.onheap.memory.mb": onHeapName,
@@ -35,7 +35,7 @@ const normalName: Readonly<Record<string, string>> = {
   "supervisor.cpu.capacity": cpuName,
 };
 
-/** Returns what one executor of this component asks for: the component's own values, or else the topology's. */
+/** Returns the resource request per executor: the component's own values, or else the topology's. */
 export function readRequest(component: Pick<ComponentDetails, "id" | "conf">, topologyConf: Conf): Request {
   const requested = normalizeResources(topologyConf["topology.component.resources.map"]);
   for (const [key, name] of getSystemKeys(component.id)) put(requested, name, topologyConf[key]);
@@ -47,7 +47,7 @@ export function readRequest(component: Pick<ComponentDetails, "id" | "conf">, to
   return { onHeap, offHeap, cpu, generic };
 }
 
-/** Returns what a supervisor offers. */
+/** Parses a supervisor's resource capacities. */
 export function parseOffer(resources: Readonly<Record<string, number>>): Offer {
   const { memory, cpu, generic } = split(normalizeResources(resources));
   return { memory, cpu, generic };
@@ -67,7 +67,7 @@ export function addOffers(a: Offer, b: Offer): Offer {
   return { memory: a.memory + b.memory, cpu: a.cpu + b.cpu, generic };
 }
 
-/** Subtracts; nothing falls below 0. */
+/** Subtracts `b` from `a`, clamping each resource at 0. */
 export function subtractOffers(a: Offer, b: Offer): Offer {
   const generic = b.generic.size === 0 ? a.generic : combine(a.generic, b.generic, (x, y) => Math.max(0, x - y));
   return { memory: Math.max(0, a.memory - b.memory), cpu: Math.max(0, a.cpu - b.cpu), generic };
@@ -105,7 +105,7 @@ const componentKeys = [
   ["topology.component.resources.onheap.memory.mb", onHeapName],
 ] as const;
 
-/** Ackers and metrics consumers have their own keys. */
+/** Returns the separate resource keys of ackers and metrics consumers. */
 function getSystemKeys(componentId: string): typeof ackerKeys {
   if (componentId === "__acker") return ackerKeys;
   return componentId.startsWith("__metrics") ? consumerKeys : [];

@@ -1,4 +1,4 @@
-/** Finds the scheduler that `storm.scheduler` names. */
+/** Creates the scheduler that is configured in `storm.scheduler`. */
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../topology/index.ts";
@@ -11,7 +11,7 @@ import type { Scheduler } from "./snapshot.ts";
 
 const defaultName = "org.apache.storm.scheduler.DefaultScheduler";
 
-/** `conf`: that of nimbus. Throws SL-SCHEDULER for a name that Storm does not have. */
+/** `conf` is the configuration of nimbus. Throws SL-SCHEDULER for a name that Storm does not have. */
 export function createScheduler(conf: Conf): Scheduler {
   const name = String(conf["storm.scheduler"] ?? defaultName);
   const strategy = createStrategies(conf)[name];

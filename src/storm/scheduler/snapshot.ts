@@ -1,4 +1,4 @@
-/** The input and output of a scheduler, as plain data in Storm's words. */
+/** The input and output of a scheduler, as plain data with Storm's terminology. */
 
 import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
 import type { Conf } from "../topology/index.ts";
@@ -18,16 +18,16 @@ export interface SupervisorDetails {
   readonly host: string;
   /** `supervisor.slots.ports`. */
   readonly ports: readonly number[];
-  /** The amounts by Storm's names, such as `memory.mb` and `cpu.pcore.percent`. */
+  /** The capacities, keyed by Storm's resource names, such as `memory.mb` and `cpu.pcore.percent`. */
   readonly resources: Readonly<Record<string, number>>;
 }
 
 export interface ComponentDetails {
-  /** System components such as `__acker` are included, since they have executors. */
+  /** System components such as `__acker` are included, because they have executors. */
   readonly id: string;
   readonly kind: "spout" | "bolt";
   readonly executors: readonly Executor[];
-  /** The components that it reads. `shuffle`: by shuffle or localOrShuffle grouping. */
+  /** The upstream components. `shuffle` is true for a shuffle or localOrShuffle grouping. */
   readonly inputs: readonly { readonly componentId: string; readonly shuffle: boolean }[];
   /** The component's own conf, which holds its resource requests. */
   readonly conf: Conf;
@@ -45,18 +45,17 @@ export interface SharedMemory {
 export interface TopologyDetails {
   readonly id: string;
   readonly name: string;
-  /** The user who submitted it. */
+  /** The user who submitted the topology. */
   readonly owner: string;
   readonly numWorkers: number;
   readonly components: readonly ComponentDetails[];
   /** The topology's conf with the cluster's defaults. */
   readonly conf: Conf;
   readonly launchTimeSecs: number;
-  /** Nodes that cannot run it. */
+  /** The nodes that cannot run the topology. */
   readonly closedNodes?: ReadonlySet<string>;
   /**
-   * Ports that it gets only when their node has no other free one, by node.
-   * Only the default and the even scheduler heed them.
+   * Ports to use only if their node has no other free port, by node. Only the default and even schedulers apply this.
    */
   readonly avoidedPorts?: ReadonlyMap<string, readonly number[]>;
   readonly sharedMemory?: Readonly<Record<string, SharedMemory>>;
@@ -71,9 +70,9 @@ export interface ExistingWorker {
 export interface ClusterSnapshot {
   readonly supervisors: readonly SupervisorDetails[];
   readonly topologies: readonly TopologyDetails[];
-  /** Assigned workers by topology id. A topology that is to be placed anew (a rebalance) is left out. */
+  /** Assigned workers by topology id, omitting a topology that is being rebalanced. */
   readonly assignments: ReadonlyMap<string, readonly ExistingWorker[]>;
-  /** Executors that are assigned but silent, by topology id. Nobody gets their slots in this round. */
+  /** Assigned executors whose heartbeats timed out, by topology id. Their slots are not reused in this round. */
   readonly deadExecutors?: ReadonlyMap<string, readonly Executor[]>;
   /** Nothing new is placed on these hosts. */
   readonly blacklistedHosts?: ReadonlySet<string>;
@@ -110,7 +109,7 @@ export interface Schedule {
   readonly status: ReadonlyMap<string, TopologyStatus>;
 }
 
-/** The same snapshot always gives the same schedule, since there is no randomness and no clock. */
+/** The same snapshot always gives the same schedule, because there is no randomness and no clock. */
 export interface Scheduler<Result = Schedule> {
   /** Storm's class name, or the path of a user's file. */
   readonly name: string;

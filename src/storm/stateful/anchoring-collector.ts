@@ -1,4 +1,6 @@
-/** Every bolt of a topology with checkpoints gets this collector. Source: AnchoringOutputCollector of Storm 2.8. */
+/**
+ * The collector that enforces anchoring in a topology with checkpoints. Source: AnchoringOutputCollector of Storm 2.8.
+ */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { OutputCollector, Tuple } from "../topology/index.ts";
 
@@ -6,7 +8,7 @@ import type { OutputCollector, Tuple } from "../topology/index.ts";
 export type Emit = (first: unknown, second?: unknown, third?: unknown) => readonly number[];
 export type EmitDirect = (taskId: number, first: unknown, second?: unknown, third?: unknown) => void;
 
-/** Emits without an anchor throw SL-STATEFUL-ANCHOR. `ack` replaces the collector's own. */
+/** Emits without an anchor throw SL-STATEFUL-ANCHOR. `ack` replaces the collector's `ack` method. */
 export function createAnchoringCollector(collector: OutputCollector, ack: (tuple: Tuple) => void): OutputCollector {
   const emit = collector.emit.bind(collector) as Emit;
   const emitDirect = collector.emitDirect.bind(collector) as EmitDirect;

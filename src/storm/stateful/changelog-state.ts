@@ -1,7 +1,7 @@
 /**
- * The state of a stateful bolt, saved as a changelog. `prepare` writes the checkpoint's changes as the log's
- * open transaction, `commit` makes that final, and `rollback` drops it.
- * All three cost what has changed, whatever the size of the state.
+ * The state of a stateful bolt, saved as a changelog. `prepare` writes the checkpoint's changes as the log's open
+ * transaction, `commit` makes that final, and `rollback` drops it. Their cost depends on the number of changes, not on
+ * the size of the state.
  */
 import { readTaggedJson } from "../../platform/base/index.ts";
 import { fromMapKey, type MapKey, toMapKey } from "../topology/index.ts";
@@ -11,7 +11,7 @@ import { Changes, ValueTable } from "./changelog/value-table.ts";
 import type { CheckpointedState, StateKey } from "./key-value-state.ts";
 import { serializeValue } from "./state-serializer.ts";
 
-/** A value as the table keeps it. An object is a list with its text, since user code may change the object itself. */
+/** A value as stored in the table. An object is serialized and wrapped in a list, because user code may mutate it. */
 type SavedValue = string | number | bigint | boolean | null | readonly [text: string];
 
 /** Values by key that are not committed. Undefined means that the key was deleted. */
@@ -22,14 +22,16 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   readonly #log: Changelog<SavedValue>;
   /** The changes of the log's open transaction. */
   readonly #open = new Changes<SavedValue>();
-  /** What was put and deleted since the last `prepare`, and before it. */
+  /** The changes since the last `prepare`. The next field holds the prepared changes. */
   #changed: Uncommitted<V> = new Map();
   #prepared: Uncommitted<V> = new Map();
-  /** The committed objects that user code has seen. It gets the same object each time. */
+  /** Caches the committed objects that were returned to user code, so that each `get` returns the same object. */
   #objects = new Map<MapKey, V>();
   #size = 0;
 
-  /** Loads the log, also a checkpoint that an earlier worker has only prepared. `seed`: see `KeyTable`. */
+  /**
+   * Loads the log, including a checkpoint that an earlier worker prepared but did not commit. `seed`: see `KeyTable`.
+   */
   static async open<V>(place: LogPlace, seed: number): Promise<ChangelogState<V>> {
     const state = new ChangelogState<V>(place, seed);
     await state.#log.load(state.#open);
@@ -53,7 +55,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   }
 
   put(key: StateKey, value: V): void {
-    // This throws, as the checkpoint of a state in rows does.
+    // Throws the same error for undefined as a row-based state does.
     if (value === undefined) serializeValue(value);
     const mapKey = toMapKey(key);
     if (this.#find(mapKey) === undefined) this.#size++;
@@ -76,7 +78,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     }
   }
 
-  /** The table has what was committed last already. */
+  /** A no-op, because the table already contains the last committed state. */
   async load(): Promise<void> {}
 
   async prepare(txid: number): Promise<void> {
@@ -118,7 +120,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     return known;
   }
 
-  /** Lists each key that may have a value, once. `prepare` has put its keys into the table. */
+  /** Lists each key that may have a value, without duplicates. Prepared keys are already in the table. */
   *#listKeys(): Iterable<MapKey> {
     const { keys } = this.#table;
     for (let number = 0; number < keys.size; number++) yield keys.getKey(number);
@@ -133,7 +135,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     this.#prepared = new Map();
   }
 
-  /** User code may have changed any object that it has seen, so each is read from its text again. */
+  /** User code may have changed any object that it has seen, so each is deserialized again. */
   #forgetUncommitted(): void {
     this.#changed = new Map();
     this.#prepared = new Map();

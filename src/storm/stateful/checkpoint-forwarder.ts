@@ -1,4 +1,4 @@
-/** Passes checkpoint markers around a bolt that has no state. Source: CheckpointTupleForwarder of Storm 2.8. */
+/** Forwards checkpoint markers on behalf of a stateless bolt. Source: CheckpointTupleForwarder of Storm 2.8. */
 
 import { BasicBoltExecutor, WrappingBolt } from "../coordination/index.ts";
 import type {

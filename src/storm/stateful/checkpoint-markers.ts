@@ -1,6 +1,6 @@
 /**
- * Handles the checkpoint markers of one bolt. The bolt obeys a marker when it has come from every task that the bolt
- * reads from, and then passes it on to the next bolts. Source: BaseStatefulBoltExecutor of Storm 2.8.
+ * Handles the checkpoint markers of one bolt. Once a marker has arrived from every upstream task, the bolt performs its
+ * action and forwards it. Source: BaseStatefulBoltExecutor of Storm 2.8.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { OutputCollector, OutputFieldsDeclarer, TopologyContext, Tuple } from "../topology/index.ts";
@@ -24,11 +24,11 @@ export class CheckpointMarkers {
   readonly #collector: OutputCollector;
   readonly #handle: CheckpointHandler | null;
   readonly #sourceTasks: number;
-  /** For each action and checkpoint, the tasks whose markers have come. */
+  /** For each action and checkpoint, the tasks whose markers have arrived. */
   readonly #come = new Map<string, Set<number>>();
   #lastTxid = Number.NEGATIVE_INFINITY;
 
-  /** Without a `handle`, markers are only passed on. */
+  /** Without a `handle`, markers are only forwarded. */
   constructor(context: TopologyContext, collector: OutputCollector, handle: CheckpointHandler | null) {
     this.#collector = collector;
     this.#handle = handle;
@@ -44,7 +44,7 @@ export class CheckpointMarkers {
       this.#collector.ack(marker);
       return undefined;
     }
-    // A spout that has lost its memory starts again with lower numbers; it begins with INITSTATE.
+    // A checkpoint spout that has lost its state restarts with lower ids, beginning with INITSTATE.
     const isStale = txid < this.#lastTxid && action !== "INITSTATE";
     if (isStale) this.#collector.ack(marker);
     else if (this.#handle === null) this.#completeMarker(marker, action, txid);
@@ -53,8 +53,7 @@ export class CheckpointMarkers {
   }
 
   /**
-   * Does what the marker asks. After a failure the spout asks again, or rolls back first.
-   * An error that no repetition can cure ends the worker.
+   * Performs the marker's action. After a failure, the spout retries or rolls back. A permanent error stops the worker.
    */
   async #handleMarker(handle: CheckpointHandler, marker: Tuple, action: CheckpointAction, txid: number): Promise<void> {
     try {

@@ -1,9 +1,9 @@
 /**
  * Checkpoints save the states of all stateful bolts by a two-phase commit. This spout is its coordinator.
  *
- * The only message is the marker, a tuple with a checkpoint's number and an action.
- * It passes through the whole topology (checkpoint-markers.ts). The acker collects the answers:
- * when a marker's tuple tree is complete, all bolts have done what it asks.
+ * The only message is the marker, a tuple with a checkpoint's number and an action. It passes through the whole
+ * topology (checkpoint-markers.ts). The acker collects the acknowledgements: when a marker's tuple tree is complete,
+ * all bolts have done what it asks.
  *
  * - On PREPARE, a bolt saves its changes as prepared, beside its committed state.
  * - On COMMIT, it makes them its committed state, and acks the tuples that caused them.
@@ -15,7 +15,7 @@
  *
  * Invariants:
  *
- * 1. At most one marker is on its way.
+ * 1. At most one marker is in flight.
  * 2. A step is stored before any bolt is asked to do it, so a restarted spout finishes the checkpoint that it finds.
  * 3. COMMIT is sent only after all bolts have prepared, and such a checkpoint is never rolled back.
  * 4. A bolt's tuple is acked only when its change is committed (stateful-bolt-executor.ts).
@@ -40,14 +40,14 @@ import { type CheckpointStep, firstStep, getAction, stepAfter } from "./checkpoi
 import { findState, openStateStore } from "./state-provider.ts";
 import type { StateStore } from "./state-store.ts";
 
-/** Storm's name. */
+/** The same id as in Storm. */
 export const checkpointSpoutId = "$checkpointspout";
 
-/** Storm has the same minimum. */
+/** The minimum checkpoint interval, as in Storm. */
 const intervalMsMin = 100;
-/** After a failure the spout waits this long, since the same may fail again, for instance while a database is away. */
+/** The delay after a failure, because an immediate retry may fail too, for example while a database is down. */
 const retryMs = 100;
-/** An inactive spout gets no `nextTuple`, so it checks this often what there is to do. */
+/** The poll interval while the spout is inactive and therefore gets no `nextTuple` calls. */
 const inactivePollMs = 50;
 
 export class CheckpointSpout extends BaseRichSpout {
@@ -58,7 +58,7 @@ export class CheckpointSpout extends BaseRichSpout {
   private intervalMs = 0;
   private step: CheckpointStep = firstStep;
   private isRecovering = true;
-  /** The fate of the last marker. Null means that it is on its way. */
+  /** The outcome of the last marker, or null while it is in flight. */
   private outcome: "none" | "acked" | "failed" | null = "none";
   private isGoingOn = false;
   private isClosed = false;
@@ -79,7 +79,7 @@ export class CheckpointSpout extends BaseRichSpout {
     if (conf["topology.acker.executors"] === 0) throw noAckersError();
     this.context = toSystemContext(context);
     this.collector = collector;
-    // Checkpoints bring the stateful bolts to rest.
+    // Keep running during a savepoint, because stateful bolts need checkpoints to ack their tuples.
     this.context.savepoints.add({ keepsRunning: true });
     this.intervalMs = Math.max(intervalMsMin, conf["topology.state.checkpoint.interval.ms"] as number);
     this.store = await openStateStore(conf, this.context);
@@ -104,8 +104,7 @@ export class CheckpointSpout extends BaseRichSpout {
   }
 
   /**
-   * Checkpoints go on while the spout is inactive. A killed topology gets time for the tuples in its bolts,
-   * and their changes must be saved, too.
+   * Checkpoints continue while the spout is inactive, so that changes made while a killed topology drains are saved.
    */
   override deactivate(): void {
     this.inactive = this.context.runtime.timers.every(inactivePollMs, () => {
@@ -159,12 +158,12 @@ export class CheckpointSpout extends BaseRichSpout {
   }
 
   private async stepIsDone(): Promise<void> {
-    // All bolts have their states now.
+    // Recovery is complete, because all bolts have loaded their states.
     if (this.step.phase === "COMMITTED") this.isRecovering = false;
     else await this.moveTo(stepAfter(this.step, this.isRecovering));
   }
 
-  /** Stores the step before the bolts are asked, so that a restarted spout knows of it. */
+  /** Persists the step before its marker is sent, so that a restarted spout can resume it. */
   private async moveTo(step: CheckpointStep): Promise<void> {
     await this.store.write(new Map([[this.storedAt, JSON.stringify(step)]]));
     this.step = step;

@@ -12,14 +12,14 @@ export interface CheckpointStep {
 /** The step before the first checkpoint. */
 export const firstStep: CheckpointStep = { txid: -1, phase: "COMMITTED" };
 
-/** `isRecovering`: something has failed, or the spout has just started. */
+/** `isRecovering` is true after a failure, and when the spout has just started. */
 export function getAction({ phase }: CheckpointStep, isRecovering: boolean): CheckpointAction {
   if (phase === "COMMITTING") return "COMMIT";
   if (phase === "PREPARING") return isRecovering ? "ROLLBACK" : "PREPARE";
   return isRecovering ? "INITSTATE" : "PREPARE";
 }
 
-/** The next step, when all bolts have done this one. */
+/** Returns the step that follows once all bolts have completed the given step. */
 export function stepAfter({ txid, phase }: CheckpointStep, isRecovering: boolean): CheckpointStep {
   if (phase === "COMMITTING") return { txid, phase: "COMMITTED" };
   if (phase === "PREPARING")

@@ -1,9 +1,9 @@
-/** The errors of impossible windows. */
+/** Defines the errors for invalid window configurations. */
 
 import { defineError, exitCodes, type StormLabError, windowError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
-/** `what`: what is wrong with the window. */
+/** `what` describes the problem with the window. */
 export function invalidWindowError(what: Text): StormLabError {
   return windowError({
     what,
@@ -18,7 +18,7 @@ export function invalidWindowError(what: Text): StormLabError {
   });
 }
 
-/** `window`: a length such as `15000 ms`. */
+/** `window` is a length such as `15000 ms`. */
 export const windowLimitError = defineError({
   code: "SL-WINDOW-LIMIT",
   meaning: {

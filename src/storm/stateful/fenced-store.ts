@@ -1,12 +1,12 @@
 /**
- * Keeps a replaced worker from writing. A task that opens its state raises the state's epoch, and each of its writes
- * is done only if the epoch is still its own. So the task that opened the state last is its only writer.
- * Source of the idea: the producer epochs of Kafka.
+ * Prevents writes by a replaced worker. A task increments the state's epoch when it opens the state, and its writes
+ * succeed only while the epoch is unchanged. The last task to open a state is therefore its only writer. Source of the
+ * idea: Kafka's producer epochs.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { StateStore } from "./state-store.ts";
 
-/** Two tasks that open a state at the same time try so often. */
+/** The maximum number of attempts when several tasks open a state concurrently. */
 const attemptsMax = 10;
 
 export interface Fence {
@@ -14,16 +14,16 @@ export interface Fence {
   readonly name: string;
   /** The key of the epoch. */
   readonly epochKey: string;
-  /** Further keys, each with the value that it must keep. */
+  /** Additional keys that must have the given values for a write to succeed. */
   readonly expected?: ReadonlyMap<string, string>;
-  /** Keys that are written together with the new epoch. They must keep their values, too. */
+  /** Keys that are written with the new epoch, and must be unchanged for later writes to succeed. */
   readonly claimed?: ReadonlyMap<string, string>;
 }
 
 /**
- * Raises the epoch, and returns a store whose writes throw SL-STATEFUL-FENCED once another task has raised it again.
- * Read the state only after this call: an earlier writer may change it until then.
- * Throws SL-STATEFUL-FENCED and SL-DATABASE-… errors.
+ * Increments the epoch, and returns a store whose writes throw SL-STATEFUL-FENCED once another task has incremented it
+ * again. Read the state only after this call: an earlier writer may change it until then. Throws SL-STATEFUL-FENCED and
+ * SL-DATABASE-… errors.
  */
 export async function fenceStore(store: StateStore, { name, epochKey, expected, claimed }: Fence): Promise<StateStore> {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {

@@ -1,4 +1,4 @@
-/** Bolts keep data from tuple to tuple here: windows, and states that survive a worker. */
+/** Exports windowed bolts, and stateful bolts whose state survives a worker restart. */
 export { BaseStatefulBolt } from "./base-stateful-bolt.ts";
 export { Changelog } from "./changelog/changelog.ts";
 export { KeyTable, skipKey, unpackKey } from "./changelog/key-table.ts";

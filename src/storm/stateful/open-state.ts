@@ -33,7 +33,7 @@ export async function openState(
   return ChangelogState.open({ store, prefix, timers }, random.uint32());
 }
 
-/** `isChangelog`: the form of the saved state. */
+/** `isChangelog` is true if the state was saved as a changelog. */
 const otherFormatError = defineError({
   code: "SL-STATEFUL-FORMAT",
   meaning: {

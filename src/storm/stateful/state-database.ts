@@ -1,6 +1,6 @@
 /**
- * Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or
- * an old one unnoticed.
+ * Opens the database of a state. The host of each SQLite file is recorded in ZooKeeper, so that no task silently
+ * continues with an empty or stale file.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
@@ -14,12 +14,12 @@ import {
 import { replaceSqliteAddress, resolveHome, toSqliteFileKey } from "./identity/state-address.ts";
 
 /**
- * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task.
- * If the conf has `storm-lab.state.database`, that database takes the place of each SQLite file.
+ * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task. If the conf has `storm-lab.state.database`, that
+ * database takes the place of each SQLite file.
  *
- * Throws the errors of `Databases.open`. On a cluster it throws SL-DATA-ELSEWHERE if the file is on another host,
- * and SL-STATEFUL-FILE-GONE if the file has vanished under a running topology.
- * After a new submit that continues the state, the second is only reported.
+ * Throws the errors of `Databases.open`. On a cluster it throws SL-DATA-ELSEWHERE if the file is on another host, and
+ * SL-STATEFUL-FILE-GONE if the file has vanished under a running topology. After a new submit that continues the state,
+ * a missing file is reported instead of thrown.
  */
 export async function openStateDatabase(context: SystemContext, given: string): Promise<Database> {
   const { runtime, host, topologyId } = context;
@@ -39,7 +39,7 @@ export async function openStateDatabase(context: SystemContext, given: string): 
   }
   const database = await runtime.databases.open(address);
   try {
-    // The file exists now, so other tasks may expect it.
+    // Record the file only now that it exists, because other tasks will expect to find it.
     if (!isSameMachine(dataHost, host)) await transactional.set(`${node}/host`, host);
     if (lastTopologyId !== topologyId) await transactional.set(`${node}/topology`, topologyId);
   } catch (error) {

@@ -3,21 +3,21 @@ import { getStateGeneration, isLocalRun, type SystemContext } from "../topology/
 import { requireNoClusterState } from "./identity/claim.ts";
 import type { StateStore } from "./state-store.ts";
 
-/** What follows `TOPOLOGY/` in the keys that storm-lab writes. All other keys are the user's, and stay. */
+/** Matches the part after `TOPOLOGY/` in storm-lab's keys. All other keys belong to the user and are never deleted. */
 const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+#\d+\/(?:value\/|changelog\/|prepared$|step$|epoch$)/;
 
 type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
 
 /**
- * Returns the task's generation, and the newest one of the store. The store knows that, because it outlives a
- * cluster's ZooKeeper. A worker of a replaced topology that starts late keeps to its own generation.
+ * Returns the task's generation and the store's newest generation, which is kept in the store because it outlives
+ * ZooKeeper's data. A late-starting worker of a replaced topology stays in its own generation.
  */
 export async function findGeneration(store: StateStore, task: Task): Promise<{ generation: number; newest: number }> {
   const newest = Number((await store.get([toNewestKey(task)]))[0] ?? 0);
   return { generation: Math.max(getStateGeneration(task.conf), newest < getSubmitTimeMs(task) ? newest : 0), newest };
 }
 
-/** Returns the beginning of the names of the task's generation. Throws SL-STATE-MISMATCH. */
+/** Returns the key prefix of the task's generation. Throws SL-STATE-MISMATCH. */
 export async function enterGeneration(store: StateStore, task: Task): Promise<string> {
   if (isLocalRun(task)) await requireNoClusterState(store, task.topologyName);
   const root = `${task.topologyName}/`;
@@ -38,7 +38,9 @@ function toNewestKey({ topologyName }: Task): string {
   return `${topologyName}/__generation`;
 }
 
-/** On a cluster, a topology's id ends with the second of its submit. Nothing replaces a local run while it starts. */
+/**
+ * On a cluster, the topology id ends with the submission time in seconds. A local run cannot be replaced at startup.
+ */
 function getSubmitTimeMs(task: Task): number {
   if (isLocalRun(task)) return Number.POSITIVE_INFINITY;
   return Number(/\d+$/.exec(task.topologyId)?.[0] ?? 0) * 1000;

@@ -6,9 +6,9 @@ import { enterGeneration } from "./state-generation.ts";
 import { MemoryStore, type StateStore } from "./state-store.ts";
 
 /**
- * Returns the name of this task's state in the store. It holds the topology's name, its generation and the
- * task's index, so a topology that is submitted again finds its states.
- * Storm takes the task's id, which changes with the number of ackers, and so with the number of workers.
+ * Returns the name of this task's state in the store. It holds the topology's name, its generation and the task's
+ * index, so a topology that is submitted again finds its states. Storm uses the task's id, which changes with the
+ * number of ackers, and so with the number of workers.
  */
 export async function findState(store: StateStore, context: SystemContext): Promise<string> {
   return `${await enterGeneration(store, context)}${context.thisComponentId}#${context.thisTaskIndex}`;

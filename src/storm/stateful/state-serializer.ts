@@ -1,10 +1,7 @@
 /** Writes a state's values as tagged JSON, which `readTaggedJson` reads. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 
-/**
- * Gets a part that would not be read back as it is, such as an instance of a class.
- * Returns what JSON is to write instead.
- */
+/** Called for a value that would not round-trip, such as a class instance. Returns the value to write instead. */
 type OnInvalid = (value: unknown, path: string) => unknown;
 
 /** Throws SL-STATEFUL-VALUE for functions, instances of classes and the like, unless `onInvalid` is given. */
@@ -16,7 +13,7 @@ type TaggedValue = readonly [kind: string, content: unknown];
 
 const mark = (kind: string, content: unknown): { $: TaggedValue } => ({ $: [kind, content] });
 
-/** Returns true if the value needs no mark. This is the usual case, and the test allocates nothing. */
+/** Returns true if the value needs no tag. This is the usual case, and the test allocates nothing. */
 function isJson(value: unknown): boolean {
   if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value !== "object") return typeof value === "string" || typeof value === "boolean";
@@ -27,7 +24,7 @@ function isJson(value: unknown): boolean {
   return true;
 }
 
-/** A long list mostly has texts and numbers, which need no call. */
+/** Checks strings and numbers inline, because long lists mostly consist of them. */
 function isJsonList(list: readonly unknown[]): boolean {
   for (let i = 0; i < list.length; i++) {
     const item = list[i];
@@ -65,7 +62,7 @@ function objectToPlain(value: object, path: string, onInvalid: OnInvalid): unkno
   const entries = Object.entries(value).map(
     ([key, item]) => [key, toPlain(item, `${path}.${key}`, onInvalid)] as const,
   );
-  // An object with its own key `$` would look like such a mark.
+  // Tag an object that has its own `$` key, which would otherwise be mistaken for a tag.
   return Object.hasOwn(value, "$") ? mark("object", entries) : Object.fromEntries(entries);
 }
 

@@ -1,9 +1,9 @@
-/** Stores keep the states of a worker that ends, for its successor. Keys and values are texts. */
+/** Defines the key-value store in which states survive a worker restart. Keys and values are strings. */
 import type { Database } from "../../runtime/index.ts";
 
 export type StateStore = Pick<Database, "get" | "write" | "writeIf" | "scan" | "close">;
 
-/** Keeps texts as long as the process or the task lives. */
+/** An in-memory store, which lasts only as long as its process or task. */
 export class MemoryStore<T = string> {
   protected readonly values = new Map<string, T>();
 

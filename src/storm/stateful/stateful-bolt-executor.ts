@@ -42,11 +42,11 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   private hasState = false;
   /** The number of tuples and rollbacks so far, without ticks. */
   private changes = 0;
-  /** Reported if this task has no state of its own. */
+  /** A warning about an existing storm-redis state, reported if this task's own state is empty. */
   private foreignStateError: ReportableError | null = null;
-  /** Tuples that came before the state was loaded. */
+  /** Tuples that arrived before the state was loaded. */
   private early: Tuple[] = [];
-  /** Tuples that the bolt has acked: since the last checkpoint, and before it. */
+  /** The tuples that the bolt has acked since the last checkpoint. The next field holds those of the prepared one. */
   private acked: Tuple[] = [];
   private prepared: Tuple[] = [];
 
@@ -59,7 +59,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     return this.bolt.declareOutputFields(declarer);
   }
 
-  /** The bolt gets one tuple at a time, so a checkpoint has everything that a tuple changed, or nothing. */
+  /** Disables concurrent execution, so that a checkpoint contains either all or none of a tuple's changes. */
   override getComponentConfiguration(): Conf {
     return {
       ...this.bolt.getComponentConfiguration?.(),
@@ -81,7 +81,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     this.savepoints = system.savepoints;
     await this.restore();
     this.foreignStateError = await checkStormRedisState(conf, this.store, context.thisComponentId);
-    // No spout waits for a tick. If ticks were held, too, a local run might never find a moment to end.
+    // Ack ticks immediately: no spout waits for them, and holding them could keep a local run from ever finishing.
     const onAck = (tuple: Tuple) => (isTick(tuple) ? collector.ack(tuple) : this.acked.push(tuple));
     await this.bolt.prepare(conf, context, createAnchoringCollector(collector, onAck));
     const { holder } = system;
@@ -103,7 +103,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   execute(tuple: Tuple): void | Promise<void> {
     if (isMarker(tuple)) return this.markers.take(tuple);
     if (!isTick(tuple)) this.changes++;
-    // A tick could change the state while a savepoint reads it.
+    // Skip ticks while a savepoint is reading the state, because they could change it.
     else if (this.savepoints.phase === "writing") return undefined;
     if (this.hasState) return this.bolt.execute(tuple);
     this.early.push(tuple);
@@ -141,7 +141,9 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     }
   }
 
-  /** A topology with a savepoint begins a new generation, so the state is empty or has some of the same entries. */
+  /**
+   * Restores a savepoint into a new generation, so the state is either empty or a partial copy of the same savepoint.
+   */
   private async restore(): Promise<void> {
     const restored = this.savepoints.findRestored("bolt");
     if (restored === null) return;

@@ -5,11 +5,11 @@ import type { KeyValueState, StateKey } from "./key-value-state.ts";
 
 export type AnyState = KeyValueState<StateKey, unknown>;
 
-/** Callbacks about the state. */
+/** The callbacks for the lifecycle of a bolt's state. */
 export interface StateHooks<S extends AnyState = AnyState> {
   /** Called with the last committed state, before any tuple. */
   initState(state: S): MaybeAsync;
-  /** The state is about to be saved for the checkpoint with this number. */
+  /** Called before the state is saved for the checkpoint `txid`. */
   prePrepare(txid: number): MaybeAsync;
   /** Called before the saved state is committed. After a restart it may come before `initState`. */
   preCommit(txid: number): MaybeAsync;

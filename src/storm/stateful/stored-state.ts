@@ -1,6 +1,6 @@
 /**
- * Saves a state's changes in two steps: `prepare` writes them where nobody reads them, `commit` makes them all count at
- * once. A restarted worker can still commit what was prepared. Source of the protocol: RedisKeyValueState of Storm 2.8.
+ * Saves a state's changes in two phases: `prepare` writes them to a staging area, and `commit` applies them atomically.
+ * A restarted worker can still commit prepared changes. Source of the protocol: RedisKeyValueState of Storm 2.8.
  */
 import { readTaggedJson } from "../../platform/base/index.ts";
 import { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "../topology/index.ts";
@@ -8,10 +8,10 @@ import type { CheckpointedState, StateKey } from "./key-value-state.ts";
 import { serializeValue } from "./state-serializer.ts";
 import type { StateStore } from "./state-store.ts";
 
-/** A rollback reads so many keys at a time. */
+/** A rollback reads this many keys at a time. */
 const readKeysMax = 10_000;
 
-/** A change under the store's key. Null means that it is removed. */
+/** A store key and its new value. A null value deletes the key. */
 type Change = readonly [key: string, text: string | null];
 
 interface Prepared {
@@ -26,12 +26,12 @@ export class StoredState<V> implements CheckpointedState<V> {
   #values = new Map<MapKey, V>();
   /** The keys that were changed since the last `prepare`. */
   #changed = new Set<MapKey>();
-  /** The keys whose objects user code has seen since the last `prepare`. It may have changed them without a `put`. */
+  /** The keys whose objects were returned to user code since the last `prepare`, and may have been mutated in place. */
   #seen = new Set<MapKey>();
-  /** Both sets of each `prepare` since the last commit. Null means that the state is not loaded. */
+  /** The `#changed` and `#seen` sets of each `prepare` since the last commit. Null until the state is loaded. */
   #uncommitted: Set<MapKey>[] | null = null;
 
-  /** `name`: the state's name among all in the store. */
+  /** `name` identifies the state within the store. */
   constructor(store: StateStore, name: string) {
     this.#store = store;
     this.#valuesAt = `${name}/value/`;
@@ -98,7 +98,7 @@ export class StoredState<V> implements CheckpointedState<V> {
     if (prepared?.txid !== txid) return;
     const changes = prepared.changes.map(([key, value]) => [key, value ?? undefined] as const);
     await this.#store.write(new Map([...changes, [this.#preparedAt, undefined]]));
-    // The commit has only the changes of the last `prepare`.
+    // The commit covers only the changes of the last `prepare`.
     this.#uncommitted?.splice(-2);
   }
 

@@ -1,6 +1,6 @@
 /**
- * Notices a state that Apache Storm's storm-redis has written. Source of the keys:
- * RedisKeyValueState of storm-redis 2.8.3.
+ * Detects a state that Apache Storm's storm-redis has written. Source of the keys: RedisKeyValueState of storm-redis
+ * 2.8.3.
  */
 import { defineError, isStormLabError, type ReportableError } from "../../platform/base/index.ts";
 import type { Database } from "../../runtime/index.ts";
@@ -8,8 +8,7 @@ import { type Conf, replacesState } from "../topology/index.ts";
 import type { StateStore } from "./state-store.ts";
 
 /**
- * Storm names a state by its task's id, which depends on the number of ackers there.
- * So all ids up to this one are tried.
+ * Storm names a state after its task id, which depends on the number of ackers, so all ids up to this one are tried.
  */
 const taskIdMax = 2000;
 
@@ -25,7 +24,7 @@ export async function checkStormRedisState(
   if (replacesState(conf) || !/redis/i.test(String(conf["topology.state.provider"]))) return null;
   const keys = Array.from({ length: taskIdMax }, (_, index) => `${componentId}-${index + 1}$txid`);
   const replies = await store.run?.([["EXISTS", ...keys]]).catch((error: unknown) => {
-    // The user may have no right to these keys.
+    // The Redis user may not have permission to read these keys.
     if (isStormLabError(error, "SL-DATABASE-REFUSED")) return undefined;
     throw error;
   });

@@ -1,4 +1,4 @@
-/** Prepares a topology for Apache Storm: the storm-lab program goes along, and runs the components there. */
+/** Prepares a topology for Apache Storm, including uploading the storm-lab executable that runs its components. */
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { constants, createGzip } from "node:zlib";
@@ -27,7 +27,7 @@ export interface ApacheSubmissionOptions {
   readonly description: TopologyDescription;
   readonly packed: PackedCode;
   readonly conf: Conf;
-  /** The path of storm-lab as a single executable. Null means that there is none. */
+  /** The path of storm-lab as a single executable, or null if there is none. */
   readonly executable: string | null;
 }
 
@@ -67,9 +67,9 @@ export async function prepareForApacheStorm(
 }
 
 /**
- * Returns the user and password by which a topology's workers authenticate with ZooKeeper. Storm's nimbus demands
- * them if the daemons have some, and ignores them otherwise. The client's storm.yaml may set them.
- * Otherwise each topology gets its own. Source: StormSubmitter.prepareZookeeperAuthentication.
+ * Returns the user and password by which a topology's workers authenticate with ZooKeeper. Storm's nimbus requires them
+ * if the daemons authenticate, and ignores them otherwise. The client's storm.yaml may set them. Otherwise each
+ * topology gets its own. Source: StormSubmitter.prepareZookeeperAuthentication.
  */
 export function createZooKeeperAuth({ runtime: { random }, client }: Pick<SubmitContext, "runtime" | "client">): Conf {
   const given = client.conf.get("storm.zookeeper.topology.auth.payload");
@@ -97,7 +97,7 @@ async function uploadProgram(
   const program = await runtime.fs.readFile(path);
   const starter = Buffer.from(buildStartScript(`Linux ${target.processor}`));
   const digest = createHash("sha256").update(starter).update(program).digest("hex").slice(0, digestLength);
-  // Because of the key's ending, Storm unpacks the blob with tar, which keeps the files executable.
+  // Because of the key's suffix, Storm unpacks the blob with tar, which keeps the files executable.
   const key = `storm-lab-${packageFile.version}-${digest}${keySuffix}`;
   const buildArchive = () =>
     zipped([
@@ -112,9 +112,7 @@ async function uploadProgram(
   return key;
 }
 
-/**
- * Stores a script that starts this very installation, and returns the key. It serves nodes that have the same files.
- */
+/** Uploads a script that runs this installation of storm-lab, for nodes that share its files. Returns the blob key. */
 async function uploadStartScript({ client, onEvent }: UploadContext): Promise<string> {
   onEvent({ type: "programUnavailable" });
   const starter = Buffer.from(buildInstalledScript(getSelfCommand()));
@@ -138,12 +136,12 @@ exit 127
 const digestLength = 16;
 const keySuffix = ".tgz";
 
-/** Returns true if this is the blob key of such a program, or of Apache Storm for nodes of our own engine. */
+/** Returns true for the blob key of an uploaded storm-lab executable or Apache Storm distribution. */
 export function isProgramKey(key: string): boolean {
   return /^storm-lab-.+\.(?:tgz|tar)$/.test(key);
 }
 
-/** This is done once for each cluster, so speed matters more than size. */
+/** Compresses for speed rather than size, because the upload happens only once per cluster. */
 async function zipped(entries: readonly Uint8Array[]): Promise<Uint8Array> {
   return Buffer.concat(
     await Readable.from(entries)

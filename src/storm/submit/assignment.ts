@@ -6,12 +6,10 @@ import type { SubmitContext } from "./context.ts";
 
 /** The maximum time until every executor has a slot. */
 const assignmentTimeoutMs = 30_000;
-/** The maximum time once nimbus has given a reason why there is no slot, since the reason will not change soon. */
+/** A shorter timeout once nimbus has reported why no slot is available, because that is unlikely to change soon. */
 const refusedWithinMs = 3000;
 
-/**
- * Returns the pause before nimbus is asked again. It usually needs only milliseconds, so the first pauses are short.
- */
+/** Returns the poll interval, which starts short because nimbus usually needs only milliseconds. */
 export function computePollMs(waitedMs: number): number {
   return Math.min(200, 10 + waitedMs / 4);
 }

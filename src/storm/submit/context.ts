@@ -1,4 +1,4 @@
-/** Defines what every step of a submission needs, and what it reports while it works. */
+/** Defines the context and the progress events of a submission. */
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
@@ -13,26 +13,28 @@ import type { TupleFlow } from "./tuple-flow.ts";
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
   readonly client: NimbusClient;
-  /** With it, a submit compares each state with its position first. Default: only the tasks do that. */
+  /**
+   * If set, states are checked against their source positions before submitting. Otherwise only the tasks check them.
+   */
   readonly states?: StateAccess;
-  /** Ends the waits for a free name and for slots. */
+  /** Cancels waiting for a free name or for slots. */
   readonly signal: AbortSignal;
   readonly onEvent: (event: Event) => void;
 }
 
-/** How a submit reaches the states of a cluster. */
+/** Gives a submission access to the states on a cluster. */
 export interface StateAccess {
   readonly savepoints: SavepointContext;
   readonly probe: DataProbe;
-  /** A savepoint lies here while it carries a state in memory into a new topology. */
+  /** The folder for the temporary savepoint that carries in-memory state over to a new topology. */
   readonly savepointFolder: string;
 }
 
 export interface SubmittedTopology {
   readonly name: string;
-  /** The size of its archive or jar. */
+  /** The size of the topology's archive or jar. */
   readonly codeBytes: number;
-  /** What nimbus knows of it. Null means that nobody has waited for its slots. */
+  /** The topology's details from nimbus, or null if the submission did not wait for slots. */
   readonly info: TopologyInfo | null;
 }
 
@@ -44,19 +46,19 @@ export interface DryRun {
   readonly codeBytes: number;
 }
 
-/** What is reported while a name becomes free. */
+/** The events that are reported while a topology name is being freed. */
 export type NameEvent = Extract<SubmitEvent, { readonly type: "killed" | "waitingForName" }>;
 
 export type SubmitEvent =
   /** The topology is valid, but probably not what the user meant. */
   | { readonly type: "warning"; readonly text: Text }
-  /** The code uses a feature that does less on Apache Storm. */
+  /** The code uses a feature that is limited on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
-  /** The topology that had the name is killed, since the new one replaces it. */
+  /** The topology with this name was killed, because the new one replaces it. */
   | { readonly type: "killed"; readonly name: string }
-  /** An npm package is too large to go whole, so only its imported files are in the archive. */
+  /** An npm package is too large to include completely, so only its imported files are in the archive. */
   | { readonly type: "packageIncomplete"; readonly packageName: string }
-  /** These npm packages have native code, but none for the system of some nodes. */
+  /** These npm packages have native code, but none for the platform of some nodes. */
   | { readonly type: "foreignAddons"; readonly addons: readonly ForeignAddon[] }
   /** A killed topology still holds the name. */
   | { readonly type: "waitingForName"; readonly name: string }
@@ -73,17 +75,17 @@ export type SubmitEvent =
   | { readonly type: "submitted"; readonly topology: SubmittedTopology; readonly names: ComponentNames };
 
 export type StateEvent =
-  /** The topology names no place for a state, so it gets these keys from its last run. */
+  /** The topology specifies no location for a state, so it inherits these settings from its last run. */
   | { readonly type: "confInherited"; readonly name: string; readonly conf: Conf }
-  /** ZooKeeper did not answer, so only the tasks compare the states with their positions. */
+  /** ZooKeeper did not respond, so only the tasks compare the states with their positions. */
   | { readonly type: "statesUnchecked"; readonly name: string }
-  /** The running topology has a state in memory, which goes through this file. */
+  /** The running topology's in-memory state is being carried over through this savepoint file. */
   | { readonly type: "carryingOver"; readonly name: string; readonly path: string }
-  /** These spouts feed a state that has gone on or was restored, but only their own code knows where they begin. */
+  /** These spouts feed a continued or restored state, but storm-lab cannot tell where they resume reading. */
   | { readonly type: "positionUnknown"; readonly spouts: readonly string[] }
-  /** The savepoint has nothing for these components, though they keep something. */
+  /** These components are stateful, but the savepoint has no data for them. */
   | { readonly type: "notInSavepoint"; readonly components: readonly string[] }
-  /** These bolts had one task, and their keys are now divided by their groupings. */
+  /** These bolts had one task, and their keys are now distributed over several tasks by their groupings. */
   | { readonly type: "stateDivided"; readonly components: readonly string[] }
-  /** How the states and sources of the submitted topology have begun. */
+  /** Reports whether the topology's states and sources were continued, restored or started empty. */
   | { readonly type: "state"; readonly name: string; readonly notice: StateNotice };

@@ -1,4 +1,4 @@
-/** Waits for Trident's first batch, since a DRPC call before it would query an empty state. */
+/** Waits for Trident's first batch, because a DRPC call before it would query an empty state. */
 import type { ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../runtime/index.ts";
 import { isBatchCoordinatorId, type TopologyDescription } from "../topology/index.ts";
@@ -9,7 +9,9 @@ const firstBatchTimeoutMs = 60_000;
 /** A coordinator that has begun no batch in this time has no input yet, as with an empty topic. */
 const noInputSecs = 10;
 
-/** Trident's sources are bolts. Its spouts are the coordinators of batches, and one for each DRPC function. */
+/**
+ * True for a Trident topology with both batch streams and DRPC. Its spouts are the batch coordinators and DRPC spouts.
+ */
 export function hasBatchesAndCalls({ components }: TopologyDescription): boolean {
   const spouts = components.filter(({ kind }) => kind === "spout").map(({ id }) => id);
   return spouts.some(isBatchCoordinatorId) && !spouts.every(isBatchCoordinatorId);

@@ -5,11 +5,11 @@ import { computePollMs } from "./assignment.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
 
 /**
- * A killed topology may still process its tuples, for `topology.message.timeout.secs` by default.
- * nimbus then needs some seconds more.
+ * A killed topology drains its tuples for `topology.message.timeout.secs` by default. nimbus then needs some seconds
+ * more.
  */
 const goneWithinMs = 60_000;
-/** After this long, the user is told what the command waits for. */
+/** The delay before the user is told that the command is waiting. */
 const silentMs = 1000;
 
 /** Throws SL-TOPOLOGY-NAME-TAKEN. */

@@ -1,6 +1,6 @@
 /**
- * Submits a topology file to a cluster of either engine.
- * `apache.ts` is a second entry point, for what only Apache Storm needs. Jars are submitted by `src/storm/java`.
+ * Submits a topology file to a cluster of either engine. `apache.ts` is a second entry point, for code specific to
+ * Apache Storm. Jars are submitted by `src/storm/java`.
  */
 export { waitForAssignment } from "./assignment.ts";
 export type { DryRun, StateEvent, SubmitEvent, SubmittedTopology } from "./context.ts";

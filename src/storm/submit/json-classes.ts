@@ -1,14 +1,14 @@
 /**
- * Apache Storm reads a subprocess's long fractions, lists and objects into classes that it does not register with Kryo.
- * Such a value cannot leave its worker then. Only streams of programs in other languages have them;
- * the others travel encoded. This code is pure.
+ * Registers the classes of Storm's JSON parser with Kryo. Apache Storm parses a subprocess's long decimals, lists and
+ * objects into unregistered classes, so it cannot send them to other workers. This affects only components in other
+ * languages, because storm-lab's components encode their values. This code is pure.
  */
 import { type Conf, isProgram, type TopologyDescription } from "../topology/index.ts";
 
 const registerKey = "topology.kryo.register";
 const skipKey = "topology.skip.missing.kryo.registrations";
 
-/** A version of Storm has only one of the two parsers, so missing classes must be skipped. */
+/** Each Storm version has only one of these two JSON parsers, so Kryo must skip missing classes. */
 const jsonClasses: readonly unknown[] = [
   "java.math.BigDecimal",
   "org.apache.storm.shade.net.minidev.json.JSONArray",
@@ -17,13 +17,11 @@ const jsonClasses: readonly unknown[] = [
   "org.apache.storm.shade.org.json.simple.JSONObject",
 ];
 
-/**
- * Returns the topology's conf for Apache Storm. A topology's list replaces the cluster's, so that one is the default.
- */
+/** Returns the conf with the classes added. It starts from the cluster's list unless the topology has its own. */
 export function registerJsonClasses({ components }: TopologyDescription, conf: Conf, cluster: Conf): Conf {
   if (!components.some(isProgram)) return conf;
   const given = (conf[registerKey] ?? cluster[registerKey] ?? []) as readonly unknown[];
-  // The last entry of a class counts, so a user's own serializer stays.
+  // The last entry for a class wins, so the user's serializers take precedence.
   return { ...conf, [registerKey]: [...new Set([...jsonClasses, ...given])], [skipKey]: true };
 }
 

@@ -1,4 +1,4 @@
-/** Finds the SQLite files of a topology's last run with which a submit cannot go on (docs/design/state.md). */
+/** Finds the SQLite files of a topology's last run that a new submission cannot use (docs/design/state.md). */
 import { isLoopback } from "../../runtime/index.ts";
 import type { TopologyDescription } from "../topology/index.ts";
 import {
@@ -11,22 +11,21 @@ import {
 } from "../topology/states.ts";
 
 export interface EarlierFiles {
-  /** The files that a topology of the same name has opened last. */
+  /** The files that the last topology with this name opened. */
   readonly files: readonly SqliteFileRecord[];
   readonly supervisorHosts: readonly string[];
 }
 
 export interface MissingState {
   readonly file: SqliteFileRecord;
-  /**
-   * The other host that the user has chosen for the topology.
-   * Null means that it runs on the file's host, or waits for it.
-   */
+  /** The different host that the user chose for the topology, or null if it runs on (or waits for) the file's host. */
   readonly chosenHost: string | null;
   readonly supervisorHosts: readonly string[];
 }
 
-/** `conf`: the new topology's. A fresh submit needs no state, but it still waits for the host of its file. Pure. */
+/**
+ * `conf` is the new topology's conf. A fresh submit needs no state, but it still waits for the host of its file. Pure.
+ */
 export function findMissingStates(
   { files, supervisorHosts }: EarlierFiles,
   { components }: Pick<TopologyDescription, "components">,
@@ -43,7 +42,7 @@ export function findMissingStates(
   });
 }
 
-/** Only Trident's code knows the database of its states. */
+/** Assumes that any Trident database state may use SQLite, because its address is set in code, not in the conf. */
 function mayUseSqlite(conf: Conf): boolean {
   if (conf[stateKeys.database] != null) return false;
   const kind = getStateKind(conf);

@@ -1,4 +1,4 @@
-/** Ends running topologies that new ones replace: for `submit --replace`, `dev` and `quickstart`. */
+/** Kills running topologies that are being replaced, for `submit --replace`, `dev` and `quickstart`. */
 import { NotAliveException } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
@@ -6,7 +6,7 @@ import type { Conf } from "../topology/index.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
 
-/** Gets the conf of the topology that has the name. True means that it may be killed. */
+/** Receives the conf of a running topology, and returns true if that topology may be killed. */
 export type ReplaceFilter = (runningConf: Conf) => boolean;
 
 export interface ListedTopology {
@@ -26,7 +26,7 @@ export async function canReplace(client: NimbusClient, name: string, filter?: Re
   return running !== undefined && matchesFilter(client, running.id, filter);
 }
 
-/** Returns nimbus's topologies, each with the answer of `filter`. */
+/** Returns all topologies, each with the result of `filter`. */
 export async function listWithMatches(client: Client, filter: ReplaceFilter): Promise<ListedTopology[]> {
   const summaries = await client.calls.getTopologySummaries();
   return Promise.all(
@@ -38,7 +38,7 @@ export async function listWithMatches(client: Client, filter: ReplaceFilter): Pr
   );
 }
 
-/** Kills the topologies that `filter` accepts without a wait, except those named in `kept`. Returns their names. */
+/** Immediately kills the topologies that `filter` accepts, except those in `kept`. Returns their names. */
 export async function killMatching(
   client: Client,
   filter: ReplaceFilter,
@@ -80,7 +80,7 @@ async function matchesFilter({ calls }: Client, id: string, filter: ReplaceFilte
 }
 
 /**
- * Kills the topology without a wait for its pending tuples, and waits until its name is free. Call it after the new
+ * Kills the topology without waiting for its pending tuples, and waits until its name is free. Call it after the new
  * code is uploaded, so that a failed upload leaves the old topology running. Throws SL-TOPOLOGY-NAME-TAKEN.
  */
 export async function killForReplacement(context: SubmitContext<NameEvent>, name: string): Promise<void> {
@@ -94,7 +94,7 @@ export async function killWithoutWait({ calls }: Client, name: string): Promise<
   await calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
 }
 
-/** The topology may end by itself at any moment. */
+/** Ignores NotAliveException, because a topology can disappear at any time. */
 function ignoreNotAlive(error: unknown): null {
   if (NotAliveException.is(error)) return null;
   throw error;

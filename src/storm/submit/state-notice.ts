@@ -1,5 +1,5 @@
 /**
- * Finds out which components of a submitted topology go on where an earlier topology stopped (docs/design/state.md).
+ * Finds out which components of a submitted topology resume where an earlier topology stopped (docs/design/state.md).
  */
 import type { NimbusCalls } from "../client/index.ts";
 import { getStreamName } from "../stateful/identity/index.ts";
@@ -8,21 +8,21 @@ import type { SubmitContext } from "./context.ts";
 import type { MissingState } from "./missing-state.ts";
 import type { StateOutcome } from "./states/submit-states.ts";
 
-/** The lists of strings have ids of components, or names of Trident's streams. */
+/** The string lists contain component ids or Trident stream names. */
 export interface StateNotice extends StateOutcome {
-  /** They have run under this name before, and continue. */
+  /** The components that resume from an earlier run under this name. */
   readonly resumed: readonly string[];
-  /** They continue from the offsets of their Kafka group. */
+  /** The sources that resume from the offsets of their Kafka consumer group. */
   readonly kafka: readonly string[];
-  /** These Trident streams continue, also after a fresh submit, since they write into the user's database. */
+  /** The Trident streams that resume even after a fresh submit, because they write to the user's database. */
   readonly database: readonly string[];
-  /** The files of its last run that the topology cannot use. If there is one, no component counts as continuing. */
+  /** The files from the last run that the topology cannot use. If there are any, no component counts as resumed. */
   readonly missing: readonly MissingState[];
 }
 
 /**
- * Returns the conf that asks for a new state. `resetsOffsets`: see `stateKeys`.
- * Apache's nimbus only passes the generation on; ours chooses it by its own clock.
+ * Returns the settings that request a fresh state. For `resetsOffsets`, see `stateKeys`. Apache's nimbus uses the given
+ * generation, whereas storm-lab's derives one from its own clock.
  */
 export function createFreshConf(
   { runtime }: Pick<SubmitContext, "runtime">,
@@ -33,7 +33,7 @@ export function createFreshConf(
   return resetsOffsets ? { ...conf, [stateKeys.resetsOffsets]: true } : conf;
 }
 
-/** Reports a `state` event for a topology that nimbus has taken. */
+/** Reports a `state` event for a topology that nimbus has accepted. */
 export async function reportState(
   { client, onEvent }: Pick<SubmitContext, "client" | "onEvent">,
   name: string,

@@ -1,6 +1,6 @@
 /**
- * Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each
- * topology that it makes.
+ * Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each topology that it
+ * builds.
  */
 import { detectEngine, fetchNodeSystems, uploadFile } from "../client/index.ts";
 import { isTopologyKey } from "../conf/index.ts";
@@ -43,36 +43,30 @@ import { type Send, submitWithStates } from "./states/submit-states.ts";
 import { waitForTuples } from "./tuple-flow.ts";
 
 export interface SubmitFileOptions extends SubmissionArguments {
-  /** Default: the name that the file gives. */
+  /** Overrides the topology name that the file specifies. */
   readonly name?: string | undefined;
-  /** Overrides the topology's own conf. Keys that do not belong to a topology are left out. Default: none. */
+  /** Overrides the topology's own conf. Keys that do not belong to a topology are omitted. Default: none. */
   readonly conf?: Conf;
-  /** True means that the spouts wait until the topology is activated. Default: false. */
+  /** True if the spouts wait until the topology is activated. Default: false. */
   readonly inactive?: boolean;
-  /** Decides whether a running topology of the same name is killed. Default: its name is refused. */
+  /** Decides whether a running topology of the same name is killed. By default the submission fails. */
   readonly replace?: ReplaceFilter | undefined;
-  /**
-   * True means that spouts and stateful bolts start anew, and what they kept under this name is removed.
-   * Default: false.
-   */
+  /** If true, spouts and stateful bolts start from scratch, and their stored data is deleted. Default: false. */
   readonly fresh?: boolean;
-  /**
-   * The topology begins with the states and positions of this savepoint. It needs the context's `states`.
-   * Default: none.
-   */
+  /** The savepoint to restore states and positions from. Requires `states` in the context. */
   readonly from?: SavepointFile | undefined;
-  /** True means that a state may begin empty, or be given up. Default: such a submit is refused with SL-STATE-LOSS. */
+  /** True if a state may begin empty, or be dropped. Default: such a submit is refused with SL-STATE-LOSS. */
   readonly acceptStateLoss?: boolean;
   /**
-   * False means that it does not wait until the topology has slots, on Apache Storm until its tuples flow,
-   * and for Trident with DRPC until its first batch. Default: true.
+   * Whether to wait until the topology has slots. On Apache Storm this also waits for tuples to flow, and for Trident
+   * with DRPC for the first batch. Default: true.
    */
   readonly wait?: boolean;
-  /** True means that each topology is checked and reported, without a call to nimbus. Default: false. */
+  /** True if each topology is checked and reported, without a call to nimbus. Default: false. */
   readonly dryRun?: boolean;
-  /** Is called before a topology goes to nimbus. It may create the topics that the spouts read. */
+  /** Called before a topology is sent to nimbus, for example to create the topics that its spouts read. */
   readonly provide?: (sources: readonly KafkaSource[]) => Promise<void>;
-  /** The path of storm-lab as a single executable, which goes along to Apache Storm. Null means that there is none. */
+  /** The path of the storm-lab single executable to upload to Apache Storm, or null if there is none. */
   readonly executable: string | null;
 }
 
@@ -89,8 +83,8 @@ interface Submission {
 const confTitle = { en: "the topology's conf", zh: "topology 的配置" };
 
 /**
- * Submits every topology that the file makes. Each is also reported as an event at once, since the user's program may
- * go on for long. Throws SL-TOPOLOGY-NAME-TAKEN, and the errors of loading the file and of nimbus.
+ * Submits every topology that the file builds. Each is reported as an event immediately, because the user's program may
+ * keep running. Throws SL-TOPOLOGY-NAME-TAKEN, and the errors of loading the file and of nimbus.
  */
 export async function submitFile(context: SubmitContext, options: SubmitFileOptions): Promise<SubmittedFromFile[]> {
   const { runtime } = context;
@@ -224,7 +218,7 @@ async function reportForeignAddons({ client, onEvent }: SubmitContext, { addons 
   if (foreign.length > 0) onEvent({ type: "foreignAddons", addons: foreign });
 }
 
-/** A dry run needs no cluster for this. Throws SL-SAVEPOINT-RESTORE if the savepoint does not fit. */
+/** Checks the savepoint without a cluster, for a dry run. Throws SL-SAVEPOINT-RESTORE if it does not match. */
 async function checkSavepoint(
   { onEvent }: SubmitContext,
   file: SavepointFile,
@@ -234,7 +228,7 @@ async function checkSavepoint(
   if (components.length > 0) onEvent({ type: "notInSavepoint", components });
 }
 
-/** Leaves out Storm's keys that do not belong to a topology, since they only say where the cluster is. */
+/** Omits Storm's keys that do not belong to a topology, because they only say where the cluster is. */
 function pickTopologyKeys(conf: Conf): Conf {
   return Object.fromEntries(Object.entries(conf).filter(([key]) => isTopologyKey(key)));
 }

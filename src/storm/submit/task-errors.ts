@@ -9,13 +9,10 @@ export interface TaskError {
   readonly line: string;
 }
 
-/** Storm's ShellBolt and ShellSpout put this before what a process reports. The process may go on. */
+/** The prefix that Storm's ShellBolt and ShellSpout add to an error that a subprocess reports. It need not be fatal. */
 export const reportedPrefix = "java.lang.Exception: Shell Process Exception: ";
 
-/**
- * Returns the oldest first. When a process has said why it ends, Storm's own errors only say that pipes are
- * broken, and are left out.
- */
+/** Returns the errors, oldest first. If a subprocess reported why it exited, Storm's broken-pipe errors are omitted. */
 export function listTaskErrors({ errors }: Pick<TopologyInfo, "errors">): TaskError[] {
   const all = [...errors].flatMap(([component, own]) => own.map((error) => ({ component, ...error })));
   const reported = all.filter(({ error }) => error.startsWith(reportedPrefix));

@@ -1,6 +1,6 @@
 /**
- * Waits until a new topology on Apache Storm shows that it works.
- * Nimbus gives out slots whether the processes can start or not.
+ * Waits until a new topology on Apache Storm processes tuples, because nimbus assigns slots whether the processes can
+ * start or not.
  */
 
 import { defineError, exitCodes, quoteTypedArg, suggestCommand, verbatim } from "../../platform/base/index.ts";
@@ -20,9 +20,9 @@ export type TupleFlow = "flowing" | "idle" | "unknown";
 /** Storm's workers have two minutes to start, and report once a minute by default. */
 const flowTimeoutMs = 180_000;
 const pollMs = 500;
-/** Executors that have run this long have started their processes. */
+/** After this much uptime, executors are assumed to have started their subprocesses. */
 const idleSecs = 20;
-/** Tuples may reach one bolt while another one still starts. So errors count for this long after the first tuple. */
+/** Keep watching for errors this long after the first tuple, because other bolts may still be starting. */
 const confirmMs = 2000;
 
 /** Throws SL-TOPOLOGY-START with the first error if a process of the topology has ended. */
@@ -47,7 +47,7 @@ export async function waitForTuples(
   return flow ?? "unknown";
 }
 
-/** Ticks and checkpoints come without any input. */
+/** Ignores ticks and checkpoint markers, which arrive even without input. */
 function hasExecuted({ stats }: ExecutorSummary): boolean {
   const inputs = [...(stats?.specific.bolt?.executed.values() ?? [])].flatMap((counts) => [...counts]);
   return inputs.some(([{ streamId }, count]) => count > 0 && !isSystemId(streamId) && streamId !== "$checkpoint");
@@ -58,7 +58,7 @@ async function checkStarted({ id: topologyId, name, errors }: TopologyInfo, call
   const isReported = ({ error }: ErrorInfo) => error.startsWith(reportedPrefix);
   const [fatal] = all.filter((each) => !isReported(each)).sort((a, b) => a.error_time_secs - b.error_time_secs);
   if (fatal === undefined) return;
-  // A process says why it ends. Storm's own error then only says that the pipe is broken.
+  // Prefer the subprocess's own error, because Storm's only reports a broken pipe.
   const last = all.find((each) => each.id === fatal.id && isReported(each));
   const lines = (last?.error.slice(reportedPrefix.length) ?? fatal.error).split("\n");
   const names = await new ComponentNameCache(calls).fetch(topologyId);

@@ -1,6 +1,6 @@
 /**
- * Keeps the code of topologies on this node, in `supervisor/stormdist/<topology id>/` as Storm does.
- * Code is downloaded once, whole or not at all: the folder gets its name when everything in it is on the disk.
+ * Keeps the code of topologies on this node, in `supervisor/stormdist/<topology id>/` as Storm does. Each download is
+ * atomic: a temporary folder is renamed once it is complete.
  */
 
 import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
@@ -38,7 +38,7 @@ export class CodeStore {
   readonly #tools: FileTools | undefined;
   readonly #present = new Set<string>();
   readonly #coming = new Map<string, Promise<void>>();
-  /** How often each topology's conf or code has changed here; missing: never. */
+  /** How many times each topology's conf or code has changed on this node. A missing entry means 0. */
   readonly #generations = new Map<string, number>();
 
   /** `localDir`: storm.local.dir. Only topologies with blobs need `tools`. */
@@ -51,7 +51,7 @@ export class CodeStore {
     this.#tools = tools;
   }
 
-  /** Finds the topologies on the disk, and removes what an interrupted download left. */
+  /** Finds the topologies on disk, and deletes the leftovers of interrupted downloads. */
   async open(): Promise<void> {
     const { fs } = this.#runtime;
     await fs.remove(this.#tmp);
@@ -70,14 +70,14 @@ export class CodeStore {
     return this.#coming.has(topologyId) ? "coming" : "absent";
   }
 
-  /** A number that changes whenever the topology's code or conf changes here. */
+  /** A number that changes whenever the topology's code or conf changes on this node. */
   getGeneration(topologyId: string): number {
     return this.#generations.get(topologyId) ?? 0;
   }
 
   /**
-   * Downloads what has changed at nimbus. Returns whether workers must restart.
-   * Rejects when a download fails; the old files stay.
+   * Downloads the files that changed on nimbus, and returns true if workers must restart. On failure, keeps the old
+   * files and rejects.
    */
   async refresh(topologyId: string): Promise<boolean> {
     const { fs, log, random } = this.#runtime;
@@ -107,8 +107,8 @@ export class CodeStore {
   }
 
   /**
-   * Resolves when the code is here. Several callers share one download.
-   * Rejects when the download fails, and leaves nothing behind.
+   * Resolves when the code is on this node. Several callers share one download. Rejects when the download fails, and
+   * leaves nothing behind.
    */
   fetch(topologyId: string): Promise<void> {
     const known = this.#coming.get(topologyId);
@@ -156,7 +156,7 @@ export class CodeStore {
     return this.#tools === undefined ? [] : listMappedBlobs(await readTopologyConf(this.#runtime, directory));
   }
 
-  /** Returns whether the blob is new here. */
+  /** Returns true if a new version of the blob was downloaded. */
   async #localize(blob: MappedBlob, directory: string): Promise<boolean> {
     const { fs, random } = this.#runtime;
     const { version } = await this.#nimbus.calls.getBlobMeta({ key: blob.key });
@@ -165,7 +165,7 @@ export class CodeStore {
     return localizeBlob({ fs, tools, directory, tempPath, download: this.download.bind(this) }, blob, version);
   }
 
-  /** Removes the code of all other topologies. */
+  /** Deletes the code of all topologies except `topologyIds`. */
   async keepOnly(topologyIds: ReadonlySet<string>): Promise<void> {
     for (const id of [...this.#present]) {
       if (topologyIds.has(id)) continue;

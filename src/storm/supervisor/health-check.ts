@@ -46,7 +46,7 @@ async function runScript(runtime: Runtime, script: string, options: HealthCheckO
     const { code, signal } = await child.exited;
     if (code !== 0) why ??= `it ended with ${signal ?? `code ${code}`}`;
   } catch (error) {
-    // A failure to start any script now says nothing about the node's health.
+    // A resource shortage that prevents starting a script does not mean that the node is unhealthy.
     if (toShortageError(error) !== null) throw error;
     why = `it cannot be run: ${error instanceof Error ? error.message : String(error)}`;
   }

@@ -1,4 +1,4 @@
-/** The supervisor keeps the slots of its node equal to nimbus's assignments. */
+/** The supervisor runs the workers that nimbus has assigned to the slots of its node. */
 export type { Unpack } from "./code-store.ts";
 export { checkHealth, type HealthFault } from "./health-check.ts";
 export { killWorkers } from "./kill-workers.ts";

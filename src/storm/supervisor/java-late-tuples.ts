@@ -9,11 +9,11 @@ import type { LossStore } from "../topology/index.ts";
 import { readFrom } from "./start-error.ts";
 import type { WorkerFiles } from "./worker-files.ts";
 
-/** The last whole line lies within this much. */
+/** Enough bytes from the end of the file to contain the last complete line. */
 const tailBytes = 4096;
 /**
- * A line has its number, and the name of the executor's thread.
- * Source: Utils.asyncLoop and Executor.execute of Storm 2.8.
+ * Each line contains its sequence number and the name of the executor's thread. Source: Utils.asyncLoop and
+ * Executor.execute of Storm 2.8.
  */
 const lateLine = /^(\d+) Thread-\d+-.+-executor\[\d+, \d+\]$/;
 
@@ -37,12 +37,12 @@ export class JavaLateTuples {
     const lines = splitLines(await readFrom(fs, path, Math.max(0, size - tailBytes)));
     const count = Number(lateLine.exec(lines.findLast((line) => lateLine.test(line)) ?? "")?.[1] ?? 0);
     if (count <= (this.#stored.get(workerId) ?? 0)) return;
-    // The number counts for all windows of the worker, so it names no component.
+    // The count covers all windows of the worker, so it is not attributed to a component.
     await losses.setLoss(workerId, { kind: "late-tuples", count });
     this.#stored.set(workerId, count);
   }
 
-  /** Forgets all other workers. */
+  /** Discards the counts of all workers except `workerIds`. */
   keepOnly(workerIds: readonly string[]): void {
     for (const id of this.#stored.keys()) if (!workerIds.includes(id)) this.#stored.delete(id);
   }

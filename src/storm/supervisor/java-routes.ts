@@ -1,7 +1,7 @@
 /**
- * Restarts a Java worker when its node, or a node of its peers, gets a new address.
- * Apache Storm's worker resolves the name of a peer once, and calls the old address for ever.
- * Source: the netty Client of Storm 2.8. Workers of storm-lab connect again by themselves.
+ * Restarts a Java worker when its node, or a node of its peers, gets a new address. Apache Storm's worker resolves the
+ * name of a peer once, and keeps using the old address. Source: the netty Client of Storm 2.8. Workers of storm-lab
+ * reconnect automatically.
  */
 
 import type { Assignment } from "../../platform/wire/thrift/index.ts";
@@ -36,7 +36,7 @@ export class JavaRoutes {
         const key = `${worker.workerId} ${host}`;
         unused.delete(key);
         if (this.#watches.has(key)) continue;
-        // This fails only if the worker's files are gone, and the worker with them.
+        // The restart can fail only if the worker and its files are already gone.
         const watch = net.watchRoute?.(host, (reason) => void this.#restart(worker, reason).catch(() => {}));
         this.#watches.set(key, watch);
       }
@@ -51,7 +51,7 @@ export class JavaRoutes {
     this.update([], new Map());
   }
 
-  /** The slot starts another worker when this one has ended. */
+  /** Stops the worker, so that its slot starts a new one. */
   async #restart({ workerId, assignment }: SlotWorker, reason: string): Promise<void> {
     const { runtime, code, launcher } = this.#options;
     if ((await readJavaComponents(runtime, code.getDirectory(assignment.topology_id))) === null) return;

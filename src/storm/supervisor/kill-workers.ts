@@ -1,6 +1,6 @@
 /**
- * Ends every worker that a node's supervisor has launched, like Storm's `kill_workers`.
- * The supervisor itself should not run.
+ * Stops every worker that a node's supervisor has launched, like Storm's `kill_workers`. The supervisor itself should
+ * not run.
  */
 import { type Runtime, stretchTimeout, waitFor } from "../../runtime/index.ts";
 import type { SupervisorSettings } from "./settings.ts";
@@ -9,7 +9,8 @@ import { WorkerFiles, type WorkerPid } from "./worker-files.ts";
 const pollMs = 20;
 
 /**
- * Sends SIGTERM, then SIGKILL after supervisor.worker.shutdown.sleep.secs. Returns the ports of the workers that ran.
+ * Sends SIGTERM, then SIGKILL after supervisor.worker.shutdown.sleep.secs. Returns the ports of the workers that were
+ * running.
  */
 export async function killWorkers(runtime: Runtime, settings: SupervisorSettings): Promise<number[]> {
   const files = new WorkerFiles(runtime, settings.localDir);

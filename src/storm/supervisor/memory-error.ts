@@ -1,4 +1,4 @@
-/** Finds out whether V8 has ended a Node worker because its heap was full. Such a worker cannot report that itself. */
+/** Finds out whether V8 aborted a Node worker because its heap was full. Such a worker cannot report that itself. */
 import { splitLines } from "../../platform/base/index.ts";
 import { type Child, type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { memoryWarningFile } from "../cluster-state/index.ts";
@@ -6,7 +6,7 @@ import { formatMemoryError, heapFullError, isHeapFullLine, type MemoryProblem } 
 import { readFrom } from "./start-error.ts";
 
 export interface EndedWorker {
-  /** The folders of its logs, and of its own files. */
+  /** `artifacts` is the worker's log folder, and `home` is its own folder. */
   readonly artifacts: string;
   readonly home: string;
   readonly topologyName: string;
@@ -16,10 +16,10 @@ export interface EndedWorker {
 
 /** Node's exit code after an abort, on a system without signals. */
 const abortedCode = 134;
-/** Only a native stack follows V8's message. */
+/** Reading the end of the log is enough, because only a native stack trace follows V8's message. */
 const tailBytes = 16 * 1024;
 
-/** Returns the error for the topology. Returns null if the worker has ended for another reason. */
+/** Returns the error for the topology. Returns null if the worker exited for another reason. */
 export async function readMemoryError(
   fs: FileSystem,
   { artifacts, home, topologyName, limitMb }: EndedWorker,

@@ -1,6 +1,5 @@
 /**
- * Knows whether this node can run workers: its health checks must pass, and its disk must take writes.
- * Otherwise it offers no slots.
+ * Tracks whether this node can run workers. It offers slots only if its health checks pass and its disk is writable.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { fillText, type Text } from "../../platform/i18n/index.ts";
@@ -10,11 +9,11 @@ import type { SupervisorSettings } from "./settings.ts";
 
 type HealthSettings = Pick<SupervisorSettings, "localDir" | "logDir" | "healthCheckDir" | "healthCheckTimeoutMs">;
 
-/** A worker's heartbeats and pid files need a few blocks. */
+/** The size of the disk probe, enough for a worker's heartbeat and pid files. */
 const probeBytes = 64 * 1024;
 /**
- * A disk may have space for the probe, but not for a topology's code.
- * Nimbus needs this time to place the workers elsewhere.
+ * After a failed write, the node offers no slots for this long even if the probe succeeds, so that nimbus can move the
+ * workers. The disk may have room for the probe but not for a topology's code.
  */
 const failedWriteMs = 10_000;
 const diskCodes = ["ENOSPC", "EDQUOT", "EROFS", "EIO"];
@@ -44,7 +43,7 @@ export class NodeHealth {
     return this.#diskProblem ?? this.#scriptProblem;
   }
 
-  /** False means that a script has failed, and all workers must end, as in Storm. */
+  /** False if a script has failed, and all workers must stop, as in Storm. */
   get passesScripts(): boolean {
     return this.#scriptProblem === null;
   }
@@ -85,7 +84,7 @@ export class NodeHealth {
     if (clock.monotonicMs() - this.#failedWriteAtMs >= failedWriteMs) this.#setDiskProblem(null);
   }
 
-  /** Takes an error of a slot. It counts only if the disk is its cause. */
+  /** Records a slot's error if it was caused by the disk. */
   recordError(error: unknown): void {
     if (this.#recordDiskError(error, null)) this.#failedWriteAtMs = this.#runtime.clock.monotonicMs();
   }

@@ -1,4 +1,4 @@
-/** A supervisor reads these settings from its configuration once, when it starts. */
+/** Reads the supervisor's settings from its configuration at startup. */
 import { getMetricsAddress, type MetricsAddress, type StormConf } from "../conf/index.ts";
 
 export interface SupervisorSettings {
@@ -6,7 +6,7 @@ export interface SupervisorSettings {
   readonly host: string;
   readonly thriftPort: number;
   readonly thriftFrameBytesMax: number;
-  /** Null means that metrics are not served. */
+  /** Null if metrics are not served. */
   readonly metrics: MetricsAddress | null;
   readonly slotPorts: readonly number[];
   readonly localDir: string;
@@ -19,7 +19,7 @@ export interface SupervisorSettings {
   readonly workerTimeoutMsMax: number;
   readonly startTimeoutMs: number;
   readonly shutdownMs: number;
-  /** False means that the supervisor starts no workers. */
+  /** False if the supervisor starts no workers. */
   readonly enabled: boolean;
   readonly resources: ReadonlyMap<string, number>;
   readonly schedulerMeta: ReadonlyMap<string, string>;
@@ -30,8 +30,8 @@ export interface SupervisorSettings {
 const secondMs = 1000;
 
 /**
- * `hostName`: the machine's name, used when storm.local.hostname is not set.
- * Relative paths start at the working folder.
+ * `hostName` is the machine's name, used when storm.local.hostname is not set. Relative paths are resolved against the
+ * working folder.
  */
 export function readSupervisorSettings(conf: StormConf, hostName: string): SupervisorSettings {
   const readMs = (key: string) => conf.getNumber(key) * secondMs;

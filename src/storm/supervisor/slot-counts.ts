@@ -1,14 +1,11 @@
-/**
- * Counts what the slots of a supervisor have done, under the names of Storm's SlotMetrics,
- * and reports it to Prometheus.
- */
+/** Counts slot events for Prometheus, using the names of Storm's SlotMetrics. */
 import { counter, gauge, type MetricFamily } from "../../network/metrics/index.ts";
 import type { KillReason, SlotState } from "./slot-state.ts";
 
 export class SlotCounts {
   launched = 0;
   startTimedOut = 0;
-  /** Workers that needed SIGKILL, since SIGTERM did not end them in time. */
+  /** The number of workers that needed SIGKILL because they did not exit in time after SIGTERM. */
   forceKilled = 0;
   readonly killed = new Map<KillReason, number>();
 
@@ -16,7 +13,7 @@ export class SlotCounts {
     this.killed.set(reason, (this.killed.get(reason) ?? 0) + 1);
   }
 
-  /** `states`: the present states of the slots. */
+  /** `states` are the current states of the slots. */
   collectFamilies(states: readonly SlotState["name"][]): MetricFamily[] {
     return [
       gauge(

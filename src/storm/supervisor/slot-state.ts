@@ -1,6 +1,6 @@
 /**
- * Decides what a slot does next: a pure function of its state and the facts.
- * Source: Storm's Slot (SlotState and its transitions), 2.8. States that only Storm's blob cache needs are left out.
+ * Decides what a slot does next: a pure function of its state and the facts. Source: Storm's Slot (SlotState and its
+ * transitions), 2.8. States that only Storm's blob cache needs are omitted.
  */
 import { assertNever } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
@@ -16,34 +16,34 @@ export type SlotState =
       readonly name: "KILL" | "KILL_AND_RELAUNCH";
       readonly worker: SlotWorker;
       readonly sinceMs: number;
-      /** True means that SIGKILL was sent, too. */
+      /** True if SIGKILL was sent, too. */
       readonly forced: boolean;
     };
 
 export interface SlotWorker {
   readonly workerId: string;
   readonly assignment: LocalAssignment;
-  /** When the worker was launched, or found again after a restart. */
+  /** When the worker was launched, or adopted after a supervisor restart. */
   readonly sinceMs: number;
 }
 
 /** The names of Storm's Slot.KillReason in its metrics. */
 export type KillReason = "assignment-changed" | "blob-changed" | "hb-timeout" | "process-exit";
 
-/** The facts that a decision needs. */
+/** The inputs of the slot's state machine. */
 export interface SlotFacts {
   readonly nowMs: number;
-  /** What the slot should run. Null means nothing. */
+  /** The assignment that the slot should run, or null if it should be empty. */
   readonly desired: LocalAssignment | null;
-  /** The state of the wanted topology's code. */
+  /** The download status of the desired topology's code. */
   readonly code: "absent" | "coming" | "present";
-  /** True means that the slot's worker runs. */
+  /** True if the slot's worker runs. */
   readonly alive: boolean;
-  /** The age of the worker's newest heartbeat. Null means that there is none yet. */
+  /** The age of the worker's newest heartbeat, or null if there is none yet. */
   readonly beatAgeMs: number | null;
-  /** The age at which a heartbeat counts as lost. The topology may set it. */
+  /** The heartbeat timeout, which the topology may override. */
   readonly beatAgeMsMax: number;
-  /** True means that the topology's conf or code has changed since the worker was launched. */
+  /** True if the topology's conf or code has changed since the worker was launched. */
   readonly isStale: boolean;
   /** The earliest time of the next launch. */
   readonly notBeforeMs: number;
@@ -60,7 +60,7 @@ export type SlotAction =
   | { readonly do: "launch"; readonly assignment: LocalAssignment }
   | { readonly do: "terminate"; readonly worker: SlotWorker; readonly reason: KillReason; readonly why: string }
   | { readonly do: "kill"; readonly worker: SlotWorker }
-  /** The worker's process has ended, so its files can be removed. */
+  /** The worker's process has exited, so its files can be removed. */
   | { readonly do: "bury"; readonly worker: SlotWorker; readonly failed: boolean };
 
 export interface SlotStep {
@@ -159,7 +159,7 @@ interface KillCause {
 /** Storm's KILL_BLOB_UPDATE. */
 const stale: KillCause = { reason: "blob-changed", why: "the conf or the code of its topology has changed" };
 
-/** Returns the step that ends the worker when it has died or is no longer wanted. Returns null if it stays. */
+/** Returns the step that kills a dead or unwanted worker, or null if the worker should keep running. */
 function findKillStep(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
   const stays = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
   if (!facts.alive) return { state: empty, actions: [{ do: "bury", worker, failed: stays }] };

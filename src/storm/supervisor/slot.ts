@@ -1,4 +1,4 @@
-/** One slot of a supervisor: it compares what should run with what runs, and takes the steps in between. */
+/** Runs one slot of a supervisor, reconciling the running worker with the slot's assignment. */
 
 import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
@@ -22,9 +22,9 @@ import type { WorkerLauncher } from "./worker-launcher.ts";
 
 export interface SlotContext {
   readonly runtime: Runtime;
-  /** The supervisor's scope. No step begins once it is closing; the worker goes on. */
+  /** The supervisor's scope. Once it is closing, the slot takes no more steps, but its worker keeps running. */
   readonly scope: Scope;
-  /** Skips pauses of the supervisor: its workers may have been paused with it. */
+  /** A clock that excludes pauses of the supervisor, because its workers may have been paused too. */
   readonly clock: Clock;
   readonly code: CodeStore;
   readonly launcher: WorkerLauncher;
@@ -32,32 +32,28 @@ export interface SlotContext {
   readonly times: SlotTimes;
   /** The counters that all slots share. */
   readonly counts: SlotCounts;
-  /** A worker that is silent this long is hung, unless its topology allows more. */
+  /** The worker heartbeat timeout, unless the topology sets a longer one. */
   readonly workerTimeoutMs: number;
-  /** Gets the errors of downloads and launches. A full disk shows in them. */
+  /** Called with download and launch errors, which can reveal a full disk. */
   readonly onError: (error: unknown) => void;
-  /** Called when a worker of this slot has ended. */
+  /** Called when a worker of this slot has exited. */
   readonly ended: (topologyId: string, port: number) => void;
-  /**
-   * Gets the errors that a worker cannot report itself:
-   * a call that does not return, a start that has failed, and a full heap.
-   */
+  /** Reports the errors that a worker cannot report itself: a hang, a failed start or a full heap. */
   readonly reportError: (topologyId: string, port: number, report: ErrorReport) => void;
 }
 
-/** A worker that fails again and again is launched less and less often. */
+/** The delays before relaunching a worker that fails repeatedly. */
 const backoffMs = [0, 500, 1000, 2000, 5000, 10_000, 30_000] as const;
-/** After this long a worker counts as started; its failures are forgotten. */
+/** The backoff is reset once a worker has run for this long. */
 const provenMs = 60_000;
-/** A process that was found again may take this long to write its process id. */
+/** How long an adopted worker may take to write its pid file. */
 const numberWithinMs = 5000;
 /**
- * When a heartbeat is this old, the slot checks whether the worker uses the processor.
- * User code that blocks the event loop leaves no time for heartbeats; its use of the processor shows that it is alive.
- * Storm's workers send heartbeats from a thread of their own. A worker that does neither is hung.
+ * Once a heartbeat is this old, the slot checks the worker's CPU use. User code that blocks the event loop also blocks
+ * heartbeats (Storm uses a separate thread), so a worker counts as hung only if it uses no CPU either.
  */
 const busyCheckMs = 2000;
-/** The share of a processor that counts as busy. The machine may be busy with other work, too. */
+/** The CPU share above which a worker counts as busy. It is low because the machine may be overloaded. */
 const busyShare = 0.05;
 
 interface SeenHeartbeat {
@@ -66,11 +62,11 @@ interface SeenHeartbeat {
   readonly timeSecs: number;
   /** When the heartbeat was seen, or the worker was last seen busy. */
   readonly atMs: number;
-  /** The worker's processor time when it was last checked. */
+  /** The worker's CPU time when it was last checked. */
   readonly cpuMs: number | null;
 }
 
-/** Between two launches or downloads there is always another state, so more steps than this in a row are a bug. */
+/** Guards against an infinite loop. A correct state machine never takes this many consecutive steps. */
 const stepsMax = 10;
 
 export class Slot {
@@ -79,19 +75,18 @@ export class Slot {
   readonly #context: SlotContext;
   #state: SlotState = { name: "EMPTY" };
   #failures = 0;
-  /** The failures belong to this topology. Another one starts at once in the same slot. */
+  /** The topology that the failure count applies to. A different topology starts in this slot without backoff. */
   #failedTopology: string | null = null;
   #notBeforeMs = 0;
   /**
-   * Whether the worker that this process has launched has ended.
-   * Null means that the worker was adopted, and only its pid file shows that.
+   * Tracks the exit of a worker that this process launched. Null for an adopted worker, which is checked by pid file.
    */
   #launched: { ended: boolean } | null = null;
   /** The generation of the code that the worker was launched with. */
   #generation = 0;
-  /** The newest sign of life. */
+  /** The worker's latest heartbeat or CPU activity. */
   #seen: SeenHeartbeat | null = null;
-  /** The timeout of the worker that was asked for last. */
+  /** Caches the heartbeat timeout of the most recent worker. */
   #timeout: { readonly workerId: string; readonly ms: number } | null = null;
   #stepping: Promise<void> | null = null;
   #again = false;
@@ -105,14 +100,14 @@ export class Slot {
     return this.#state;
   }
 
-  /** The worker with its assignment and its newest sign of life. Null means that none runs. */
+  /** The slot's current worker, or null if none is running. */
   get worker(): SlotWorker | null {
     return "worker" in this.#state ? this.#state.worker : null;
   }
 
   /**
-   * True while a worker starts in place of one that has just ended.
-   * A Java process needs longer for that than nimbus waits for heartbeats, so the supervisor sends them.
+   * True while a worker that just exited is being replaced. The supervisor then sends heartbeats on its behalf, because
+   * a JVM takes longer to start than nimbus waits.
    */
   get isRestarting(): boolean {
     const { clock, times } = this.#context;
@@ -128,7 +123,7 @@ export class Slot {
     this.#generation = this.#context.code.getGeneration(assignment.topology_id);
   }
 
-  /** Takes steps until nothing is left to do now. A call while it works makes it check once more. */
+  /** Runs the state machine until it has nothing to do. A concurrent call triggers one more pass. */
   step(): Promise<void> {
     this.#again = true;
     this.#stepping ??= this.#run().finally(() => {
@@ -170,11 +165,11 @@ export class Slot {
       await this.#perform(action);
     }
     if (actions.length > 0 || state.name !== before.name) this.#again = true;
-    // The processor time is read only while heartbeats are missing.
+    // The CPU time is read only while heartbeats are missing.
     if ("worker" in state && this.#seen?.cpuMs != null) await this.#reportHang(state.worker);
   }
 
-  /** Some workers have more time to start or to end. A worker's files are read only when the ordinary time is over. */
+  /** Some workers get longer startup or shutdown timeouts. Their files are read only after the default has expired. */
   async #readTimes(state: SlotState, { alive, nowMs }: SlotFacts): Promise<SlotTimes> {
     const { runtime, code, times, files } = this.#context;
     if (!alive) return times;
@@ -222,7 +217,7 @@ export class Slot {
     };
   }
 
-  /** A topology may allow a longer silence, but no shorter one. Source: Slot.getHbTimeoutMs of Storm 2.8. */
+  /** A topology can lengthen the heartbeat timeout, but not shorten it. Source: Slot.getHbTimeoutMs of Storm 2.8. */
   async #readTimeoutMs({ workerId, assignment }: SlotWorker): Promise<number> {
     if (this.#timeout?.workerId === workerId) return this.#timeout.ms;
     const { runtime, code, workerTimeoutMs } = this.#context;
@@ -233,8 +228,8 @@ export class Slot {
   }
 
   /**
-   * Measured on this process's monotonic clock, since the heartbeat was first seen.
-   * A wall clock that is set forward must not end healthy workers.
+   * Measures from when the heartbeat was first seen, on the monotonic clock, so that a jump of the wall clock does not
+   * kill healthy workers.
    */
   async #computeBeatAge(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
     const seen = this.#seen;
@@ -277,7 +272,7 @@ export class Slot {
       case "bury":
         if (action.failed) this.#recordFailure(action.worker.assignment.topology_id);
         this.#context.ended(action.worker.assignment.topology_id, this.port);
-        // A worker that hangs for too long writes its report, and ends itself.
+        // A worker that hangs for too long writes a report and exits.
         if (this.#seen?.cpuMs != null || action.failed) await this.#reportHang(action.worker);
         await launcher.cleanUp(action.worker.workerId);
         this.#launched = null;
@@ -300,7 +295,7 @@ export class Slot {
       this.#context.counts.launched++;
       const launched = { ended: false };
       this.#launched = launched;
-      // The worker may outlive the supervisor, so the scope must not wait for its end.
+      // The worker may outlive the supervisor, so the scope must not wait for its exit.
       void ended.then((error) =>
         this.#context.scope.spawn(() => {
           launched.ended = true;
@@ -322,7 +317,7 @@ export class Slot {
     }
   }
 
-  /** Downloads while the slot takes further steps: it may get another topology meanwhile. */
+  /** Downloads in the background, because the slot may be assigned a different topology in the meantime. */
   async #fetch(topologyId: string): Promise<void> {
     const { runtime, code } = this.#context;
     try {

@@ -1,7 +1,7 @@
 /**
- * Starts the next worker of a slot before its topology is known, for `storm-lab dev --cluster`,
- * which replaces its topology at each save. The process loads storm-lab, and waits for a topology's id.
- * It ends when the supervisor ends before that. docs/design/workers.md says why.
+ * Starts the next worker of a slot before its topology is known, for `storm-lab dev --cluster`, which replaces its
+ * topology at each save. The process loads storm-lab, and waits for a topology's id. An unused standby exits with the
+ * supervisor. docs/design/workers.md says why.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { type Child, type Runtime, Scope, type SpawnOptions, type Timer } from "../../runtime/index.ts";
@@ -10,7 +10,10 @@ import { createUuid } from "../cluster-state/index.ts";
 /** Returns the command of a worker that waits for its topology's id. */
 export type BuildCommand = (port: number, workerId: string) => Pick<SpawnOptions, "program" | "args">;
 
-/** What a supervisor tells a standby. No scope owns that process, because a worker outlives its supervisor. */
+/**
+ * The messages that a supervisor sends to a standby worker. No scope owns that process, because a worker outlives its
+ * supervisor.
+ */
 export interface StandbyProcess {
   assign(topologyId: string): void;
 }
@@ -24,11 +27,11 @@ interface Standby extends StandbyWorker {
   hasExited: boolean;
 }
 
-/** The slot's running worker needs the processor first. */
+/** Delays the standby so that it does not compete for CPU with the worker that has just started. */
 const startAfterMs = 1000;
-/** A standby ends this long after the slot's worker. */
+/** An unused standby is stopped this long after the slot's worker exits. */
 const keptMs = 10_000;
-/** A process keeps its output files, so they move to the worker's other logs later. */
+/** A running process cannot switch its output files, so they are moved to the worker's log folder later. */
 const outputFiles = { stdout: "worker.log.out", stderr: "worker.log.err" } as const;
 
 export class StandbyWorkers {
@@ -41,7 +44,7 @@ export class StandbyWorkers {
   readonly #timers = new Map<number, Timer>();
   readonly #scope: Scope;
 
-  /** `folder` holds their output. It must be on the file system of the workers' logs. */
+  /** `folder` holds the output of the standbys. It must be on the file system of the workers' logs. */
   constructor(runtime: Runtime, folder: string, buildCommand: BuildCommand) {
     this.#runtime = runtime;
     this.#folder = folder;
@@ -82,7 +85,7 @@ export class StandbyWorkers {
     }
   }
 
-  /** Ends all standbys. */
+  /** Stops all standbys. */
   close(): Promise<void> {
     return this.#scope.close();
   }
@@ -103,7 +106,7 @@ export class StandbyWorkers {
         stdout: this.#getPath(port, outputFiles.stdout),
         stderr: this.#getPath(port, outputFiles.stderr),
       };
-      // A supervisor that was killed has left the files of its standby.
+      // Truncate any output files that a killed supervisor left behind.
       for (const path of Object.values(output)) await fs.writeFile(path, new Uint8Array());
       const child = await processes.spawn({
         ...this.#buildCommand(port, workerId),

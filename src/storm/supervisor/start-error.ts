@@ -1,16 +1,16 @@
 /**
- * Explains why a worker has not started.
- * A Java worker that ends before its components start writes that only into its log.
+ * Explains why a worker has not started. A Java worker that exits before its components start reports the reason only
+ * in its log.
  */
 
 import { formatJavaException, readJavaException } from "../../java/diagnose/java-exception.ts";
 import { getErrorMessage, isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 
-/** A worker logs its configuration first. The error comes within this much. */
+/** Enough to include the first error, which follows the configuration that the worker logs at startup. */
 const readBytesMax = 512 * 1024;
 const framesMax = 10;
-/** From these lines on, Storm's worker reports errors itself. Source: BoltExecutor and SpoutExecutor of Storm 2.8. */
+/** After these log lines, Storm's worker reports errors itself. Source: BoltExecutor and SpoutExecutor of Storm 2.8. */
 const componentsStarted = /\[INFO\] (Preparing bolt|Opening spout) /;
 
 /**
@@ -27,8 +27,8 @@ export async function watchStart(fs: FileSystem, artifacts: string): Promise<() 
 }
 
 /**
- * Returns the original cause of the first error, with its frames. `printed` is what Java itself has printed,
- * which counts if nothing was logged. Returns null if the components have started, or there is no error.
+ * Returns the root cause of the first error, with its stack. `printed` is the JVM's own output, used if nothing was
+ * logged. Returns null if the components have started or there is no error.
  */
 function findStartError(log: string, printed: string): string | null {
   if (componentsStarted.test(log)) return null;

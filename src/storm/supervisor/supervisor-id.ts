@@ -1,4 +1,4 @@
-/** A supervisor keeps its id in its local folder, so it gets its slots' work again after a restart. */
+/** Persists a supervisor's id in its local folder, so that it keeps its assignments after a restart. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { LSSupervisorId } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -21,10 +21,7 @@ export async function loadSupervisorId(
   return id;
 }
 
-/**
- * A copied local folder gives two supervisors the same id. Each would then take the other's work.
- * Throws SL-SUPERVISOR-ID.
- */
+/** Throws SL-SUPERVISOR-ID if another supervisor has the same id, which happens when a local folder is copied. */
 export async function requireUniqueId(
   state: ClusterState,
   id: string,

@@ -1,6 +1,6 @@
 /**
- * The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for
- * itself and its workers.
+ * The supervisor of a node runs the workers that nimbus assigns to its slots, and sends heartbeats for itself and its
+ * workers.
  */
 
 import { servePages } from "../../network/http/index.ts";
@@ -67,11 +67,11 @@ export interface SupervisorOptions {
   readonly unpack: Unpack;
   /** Node's names of the platform and the processor, such as `linux-x64`. Default: unknown. */
   readonly system?: string;
-  /** If it is absent, this node runs no Java topologies. */
+  /** The node's Java support. Without it, the node runs no Java topologies. */
   readonly java?: NodeJava & FileTools;
-  /** Serves the node's logs to the ui daemon. Default: these calls are unknown. */
+  /** Serves the node's logs to the ui daemon. By default these methods are not implemented. */
   readonly logs?: Pick<Handlers<typeof SupervisorService.methods>, "listLogs" | "readLog">;
-  /** Stops the supervisor, also while it starts. */
+  /** Stops the supervisor, even during startup. */
   readonly signal?: AbortSignal;
 }
 
@@ -82,8 +82,8 @@ const diskProbeMs = 5000;
 const retryMs = 1000;
 
 /**
- * Resolves when the slots of its previous process are taken over. ZooKeeper and nimbus may still be absent.
- * The workers go on after `stop`, as with Storm's supervisor.
+ * Resolves once the workers of the previous supervisor process are adopted, even if ZooKeeper and nimbus are not
+ * reachable yet. As in Storm, workers keep running after `stop`.
  */
 export async function startSupervisor(options: SupervisorOptions): Promise<RunningDaemon> {
   const scope = new Scope(options.runtime, options.signal);
@@ -115,7 +115,7 @@ class SupervisorDaemon {
   #assignments: ReadonlyMap<string, Assignment> = new Map();
   #refreshing = false;
   #registration: PersistentNode | null = null;
-  /** What nimbus is told about Java here. */
+  /** The metadata about this node's Java that is reported to nimbus. */
   #java: readonly (readonly [string, string])[] = [];
 
   constructor(scope: Scope, options: SupervisorOptions) {
@@ -128,7 +128,7 @@ class SupervisorDaemon {
     const { localDir } = this.#settings;
     this.#localState = new LocalState(runtime, `${localDir}/supervisor/localstate`);
     this.#state = scope.use(openClusterState(runtime, getZooKeeperSettings(conf)));
-    // A failed call is not repeated: the next heartbeat says the same.
+    // No retries are needed, because the next heartbeat carries the same information.
     this.#nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
     this.#files = new WorkerFiles(runtime, localDir);
@@ -182,7 +182,7 @@ class SupervisorDaemon {
       counts: this.#counts,
       workerTimeoutMs: stretchTimeout(timers, workerTimeoutMs),
       onError: (error) => this.#health.recordError(error),
-      // A killed worker leaves its last heartbeat behind, which would make it look alive.
+      // Delete the last heartbeat of a killed worker, which would otherwise make it look alive.
       ended: (topologyId, port) => this.#spawnWrite(() => this.#state.removeWorkerBeat(topologyId, this.#id, port)),
       reportError: (topologyId, port, report) => this.#reportError(topologyId, port, report),
     };
@@ -198,11 +198,11 @@ class SupervisorDaemon {
   #reportError(topologyId: string, port: number, { componentId, error }: ErrorReport): void {
     const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
     const info = { error, error_time_secs, host: this.#settings.host, port };
-    // The error comes again while its cause lasts.
+    // Best effort, because the error is reported again as long as its cause persists.
     this.#spawnWrite(() => this.#state.reportError(topologyId, componentId, info));
   }
 
-  /** Makes a write to ZooKeeper that the supervisor can do without. */
+  /** Starts a best-effort write to ZooKeeper in the background. */
   #spawnWrite(write: () => Promise<unknown>): void {
     const { log } = this.#runtime;
     this.#scope.spawn(() =>
@@ -212,7 +212,7 @@ class SupervisorDaemon {
 
   async #adopt(workerId: string, port: number, context: SlotContext): Promise<void> {
     const beat = await this.#files.readHeartbeat(workerId);
-    // A worker on a port that is no slot any more must still be ended.
+    // A worker must still be stopped if its port is no longer a configured slot.
     const slot = this.#slots.get(port) ?? new Slot(port, context);
     this.#slots.set(port, slot);
     if (slot.worker !== null) return context.launcher.kill(workerId);
@@ -234,7 +234,7 @@ class SupervisorDaemon {
       service: SupervisorService,
       limits: { maxFrameBytes: thriftFrameBytesMax },
       handlers: {
-        // ZooKeeper has the truth; nimbus's call only makes the supervisor read it sooner.
+        // ZooKeeper is the source of truth. This call only triggers an earlier read.
         sendSupervisorAssignments: () => {
           this.#watcher?.refresh();
           return null;
@@ -258,7 +258,7 @@ class SupervisorDaemon {
     this.#scope.use(this.#server);
   }
 
-  /** Returns JSON. The id is the caller's, so it names a folder only if a slot has that topology. */
+  /** Returns JSON. `topologyId` is untrusted, so it is used in a path only if a slot runs that topology. */
   async #readResults(topologyId: string, request: string): Promise<string> {
     const { WorkerResultsReader, parseRequest } = await import("../results/index.ts");
     const runtime = this.#runtime;
@@ -268,7 +268,7 @@ class SupervisorDaemon {
       runtime,
       deferStoredReader({ runtime, loadTopology, signal: this.#scope.signal }),
     );
-    // The code names the states. Until it is here, the worker counts as starting.
+    // The states are listed in the topology's code. Until it is downloaded, the worker counts as starting.
     const hasCode = this.#code.getState(topologyId) === "present";
     const asked = { ...parseRequest(request), ...(!hasCode && { states: undefined }) };
     const reader = this.#results;
@@ -290,7 +290,7 @@ class SupervisorDaemon {
     this.#scope.use(await servePages(this.#runtime, listen, { "/metrics": page }));
   }
 
-  /** Joins the cluster as soon as ZooKeeper is there, and logs that it waits. */
+  /** Joins the cluster as soon as ZooKeeper is reachable, and logs while it waits. */
   async #join(): Promise<void> {
     const { signal } = this.#scope;
     await this.#findJava();
@@ -319,7 +319,7 @@ class SupervisorDaemon {
   async #readAssignments(watch: () => void): Promise<Map<string, Assignment>> {
     const found = new Map<string, Assignment>();
     for (const [id, read] of await this.#state.getAssignments(watch)) {
-      // The assignment was overwritten with something unreadable. The workers stay until nimbus assigns them anew.
+      // If the assignment is unreadable, keep the previous one until nimbus writes a new one.
       const assignment = read ?? this.#assignments.get(id);
       if (assignment !== undefined) found.set(id, assignment);
     }
@@ -363,12 +363,12 @@ class SupervisorDaemon {
     this.#javaRoutes?.update(workers, this.#assignments);
     this.#javaLateTuples.keepOnly(workers.map(({ workerId }) => workerId));
     for (const { workerId, assignment } of workers) {
-      // Best effort: Log4j may roll the file over just now, or ZooKeeper may be away. The next look makes up for it.
+      // Best effort: Log4j may be rotating the file, or ZooKeeper may be down. The next poll catches up.
       await this.#javaLateTuples.store(workerId, this.#state.getLossStore(assignment.topology_id)).catch(() => {});
     }
   }
 
-  /** A rebalance may change a topology's conf while its workers stay where they are. */
+  /** Checks for updated code and conf, because a rebalance can change the conf without moving any worker. */
   async #refreshCode(): Promise<void> {
     if (this.#refreshing) return;
     this.#refreshing = true;
@@ -392,7 +392,7 @@ class SupervisorDaemon {
     changed.catch((error: unknown) => this.#runtime.log.warn(`After a change of health: ${getErrorMessage(error)}`));
   }
 
-  /** Java may be installed while the supervisor runs, also beside one that is too old. */
+  /** Runs repeatedly, because Java may be installed or upgraded while the supervisor is running. */
   async #findJava(): Promise<void> {
     if (canRunJava({ scheduler_meta: new Map(this.#java) })) return;
     const version = (await this.#options.java?.readVersion().catch(() => null)) ?? null;

@@ -6,7 +6,7 @@ import type { FileSystem } from "../../runtime/index.ts";
 import type { MappedBlob } from "../conf/index.ts";
 
 export interface FileTools {
-  /** Both unpack a file into a folder that exists. */
+  /** `untar` and `unzip` unpack a file into an existing folder. */
   untar(file: string, directory: string): Promise<void>;
   unzip(file: string, directory: string): Promise<void>;
 }
@@ -16,14 +16,12 @@ export interface BlobContext {
   readonly tools: FileTools;
   /** The folder of the topology's code. */
   readonly directory: string;
-  /** A free path on the same disk. */
+  /** An unused path on the same file system. */
   readonly tempPath: string;
   readonly download: (key: string, path: string) => Promise<void>;
 }
 
-/**
- * Returns false when this version is there already. Rejects when the blob cannot be had; the old version then stays.
- */
+/** Returns false if this version is already present. If the download fails, keeps the old version and rejects. */
 export async function localizeBlob(
   context: BlobContext,
   { key, name, uncompress }: MappedBlob,
@@ -54,7 +52,7 @@ export async function localizeBlob(
   return true;
 }
 
-/** Storm tells an archive by the end of its key. Returns null if the blob stays one file. */
+/** As in Storm, the key's suffix determines the archive type. Returns null if the blob is not an archive. */
 function findUnpacker(key: string): "unzip" | "untar" | null {
   if (/[._](zip|jar)$/i.test(key)) return "unzip";
   return /[._](tar|tgz|tar[._]gz)$/i.test(key) ? "untar" : null;

@@ -7,10 +7,10 @@ import type { Runtime } from "../../runtime/index.ts";
 import { stormDistFiles } from "../cluster-state/index.ts";
 import type { StormConf } from "../conf/index.ts";
 
-/** `topology.environment` is small. */
+/** The maximum size of the decompressed conf. */
 const confBytesMax = 16 * 1024 * 1024;
 
-/** Returns an empty conf and logs it when the file cannot be read. */
+/** If the file cannot be read, logs the error and returns an empty conf. */
 export async function readTopologyConf(
   { fs, log }: Runtime,
   codeDirectory: string,
@@ -27,7 +27,7 @@ export async function readTopologyConf(
   }
 }
 
-/** Returns the topology, and its conf over that of the node. Rejects with `FsError`. */
+/** Returns the topology, and its conf merged over the node's. Rejects with `FsError`. */
 export async function readSubmittedTopology(runtime: Runtime, nodeConf: StormConf, codeDirectory: string) {
   return {
     topology: gzipThrift(StormTopology).decode(await runtime.fs.readFile(`${codeDirectory}/${stormDistFiles.code}`)),

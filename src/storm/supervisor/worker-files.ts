@@ -1,7 +1,7 @@
 /**
- * The files that a node keeps for each worker that it has launched, in `workers/<worker id>/` as in Storm.
- * `pids/<pid>` holds what tells the process from a later one with the same id. The worker writes `heartbeats/`.
- * `port` and `topology` say what it runs.
+ * The files that a node keeps for each worker that it has launched, in `workers/<worker id>/` as in Storm. `pids/<pid>`
+ * identifies the process in case its pid is reused. The worker writes `heartbeats/`. `port` and `topology` say what it
+ * runs.
  */
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
@@ -18,8 +18,8 @@ export interface WorkerPid {
 /** Storm's key in a worker's heartbeat files. */
 const heartbeatKey = "worker-heartbeat";
 /**
- * A Java worker gets this much more time to end. It needs about four seconds to close Netty, and calls its hooks only
- * after that. With Storm's three seconds this makes the ten that `storm-lab down` waits.
+ * The extra shutdown time for a Java worker, which needs about four seconds to close Netty before it runs its hooks.
+ * Together with Storm's three seconds, this equals the ten that `storm-lab down` waits.
  */
 export const javaShutdownSecs = 7;
 
@@ -27,7 +27,7 @@ export class WorkerFiles {
   readonly #runtime: Runtime;
   readonly #root: string;
   /**
-   * The readers of heartbeats by worker id. A heartbeat is asked for three times a second, and its reader remembers it.
+   * The heartbeat readers by worker id. They are reused for their cache, because each is polled three times a second.
    */
   readonly #heartbeats = new Map<string, LocalState>();
 
@@ -73,7 +73,7 @@ export class WorkerFiles {
     return found.sort((a, b) => Number(a.isComponent) - Number(b.isComponent));
   }
 
-  /** Returns the worker's newest report of a call that does not return, once. Returns null if there is none. */
+  /** Returns the worker's latest hang report and consumes it, or returns null if there is none. */
   async takeHang(workerId: string): Promise<ErrorReport | null> {
     const path = `${this.getHome(workerId)}/${hangFile}`;
     const line = (await readTextIfExists(this.#runtime.fs, path))?.split("\n").at(-2);
@@ -82,13 +82,13 @@ export class WorkerFiles {
     return JSON.parse(line) as ErrorReport;
   }
 
-  /** True when the worker has once recorded its process. */
+  /** True if the worker has ever written its pid file. */
   async hasRecord(workerId: string): Promise<boolean> {
     return (await this.#listNames(`${this.getHome(workerId)}/pids`)).length > 0;
   }
 
   /**
-   * Returns null when there is no readable heartbeat yet. Storm's own worker also names the executor of `__system`,
+   * Returns null when there is no readable heartbeat yet. Storm's own worker also lists the executor of `__system`,
    * which nimbus never assigns.
    */
   async readHeartbeat(workerId: string): Promise<LSWorkerHeartbeat | null> {
@@ -104,7 +104,7 @@ export class WorkerFiles {
     return (await this.#runtime.fs.stat(`${this.getHome(workerId)}/storm.yaml`)) !== null;
   }
 
-  /** Returns how much longer than supervisor.worker.shutdown.sleep.secs the worker may take to end. */
+  /** Returns how much longer than supervisor.worker.shutdown.sleep.secs the worker may take to exit. */
   async readExtraShutdownMs(workerId: string): Promise<number> {
     const { timers } = this.#runtime;
     if (await this.isJava(workerId)) return stretchTimeout(timers, javaShutdownSecs * 1000);

@@ -8,12 +8,12 @@ import type { Slot } from "./slot.ts";
 import type { SlotWorker } from "./slot-state.ts";
 import type { WorkerFiles } from "./worker-files.ts";
 
-/** A heartbeat comes every second, so one without an answer must not hold up the next ones for long. */
+/** Heartbeats are sent every second, so an unanswered call must not delay the following ones for long. */
 const responseTimeoutMs = 5000;
 
 export class WorkerHeartbeats {
   readonly #runtime: Runtime;
-  /** Heartbeats have their own connection, which is closed when one gets no answer. */
+  /** Heartbeats use a dedicated connection, which is closed after a timeout. */
   readonly #nimbus: NimbusClient;
   readonly #files: WorkerFiles;
   #sending = false;
@@ -28,15 +28,14 @@ export class WorkerHeartbeats {
     return this.#nimbus.close();
   }
 
-  /** Reports workers whose own heartbeats have arrived here, and those that start again. */
+  /** Reports the workers that have a local heartbeat, and those that are restarting. */
   async send(supervisorId: string, slots: Iterable<Slot>): Promise<void> {
     if (this.#sending) return;
     const running = [...slots].filter((slot) => slot.state.name === "RUNNING" || slot.isRestarting);
     if (running.length === 0) return;
     this.#sending = true;
     try {
-      // All heartbeats are read at the same time.
-      // On a busy machine, reading fifty one after the other takes longer than nimbus waits.
+      // Read concurrently: on a busy machine, fifty sequential reads take longer than nimbus's heartbeat timeout.
       const beats = await Promise.all(running.map(({ worker }) => this.#readBeat(worker)));
       const heartbeats = { supervisor_id: supervisorId, worker_heartbeats: beats.filter((beat) => beat !== null) };
       await this.#nimbus.calls.sendSupervisorWorkerHeartbeats({ heartbeats }, { timeoutMs: responseTimeoutMs });
@@ -52,8 +51,7 @@ export class WorkerHeartbeats {
     if (worker === null) return null;
     const { topology_id, executors } = worker.assignment;
     const beat = await this.#files.readHeartbeat(worker.workerId);
-    // The worker's first heartbeats come before it has read its assignment, and user code may block
-    // it right after them.
+    // Fall back to the assigned executors: a worker's first heartbeats list none, and user code may block later ones.
     return {
       storm_id: topology_id,
       executors: beat === null || beat.executors.length === 0 ? executors : beat.executors,

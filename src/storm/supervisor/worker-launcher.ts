@@ -1,4 +1,4 @@
-/** Starts worker processes, finds them again after a restart of the supervisor, and ends them. */
+/** Starts and stops worker processes, and adopts them after a supervisor restart. */
 
 import { must, writeJson } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
@@ -51,7 +51,7 @@ export interface LauncherOptions {
   readonly supervisorId: string;
   /** storm.log.dir. */
   readonly logDir: string;
-  /** The arguments after those that name the worker: its configuration, such as `--config FILE`. */
+  /** Extra command-line arguments for the worker's configuration, such as `--config FILE`. */
   readonly workerArgs: readonly string[];
   readonly conf: StormConf;
   readonly thriftPort: number;
@@ -63,15 +63,13 @@ export interface LauncherOptions {
 
 export interface LaunchedWorker {
   readonly workerId: string;
-  /**
-   * Resolves when the worker's process has ended: with an error that it could not report itself, otherwise with null.
-   */
+  /** Resolves when the worker exits, with any error that it could not report itself, or null. */
   readonly ended: Promise<string | null>;
 }
 
 /** Storm's key for the ids and ports of the workers that this supervisor has launched. */
 const approvedKey = "approved-workers";
-/** Storm's worker halts itself after this time. */
+/** The key for the timeout after which Storm's worker halts itself during shutdown. */
 const shutdownKey = "supervisor.worker.shutdown.sleep.secs";
 /** Java's exit code after SIGTERM. */
 const terminatedJavaCode = 143;
@@ -109,8 +107,8 @@ export class WorkerLauncher {
   }
 
   /**
-   * The worker is recorded as approved first, so that a supervisor that dies on the way finds it again.
-   * A failed launch is undone.
+   * The worker is recorded as approved first, so that it can be adopted if the supervisor dies mid-launch. A failed
+   * launch is undone.
    */
   async launch(port: number, assignment: LocalAssignment, codeDirectory: string): Promise<LaunchedWorker> {
     const { fs, log, random } = this.#runtime;
@@ -127,7 +125,7 @@ export class WorkerLauncher {
     const standby = hasStandby ? await this.#standbys.take(port, artifacts) : null;
     const workerId = standby?.workerId ?? createUuid(random);
     await using undo = new AsyncDisposableStack();
-    // The caller needs the error of the launch, and a full disk may let this fail too.
+    // Ignore a cleanup error, for example from a full disk, so that the caller sees the launch error.
     undo.defer(() => this.cleanUp(workerId).catch(() => {}));
     undo.defer(() => standby?.child.signal("SIGKILL"));
     await this.#approve(workerId, port);
@@ -164,7 +162,7 @@ export class WorkerLauncher {
       this.#onExit(workerId, port, code, signal);
       const topologyName = String(topologyConf["topology.name"] ?? topologyId);
       if (java === undefined)
-        // Best effort: the exit is reported also without its cause.
+        // Best effort: the exit is reported even if its cause cannot be read.
         return readMemoryError(fs, { artifacts, home, topologyName, limitMb }, { code, signal }).catch(() => null);
       const hasFailed = code !== null && code !== 0 && code !== terminatedJavaCode;
       return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;
@@ -172,14 +170,14 @@ export class WorkerLauncher {
     return { workerId, ended };
   }
 
-  /** Ends the standby workers. The others go on. */
+  /** Stops the standby workers. Assigned workers keep running. */
   close(): Promise<void> {
     return this.#standbys.close();
   }
 
   /**
-   * Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers.
-   * Returns undefined if it is no Java topology.
+   * Fetches Java and Storm for a topology, and grants its workers access to its znodes. Undefined for non-Java
+   * topologies.
    */
   async #prepareJava(
     topologyId: string,
@@ -214,7 +212,7 @@ export class WorkerLauncher {
       [shutdownKey]: stretchTimeout(this.#runtime.timers, worker.conf.getNumber(shutdownKey)) + javaShutdownSecs,
     };
     await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
-    // The watermarks of an earlier worker on this port would look current.
+    // Delete the previous worker's results, whose watermarks would otherwise look current.
     await fs.remove(`${artifacts}/results.json`);
     // Java writes its gc.log into this folder.
     if (!systemFeatures.hasLinks) await fs.makeDirectory(`${home}/artifacts`);
@@ -225,7 +223,7 @@ export class WorkerLauncher {
     return java.preparePath(`${home}/tmp/bin`, path);
   }
 
-  /** Ends only the worker: the worker ends its components' processes itself. */
+  /** Signals only the worker, which stops its own subprocesses. */
   async terminate(workerId: string): Promise<void> {
     const running = await this.#files.listRunning(workerId);
     this.#signal(
@@ -238,7 +236,7 @@ export class WorkerLauncher {
     this.#signal(await this.#files.listRunning(workerId), "SIGKILL");
   }
 
-  /** Removes the files of a worker that has ended, and ends the processes of its components, which may hang. */
+  /** Deletes the files of a worker that has exited, and kills any subprocesses that it left behind. */
   async cleanUp(workerId: string): Promise<void> {
     await this.kill(workerId);
     await this.#files.remove(workerId);
@@ -258,7 +256,7 @@ export class WorkerLauncher {
   #signal(pids: readonly WorkerPid[], signal: "SIGTERM" | "SIGKILL"): void {
     for (const { pid } of pids) {
       this.#runtime.processes.signal(pid, signal);
-      // A stopped process gets SIGTERM only after it continues.
+      // Resume the process, because a stopped process cannot handle SIGTERM.
       this.#runtime.processes.signal(pid, "SIGCONT");
     }
   }
@@ -268,27 +266,27 @@ export class WorkerLauncher {
   }
 }
 
-/** If the port is taken, Node only prints a line, and runs the topology without waiting. */
+/** Checks that the port is free, because otherwise Node only prints a warning and does not wait for a debugger. */
 async function requireDebuggerPort(runtime: Runtime, port: number): Promise<void> {
   await tryListen(runtime, { host: loopbackAddress, port }).catch((error: unknown) => {
-    // Windows answers EACCES for the ports that it has reserved.
+    // Windows returns EACCES for the ports that it has reserved.
     throw error instanceof NetError && ["EADDRINUSE", "EACCES"].includes(error.code) ? debuggerPortError(port) : error;
   });
 }
 
-/** A worker with blobs works in its own folder, where it finds them. Any other works where the supervisor does. */
+/** A worker with blobs runs in its own folder, where the blobs are. Others use the supervisor's working directory. */
 function buildNodeCommand(
   worker: LauncherOptions & Pick<JavaWorker, "topologyConf" | "assignment" | "port" | "workerId" | "home">,
 ): Pick<SpawnOptions, "program" | "args" | "cwd"> {
   const { assignment, supervisorId, port, workerId, workerArgs, localDir, logDir } = worker;
   const args = ["worker", assignment.topology_id, supervisorId, String(port), workerId, ...workerArgs];
   if (listMappedBlobs(worker.topologyConf).length === 0) return { program: "storm-lab", args };
-  // The conf may name these folders relative to the supervisor's working folder.
+  // Pass absolute paths, because the configured ones may be relative to the supervisor's working directory.
   const folders = ["-c", `storm.local.dir=${resolve(localDir)}`, "-c", `storm.log.dir=${resolve(logDir)}`];
   return { program: "storm-lab", args: [...args, ...folders], cwd: worker.home };
 }
 
-/** A standby has the supervisor's environment and working folder. */
+/** A standby inherits the supervisor's environment and working directory, so the topology must not need its own. */
 function canUseStandby(topologyConf: JavaWorker["topologyConf"]): boolean {
   const isPlain =
     Object.keys(buildEnvironment(topologyConf)).length === 0 && listMappedBlobs(topologyConf).length === 0;

@@ -13,11 +13,11 @@ import type { StormTopology } from "./topology.ts";
 import { classNotInstanceError, type DraftComponent, describeTopology, fieldsNotListError } from "./validate.ts";
 import { describeStream } from "./validation-errors.ts";
 
-/** `setSpout` and `setBolt` return it. A grouping names its source by it, and its type knows the fields. */
+/** Identifies a component as the source of a grouping. `setSpout` and `setBolt` return it, typed with its fields. */
 export interface ComponentHandle<S extends StreamFields> {
   /** The component's id, as it was given to `setSpout` or `setBolt`. */
   readonly id: string;
-  /** It is never set. It only carries the field names of each stream for the compiler. */
+  /** Carries the field names of each stream for the type checker. It is never set at run time. */
   readonly streamFields?: S;
 }
 
@@ -151,13 +151,15 @@ function createDraft(
 
 type ComponentArg = AnyComponent | HostedBolt;
 
-/** Returns the component that runs as a task. Without a compiler, the user may have passed anything. */
+/**
+ * Returns the component that runs as a task. The argument can be anything, because user code may not be type-checked.
+ */
 function toTaskComponent(component: ComponentArg): AnyComponent {
   const isHosted = (component as ComponentArg | null | undefined)?.componentKind === "hosted-bolt";
   return isHosted ? (component as HostedBolt).executor() : (component as AnyComponent);
 }
 
-/** The first task gets the user's own object. So a component with one task need not be copyable. */
+/** The first task gets the user's own object, so a component with one task need not be copyable. */
 function copyOnSecondUse<T extends AnyComponent | CustomStreamGrouping>(
   object: T,
   owner: string,
@@ -188,7 +190,7 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
     return this.draft.id;
   }
 
-  /** Sets the number of tasks, which never changes while the topology lives. The default is the parallelism hint. */
+  /** Sets the number of tasks, which never changes while the topology runs. The default is the parallelism hint. */
   setNumTasks(tasks: number): this {
     return this.addConfiguration("topology.tasks", tasks);
   }
@@ -238,7 +240,7 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
   }
 
   /**
-   * Sets a conf key for this component alone. Some keys count only for the whole topology, such as `topology.workers`.
+   * Sets a conf key for this component alone. Some keys apply only to the whole topology, such as `topology.workers`.
    * `createTopology` throws SL-CONF-VALUE if the value is not permitted.
    *
    * @example
@@ -353,8 +355,7 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Sends each tuple to a random task of the bolt, like Storm's `noneGrouping`.
-   * It says that the choice does not matter.
+   * Sends each tuple to a random task of the bolt, like Storm's `noneGrouping`. Use it if the choice does not matter.
    *
    * @param source The result of `setSpout` or `setBolt`, or the component's id.
    * @param streamId The source's stream. Default: `default`.
@@ -395,12 +396,12 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   ): this {
     const streamId = typeof first === "string" ? first : undefined;
     const fields = typeof first === "string" ? second : first;
-    // Java has `new Fields("word")` here, and a text alone would mean a stream.
+    // A lone string would be a stream id. The user probably meant `["word"]`, like Java's `new Fields("word")`.
     if (fields === undefined || typeof fields === "string") throw fieldsNotListError(this.id, type, fields ?? streamId);
     return this.subscribe(source, streamId, { type, fields: toFieldNames(fields) });
   }
 
-  /** Storm keeps one grouping for each stream that a bolt subscribes to: the last one. */
+  /** As in Storm, a later grouping for the same stream replaces the earlier one. */
   private subscribe<T extends StreamFields>(
     source: Source<T>,
     streamId: string = defaultStreamId,
@@ -410,8 +411,7 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     const { inputs, groupings, replaced } = this.draft;
     const componentId = typeof source === "string" ? source : source.id;
     if (componentId === Constants.SYSTEM_COMPONENT_ID && streamId === Constants.SYSTEM_TICK_STREAM_ID) {
-      // Ticks come by topology.tick.tuple.freq.secs, named or not.
-      // Apache Storm ends the worker of a process that names them.
+      // Drop a subscription to ticks: they arrive anyway, and it crashes Apache Storm's worker if a subprocess has one.
       this.draft.namesTicks = true;
       return this;
     }

@@ -5,7 +5,7 @@
 import type { Values } from "./fields.ts";
 import type { Tuple } from "./tuple.ts";
 
-/** One tuple or several. An untracked tuple anchors nothing. */
+/** The input tuple or tuples that an emit is anchored to. Untracked tuples are ignored. */
 export type Anchors = Tuple | readonly Tuple[];
 
 /** The collector of a spout. */
@@ -33,12 +33,12 @@ export interface SpoutOutputCollector {
   emitDirect(taskId: number, values: Values, messageId?: unknown): void;
   /** Sends a tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
   emitDirect(taskId: number, streamId: string, values: Values, messageId?: unknown): void;
-  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task continues, and no tuple fails. */
   reportError(error: Error): void;
   /**
-   * Says that there is nothing left to emit. Call it in a `nextTuple` that emits nothing.
-   * It holds until the spout emits again, or until one of its tuples fails.
-   * `storm-lab local` ends when every spout task has said so and nothing is pending. On a cluster it has no effect.
+   * Signals that the spout has nothing left to emit. Call it from a `nextTuple` that emits nothing. It remains in
+   * effect until the spout emits again or one of its tuples fails. `storm-lab local` ends when every spout task is
+   * exhausted and nothing is pending. On a cluster it has no effect.
    */
   exhausted(): void;
 }
@@ -46,8 +46,9 @@ export interface SpoutOutputCollector {
 /** The collector of a rich bolt, which anchors and acks by itself. */
 export interface OutputCollector {
   /**
-   * Emits an unanchored tuple on the `default` stream, and returns the ids of the tasks that it went to. Nobody notices
-   * if it is lost. Throws SL-EMIT-VALUES unless there is one value for each declared field, and none is undefined.
+   * Emits an unanchored tuple on the `default` stream, and returns the ids of the tasks that it went to. The tuple is
+   * not replayed if it is lost. Throws SL-EMIT-VALUES unless there is one value for each declared field, and none is
+   * undefined.
    */
   emit(values: Values): readonly number[];
   /**
@@ -92,7 +93,7 @@ export interface OutputCollector {
   fail(tuple: Tuple): void;
   /** Restarts the message timeout of the tuple's trees. */
   resetTimeout(tuple: Tuple): void;
-  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task continues, and no tuple fails. */
   reportError(error: Error): void;
 }
 
@@ -118,8 +119,8 @@ export interface BasicOutputCollector {
   emitDirect(taskId: number, values: Values): void;
   /** Sends a tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
   emitDirect(taskId: number, streamId: string, values: Values): void;
-  /** Restarts the message timeout of the input's trees. Call it during work that takes long. */
+  /** Restarts the message timeout of the input's trees. Call it during long-running work. */
   resetTimeout(): void;
-  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task continues, and no tuple fails. */
   reportError(error: Error): void;
 }

@@ -1,6 +1,6 @@
 /**
- * Copies a component, so that each task gets its own object, as Storm's serialization does.
- * A component that cannot be copied exactly is refused, because two tasks that silently share a member would be worse.
+ * Copies a component, so that each task gets its own object, as Storm's serialization does. A component that cannot be
+ * copied exactly is rejected, so that tasks never silently share a member.
  */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
@@ -62,8 +62,8 @@ function copyObject(value: object, path: string, seen: Map<object, unknown>): un
 }
 
 /**
- * Refuses what code outside a class cannot copy. This is the case for `#private` members, which show in the class's
- * source, and for the inner state of platform objects (sockets, promises, weak maps, subclasses of Map …).
+ * Rejects objects with state that cannot be copied from outside: `#private` members, detected in the class's source,
+ * and the internal state of platform objects such as sockets, promises, weak maps and Map subclasses.
  */
 function refuseHiddenState(value: object, path: string): void {
   let prototype: unknown = Object.getPrototypeOf(value);

@@ -15,9 +15,11 @@ interface Component {
   declareOutputFields(declarer: OutputFieldsDeclarer): unknown;
   /** The conf of this component alone. It overrides the topology's conf. */
   getComponentConfiguration?(): Conf | null;
-  /** The spout and the wrappers that the component needs in the whole topology. */
+  /**
+   * The extra spout and bolt wrappers that this component requires throughout the topology, such as for checkpoints.
+   */
   readonly frame?: TopologyFrame;
-  /** For a component that is a process: the program and its argument, as in Storm's ShellComponent. */
+  /** For a subprocess component: the program and its argument, as in Storm's ShellComponent. */
   readonly shellCommand?: readonly [string, string] | undefined;
 }
 
@@ -93,7 +95,8 @@ export interface IBasicBolt extends Component {
   prepare(conf: Conf, context: TopologyContext): MaybeAsync;
   /**
    * Processes one tuple, like Storm's `IBasicBolt.execute`. Each emit is anchored to `tuple`, which is acked when this
-   * returns, or when its promise resolves. Throw `FailedException` to fail the tuple. Any other error ends the worker.
+   * returns, or when its promise resolves. Throw `FailedException` to fail the tuple. Any other error is fatal to the
+   * worker.
    */
   execute(tuple: Tuple, collector: BasicOutputCollector): MaybeAsync;
   /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */
@@ -101,19 +104,19 @@ export interface IBasicBolt extends Component {
 }
 
 /**
- * A bolt that another bolt runs. That one gives it windows instead of tuples, or a state of its own.
- * `setBolt` puts the other bolt into the topology.
+ * A bolt that runs inside a wrapper bolt, which provides it with windows or a state. `setBolt` adds the wrapper to the
+ * topology.
  */
 export interface HostedBolt extends Component {
   /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "hosted-bolt";
-  /** Returns the bolt that runs this one. */
+  /** Returns the wrapper bolt that runs this bolt. */
   executor(): IRichBolt;
 }
 
-/** Everything that `setSpout` takes. */
+/** The kinds of component that `setSpout` accepts. */
 export type SpoutComponent = IRichSpout;
-/** Everything that `setBolt` takes, but for bolts over windows or with a state. */
+/** The kinds of component that `setBolt` accepts, other than windowed and stateful bolts. */
 export type BoltComponent = IRichBolt | IBasicBolt;
 export type AnyComponent = SpoutComponent | BoltComponent;
 export type ComponentKind = AnyComponent["componentKind"];
@@ -208,10 +211,10 @@ export abstract class BaseBasicBolt implements IBasicBolt {
 }
 
 /**
- * A basic bolt throws it to fail its input. The worker goes on.
+ * The error that a basic bolt throws to fail its input tuple without stopping the worker.
  *
  * @example
- * throw new FailedException("the database does not answer");
+ * throw new FailedException("the database does not respond");
  */
 export class FailedException extends Error {
   /** The name by which the worker recognizes this error. Do not change it in a subclass. */
@@ -219,10 +222,10 @@ export class FailedException extends Error {
 }
 
 /**
- * Does the same as `FailedException`, and the error is also reported (list of errors, UI).
+ * A `FailedException` that is also reported in the topology's errors and the UI.
  *
  * @example
- * throw new ReportedFailedException("the database does not answer");
+ * throw new ReportedFailedException("the database does not respond");
  */
 export class ReportedFailedException extends FailedException {
   /** The name by which the worker recognizes this error. Do not change it in a subclass. */

@@ -45,7 +45,7 @@ export const topologyDefaults: Conf = {
 };
 
 /**
- * A conf to fill step by step, like Storm's `Config`. A plain object works just as well.
+ * A builder for a topology's configuration, like Storm's `Config`. A plain object works just as well.
  *
  * @example
  * const conf = new Config().setNumWorkers(2).setMaxSpoutPending(1000);
@@ -60,17 +60,18 @@ export class Config {
   static readonly TOPOLOGY_EVENTLOGGER_EXECUTORS = "topology.eventlogger.executors";
   /** The number of a component's tasks. Default: its parallelism hint. */
   static readonly TOPOLOGY_TASKS = "topology.tasks";
-  /** The most tasks that a component may have. Default: no limit. */
+  /** The maximum number of tasks that a component may have. Default: no limit. */
   static readonly TOPOLOGY_MAX_TASK_PARALLELISM = "topology.max.task.parallelism";
   /** The seconds that a tuple tree may take before the spout's `fail` is called. Default: 30. */
   static readonly TOPOLOGY_MESSAGE_TIMEOUT_SECS = "topology.message.timeout.secs";
-  /** False means that a tuple never fails because it takes too long. Default: true. */
+  /** False if a tuple never fails because it takes too long. Default: true. */
   static readonly TOPOLOGY_ENABLE_MESSAGE_TIMEOUTS = "topology.enable.message.timeouts";
-  /** The most tracked tuples that a spout task may have pending. Default: no limit; in Trident, 1 batch. */
+  /**
+   * The maximum number of tracked tuples that a spout task may have pending. Default: no limit; in Trident, 1 batch.
+   */
   static readonly TOPOLOGY_MAX_SPOUT_PENDING = "topology.max.spout.pending";
   /**
-   * True means that Apache Storm's workers log every tuple. The workers of storm-lab do not; see `setDebug`.
-   * Default: false.
+   * True if Apache Storm's workers log every tuple. The workers of storm-lab do not; see `setDebug`. Default: false.
    */
   static readonly TOPOLOGY_DEBUG = "topology.debug";
   /** The seconds between the tick tuples that a bolt gets; see `Constants`. Default: no ticks. */
@@ -78,11 +79,11 @@ export class Config {
   /** The share of tuples whose latency is measured, above 0 and up to 1. Counts are exact. Default: 0.05. */
   static readonly TOPOLOGY_STATS_SAMPLE_RATE = "topology.stats.sample.rate";
   /**
-   * The most tuples that an executor's queue holds before its senders must wait.
-   * Default: 32768, but storm-lab uses at most 2048.
+   * The maximum number of tuples that an executor's queue holds before its senders must wait. Default: 32768, but
+   * storm-lab uses at most 2048.
    */
   static readonly TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE = "topology.executor.receive.buffer.size";
-  /** True means that a shuffle grouping ignores how near and how busy a task is. Default: false. */
+  /** True if a shuffle grouping ignores the locality and load of tasks. Default: false. */
   static readonly TOPOLOGY_DISABLE_LOADAWARE_MESSAGING = "topology.disable.loadaware.messaging";
   /** The milliseconds between the checkpoints of stateful bolts. Default: 1000. */
   static readonly TOPOLOGY_STATE_CHECKPOINT_INTERVAL = "topology.state.checkpoint.interval.ms";
@@ -94,8 +95,8 @@ export class Config {
   /** The settings of the state provider, as a string. Default: none. */
   static readonly TOPOLOGY_STATE_PROVIDER_CONFIG = "topology.state.provider.config";
   /**
-   * True means that stateful bolts save their states as changelogs, not as a row for each key. Default: false.
-   * Storm has no such key.
+   * True if stateful bolts save their states as changelogs, not as a row for each key. Default: false. Storm has no
+   * such key.
    */
   static readonly STORM_LAB_STATE_CHANGELOG = "storm-lab.state.changelog";
   /** How many asynchronous `execute` calls of one task may overlap. Default: 1. Storm has no such key. */
@@ -181,7 +182,7 @@ export class Config {
   }
 }
 
-/** What a user may pass as conf. */
+/** A topology configuration: a plain object or a `Config`. */
 export type ConfLike = Conf | Config;
 
 export function toConf(conf: ConfLike | null | undefined): Conf {
@@ -195,7 +196,7 @@ export function mergeConf(...confs: readonly Conf[]): Conf {
 }
 
 export interface ConfRule {
-  /** A text that follows "must be". */
+  /** Describes the valid values, as a phrase that follows "must be". */
   readonly wants: Text;
   isValid(value: unknown): boolean;
 }
@@ -263,7 +264,7 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "storm-lab.topology.host": { wants: { en: "a string", zh: "字符串" }, isValid: (v) => typeof v === "string" },
 };
 
-/** These keys count in the conf of a single component, too. Source: Executor.normalizedComponentConf of Storm 2.8. */
+/** The keys that can be overridden per component. Source: Executor.normalizedComponentConf of Storm 2.8. */
 const countingForComponents: ReadonlySet<string> = new Set([
   "topology.debug",
   "topology.max.spout.pending",
@@ -274,7 +275,7 @@ const countingForComponents: ReadonlySet<string> = new Set([
   "topology.state.provider.config",
 ]);
 
-/** Tells whether a key counts in the conf of a single component. The user's own keys do, and those of storm-lab. */
+/** True if the key can be overridden per component. This includes all user-defined keys and storm-lab's keys. */
 export function isComponentKey(key: string): boolean {
   return !Object.hasOwn(topologyRules, key) || key.startsWith("storm-lab.") || countingForComponents.has(key);
 }

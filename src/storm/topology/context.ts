@@ -1,4 +1,4 @@
-/** What a component can ask about its topology. */
+/** Defines the context through which a component queries its topology. */
 import type { Conf } from "./config.ts";
 import type { Fields } from "./fields.ts";
 import type { GroupingSpec } from "./groupings.ts";
@@ -10,7 +10,7 @@ export interface WorkerTopologyContext {
   readonly topologyId: string;
   /** The name under which the topology was submitted. Storm: the conf key `topology.name`. */
   readonly topologyName: string;
-  /** The port of the worker's slot. 0: it has none (local mode). */
+  /** The port of the worker's slot, or 0 in local mode. */
   readonly thisWorkerPort: number;
   /** The ids of the tasks in this worker. Storm: `getThisWorkerTasks`. */
   readonly thisWorkerTasks: readonly number[];
@@ -42,29 +42,29 @@ export type Published =
   | ReadonlyMap<string, Published>
   | { readonly [key: string]: Published };
 
-/** A `KeyValueState`, which `publish` takes like a `Map`. A key that is no text is shown as JSON. */
+/** A `KeyValueState`, which `publish` takes like a `Map`. A non-string key is shown as JSON. */
 export interface PublishedState extends Iterable<readonly [unknown, Published]> {
-  /** Only a state has this method. `publish` never calls it. */
+  /** Distinguishes a state from other iterables. `publish` never calls it. */
   put(key: never, value: never): void;
 }
 
-/** What a component may know and do in its task. `open` and `prepare` get it. */
+/** Gives a task information about its topology, and access to results and metrics. Passed to `open` and `prepare`. */
 export interface TopologyContext extends WorkerTopologyContext {
   /** The id of this task, which is unique in the topology. Storm: `getThisTaskId`. */
   readonly thisTaskId: number;
   /** The id that this component got in `setSpout` or `setBolt`. Storm: `getThisComponentId`. */
   readonly thisComponentId: string;
-  /** From 0 to the number of the component's tasks − 1. */
+  /** The zero-based index of this task among its component's tasks. */
   readonly thisTaskIndex: number;
   /** The topology's conf, overridden by this component's own. */
   readonly conf: Conf;
   /**
-   * Publishes a result of this task under a name. The value is read when a result is needed:
-   * while a live table is drawn, and at the end. So publish it once, in `prepare`: as a function, `() => this.top`,
-   * or itself if you never assign the field again. Values that several tasks publish under the same name are merged:
-   * numbers are added, lists are joined, maps and objects are merged key by key. `storm-lab local --output json` prints
-   * the merged values by name. On a cluster, `storm-lab results NAME` shows them. Publish a large `Map` or
-   * `KeyValueState` itself, not a function that copies it: tables then read only its largest entries.
+   * Publishes a result of this task under a name. The value is read when a result is needed: while a live table is
+   * drawn, and at the end. So publish it once, in `prepare`: as a function, `() => this.top`, or directly if you never
+   * reassign the field. Values that several tasks publish under the same name are merged: numbers are added, lists are
+   * joined, maps and objects are merged key by key. `storm-lab local --output json` prints the merged values by name.
+   * On a cluster, `storm-lab results NAME` shows them. Publish a large `Map` or `KeyValueState` itself, not a function
+   * that copies it: tables then read only its largest entries.
    */
   publish(name: string, value: Published | PublishedState | (() => Published | PublishedState)): void;
   /**
@@ -72,7 +72,7 @@ export interface TopologyContext extends WorkerTopologyContext {
    * Call it in `open` or `prepare`.
    */
   addTaskHook(hook: TaskHook): void;
-  /** Makes a counter of this task that shows in the topology's metrics. */
+  /** Creates a counter for this task that appears in the topology's metrics. */
   registerCounter(name: string): Counter;
   /**
    * Adds a gauge of this task to the topology's metrics, like Storm's `registerGauge`.
@@ -85,7 +85,7 @@ export interface TopologyContext extends WorkerTopologyContext {
   registerGauge(name: string, read: () => number): void;
 }
 
-/** A counter that `registerCounter` has made. The reports show it. */
+/** A counter created by `registerCounter`, which appears in the topology's metrics. */
 export interface Counter {
   /** Adds `by` to the counter. Default: 1. Storm: `Counter.inc`. */
   increment(by?: number): void;

@@ -1,6 +1,6 @@
 /**
- * Finds cycles among components. Storm permits them, and storm-lab warns about them.
- * Back-pressure does not apply within a cycle, because its components would wait for one another for ever.
+ * Finds cycles among components. Storm permits them, and storm-lab warns about them. Back-pressure does not apply
+ * within a cycle, because its components would wait for one another forever.
  */
 
 /** A component that reads from others. */
@@ -30,8 +30,8 @@ export function findCycles(all: readonly Subscriber[]): string[][] {
 }
 
 /**
- * Returns the components on a cycle or behind one. Usually there are none.
- * This check is fast, since a topology is built again for each of its tasks.
+ * Returns the components on or downstream of a cycle, usually none. This must be fast, because a topology is rebuilt
+ * for each of its tasks.
  */
 function findBehindCycles(components: readonly Subscriber[]): Subscriber[] {
   const ids = new Set(components.map(({ id }) => id));

@@ -14,30 +14,29 @@ import { isLoopback } from "../../runtime/index.ts";
 import { replacesState } from "./state-generation.ts";
 import type { SystemContext } from "./system-context.ts";
 
-/** The conf key that lets all workers of a topology run on one host. */
+/** The conf key that pins all workers of a topology to one host. */
 export const topologyHostKey = "storm-lab.topology.host";
 
-/** The conf key in which a worker repeats the host when it has set `topologyHostKey` by itself. */
+/** The conf key that records the host if a worker, rather than the user, set `topologyHostKey`. */
 export const automaticHostKey = "storm-lab.topology.host.automatic";
 
 type Hint = ErrorData["hint"];
 type Task = Pick<SystemContext, "defersTaskIds" | "host" | "conf" | "topologyName" | "reportError">;
 
-/** The nodes of a cluster on one machine have different loopback addresses, and one disk. */
+/** Different loopback addresses count as the same machine, because the nodes of a local cluster share one disk. */
 export function isSameMachine(a: string, b: string): boolean {
   return a === b || (isLoopback(a) && isLoopback(b));
 }
 
 /**
- * Call it when `path` was last used on `dataHost`, which is another machine.
- * It throws SL-DATA-ELSEWHERE, and the worker then asks nimbus to move the topology there.
- * If the topology's conf names this host, the user has decided: it returns, and reports SL-DATA-LEFT
- * unless the submit has replaced the state.
+ * Call when `path` was last used on another machine, `dataHost`. Throws SL-DATA-ELSEWHERE, after which the worker asks
+ * nimbus to move the topology there. If the topology is pinned to the current host, it returns instead, and reports
+ * SL-DATA-LEFT unless the submission replaced the state.
  */
 export function requireDataHost(task: Task, path: string, dataHost: string): void {
   const { host, conf, topologyName, reportError } = task;
   if (conf[topologyHostKey] !== host) {
-    // Apache's scheduler does not know the key.
+    // Apache's scheduler ignores `topologyHostKey`, so the topology cannot be moved.
     if (task.defersTaskIds) throw dataElsewhereError(host, path, dataHost, getCopyHint(host, dataHost));
     const conf = JSON.stringify({ [topologyHostKey]: dataHost });
     const command = `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -t ${quoteTypedArg(conf)}`;
@@ -46,10 +45,7 @@ export function requireDataHost(task: Task, path: string, dataHost: string): voi
   if (!replacesState(conf)) reportError(dataLeftError(path, dataHost, host));
 }
 
-/**
- * Works like `requireDataHost`, but only the user may leave a state behind:
- * a move for another file of the topology does not count.
- */
+/** Like `requireDataHost`, but a state may be abandoned only if the user pinned the host, not by an automatic move. */
 export function requireStateHost(task: Task, path: string, dataHost: string): void {
   const { host, conf } = task;
   if (conf[automaticHostKey] === host) throw dataElsewhereError(host, path, dataHost, getCopyHint(host, dataHost));
@@ -90,7 +86,7 @@ function dataElsewhereError(host: string | null, path: string, dataHost: string,
   });
 }
 
-/** Returns the host that an SL-DATA-ELSEWHERE names. Returns null if something else was thrown. */
+/** Returns the data's host from an SL-DATA-ELSEWHERE error, or null for any other error. */
 export function readDataHost(thrown: unknown): string | null {
   return isStormLabError(thrown, "SL-DATA-ELSEWHERE") ? (thrown.details.dataHost ?? null) : null;
 }

@@ -1,13 +1,10 @@
-/**
- * A command reaches neither the hosts' disks nor, perhaps, their Redis.
- * So it asks each host what a task would find there.
- */
+/** Defines the request with which a command checks the files and databases on a host that it cannot access directly. */
 import type { ErrorData } from "../../platform/base/index.ts";
 
 export interface ProbeRequest {
-  /** Each database is opened, and its key is read. */
+  /** The databases to open, each with the key to read. */
   readonly databases: readonly { readonly address: string; readonly key: string }[];
-  /** Patterns of files. */
+  /** The file patterns to look for. */
   readonly patterns: readonly string[];
 }
 
@@ -17,11 +14,11 @@ export interface ProbeRequest {
  */
 export type ProbedDatabase = { readonly value: string | null } | { readonly error: ErrorData };
 
-/** The lists have the order of the request. Null means that it could not be found out. */
+/** The lists are in the same order as in the request. A null entry means that the result is unknown. */
 export interface ProbeResponse {
   readonly databases: readonly (ProbedDatabase | null)[];
   readonly hasFiles: readonly (boolean | null)[];
 }
 
-/** `host`: a supervisor's. It changes nothing, and rejects if the host cannot be asked. */
+/** Probes a supervisor's host without changing anything. Rejects if the host is unreachable. */
 export type DataProbe = (host: string, request: ProbeRequest) => Promise<ProbeResponse>;

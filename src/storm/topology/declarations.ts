@@ -3,12 +3,12 @@
  * Nothing is recorded otherwise.
  */
 
-/** A site is `file:line`. */
+/** The source locations ("sites") of a component's declaration, each as `file:line`. */
 export interface Declaration {
   readonly site?: string | undefined;
-  /** The site of the operation that may leave tuples out. */
+  /** The source location of the operation that may filter out tuples. */
   readonly operationSite?: string | undefined;
-  /** The sites of its groupings, by the id of their source. */
+  /** The source locations of the component's groupings, by upstream component id. */
   readonly groupingSites?: Readonly<Record<string, string | undefined>>;
 }
 
@@ -16,8 +16,7 @@ let recording: { readonly locate: () => string | undefined; readonly declaration
   null;
 
 /**
- * Returns the result of `build`, and what it has declared by the components' ids.
- * `locate` returns the site of the user's running code.
+ * Returns the result of `build` and its declarations by component id. `locate` returns the current user code location.
  */
 export async function recordDeclarations<T>(
   locate: () => string | undefined,
@@ -36,7 +35,7 @@ export function locateDeclaration(): string | undefined {
   return recording?.locate();
 }
 
-/** Adds to what is known of the component. */
+/** Merges `declaration` into the record for the component. */
 export function addDeclaration(id: string, declaration: Declaration): void {
   const known = recording?.declarations.get(id);
   recording?.declarations.set(id, {

@@ -1,24 +1,24 @@
 /**
- * Tells an interval of Trident's batches that the user has set from Storm's default, also if both are 500 ms.
- * Only the default gives way to the pace of a source.
+ * Distinguishes a user-set Trident batch interval from Storm's default, even if both are 500 ms. A source may override
+ * only the default.
  */
 import { type Conf, topologyDefaults } from "./config.ts";
 
 export const emitIntervalKey = "topology.trident.batch.emit.interval.millis";
 const isSetKey = "storm-lab.trident.batch.emit.interval.set";
 
-/** Call it before the defaults are added. */
+/** Records whether the user set the interval. Call it before the defaults are merged in. */
 export function markEmitInterval(conf: Conf): Conf {
   return hasDefault(conf) ? { ...conf, [isSetKey]: true } : conf;
 }
 
-/** A daemon's conf has all defaults, although nobody has set them. */
+/** Removes the default interval from a daemon's conf, so that it is not mistaken for a user setting. */
 export function omitDefaultEmitInterval(daemonConf: Conf): Conf {
   const { [emitIntervalKey]: _interval, ...others } = daemonConf;
   return hasDefault(daemonConf) ? others : daemonConf;
 }
 
-/** `conf` is that of a task. */
+/** `conf` is a task's conf. */
 export function isEmitIntervalSet(conf: Conf): boolean {
   return conf[isSetKey] === true || !hasDefault(conf);
 }

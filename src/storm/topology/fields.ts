@@ -43,7 +43,7 @@ export class Fields<F extends string = string> {
   }
 }
 
-/** What a user may write where Storm wants a `Fields`. */
+/** Field names, as a `Fields` object or a plain list. */
 export type FieldList<F extends string = string> = Fields<F> | readonly F[];
 
 /** Checks `names` instead of using `instanceof`, because a user's module may have its own copy of this package. */
@@ -52,8 +52,8 @@ export function toFieldNames(fields: FieldList): readonly string[] {
 }
 
 /**
- * The emitted values, one for each declared field.
- * They must not change after the emit, since tasks of one worker share them.
+ * The emitted values, one for each declared field. They must not change after the emit, because tasks of one worker
+ * share them.
  */
 export type Values = readonly unknown[];
 
@@ -62,17 +62,14 @@ interface ValuesConstructor {
 }
 
 /**
- * The values of a tuple, as in Storm. It makes a plain array, so `["storm", 1]` is the same.
+ * The values of a tuple, as in Storm. It creates a plain array, so `["storm", 1]` is the same.
  *
  * @example
  * new Values("storm", 1);
  */
 export const Values = createValues as unknown as ValuesConstructor;
 
-/**
- * A constructor that returns an object gives that object.
- * A plain array is several times faster than a subclass of Array.
- */
+/** Used as a constructor that returns a plain array, which is several times faster than an Array subclass. */
 function createValues(...values: Values): Values {
   return values;
 }

@@ -1,4 +1,6 @@
-/** Adds what some kinds of components need in the whole topology, such as the checkpoints of stateful bolts. */
+/**
+ * Adds the topology-wide infrastructure ("frames") that some components need, such as checkpoints for stateful bolts.
+ */
 import type { AnyComponent, BoltComponent, IRichBolt, IRichSpout } from "./components.ts";
 import type { ComponentSpec, InputSpec } from "./topology.ts";
 import type { DraftComponent } from "./validate.ts";
@@ -17,10 +19,7 @@ export interface TopologyFrame {
   /** Throws if the topology cannot have this frame. */
   check(components: readonly ComponentSpec[]): void;
   makeSpout(): IRichSpout;
-  /**
-   * Wraps a bolt that knows nothing of markers, so that it passes them on.
-   * It is not called for components that bring this frame.
-   */
+  /** Wraps a bolt so that it forwards markers. Not called for the components that require this frame. */
   wrap(bolt: BoltComponent): IRichBolt;
 }
 
@@ -28,10 +27,7 @@ export interface FramedDraft extends DraftComponent {
   readonly make: (() => AnyComponent) | undefined;
 }
 
-/**
- * Adds the frames that the components bring to a topology, each frame once.
- * `components` are the components without frames.
- */
+/** Adds each frame that any component requires, once. `components` are the components before frames are added. */
 export function withFrames<D extends FramedDraft>(
   drafts: readonly D[],
   components: readonly ComponentSpec[],
@@ -51,7 +47,7 @@ function applyFrame<D extends FramedDraft>(frame: TopologyFrame, draft: D, all: 
     component.frame === frame ? component : frame.wrap(component as BoltComponent);
   const isSpout = (id: string): boolean => all.some((each) => each.id === id && each.call === "setSpout");
   const sources = new Set(draft.inputs.map(({ componentId }) => (isSpout(componentId) ? frame.spoutId : componentId)));
-  // This bolt gets nothing but ticks.
+  // A bolt whose only input is ticks gets its markers directly from the frame's spout.
   if (sources.size === 0) sources.add(frame.spoutId);
   const markers = [...sources].map((componentId): InputSpec => {
     return { componentId, streamId: frame.streamId, grouping: { type: "all" } };

@@ -14,24 +14,23 @@ export type GroupingSpec =
 
 interface GroupingProperties {
   /**
-   * Where tuples with equal values go. `by-key`: to the one task of their key.
-   * `fixed`: to the same tasks as all others. `scattered`: to any task. `by-user`: where the user's code says.
+   * Where tuples with equal values go. `by-key`: to the one task of their key. `fixed`: always to the same tasks.
+   * `scattered`: to any task. `by-user`: where the user's code says.
    */
   readonly routing: "by-key" | "fixed" | "scattered" | "by-user";
-  /** True means that each emitting task has a route of its own, since the route remembers what that task has sent. */
+  /** True if each emitting task has a route of its own, because the route remembers what that task has sent. */
   readonly isPerTask: boolean;
   /**
-   * True means that on Apache Storm our process chooses the tasks, since Java hashes other values than we do,
-   * and cannot run a user's class.
+   * True if, on Apache Storm, storm-lab's subprocess must choose the tasks, because the Java worker would hash the
+   * values differently or cannot run the user's class.
    */
   readonly isChosenBySource: boolean;
-  /** Whether Storm's own worker can apply it. `first-field`: only to the first field of the stream. */
+  /** Whether Storm's own worker can apply the grouping. `first-field`: only to the first field of the stream. */
   readonly inJava: "yes" | "first-field" | "no";
 }
 
 /**
- * Code outside a `switch` asks this table, and keeps no list of its own.
- * So the compiler demands each decision for a new grouping.
+ * Use this table instead of ad hoc lists of groupings, so that the compiler forces every decision for a new grouping.
  */
 export const groupingProperties: Readonly<Record<GroupingSpec["type"], GroupingProperties>> = {
   shuffle: { routing: "scattered", isPerTask: false, isChosenBySource: false, inJava: "yes" },

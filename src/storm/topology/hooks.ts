@@ -18,7 +18,7 @@ export interface EmitInfo {
   readonly outTasks: readonly number[];
 }
 
-/** A spout task heard that the whole tree of a message was acked. */
+/** Describes a spout message whose tuple tree was fully acked. */
 export interface SpoutAckInfo {
   /** The id that the spout gave to `emit`. */
   readonly messageId: unknown;
@@ -28,7 +28,7 @@ export interface SpoutAckInfo {
   readonly completeLatencyMs: number | undefined;
 }
 
-/** A spout task heard that a message has failed or timed out. */
+/** Describes a spout message that failed or timed out. */
 export interface SpoutFailInfo {
   /** The id that the spout gave to `emit`. */
   readonly messageId: unknown;
@@ -68,7 +68,7 @@ export interface BoltFailInfo {
   readonly failLatencyMs: number | undefined;
 }
 
-/** Add it in `open` or `prepare`, by `context.addTaskHook`. Each method is called after what it is named for. */
+/** Callbacks that observe a task's events. Register the hook with `context.addTaskHook` in `open` or `prepare`. */
 export interface TaskHook {
   /** Called once, when the task starts. Storm: `ITaskHook.prepare`. */
   prepare?(conf: Conf, context: TopologyContext): void;

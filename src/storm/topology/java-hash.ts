@@ -1,7 +1,7 @@
 /**
  * Computes Java's hash codes. Storm's fields grouping is `floorMod(Arrays.deepHashCode(values), tasks)`, and a key must
- * go to the same task index as in Storm. A JavaScript number counts as what Storm's multilang adapter makes of it:
- * a Long if it is a whole number within ±2^53 (−0 is 0, as in JSON), else a Double.
+ * go to the same task index as in Storm. A JavaScript number is hashed as the type that Storm's multilang adapter
+ * converts it to: a Long if it is a whole number within ±2^53 (−0 is 0, as in JSON), else a Double.
  */
 
 /** Returns the index of the task for these key values. `taskCount` is at least 1. */

@@ -1,7 +1,4 @@
-/**
- * A component tells in its conf which topics of Kafka it reads.
- * So a command can create them, and wait for their records.
- */
+/** Records in a component's conf which Kafka topics it reads, so that commands can create them and wait for records. */
 import type { Conf } from "./config.ts";
 
 export interface KafkaSource {
@@ -9,7 +6,7 @@ export interface KafkaSource {
   readonly topics: readonly string[];
 }
 
-/** Its value is a list of `KafkaSource`, since one component of Trident may have several spouts. */
+/** Its value is a list of `KafkaSource`, because one component of Trident may have several spouts. */
 export const kafkaSourcesKey = "storm-lab.kafka.sources";
 
 export function createKafkaSourceConf({ bootstrapServers, topics }: KafkaSource): Conf {

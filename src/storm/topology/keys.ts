@@ -1,22 +1,22 @@
 /**
- * The one rule that says when two keys are equal: by value, as `equals` says for what the values are in Java.
- * Equal keys have the same hash in java-hash.ts, so they reach the same task. docs/design/workers.md has the rule.
+ * Defines key equality: by value, like `equals` on the corresponding Java values. Equal keys have the same hash in
+ * java-hash.ts, so they reach the same task. docs/design/workers.md has the rule.
  */
 import { defineError, exitCodes, readTaggedJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
-/** Stands for a key in a `Map` or a `Set`. */
+/** Represents a key in a `Map` or a `Set`. */
 export type MapKey = string | number;
 
-/** Marks a map key that is the text of `encodeKey`. */
+/** The prefix of a map key that was produced by `encodeKey`. */
 const encodedMark = "\0";
-/** The deepest nesting, as in a tuple. It also stops at a key that contains itself. */
+/** The maximum nesting depth, the same as for tuples. It also catches circular keys. */
 const depthMax = 64;
 
 /**
- * Returns what a `Map` needs to find a key by value: the results for two keys are the same exactly if the
- * keys are equal. A string or a number stands for itself, and costs nothing.
- * For a key of several fields, pass their values as a list. Throws SL-KEY-VALUE.
+ * Converts a key to a primitive for use in a `Map`. Two keys have the same result if and only if they are equal.
+ * Strings and numbers are returned unchanged. For a key of several fields, pass their values as a list. Throws
+ * SL-KEY-VALUE.
  *
  * @example
  * groups.get(toMapKey(tuple.getValueByField("user")));
@@ -27,15 +27,15 @@ export function toMapKey(key: unknown): MapKey {
   return typeof key === "bigint" && isSafe(key) ? Number(key) : encodedMark + encodeKey(key);
 }
 
-/** Returns a new key that equals the one that `toMapKey` was given, in the form of `decodeKey`. */
+/** The inverse of `toMapKey`. The result is normalized in the same way as by `decodeKey`. */
 export function fromMapKey(mapKey: MapKey): unknown {
   return typeof mapKey === "string" && mapKey.startsWith(encodedMark) ? decodeKey(mapKey.slice(1)) : mapKey;
 }
 
 /**
- * Returns the text under which a key is saved: the texts of two keys are the same exactly if the keys are equal.
- * It is tagged JSON, with the members of objects, Maps and Sets sorted.
- * For strings, finite numbers, booleans, null and lists of them, it is their plain JSON. Throws SL-KEY-VALUE.
+ * Encodes a key for storage. Two keys have the same encoding if and only if they are equal. The format is tagged JSON,
+ * with the members of objects, Maps and Sets sorted. For strings, finite numbers, booleans, null and lists of them, it
+ * is their plain JSON. Throws SL-KEY-VALUE.
  */
 export function encodeKey(key: unknown): string {
   return encode(key, 0);
@@ -102,7 +102,7 @@ function isJsonScalar(value: unknown): boolean {
   return typeof value === "string" || Number.isFinite(value);
 }
 
-/** A larger `number` is a Double in Java, and equals no Long. */
+/** A `number` outside the safe integer range is a Double in Java, which never equals a Long. */
 function isSafe(value: bigint): boolean {
   return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER;
 }

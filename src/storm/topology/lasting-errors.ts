@@ -10,28 +10,28 @@ import { describeLoss, lossCodes } from "./loss-texts.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 
 export interface LastingError {
-  /** The id of the topology that has reported it. A later submit of the same name has another. */
+  /** The id of the topology that reported the error. A later submission with the same name has a different id. */
   readonly topologyId: string;
   readonly component: string;
   readonly code: string;
   readonly what: Text;
-  /** Present if it is a count of lost data, which nimbus adds up for as long as that topology runs. */
+  /** Present if the error is a count of lost data, which nimbus adds up for as long as that topology runs. */
   readonly loss?: { readonly kind: LossKind; readonly count: number };
 }
 
-/** What is stored under a topology's name. */
+/** The lasting errors and the acknowledgement that are stored under a topology's name. */
 export interface LastingRecords {
   /** The errors by the names of their znodes. */
   readonly errors: Readonly<Record<string, LastingError>>;
-  /** Null means that the user has acknowledged nothing. */
+  /** Null if the user has acknowledged nothing. */
   readonly acknowledged: Acknowledgement | null;
 }
 
-/** What nimbus showed of a topology when the user last acknowledged its errors. */
+/** A snapshot of a topology's errors and losses at the time the user last acknowledged them. */
 interface Acknowledgement {
   readonly topologyId: string;
   readonly losses: readonly Loss[];
-  /** The time of the newest error, since 1970. */
+  /** The time of the newest error, in seconds since the epoch. */
   readonly errorTimeSecs: number;
 }
 
@@ -42,19 +42,19 @@ interface Reporter {
   readonly topologyName: string;
 }
 
-/** A write outlasts an outage of ZooKeeper of this length. */
+/** A write keeps being retried during a ZooKeeper outage of up to this length. */
 const writeTimeoutMs = 3_600_000;
 const retryMs = 1000;
 
-/** The code of the problem that a lasting error becomes. */
+/** The health problem code under which lasting errors are reported. */
 export const lastingProblemCode = "SL-DOCTOR-RESULTS";
 
-/** Returns true if what a task has reported cannot heal. */
+/** Returns true if a reported error may have permanently affected the results. */
 export function isLastingError(thrown: unknown): thrown is StormLabError {
   return isStormLabError(thrown) && thrown.canHeal === false;
 }
 
-/** Stores a reported error if it cannot heal. A component keeps its first error of each code. Never rejects. */
+/** Stores a reported error if it is lasting. Only the first error per component and code is kept. Never rejects. */
 export async function keepIfLasting(
   { runtime, transactional, topologyId, topologyName }: Reporter,
   component: string,
@@ -82,7 +82,7 @@ export function withLastingLosses({ transactional, topologyId, topologyName }: R
       const path = getErrorPath(topologyName, `${topologyId}-${key}`);
       const what = describeLoss(loss);
       const error: LastingError = { topologyId, component, code: lossCodes[kind], what, loss: { kind, count } };
-      // The replay of a batch may take its loss back.
+      // Replaying a batch can reduce the count to 0 again.
       await (count === 0 ? transactional.remove(path) : transactional.set(path, JSON.stringify(error)));
       await store.setLoss(key, loss);
     },

@@ -1,17 +1,17 @@
 /**
  * Counts the data that a topology has lost. A count outlives its worker, and ends with its topology.
- * docs/design/connectors.md says why it is no error.
+ * docs/design/connectors.md says why it is not an error.
  */
 import type { SystemContext } from "./system-context.ts";
 
-/** Each is also the name of a counter among the component's metrics. */
+/** The kinds of data loss. Each is also the name of a counter in the component's metrics. */
 export const lossKinds = ["late-tuples", "deleted-records"] as const;
 export type LossKind = (typeof lossKinds)[number];
 
-/** A count, with what it takes to recognize a replay. */
+/** A loss count, with the data needed to avoid counting a replay twice. */
 export interface LossCount {
   readonly count: number;
-  /** The newest batch that has changed the count, and its share of it. */
+  /** The latest batch that changed the count, and how much it contributed. */
   readonly batch?: { readonly txid: number; readonly count: number } | undefined;
   /** The newest ranges of offsets that are counted, ascending and disjoint. `to` is exclusive. */
   readonly ranges?: readonly { readonly from: number; readonly to: number }[] | undefined;
@@ -19,7 +19,7 @@ export interface LossCount {
 
 export interface Loss extends LossCount {
   readonly kind: LossKind;
-  /** Absent means that it is unknown. */
+  /** Absent if the component is unknown. */
   readonly component?: string | undefined;
 }
 
@@ -47,11 +47,11 @@ export class LossCounter {
   readonly #task: Task;
   readonly #kind: LossKind;
   readonly #key: string;
-  /** Null means that the store must be asked. */
+  /** The cached count, or null if it must be read from the store. */
   #stored: LossCount | null = null;
   #metric = 0;
 
-  /** `name` tells it from the component's other counters of this kind, and is the same in the next worker. */
+  /** `name` distinguishes the component's counters of this kind, and must be stable across worker restarts. */
   constructor(task: Task, kind: LossKind, name: string) {
     this.#task = task;
     this.#kind = kind;
@@ -59,13 +59,13 @@ export class LossCounter {
   }
 
   /**
-   * Resolves when the changed count is stored. Calls must not overlap. `change` may be called twice, and returns
-   * its argument to change nothing; then only the first call asks the store. Rejects with the store's errors.
+   * Applies `change` and stores the result. Calls must not overlap. `change` may be called twice. If it returns its
+   * argument, the store is accessed only to fill the cache. Rejects with the store's errors.
    */
   async update(change: (before: LossCount) => LossCount): Promise<void> {
     if (this.#stored !== null && change(this.#stored) === this.#stored) return;
     const { losses, thisComponentId: component } = this.#task;
-    // A write that fails may still have arrived, and another worker may have had the key meanwhile.
+    // Invalidate the cache: a failed write may still have been applied, or another worker may have written the key.
     this.#stored = null;
     const before = (await losses.getLoss(this.#key)) ?? { count: 0 };
     const after = change(before);
@@ -76,7 +76,7 @@ export class LossCounter {
   }
 }
 
-/** Counts the loss of a batch at its commit. A replay replaces the share of the attempt before, also with 0. */
+/** Adds a batch's loss when it commits. A replay replaces the previous attempt's contribution, even with 0. */
 export function countBatchLoss(before: LossCount, txid: number, count: number): LossCount {
   const { batch = { txid, count: 0 } } = before;
   const counted = batch.txid === txid ? batch.count : 0;

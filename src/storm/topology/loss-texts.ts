@@ -1,9 +1,9 @@
-/** Tells the user what a topology has lost. */
+/** Formats the messages about a topology's lost data. */
 import { defineError, escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Loss, LossKind } from "./loss-counter.ts";
 
-/** Says that the results are incomplete. The text is safe for a terminal. */
+/** Describes a loss that makes the results incomplete. The text is sanitized for terminal output. */
 export function describeLoss({ kind, component, count }: Loss): Text {
   const number = count.toLocaleString("en-US");
   const plural = count === 1 ? "" : "s";
@@ -20,7 +20,7 @@ export function describeLoss({ kind, component, count }: Loss): Text {
   };
 }
 
-/** `storm-lab explain` has the causes of a loss under these codes. */
+/** The error codes under which `storm-lab explain` describes the causes of each kind of loss. */
 export const lossCodes = {
   "late-tuples": "SL-WINDOW-LATE",
   "deleted-records": "SL-KAFKA-OFFSET",

@@ -17,7 +17,7 @@ export abstract class NamedValues {
 
   abstract getFields(): Fields;
 
-  /** Says in an error whose values these are, such as `a tuple of split`. */
+  /** Describes these values for error messages, such as `a tuple of split`. */
   protected abstract describe(): Text;
 
   /** The number of values. */
@@ -69,8 +69,8 @@ export abstract class NamedValues {
   }
 
   /**
-   * Returns the number at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index,
-   * and SL-TUPLE-TYPE if the value has another type. It stands for Storm's `getInteger`, `getLong` and `getDouble`.
+   * Returns the number at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE
+   * if the value has another type. It replaces Storm's `getInteger`, `getLong` and `getDouble`.
    */
   getNumber(index: number): number {
     const value = this.values[index];
@@ -80,7 +80,7 @@ export abstract class NamedValues {
 
   /**
    * Returns the number in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has
-   * another type. It stands for Storm's `getIntegerByField`, `getLongByField` and `getDoubleByField`.
+   * another type. It replaces Storm's `getIntegerByField`, `getLongByField` and `getDoubleByField`.
    */
   getNumberByField(field: string): number {
     const value = this.getValueByField(field);

@@ -1,6 +1,4 @@
-/**
- * What ZooKeeper knows about the SQLite files of states: the host of each, and the topology that has opened it last.
- */
+/** Records in ZooKeeper the host of each SQLite state file, and the last topology that opened it. */
 import { isLoopback } from "../../runtime/index.ts";
 import { topologyHostKey } from "./data-host.ts";
 import { parseTopologyName } from "./topology-id.ts";
@@ -15,9 +13,9 @@ export interface SqliteFile {
 }
 
 export interface SqliteFileRecord extends SqliteFile {
-  /** The topology that has opened the file last. It may have ended. */
+  /** The id of the last topology that opened the file. It may no longer be running. */
   readonly topologyId: string;
-  /** True means that storm-lab has deleted the file with its machine, and no topology has made a new one since. */
+  /** True if storm-lab has deleted the file along with its machine, and no topology has created a new one since. */
   readonly isLost: boolean;
 }
 
@@ -40,28 +38,30 @@ export async function listAllSqliteFiles(state: TransactionalState): Promise<Sql
   return (await Promise.all((await state.list(root)).map(read))).flat();
 }
 
-/** Returns the files that this topology has opened last. */
+/** Returns the files whose most recent user is this topology. */
 export async function listSqliteFiles(state: TransactionalState, topologyId: string): Promise<SqliteFile[]> {
   const own = (await listAllSqliteFiles(state)).filter((file) => file.topologyId === topologyId);
   return own.map(({ key, host }) => ({ key, host }));
 }
 
-/** Records that the file was deleted. The record ends when another topology opens a new file in its place. */
+/**
+ * Records that the file was deleted. The mark no longer applies when another topology opens a new file in its place.
+ */
 export function markSqliteFileLost(state: TransactionalState, { key, topologyId }: SqliteFileRecord): Promise<void> {
   return state.set(`${getSqliteFilePath(key)}/lost`, topologyId);
 }
 
-/** Returns true if a topology of this name has opened the file last. */
+/** Returns true if the file was last opened by a topology with this name. */
 export function isFileOfTopology({ topologyId }: SqliteFileRecord, name: string): boolean {
   return parseTopologyName(topologyId) === name;
 }
 
-/** Returns true if no supervisor runs on the file's machine. A cluster on one machine always has its disk. */
+/** Returns true if no supervisor runs on the file's machine. Always false for a single-machine cluster. */
 export function isHostAway({ host }: SqliteFile, supervisorHosts: readonly string[]): boolean {
   return !isLoopback(host) && !supervisorHosts.includes(host);
 }
 
-/** Returns the files for whose hosts a topology without workers waits. `host`: its `storm-lab.topology.host`. */
+/** Returns the files on unavailable hosts that keep a topology from starting. `host` is `storm-lab.topology.host`. */
 export function findAwaitedFiles(
   files: readonly SqliteFileRecord[],
   topology: { readonly id: string; readonly name: string; readonly host?: unknown },
@@ -72,10 +72,7 @@ export function findAwaitedFiles(
   return files.filter((file) => isOwn(file) && isHostAway(file, supervisorHosts));
 }
 
-/**
- * Returns the options of `submit` that give up a file.
- * They name a host, since a task leaves a file behind only if the user says so.
- */
+/** Returns the `submit` options that abandon a file. They include a host, which tasks require as the user's consent. */
 export function formatRecoveryOptions(
   { host }: SqliteFile,
   supervisorHosts: readonly string[],
@@ -86,12 +83,12 @@ export function formatRecoveryOptions(
   return { fresh: `--replace --fresh ${conf}`, restore: `--replace --from FILE ${conf}` };
 }
 
-/** Returns the file's path for people. The default file lies in storm-lab's folder on its host. */
+/** Formats the file's path for display. The default file is in storm-lab's folder on its host. */
 export function formatSqliteFile({ key }: Pick<SqliteFile, "key">, home = "$STORM_LAB_HOME"): string {
   return key.startsWith("~/") ? `${home}/state/${key.slice(2)}.db` : key;
 }
 
-/** Describes a file that is lost, or whose host is away. */
+/** Describes a file that is lost, or whose host is unavailable. */
 export function describeMissingFile(name: string, file: SqliteFileRecord): Readonly<Record<"en" | "zh", string>> {
   const { host } = file;
   const path = formatSqliteFile(file);

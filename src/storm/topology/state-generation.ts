@@ -1,7 +1,7 @@
 /**
- * A topology that is submitted again continues with the state of its name.
- * `submit --fresh` begins a new generation of that state, under other keys.
- * So a worker of the old topology that is still ending cannot write into it (docs/design/state.md).
+ * A resubmitted topology continues with the state stored under its name. `submit --fresh` begins a new generation of
+ * that state, under different keys, so that an old worker that is still shutting down cannot write into it
+ * (docs/design/state.md).
  */
 import type { Conf } from "./config.ts";
 import type { TopologyContext } from "./context.ts";
@@ -24,35 +24,31 @@ export const stateKeys = {
   tridentStates: "storm-lab.state.trident",
   /** In a component's conf: the patterns of the files that it reads. */
   files: "storm-lab.state.files",
-  /** True means that the user has asked for `--fresh`. A restore has a new generation, too, but keeps a Kafka group. */
+  /** True if the user passed `--fresh`. A restore also starts a new generation, but keeps the Kafka consumer group. */
   resetsOffsets: "storm-lab.state.resets.offsets",
   /** Set by nimbus: the ids of the components that have run in this generation before. */
   earlierComponents: "storm-lab.state.earlier.components",
 } as const;
 
 /**
- * What a component keeps beyond its topology. `position`: how far it has read, in ZooKeeper.
- * `keyed`: a `KeyValueState` for each task.
- * `kafka`: the offsets of a consumer group. `database`: a Trident stream's position, which must fit a state in
- * the user's database.
+ * The kind of state that outlives a component's topology. `position`: its read position, in ZooKeeper. `keyed`: a
+ * `KeyValueState` for each task. `kafka`: the offsets of a consumer group. `database`: a Trident stream's position,
+ * which must fit a state in the user's database.
  */
 type StateKind = "position" | "keyed" | "kafka" | "database";
 
-/** `conf`: a component's, over its topology's. Null means that the component keeps nothing beyond its worker. */
+/** `conf` is the component's effective conf. Returns null if the component has no persistent state. */
 export function getStateKind(conf: Conf): StateKind | null {
   const kind = (conf[stateKeys.kind] ?? null) as StateKind | null;
   return kind === "keyed" && /memory/i.test(String(conf["topology.state.provider"] ?? "memory")) ? null : kind;
 }
 
-/** Returns true if the component has a state that ends with its worker. `conf`: a component's, over its topology's. */
+/** Returns true if the component has a state that is lost with its worker. `conf` is the component's effective conf. */
 export function isInMemory(conf: Conf): boolean {
   return conf[stateKeys.inMemory] === true || (conf[stateKeys.kind] === "keyed" && getStateKind(conf) === null);
 }
 
-/**
- * Returns true if the submit has emptied the state or loaded a savepoint. What earlier runs have left is not missed
- * then.
- */
+/** Returns true if the submission reset the state or restored a savepoint, so that earlier data is not needed. */
 export function replacesState(conf: Conf): boolean {
   return conf[stateKeys.resetsOffsets] === true || conf[savepointKeys.restoreId] !== undefined;
 }
@@ -63,15 +59,15 @@ export function getStateGeneration(conf: Conf): number {
   return Number.isSafeInteger(generation) ? (generation as number) : 0;
 }
 
-/** Returns the node of the `TransactionalState` that has the generations of a topology's name as its children. */
+/** Returns the `TransactionalState` znode whose children are the state generations of a topology name. */
 export function getGenerationsPath(topologyName: string): string {
   return `__topologies/${topologyName}`;
 }
 
-/** What the node at `getGenerationsPath` holds, as JSON. */
+/** The JSON content of the znode at `getGenerationsPath`. */
 export interface GenerationRecord {
   readonly generation: number;
-  /** The ids of the components that have kept something in this generation. */
+  /** The ids of the components that have stored state in this generation. */
   readonly components: readonly string[];
 }
 
@@ -85,7 +81,7 @@ export function getFileOffsetsPath(topologyName: string): string {
   return `files/${topologyName}`;
 }
 
-/** Returns the node below which the Kafka spouts of a topology keep what their groups cannot hold. */
+/** Returns the znode under which a topology's Kafka spouts store the data that their consumer groups cannot hold. */
 export function getKafkaPositionsPath(topologyName: string): string {
   return `__kafka/${topologyName}`;
 }
@@ -95,7 +91,7 @@ export function getStateIdentitiesPath(topologyName: string): string {
   return `__states/${topologyName}`;
 }
 
-/** Returns where the task's generation keeps `path` in the `TransactionalState`. */
+/** Resolves `path` to its location in the `TransactionalState` for the task's generation. */
 export function resolveStatePath(
   { conf, topologyName }: Pick<TopologyContext, "conf" | "topologyName">,
   path: string,

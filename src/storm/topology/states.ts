@@ -1,7 +1,4 @@
-/**
- * A second entry point with what commands need to know about states.
- * It loads nothing else of the module, so they start quickly.
- */
+/** A lightweight entry point for commands that need only the state helpers, so that they start quickly. */
 export type { Conf } from "./config.ts";
 export { topologyHostKey } from "./data-host.ts";
 export { clearLastingErrors, type LastingRecords, lastingProblemCode, readLastingRecords } from "./lasting-errors.ts";

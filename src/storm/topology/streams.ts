@@ -77,11 +77,11 @@ export interface OutputFieldsDeclarer<S extends StreamFields = Flatten<Record<ne
 }
 
 /**
- * A component that emits to more streams than its `declareOutputFields` declares.
- * It exists only for the compiler, and no such member exists at run time.
+ * Marks a component that emits to more streams than its `declareOutputFields` declares. It exists only for the
+ * compiler, and no such member exists at run time.
  */
 export interface AlsoEmits<S extends StreamFields> {
-  /** The field names of the further streams, for the compiler. */
+  /** The field names of the additional streams, for the compiler. */
   readonly alsoEmits: S;
 }
 

@@ -11,16 +11,18 @@ import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.t
 export const subprocessKeys = {
   /** In a component's conf: the `SubprocessStream`s that it emits or reads. `submit` sets it for Apache Storm. */
   streams: "storm-lab.multilang.streams",
-  /** In a component's conf: true if it reads the task ids that `emit` returns. */
+  /** In a component's conf: true if the component uses the task ids that `emit` returns. */
   needsTaskIds: "storm-lab.multilang.task.ids",
   /** In a spout's conf: the id of a stream on which it emits while it is inactive. */
   inactiveStream: "storm-lab.multilang.inactive.stream",
-  /** In a component's conf: true if it is another program, which `storm-lab component` only starts. */
+  /** In a component's conf: true for an external program, which `storm-lab component` merely launches. */
   isProgram: "storm-lab.multilang.program",
 } as const;
 
 export interface SubprocessStream extends StreamId {
-  /** True means that storm-lab runs the source and all readers, so values that JSON would change travel encoded. */
+  /**
+   * True if storm-lab runs the source and all subscribers, so that values that JSON would alter can be sent encoded.
+   */
   readonly isEncoded: boolean;
   /**
    * The user's grouping of each reader, if the source chooses the tasks.
@@ -33,7 +35,7 @@ export function isProgram({ shell, conf }: ComponentSpec): boolean {
   return shell !== undefined || conf[subprocessKeys.isProgram] === true;
 }
 
-/** `conf`: a component's. */
+/** `conf` is a component's conf. */
 export function listSubprocessStreams(conf: Conf): readonly SubprocessStream[] {
   return (conf[subprocessKeys.streams] ?? []) as readonly SubprocessStream[];
 }
@@ -67,7 +69,7 @@ export function restoreGroupings(spec: ComponentSpec): ComponentSpec {
   return { ...spec, inputs, conf };
 }
 
-/** Returns undefined if Storm has the user's grouping. */
+/** Returns the user's original grouping, or undefined if it was passed to Storm unchanged. */
 export function findAuthorsGrouping(
   streams: readonly SubprocessStream[],
   readerId: string,
@@ -83,8 +85,8 @@ function planStreams(source: ComponentSpec, { components }: TopologyDescription)
     const readers = components.flatMap((reader) =>
       reader.inputs.filter((input) => isSameStream(input, stream)).map(({ grouping }) => ({ reader, grouping })),
     );
-    // Storm refuses a plain emit if one reader has a direct grouping.
-    // So the source chooses for all readers of a stream, or for none.
+    // Storm refuses a plain emit if one reader has a direct grouping, so the source chooses for all readers of a
+    // stream, or for none.
     const isChosen =
       source.conf[subprocessKeys.needsTaskIds] === true ||
       readers.some(({ grouping }) => groupingProperties[grouping.type].isChosenBySource);

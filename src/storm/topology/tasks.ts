@@ -11,7 +11,7 @@ export function countTasks(hint: number, conf: Conf): number {
   return Math.min(requested, max);
 }
 
-/** The larger parts come first. There are never more parts than items, since every executor needs a task. */
+/** Splits items into near-equal parts, largest first. No part is empty, because every executor needs a task. */
 export function partitionFixed<T>(items: readonly T[], parts: number): T[][] {
   const size = Math.floor(items.length / parts);
   const larger = items.length % parts;

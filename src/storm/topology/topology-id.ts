@@ -1,6 +1,6 @@
 /** Reads the ids of topologies, components and streams. This file imports nothing, so a browser can load it. */
 
-/** An id consists of the name, the number of the submission, and its second: `words-1-1767225600`. */
+/** An id consists of the name, the number of the submission, and its time in seconds: `words-1-1767225600`. */
 export function parseTopologyName(topologyId: string): string {
   return topologyId.replace(/-\d+-\d+$/, "");
 }

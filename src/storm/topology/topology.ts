@@ -1,6 +1,6 @@
 /**
- * A topology as data, and the functions that make its components. The description is plain data,
- * so that nimbus can store it and Storm's Thrift can carry it. The components are made again wherever their tasks run.
+ * A topology as data, and the functions that create its components. The description is plain data, so that nimbus can
+ * store it and Storm's Thrift can carry it. The components are recreated wherever their tasks run.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { AnyComponent, ComponentKind } from "./components.ts";
@@ -15,16 +15,15 @@ export interface InputSpec extends StreamId {
 export interface ComponentSpec {
   readonly id: string;
   readonly kind: ComponentKind;
-  /** The number of executors. Those that compute get threads of their own. */
+  /** The number of executors. CPU-bound executors get their own threads. */
   readonly parallelismHint: number;
-  /** In the order of their declaration. */
+  /** The declared streams, in declaration order. */
   readonly streams: Readonly<Record<string, StreamSpec>>;
   readonly inputs: readonly InputSpec[];
   /** The component's conf, which overrides the topology's. It may hold `topology.tasks`. */
   readonly conf: Conf;
   /**
-   * For a component that is a process in any language: the program and its argument.
-   * It needs no code of the topology's module.
+   * For a multilang component: the program and its argument. Such a component needs no code from the topology's module.
    */
   readonly shell?: readonly [executionCommand: string, script: string];
 }
@@ -32,7 +31,7 @@ export interface ComponentSpec {
 export interface TopologyDescription {
   /** Sorted by id. Task ids are given in this order. */
   readonly components: readonly ComponentSpec[];
-  /** One sentence for each thing that is permitted but probably not meant, such as a cycle. */
+  /** Warnings about constructs that are allowed but probably unintended, such as a cycle. */
   readonly warnings: readonly Text[];
 }
 
@@ -41,17 +40,17 @@ export interface StormTopology {
   /** The components, streams and groupings as plain data, with the warnings of `createTopology`. */
   readonly description: TopologyDescription;
   /**
-   * Makes a component for one more task.
-   * It never returns the same object twice if the component has more than one task.
+   * Returns a component instance for a task. It never returns the same object twice if the component has more than one
+   * task.
    */
   makeComponent(componentId: string): AnyComponent;
-  /** Makes the custom grouping at `description…inputs[inputIndex]` of a component, for one more emitting task. */
+  /** Returns an instance of the custom grouping of a component's input `inputIndex`, for one emitting task. */
   makeGrouping(componentId: string, inputIndex: number): CustomStreamGrouping;
 }
 
-/** What a topology module's default export returns. */
+/** The value that a topology module's default export returns. */
 export interface TopologyDefinition {
-  /** It has letters, digits, spaces, `_` and `-`. */
+  /** The topology's name, which may contain letters, digits, spaces, `_` and `-`. */
   readonly name: string;
   /** The topology's conf: a `Config` or a plain object. A key that is not set keeps its default. */
   readonly conf?: ConfLike;
@@ -60,13 +59,13 @@ export interface TopologyDefinition {
 }
 
 /**
- * A topology module's default export. It gets the arguments that `storm-lab` does not know, and returns the topology.
- * It is called again for every task, so it must be quick and have no side effects.
+ * A topology module's default export. It receives the command-line arguments that `storm-lab` does not recognize, and
+ * returns the topology. It is called again for every task, so it must be quick and have no side effects.
  */
 export type TopologyFunction = (args: readonly string[]) => TopologyDefinition | Promise<TopologyDefinition>;
 
 /**
- * A topology that is built again for each task, as a worker does with a module. So components may have any kind of
+ * Returns a topology that is rebuilt for each task, as a worker does with a module. So components may have any kind of
  * members, such as closures, private fields, and handles that a constructor has opened.
  */
 export function withRebuildPerTask(first: StormTopology, build: () => StormTopology): StormTopology {
@@ -77,7 +76,7 @@ export function withRebuildPerTask(first: StormTopology, build: () => StormTopol
   };
 }
 
-/** Adds the warnings of a builder that knows more than `TopologyBuilder` does. */
+/** Adds the warnings of a higher-level builder to a topology. */
 export function withWarnings(topology: StormTopology, warnings: readonly Text[]): StormTopology {
   const { description } = topology;
   return { ...topology, description: { ...description, warnings: [...description.warnings, ...warnings] } };

@@ -1,24 +1,23 @@
 /**
- * The state that must outlive a worker, so that each tuple counts once:
- * how far a source was read, and which batch is under way. Source: TransactionalState of Storm 2.8's Trident.
+ * The state that must outlive a worker, so that each tuple counts once: how far a source was read, and which batch is
+ * in progress. Source: TransactionalState of Storm 2.8's Trident.
  */
 
 /**
- * Small texts by path, such as `words/coordinator`.
- * On a cluster they are in ZooKeeper under `transactional.zookeeper.root`, and outlive the topology.
- * A run without a cluster holds them in memory. Throws SL-ZK-UNREACHABLE if no server answers in time.
+ * Stores small strings by path, such as `words/coordinator`. On a cluster they are in ZooKeeper under
+ * `transactional.zookeeper.root`, and outlive the topology. A run without a cluster holds them in memory. Throws
+ * SL-ZK-UNREACHABLE if no server answers in time.
  */
 export interface TransactionalState {
   get(path: string): Promise<string | null>;
-  /** Writes a text. Only one task may write to this path. */
+  /** Writes a value. Only one task may write to this path. */
   set(path: string, text: string): Promise<void>;
   /**
-   * Writes `after` only if the text is still `before` (null: there is none). Returns false if somebody else
-   * has written. If a server's answer is lost, the path is read again to look for `after`.
-   * So `after` must be a text that nobody else writes.
+   * Compare-and-set: writes `after` only if the value is still `before` (null for none), and otherwise returns false.
+   * If the response is lost, the path is read back and compared, so `after` must be unique to this writer.
    */
   replace(path: string, before: string | null, after: string): Promise<boolean>;
-  /** Removes a path with everything below it. It is no error if there is nothing. */
+  /** Deletes a path recursively, if it exists. */
   remove(path: string): Promise<void>;
   /** Returns the sorted names directly below a path. */
   list(path: string): Promise<string[]>;

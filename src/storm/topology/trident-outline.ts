@@ -1,4 +1,4 @@
-/** A component of Trident tells in its conf which topics it reads, so that a graph can show their lag. */
+/** Records in a Trident component's conf which topics it reads, so that the graph can show their lag. */
 import type { KafkaSource } from "./kafka-sources.ts";
 
 export interface TridentOutline {

@@ -1,43 +1,42 @@
 /**
- * Trident's code names the databases of its states.
- * The components repeat them in their conf, where `submit` finds them.
+ * Copies the database addresses of Trident states from the user's code into component confs, where `submit` reads them.
  */
 import { hiddenText } from "../../platform/base/index.ts";
 import type { Conf } from "./config.ts";
 import { stateKeys } from "./state-generation.ts";
 
-/** How a state lies in its database: a row for each key, or a log of its changes. */
+/** How a state is stored in its database: a row for each key, or a log of its changes. */
 export type StateForm = "rows" | "changelog";
 
 export interface TridentStateSpec {
   readonly name: string;
-  /** The stream that writes it. Merged streams have their names joined by `+`. */
+  /** The stream that writes the state. Merged streams have their names joined by `+`. */
   readonly stream: string;
-  /** Tells the stream's states of the same name apart. */
+  /** Distinguishes states of the same name within a stream. */
   readonly index: number;
-  /** Null means that the state lies in memory. */
+  /** Null for an in-memory state. */
   readonly address: string | null;
   readonly form: StateForm;
-  /** True means that the state keeps no transactions, so several streams may write it. */
+  /** True if the state is non-transactional, so several streams may write it. */
   readonly isShared: boolean;
-  /** True means that it holds open windows or a journal, and no results. Default: false. */
+  /** True if the state holds open windows or a journal rather than results. Default: false. */
   readonly isInternal?: boolean;
 }
 
-/** Returns the states of storm-lab's own classes that a component with this conf writes. */
+/** Returns the built-in Trident states that a component with this conf writes. */
 export function listTridentStates(conf: Conf): readonly TridentStateSpec[] {
   return (conf[stateKeys.tridentStates] ?? []) as readonly TridentStateSpec[];
 }
 
 /**
- * Returns the nodes that hold the position of streams with one coordinator, as `resolveStatePath` takes them.
- * The first is its own.
+ * Returns the position znodes (see `resolveStatePath`) of streams that share a coordinator. The first is the
+ * coordinator's.
  */
 export function listStreamPositionPaths(streams: readonly string[]): [string, ...string[]] {
   return [`${streams.join("+")}/coordinator`, ...streams.flatMap((stream) => [`${stream}/user`, `${stream}/files`])];
 }
 
-/** Returns a component's conf as others may see it. A task gets the passwords from the user's code. */
+/** Returns a component's conf with state passwords redacted. Tasks get the passwords from the user's code instead. */
 export function hideStatePasswords(conf: Conf): Conf {
   const states = listTridentStates(conf).map((state) => ({ ...state, address: hidePassword(state.address) }));
   return states.length === 0 ? conf : { ...conf, [stateKeys.tridentStates]: states };

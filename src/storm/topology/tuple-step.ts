@@ -1,15 +1,15 @@
-/** Workers report these steps of the tuples that they follow while a spout is debugged or traced. */
+/** The trace events that workers report for sampled tuples while a spout is being debugged or traced. */
 
 /**
- * What became of a followed tuple, or of its root. Ids are 16 hexadecimal digits.
- * Times are milliseconds since 1970, with fractions.
+ * An event in the life of a traced tuple or its root. Ids are 16 hexadecimal digits. Times are milliseconds since 1970,
+ * with fractions.
  */
 export type TupleStep =
   | {
       readonly step: "emitted";
       readonly root: string;
       readonly id: string;
-      /** Ids of the tuples that it is anchored to. The list is empty if the spout has emitted it. */
+      /** The ids of the tuple's anchors. Empty if a spout emitted the tuple. */
       readonly anchors: readonly string[];
       readonly component: string;
       readonly task: number;
@@ -41,7 +41,7 @@ export type TupleStep =
       readonly component: string;
       readonly task: number;
       readonly messageId: string;
-      /** Only for `given-up`: no bolt has failed the tree, but its time was over. */
+      /** Only for `given-up`: set if the tree timed out rather than being failed by a bolt. */
       readonly timedOut?: true;
       readonly timeMs: number;
     };

@@ -39,13 +39,13 @@ export interface Tuple<S extends Shape = Shape> {
    */
   getStringByField(field: keyof S & string): string;
   /**
-   * Returns the number at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index,
-   * and SL-TUPLE-TYPE if the value has another type. It stands for Storm's `getInteger`, `getLong` and `getDouble`.
+   * Returns the number at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE
+   * if the value has another type. It replaces Storm's `getInteger`, `getLong` and `getDouble`.
    */
   getNumber(index: number): number;
   /**
    * Returns the number in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has
-   * another type. It stands for Storm's `getIntegerByField`, `getLongByField` and `getDoubleByField`.
+   * another type. It replaces Storm's `getIntegerByField`, `getLongByField` and `getDoubleByField`.
    */
   getNumberByField(field: keyof S & string): number;
   /**

@@ -26,8 +26,8 @@ import {
 } from "./validation-errors.ts";
 
 /**
- * The maximum number of executors or tasks of one component.
- * No storm-lab cluster needs so many, and a typing error such as 1e9 is found.
+ * The maximum number of executors or tasks of one component. It is far above any real need, and catches typos such as
+ * 1e9.
  */
 export const parallelismMax = 10_000;
 
@@ -39,9 +39,9 @@ export interface DraftComponent {
   readonly parallelismHint: number;
   readonly conf: Conf;
   readonly inputs: readonly InputSpec[];
-  /** These streams got another grouping, which replaced the first one. */
+  /** The streams whose grouping was replaced by a later one. */
   readonly replaced: ReadonlyMap<string, Text>;
-  /** The bolt subscribes to ticks. */
+  /** True if the bolt explicitly subscribes to ticks. */
   readonly namesTicks: boolean;
 }
 
@@ -79,9 +79,11 @@ function listWarnings({ id, conf }: ComponentSpec, replaced: ReadonlyMap<string,
   ];
 }
 
-/** Storm refuses / . : and \ in a name. It refuses most other signs in the key of a blob, which contains the name. */
+/**
+ * Storm refuses / . : and \ in a name. It refuses most other punctuation in the key of a blob, which contains the name.
+ */
 const nameRule = /^(?=.*\S)[\p{L}\p{M}\p{N}_ \t-]+$/u;
-/** The name is part of a file's name, which holds 255 bytes and needs some for the rest. */
+/** The topology name becomes part of a file name, which is limited to 255 bytes including prefixes and suffixes. */
 const nameBytesMax = 180;
 
 /** Throws SL-TOPOLOGY-NAME. */
@@ -140,7 +142,7 @@ function validateKind(draft: DraftComponent): void {
   throw wrongKindError(draft.call, draft.id, got, hint);
 }
 
-/** Makes SL-COMPONENT-KIND for a class that was passed instead of an object. */
+/** Returns SL-COMPONENT-KIND for a class that was passed instead of an object. */
 export function classNotInstanceError(call: DraftComponent["call"], id: string, name: string): StormLabError {
   return wrongKindError(
     call,
@@ -150,7 +152,7 @@ export function classNotInstanceError(call: DraftComponent["call"], id: string, 
   );
 }
 
-/** Returns SL-FIELD-UNKNOWN for a text where a list of fields belongs. */
+/** Returns SL-FIELD-UNKNOWN for a string that was passed instead of a list of fields. */
 export function fieldsNotListError(id: string, type: "fields" | "partial-key", text = ""): StormLabError {
   const call = type === "fields" ? "fieldsGrouping" : "partialKeyGrouping";
   return fieldUnknownError({

@@ -1,24 +1,24 @@
-/** Tells how far an operation in event time has come. This file imports nothing, so a browser can load it. */
+/** Describes the progress of event-time operations. This file imports nothing, so a browser can load it. */
 
 export interface WatermarkStatus {
-  /** Null means that there is no watermark yet. */
+  /** Null if there is no watermark yet. */
   readonly atMs: number | null;
-  /** The partition or the input whose time the watermark follows. It is empty if that has no name. */
+  /** The partition or input that is holding back the watermark. Empty if it has no name. */
   readonly heldBy: string;
   /** The ends of the open windows, ascending, and at most `windowEndsMax`. Absent means that they are unknown. */
   readonly endsMs?: readonly number[] | undefined;
-  /** True means that its task has got a tuple. Default: if it has open windows. */
+  /** True if the task has received a tuple. Defaults to whether it has open windows. */
   readonly hasTuples?: boolean | undefined;
-  /** Only for session windows: the open ones of all keys. */
+  /** Only for session windows: the number of open sessions across all keys. */
   readonly sessions?: number | undefined;
-  /** The tuples that its component has dropped. Null means that this is unknown. Default: its counter has them. */
+  /** The number of late tuples that the component dropped, or null if unknown. If absent, its counter applies. */
   readonly late?: number | null;
 }
 
-/** What a task tells about its progress, besides Storm's counters. */
+/** The progress that a task reports in addition to Storm's counters. */
 export interface TaskProgress {
   /**
-   * One for each of its operations in event time.
+   * The status of each of the task's event-time operations.
    *
    * @internal
    */
@@ -33,7 +33,7 @@ export interface TaskProgress {
 
 export const windowEndsMax = 1000;
 
-/** Lists the ends of all windows in these ranges. Each begins at the end of a window, and includes its own end. */
+/** Lists the end times of all windows in these ranges. Each range starts at a window's end and is inclusive. */
 export function listWindowEnds(
   ranges: Iterable<readonly [firstMs: number, lastMs: number]>,
   slideMs: number,
@@ -57,13 +57,16 @@ export function mergeWatermarks(tasks: readonly TaskProgress[]): WatermarkStatus
   return merged;
 }
 
-/** Java counts the late tuples of all windowed bolts together. Returns those of one, or null if that is unknown. */
+/**
+ * Java counts the late tuples of all windowed bolts together. Returns the count for one bolt, or null if that is
+ * unknown.
+ */
 export function attributeLateTuples(total: number, isOnlyBolt: boolean): number | null {
   return total === 0 || isOnlyBolt ? total : null;
 }
 
 function mergeTwo(a: WatermarkStatus, b: WatermarkStatus): WatermarkStatus {
-  // A task that has got no tuple holds nothing back.
+  // A task that has received no tuples does not hold back the watermark.
   const rank = ({ atMs, endsMs, hasTuples = Boolean(endsMs?.length) }: WatermarkStatus) =>
     atMs ?? (hasTuples ? -Number.MAX_VALUE : Number.MAX_VALUE);
   const { atMs, heldBy, hasTuples } = rank(a) <= rank(b) ? a : b;

@@ -1,6 +1,4 @@
-/**
- * A gate has the two marks of an outbox. It reports once that the outbox is congested, and once that it no longer is.
- */
+/** Tracks the high and low watermarks of an outbox, and reports each transition into or out of congestion. */
 import type { WaterMarks } from "./transport.ts";
 
 export class CongestionGate {

@@ -1,4 +1,4 @@
-/** An endpoint counts with these; `TransportStats` is the public view. */
+/** The mutable counters of an endpoint. `TransportStats` is their public view. */
 import type { TransportStats } from "./transport.ts";
 
 export class Counters {

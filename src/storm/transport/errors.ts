@@ -1,4 +1,4 @@
-/** These are the problems that an endpoint reports. */
+/** Defines the errors that an endpoint reports. */
 import { defineError, exitCodes, getErrorMessage, suggest } from "../../platform/base/index.ts";
 
 export const foreignFrameError = defineError({

@@ -1,18 +1,18 @@
 /**
- * Knows which tasks are under back-pressure: this worker's own, which it tells every peer, and those of its peers.
+ * Tracks which local and remote tasks are under back-pressure, and broadcasts the local status to all peers.
  *
- * A status is repeated every 50 ms while it holds, as set by Storm's `topology.backpressure.check.millis`.
- * A peer's status does not expire: a worker that is busy in one long `execute` cannot repeat it, and must not be
- * flooded just then. After four silent periods this worker asks the peer with a greeting, and the answer is a status.
- * So a lost "pressure is over" does no lasting harm.
+ * An active status is repeated every 50 ms, like Storm's `topology.backpressure.check.millis`. A peer's status never
+ * expires, because a worker that is stuck in a long `execute` cannot repeat it and must not be flooded. Instead, after
+ * four silent periods, this worker sends a greeting, to which the peer responds with its status. That recovers from a
+ * lost "pressure is over" message.
  */
 import type { Clock, Timer, Timers } from "../../runtime/index.ts";
 
 const pressureRepeatMs = 50;
-/** Silence after which a peer under pressure is asked. */
+/** A peer under pressure is queried after this long without a status. */
 const pressureQueryMs = 4 * pressureRepeatMs;
 
-/** How statuses leave; both may be called for a peer that is away. */
+/** Sends greetings and statuses. Both methods may be called for a peer that is down. */
 export interface StatusSender {
   sendStatus(peer: number, tasks: readonly number[]): void;
   sendHello(peer: number): void;
@@ -20,7 +20,7 @@ export interface StatusSender {
 
 interface PeerPressure {
   tasks: readonly number[];
-  /** When the peer last said so, or was last asked; monotonic. */
+  /** The monotonic time at which the peer last reported pressure or was last queried. */
   lastReceivedMs: number;
 }
 
@@ -67,12 +67,12 @@ export class PressureTracker {
     this.#peers.delete(peer);
   }
 
-  /** The peer is a new process: what the one before said no longer holds. */
+  /** Discards the status of a peer that has restarted. */
   clear(peer: number): void {
     this.onStatus(peer, noTasks);
   }
 
-  /** The peer has said which of its tasks are under pressure. */
+  /** Handles a peer's report of its tasks that are under pressure. */
   onStatus(peer: number, tasks: readonly number[]): void {
     const known = this.#peers.get(peer);
     if (known === undefined) return;
@@ -83,7 +83,7 @@ export class PressureTracker {
     this.#armTimer();
   }
 
-  /** The peer has greeted: it does not know this worker's status, or doubts it. */
+  /** Handles a greeting, with which a peer requests this worker's status. */
   onGreeting(peer: number): void {
     if (this.#peers.has(peer)) this.#post.sendStatus(peer, this.#own);
   }
@@ -95,7 +95,7 @@ export class PressureTracker {
     this.#own = noTasks;
   }
 
-  /** The timer runs only while there is something to repeat or to ask. */
+  /** The timer runs only while there is a status to repeat or a peer to query. */
   #armTimer(): void {
     if (this.#timer !== null) return;
     let needed = this.#own.length > 0;

@@ -1,7 +1,7 @@
 /**
  * Lists which features of a topology work on which engine. storm-lab's workers support all of them. Apache Storm's
- * workers run a component in TypeScript as a process, and know only what Thrift can say about a topology.
- * docs/engines.md is made from this table.
+ * workers run a component in TypeScript as a process, and see only the Thrift description of a topology.
+ * docs/engines.md is generated from this table.
  */
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -19,7 +19,7 @@ import { isFirstField } from "./thrift/grouping.ts";
 
 export type Feature = { readonly name: Text } & (
   | { readonly onApacheStorm: "yes" }
-  /** `word`: finds the feature in a user's source. */
+  /** `word` detects the feature in the user's source code. */
   | { readonly onApacheStorm: "less"; readonly why: Text; readonly pattern?: RegExp }
   | {
       readonly onApacheStorm: "no";
@@ -170,14 +170,15 @@ export function checkForApacheStorm({ components }: TopologyDescription): void {
 }
 
 /**
- * Returns the features in the user's sources that work only partly on Apache Storm, each once. `conf`: the topology's.
+ * Returns the features in the user's sources that work only partly on Apache Storm, each once. `conf` is the topology's
+ * conf.
  */
 export function findLimitedFeatures(
   sources: readonly string[],
   conf: Conf = {},
 ): { readonly name: Text; readonly why: Text }[] {
   return all.flatMap((feature) => {
-    // Another database takes the place of the SQLite file that the sources name.
+    // The SQLite limitation does not apply if the conf replaces SQLite with another database.
     if (feature === features.states && conf[stateKeys.database] != null) return [];
     if (feature.onApacheStorm !== "less" || feature.pattern === undefined) return [];
     const { pattern } = feature;

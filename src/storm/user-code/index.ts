@@ -1,4 +1,4 @@
-/** Brings user code from a file to the workers. */
+/** Loads and packs user code, and loads it again on the workers. */
 
 import { findErrorLine } from "./load/module-file.ts";
 import { importOwnPackage } from "./load/program-package.ts";
@@ -29,7 +29,7 @@ export { topologyFromThrift } from "./thrift/from-thrift.ts";
 export { confFromJson, confToJson, validateJsonConf } from "./thrift/json-conf.ts";
 export { bundledProgram, topologyToThrift } from "./thrift/to-thrift.ts";
 
-/** The parser is WebAssembly, whose parts are compiled when they are first used. */
+/** A sample that warms up the TypeScript parser, whose WebAssembly functions are compiled on first use. */
 const sampleModule = `import { A, type B } from "a";
 class C<T> extends A { private d!: Map<string, T[]>; e(f: B, g = 1): void { if (f) return this.h(["i" + \`\${g}\`], { f }); } }
 export default async () => { for (const j of new C() as B) await j?.k; };`;
@@ -42,7 +42,7 @@ export async function preloadLoader(): Promise<void> {
   await importOwnPackage();
 }
 
-/** Like `preloadLoader`, and the packer, too. */
+/** Like `preloadLoader`, but also loads the packer. */
 export async function preloadTools(): Promise<void> {
   await preloadLoader();
   await import("./archive/zip.ts");
@@ -53,7 +53,7 @@ export async function zipFiles(files: ReadonlyMap<string, Uint8Array>): Promise<
   return (await import("./archive/zip.ts")).zip(files);
 }
 
-/** Returns one file of a trusted zip archive, or null if it has none of that path. The first call loads the packer. */
+/** Returns one file of a trusted zip archive, or null if it has no such file. The first call loads the packer. */
 export async function readZipEntry(archive: Uint8Array, path: string): Promise<Uint8Array | null> {
   return (await import("./archive/zip.ts")).unzipEntry(archive, path);
 }

@@ -1,6 +1,4 @@
-/**
- * Turns what user code threw into the error that the user reads: which component, and which line of the user's file.
- */
+/** Wraps an error from user code in an error that identifies the component and the source line. */
 
 import {
   bugError,
@@ -20,7 +18,7 @@ import { type ComponentFailure, getUserCodeScope, type UserCodeScope } from "../
 import type { ComponentNames } from "../topology/index.ts";
 import { findErrorOrigin, findMistakeHint, listUserFrames } from "../user-code/index.ts";
 
-/** Returns the error that ended the run. Without `names`, it calls the component by its id. */
+/** Returns the error that ended the run. Without `names`, the component is identified by its id. */
 export function componentError(
   { componentId, taskId, thrown }: ComponentFailure,
   names?: ComponentNames,
@@ -41,8 +39,8 @@ export function componentError(
 }
 
 /**
- * Returns the error for something that nobody caught, such as an error in a timer's callback, if user code is to blame;
- * null if it is storm-lab's. Call it from Node's own event: only then it is known whose code ran.
+ * Wraps an uncaught error from user code, such as from a timer, or returns null if storm-lab caused it. Call it
+ * synchronously from Node's handler, so that the task is still known.
  */
 export function uncaughtError(thrown: unknown): StormLabError | null {
   const scope = getUserCodeScope();
@@ -58,7 +56,8 @@ export function uncaughtError(thrown: unknown): StormLabError | null {
 }
 
 /**
- * Returns the error that ends a worker process. Anything but a StormLabError or a shortage is a mistake of storm-lab's.
+ * Returns the error that ends a worker process. Anything but a StormLabError or a resource shortage is a bug in
+ * storm-lab.
  */
 export function toWorkerError(thrown: unknown): StormLabError {
   const known = isStormLabError(thrown) ? thrown : toShortageError(thrown);
@@ -79,7 +78,7 @@ export function toWorkerError(thrown: unknown): StormLabError {
   });
 }
 
-/** Returns the error that a component gave to `reportError`; the run goes on. */
+/** Wraps a non-fatal error that a component passed to `reportError`. */
 export function reportedError(
   { componentId, taskId, thrown }: ComponentFailure,
   names?: ComponentNames,
@@ -123,7 +122,7 @@ function userCodeError(
   const where = describeScope(scope);
   const trace = listUserFrames(thrown);
   const details = scope !== "module" && scope.taskIds.length === 1 ? { taskId: String(scope.taskIds[0]) } : {};
-  // Errors of storm-lab that the user's call caused, such as a wrong emit, already say what and why.
+  // A storm-lab error that user code triggered, such as an invalid emit, already has a message and a cause.
   if (isStormLabError(thrown)) {
     const { code, messages, exitCode } = thrown;
     const what = { en: `${where.en}: ${thrown.message}`, zh: `${where.zh}：${messages.what.zh}` };

@@ -1,4 +1,4 @@
-/** Publishes the results of a component that runs as a process of its own, below a worker of Apache Storm. */
+/** Publishes the results of a component that runs as a subprocess of an Apache Storm worker. */
 
 import type { Handshake } from "../../platform/wire/multilang/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -15,8 +15,8 @@ interface ResultsSource {
 }
 
 /**
- * Writes the results next to the worker's log, where `lab` and others look for them.
- * The worker's pid directory shows the way. On Apache's own machines there is no such folder, and nothing is written.
+ * Writes the results next to the worker's log, for `lab` and other commands. The log folder is derived from the pid
+ * directory. If it does not exist, nothing is written.
  */
 export async function publishComponentResults(
   runtime: Runtime,
@@ -40,7 +40,7 @@ export async function publishComponentResults(
     },
   };
   const path = `${artifacts}/results-${context.taskid}.json`;
-  // Nobody can ask this process for more, so the file has all entries. Large values are written less often.
+  // Write all entries, because this process cannot be queried for more. Large values are written less often.
   const file = new ResultsFile({ runtime, path, pid: workerPid, entriesMax: Number.POSITIVE_INFINITY, source });
   const timer = runtime.timers.every(resultsMs, () => void file.write());
   return {

@@ -1,7 +1,4 @@
-/**
- * Finds out what a component that runs as a subprocess must know about its worker,
- * beyond the handshake (docs/design/multilang.md).
- */
+/** Discovers the worker details that a subprocess component needs beyond the handshake (docs/design/multilang.md). */
 import type { Handshake } from "../../platform/wire/multilang/index.ts";
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
@@ -24,17 +21,17 @@ import {
 export interface ComponentWorker extends AsyncDisposable {
   /** The handshake, whose conf has the generation of the state. */
   readonly handshake: Handshake;
-  /** What could not be found out is absent. */
+  /** Fields that could not be determined are absent. */
   readonly identity: Partial<Pick<WorkerIdentity, "host" | "port" | "tasks" | "transactional" | "components">>;
 }
 
 /**
- * All subprocesses of a worker start at once, and keep the machine busy.
- * If one gives up, the worker starts all of them again. So the classroom's three seconds are too few here.
+ * Much longer than the classroom timeout of three seconds, because all subprocesses of a worker start at once and load
+ * the machine, and one timeout restarts them all.
  */
 const zooKeeperTimeoutMs = 60_000;
 
-/** `hostName`: the machine's name. Throws the errors of ZooKeeper if the topology has a state. */
+/** `hostName` is the machine's name. Throws the errors of ZooKeeper if the topology has a state. */
 export async function openComponentWorker(
   runtime: Runtime,
   handshake: Handshake,
@@ -43,8 +40,7 @@ export async function openComponentWorker(
 ): Promise<ComponentWorker> {
   const { conf, context, pidDir } = handshake;
   const slot = await readSlot(runtime, pidDir);
-  // Storm's worker passes on its node's storm.yaml, below the topology's conf.
-  // A local run has no ZooKeeper that outlives it.
+  // The handshake's conf includes the node's storm.yaml. A local run has no persistent ZooKeeper.
   if (conf["storm.cluster.mode"] !== "distributed" || conf["storm.local.dir"] === undefined)
     return { handshake, identity: { ...slot, components }, [Symbol.asyncDispose]: async () => {} };
   const settings = getTransactionalSettings(new StormConf(addLogin(conf)));
@@ -84,14 +80,11 @@ async function readSlot(runtime: Runtime, pidDir: string): Promise<ComponentWork
   const tasks = heartbeat.executors.flatMap(({ task_start: first, task_end: last }) =>
     Array.from({ length: last - first + 1 }, (_, index) => first + index),
   );
-  // The system's own task is −1.
+  // Skip the system task, whose id is −1.
   return { port: heartbeat.port, tasks: tasks.filter((task) => task > 0).sort((a, b) => a - b) };
 }
 
-/**
- * Our workers write with the node's login, so it must be the same here.
- * Without one, the topology's login counts, as in Storm.
- */
+/** Uses the node's ZooKeeper login, as storm-lab's workers do. Falls back to the topology's login, as Storm does. */
 function addLogin(conf: Conf): Conf {
   if (typeof conf["storm.zookeeper.auth.payload"] === "string") return conf;
   return {
@@ -102,9 +95,9 @@ function addLogin(conf: Conf): Conf {
 }
 
 /**
- * Returns the generation of the topology's state. Apache's nimbus knows no generations.
- * So the tasks of a fresh submit record theirs where our nimbus does, and the tasks of later submits find it there.
- * A task of a replaced topology keeps to its own.
+ * Returns the generation of the topology's state. Apache's nimbus does not track generations, so the tasks of a fresh
+ * submission record it for later ones, in the same znode as storm-lab's nimbus. A task of a replaced topology keeps its
+ * own generation.
  */
 async function recordGeneration(state: TransactionalState, conf: Conf): Promise<number> {
   const path = getGenerationsPath(String(conf["topology.name"]));
@@ -113,7 +106,7 @@ async function recordGeneration(state: TransactionalState, conf: Conf): Promise<
   const recorded = parseGenerationRecord(text)?.generation ?? 0;
   if (given > recorded)
     await state.replace(path, text, JSON.stringify({ generation: given, components: [] } satisfies GenerationRecord));
-  // A topology's id ends with the second of its submit.
+  // A topology id ends with the submission time in seconds.
   const submittedMs = Number(/\d+$/.exec(String(conf["storm.id"]))?.[0] ?? 0) * 1000;
   return recorded < submittedMs ? Math.max(given, recorded) : given;
 }

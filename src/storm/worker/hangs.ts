@@ -1,4 +1,4 @@
-/** Names a user's call that does not return: its component, its task, its method and its line. */
+/** Detects a hanging call in user code, and identifies its component, task, method and line. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
@@ -7,22 +7,22 @@ import { listUserFrames } from "../user-code/index.ts";
 import { describeScope } from "./component-error.ts";
 
 export interface Hang {
-  /** `__system` stands for the module that makes the topology. */
+  /** The component's id, or `__system` for the module that builds the topology. */
   readonly componentId: string;
-  /** One sentence, then the user's lines of the stack. */
+  /** One sentence, followed by the user's stack frames. */
   readonly text: Text;
-  /** True means that the call has lasted as long as `storm-lab.executor.hang.secs` allows. */
+  /** True if the call has lasted as long as `storm-lab.executor.hang.secs` allows. */
   readonly isFatal: boolean;
 }
 
-/** The method that storm-lab has called lies at the bottom of the stack. */
+/** Capture a deep stack, because the component method that storm-lab called is at the bottom. */
 const framesMax = 200;
 const framesShownMax = 5;
 
 /**
- * Returns the function for `startLoopWatchdog`. It calls `onHang` when one call has lasted `afterSecs`,
- * and again whenever this time has doubled, or a minute has passed. Many slow calls in a row are no hang.
- * It also calls `onHang` when a component's call has lasted `fatalSecs`.
+ * Returns the callback for `startLoopWatchdog`. It calls `onHang` when one call has lasted `afterSecs`, and again
+ * whenever this time has doubled, or a minute has passed. Many slow calls in a row do not count as a hang. It also
+ * calls `onHang` when a component's call has lasted `fatalSecs`.
  */
 export function createHangDetector(
   afterSecs: number,
@@ -85,7 +85,7 @@ function captureFrames(): string[] {
   Error.stackTraceLimit = framesMax;
   const here = new Error();
   Error.stackTraceLimit = stackTraceLimit;
-  // The inspector's own line has no file.
+  // Omit the inspector's own frame, which has no file.
   return listUserFrames(here).filter((frame) => !frame.startsWith("at <anonymous>:"));
 }
 

@@ -1,6 +1,5 @@
 /**
- * Watches a worker's memory: it warns at 80 % of a limit, and tells when the worker must end.
- * Both name the largest state.
+ * Monitors a worker's memory. It warns at 80% of a limit and signals when memory runs out, naming the largest state.
  */
 
 import { defineError, exitCodes, getErrorMessage, verbatim } from "../../platform/base/index.ts";
@@ -16,22 +15,22 @@ export interface ThreadMemory extends MemoryUsage {
 export interface MemoryWatchOptions {
   readonly runtime: Pick<Runtime, "clock" | "timers" | "threads" | "log">;
   /**
-   * The limit for the objects and buffers of all threads.
-   * Null means that only the limits of V8 and of the machine count.
+   * The limit for the objects and buffers of all threads. Null means that only the limits of V8 and of the machine
+   * apply.
    */
   readonly limitMb: number | null;
   readonly worker: {
-    /** The heap limit of its further threads. Null means that it has none. */
+    /** The heap limit of the worker's additional threads, or null if it has none. */
     readonly threadHeapMbMax: number | null;
-    /** Returns the memory of each thread, the first one first. */
+    /** Returns the memory of each thread, starting with the main thread. */
     gatherMemory(collectsGarbage: boolean): Promise<readonly ThreadMemory[]>;
   };
   onWarning(problem: MemoryProblem): void;
-  /** Called once. The watch has ended then. */
+  /** Called once when memory runs out, after which monitoring stops. */
   onFull(problem: MemoryProblem): void;
 }
 
-/** The used share of the nearest limit, after a collection. */
+/** Memory use after garbage collection, as a fraction of the closest limit. */
 interface Reading {
   readonly share: number;
   readonly atMs: number;
@@ -39,20 +38,15 @@ interface Reading {
 
 const checkMs = 250;
 const warningShare = 0.8;
-/**
- * Beyond this share of its heap, V8 does little but collect garbage, and then ends the process without a
- * word about the state.
- */
+/** Beyond this share of its heap, V8 does little but collect garbage, and then aborts without identifying the state. */
 const fullHeapShare = 0.95;
-/** `storm-lab status` shows an error for ten minutes. */
+/** The warning is repeated because `storm-lab status` shows an error for only ten minutes. */
 const warnAgainMs = 5 * 60_000;
-/**
- * Near a limit, collecting garbage for the watch takes at most this share of the time, unless the memory grows fast.
- */
+/** Near a limit, forced garbage collection takes at most this share of the time, unless the memory grows fast. */
 const timeShareMax = 0.1;
 const megabyte = 1024 * 1024;
 
-/** A check reads one number while the process is far from all limits. The simulated world has no memory to watch. */
+/** Checks are cheap while the process is far from all limits. Does nothing in a simulated runtime. */
 export function watchMemory(options: MemoryWatchOptions): Timer {
   const { runtime, limitMb, worker } = options;
   const { clock, threads, log } = runtime;
@@ -70,7 +64,7 @@ export function watchMemory(options: MemoryWatchOptions): Timer {
   const check = async (): Promise<void> => {
     const rough = judge(await worker.gatherMemory(false));
     if (rough.full === null && rough.low === null) return;
-    // Only what is left after a collection counts.
+    // Collect garbage first, so that only live memory is measured.
     const startMs = clock.monotonicMs();
     const memory = await worker.gatherMemory(true);
     const reading = { share: computeShare(memory, limitMb), atMs: clock.monotonicMs() };
@@ -95,14 +89,14 @@ export function watchMemory(options: MemoryWatchOptions): Timer {
   return { cancel };
 }
 
-/** Turns V8's error for a full `Map` or `Set` into one that says what to do. Any other value stays as it is. */
+/** Replaces V8's error for a full `Map` or `Set` with one that has a hint. Other values are returned unchanged. */
 export function explainFullMap(thrown: unknown): unknown {
   if (!(thrown instanceof RangeError) || !/^(Map|Set) maximum size exceeded$/.test(thrown.message)) return thrown;
   const error = mapFullError(thrown.name, thrown.message);
   return Object.assign(error, { stack: thrown.stack });
 }
 
-/** The memory of the further threads shows in that of the process. */
+/** Additional threads need no query, because their memory is included in the process's total. */
 function isNearLimit({ runtime, limitMb, worker }: MemoryWatchOptions): boolean {
   const own = runtime.threads.readMemory();
   if (own === null) return false;
@@ -116,7 +110,7 @@ function computeShare(memory: readonly ThreadMemory[], limitMb: number | null): 
   return memory.reduce((share, thread) => Math.max(share, getOccupiedBytes(thread) / thread.heapBytesMax), ofConf);
 }
 
-/** Returns when the memory reaches the next threshold, if it goes on growing like this. */
+/** Predicts when memory use will reach the next threshold at the current growth rate. */
 function predictThresholdMs(before: Reading, now: Reading): number {
   const threshold = [warningShare, fullHeapShare, 1].find((share) => share > now.share);
   if (threshold === undefined || now.share <= before.share) return Number.POSITIVE_INFINITY;
@@ -128,7 +122,7 @@ function sumBytes(memory: readonly ThreadMemory[]): number {
 }
 
 /**
- * A further thread whose heap is full ends in good order by itself, and the system decides about the machine's memory.
+ * Ignores the heaps of additional threads, which fail cleanly by themselves, and machine memory, which the OS enforces.
  */
 function findFull(memory: readonly ThreadMemory[], limitMb: number | null): MemoryProblem | null {
   return (
@@ -158,10 +152,7 @@ function findOverHeap(
   return thread === undefined ? null : createProblem("heap", getBytes(thread), thread.heapBytesMax, [thread]);
 }
 
-/**
- * Large objects leave gaps that count for V8's limit. Gaps are worth a warning, but V8 may still close them,
- * so they end no worker.
- */
+/** Includes fragmentation, which counts toward V8's limit. Used only for warnings, because V8 may still compact. */
 function getOccupiedBytes({ heapBytes, heapPagesBytes }: MemoryUsage): number {
   return Math.max(heapBytes, heapPagesBytes);
 }

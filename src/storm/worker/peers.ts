@@ -1,8 +1,8 @@
 /**
- * Connects the tasks of this worker to the transport. It knows which worker has which task, sends and receives tuples,
- * and handles back-pressure in both directions. Tuples for a task of another worker wait while that task is under
- * pressure, or while its worker's outbox is full. The first thread of a worker has two of these, one for the other
- * workers and one for its further threads. Each passes on the tuples and the pressure that concern the other.
+ * Connects the tasks of this worker to the transport. It maps tasks to workers, sends and receives tuples, and handles
+ * back-pressure in both directions. Tuples for a task of another worker wait while that task is under pressure, or
+ * while its worker's outbox is full. The main thread has two instances, one for other workers and one for its
+ * additional threads, which forward tuples and back-pressure to each other.
  */
 import { defineError, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import {
@@ -17,7 +17,7 @@ import {
 import type { AddressedTuple, Endpoint, TransportHandlers } from "../transport/index.ts";
 import type { TasksByWorker, WorkerListener } from "./worker.ts";
 
-/** The root and edge ids of each further tree: rootHi, rootLo, edgeHi, edgeLo … */
+/** The root and edge ids of each additional tree: rootHi, rootLo, edgeHi, edgeLo … */
 type ExtraAnchors = NonNullable<AddressedTuple["more"]>;
 
 /** Means that no other worker has the task. */
@@ -28,7 +28,7 @@ const here = -2;
 export class Peers implements RemoteOutlet, TransportHandlers {
   endpoint: Endpoint | null = null;
   sending = false;
-  /** Workers that have sent something. */
+  /** The workers from which any message has been received. */
   readonly present = new Set<number>();
   readonly #worker: number;
   readonly #plan: TopologyPlan;
@@ -39,7 +39,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   #tasksOfWorker: TasksByWorker = new Map();
   readonly #pressed = new Map<number, ReadonlySet<number>>();
   readonly #congested = new Set<number>();
-  /** The tasks on this side that take no more tuples. */
+  /** The local tasks whose queues are full. */
   readonly #ownPressure = new Set<number>();
   /** Tuples of one tree usually follow each other. They share this root, so that their acks can be combined. */
   #lastRoot = new Root(0, 0);
@@ -61,10 +61,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.#setRoutes(assignment);
   }
 
-  /**
-   * From now on, these two pass on what concerns the other.
-   * `threads` is new, and learns of the pressure that holds now.
-   */
+  /** Starts forwarding tuples and back-pressure between this instance and `threads`, including the current pressure. */
   bridge(threads: Peers): void {
     this.#bridged = threads;
     threads.#bridged = this;
@@ -79,7 +76,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     for (const [taskId, peer] of this.workerOfTask.entries()) if (peer !== before[taskId]) this.#updateHeld(taskId);
   }
 
-  /** Forgets a worker that the topology no longer has. No task is routed to it. */
+  /** Removes a worker that has left the topology. No task may still be routed to it. */
   forget(peer: number): void {
     this.present.delete(peer);
     this.#pressed.delete(peer);
@@ -190,7 +187,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.#bridged?.reportOwnPressure([taskId], isHeld);
   }
 
-  /** The next turn ends with a flush. */
+  /** Forwards a tuple, and makes sure that it is flushed at the end of the next turn. */
   #forward(tuple: TaskTuple): void {
     if (this.#bridged === null || (this.#bridged.workerOfTask[tuple.targetTask] ?? noWorker) < 0) {
       this.#reportStray(tuple.targetTask);
@@ -222,8 +219,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
 const noValues: readonly unknown[] = [];
 
 /**
- * An ack has four integers at most, and an init also the spout's task, which is its source.
- * They travel where other tuples have their root and edge.
+ * Sends an acker message, whose four integers fit in the root and edge fields. An init's spout task is its source task.
  */
 function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, stream, values }: TaskTuple): void {
   const numbers = values as readonly number[];

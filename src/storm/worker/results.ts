@@ -1,11 +1,11 @@
-/** Merges what tasks publish, over all tasks and workers. */
+/** Merges the published values of all tasks and workers. */
 import { aggregateMetrics, type ComponentMetrics, type PublishedPart, type TaskMetrics } from "../executor/index.ts";
 import { mergeByName, mergeOmissions, type Omissions, type ResultValue, toResultValue } from "../results/values.ts";
 
 /** The published values and counters of one worker, as plain data. */
 export interface WorkerReport {
   readonly results: Readonly<Record<string, readonly ResultValue[]>>;
-  /** If it is absent, all values are whole. */
+  /** Absent if no value is truncated. */
   readonly omitted?: Omissions;
   readonly tasks: readonly TaskMetrics[];
 }
@@ -15,7 +15,7 @@ export interface TopologyReport {
   /** The merged value of each published name. */
   readonly results: Readonly<Record<string, ResultValue>>;
   /**
-   * Only a report that was asked for the largest entries can have this.
+   * The omitted entries, if the report was requested with a limit.
    *
    * @internal
    */
@@ -39,7 +39,7 @@ export function createWorkerReport(
   return { ...joinReports(reports), tasks };
 }
 
-/** Makes one report of those of a worker's threads. */
+/** Merges the reports of a worker's threads. */
 export function joinReports(reports: readonly WorkerReport[]): WorkerReport {
   const named = Map.groupBy(
     reports.flatMap(({ results }) => Object.entries(results)),

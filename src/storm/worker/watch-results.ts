@@ -27,8 +27,8 @@ interface SavedResults extends WorkerProgress {
 const pollIntervalMs = 500;
 
 /**
- * Watches until the spouts are exhausted and nothing is under way.
- * All workers must report this twice, with equal sums of sent and received tuples.
+ * Watches until the spouts are exhausted and no tuples are in flight. All workers must report this twice, with equal
+ * sums of sent and received tuples.
  */
 export async function watchUntilFinished(runtime: Runtime, options: WatchOptions): Promise<WatchResult> {
   const { clock } = runtime;

@@ -29,7 +29,7 @@ import { createWorkerReport, joinReports, type WorkerReport } from "./results.ts
 import type { ThreadCode, ThreadInfo } from "./threads/messages.ts";
 import { WorkerThreads } from "./threads/worker-threads.ts";
 
-/** The tasks of each worker. All workers know the same numbers, 0 … 2³¹−1. */
+/** The tasks of each worker, keyed by worker number (0 … 2³¹−1), which is the same in all workers. */
 export type TasksByWorker = ReadonlyMap<number, readonly number[]>;
 
 export interface WorkerOptions {
@@ -41,14 +41,14 @@ export interface WorkerOptions {
   readonly assignment: TasksByWorker;
   /** This worker's number. */
   readonly worker: number;
-  /** The name of its host in the cluster. Default: there is no cluster. */
+  /** The worker's host name in the cluster. Absent outside a cluster. */
   readonly host?: string | null;
-  /** The port of its slot; 0: none. */
+  /** The worker's slot port, or 0 if it has none. */
   readonly port: number;
   readonly codeDirectory: string;
-  /** The working folder of components that are processes. Default: `resources` in the folder of the code. */
+  /** The working folder of subprocess components. Default: `resources` in the folder of the code. */
   readonly resourcesDirectory?: string;
-  /** The folder that keeps their process ids, for whoever ends this worker. Default: none. */
+  /** The folder for subprocess pid files, which are used to kill them with the worker. Default: none. */
   readonly pidDirectory?: string | null;
   /** Trident's state. Default: in memory. */
   readonly transactional?: TransactionalState;
@@ -58,20 +58,20 @@ export interface WorkerOptions {
   readonly listener: WorkerListener;
   /** Hooks that every task gets. Default: none. */
   readonly hooks?: readonly TaskHook[];
-  /** Gets what debugging shows. Default: nobody. */
+  /** Receives debug events and trace steps. By default they are discarded. */
   readonly sightings?: DebugSink;
-  /** Default: all executors run in this thread. */
+  /** Enables additional threads. By default all executors run in the current thread. */
   readonly threads?: ThreadOptions;
-  /** Only in a further thread, to which the other threads are workers: the tasks of the whole worker. */
+  /** The tasks of the whole worker. Set only in an additional thread, which treats the other threads as workers. */
   readonly workerTasks?: readonly number[];
 }
 
 export interface ThreadOptions {
-  /** Tells a further thread how to load the topology. */
+  /** Tells an additional thread how to load the topology. */
   readonly code: ThreadCode;
   /** The cores that the node has for this worker. */
   readonly cores: number;
-  /** A thread's call is named when it has lasted this long. */
+  /** A call in a thread is reported as hanging after this long. */
   readonly hangSecs: number;
   onHang(hang: Hang): void;
 }
@@ -79,37 +79,37 @@ export interface ThreadOptions {
 export interface WorkerListener extends Omit<RunnerListener, "onPressure"> {
   /** Reports a link that cannot send, frames that cannot be read, and lost frames. */
   onProblem(error: StormLabError): void;
-  /** Another worker's process is there. Called again after each of its restarts. */
+  /** Called when another worker is up, and again after each of its restarts. */
   onPeerUp?(worker: number): void;
 }
 
 /**
- * When all workers give the same answer twice in a row, and the sums of `sent` and `received` are equal,
- * nothing is left to do.
+ * When all workers report the same progress twice in a row, and the sums of `sent` and `received` are equal, nothing is
+ * left to do.
  */
 export interface WorkerProgress {
-  /** True means that nothing is queued or pending, and the spouts are exhausted. */
+  /** True if nothing is queued or pending, and the spouts are exhausted. */
   readonly quiet: boolean;
   /** Tuples sent to and received from other workers. */
   readonly sent: number;
   readonly received: number;
 }
 
-/** The progress of a local run. It has ended when nothing moves and no component holds tuples any more. */
+/** The progress of a local run, which ends when all workers are idle and no component is buffering tuples. */
 export interface LocalProgress extends WorkerProgress {
-  /** True means that the worker is quiet, except that components may hold tuples until others come. */
+  /** True if the worker is idle, except that components may be buffering tuples. */
   readonly resting: boolean;
   /** The smallest depth of a component that holds tuples. Null means that none does. */
   readonly keptAt: number | null;
-  /** The smallest depth of a bolt whose last tick is due. Null means that there is none. */
+  /** The smallest depth of a bolt whose last tick is due, or null if there is none. */
   readonly tickAt: number | null;
-  /** True means that such a bolt has inputs that it has not acked. */
+  /** True if a bolt whose last tick is due has inputs that it has not acked. */
   readonly waitsForTick: boolean;
 }
 
 export interface TimedReport {
   readonly report: WorkerReport;
-  /** How long the threads have worked on it, together. */
+  /** The total time that all threads spent building the report. */
   readonly readMs: number;
 }
 
@@ -119,7 +119,7 @@ export class Worker {
   readonly #peers: Peers;
   readonly #connected = new Set<number>();
   readonly #threads: WorkerThreads | null;
-  /** A thread keeps only its last answer, so reports with different limits must not overlap. */
+  /** A thread keeps only its last response, so reports with different limits must not overlap. */
   readonly #reports = new SerialQueue();
   #endpoint: Endpoint | null = null;
 
@@ -170,14 +170,14 @@ export class Worker {
     return this.#options.plan.conf;
   }
 
-  /** Listens. Resolves with the address for the other workers. */
+  /** Starts listening, and resolves with the address that other workers connect to. */
   async listen(): Promise<string> {
     this.#endpoint = await this.#options.transport.open(this.#peers);
     this.#peers.endpoint = this.#endpoint;
     return this.#endpoint.address;
   }
 
-  /** Takes the addresses of all workers by number. Call it again when one has moved. */
+  /** Connects to all workers by number. Call it again when a worker has moved. */
   connect(addresses: ReadonlyMap<number, string>): void {
     const endpoint = must(this.#endpoint, "an open endpoint");
     for (const [peer, address] of addresses) {
@@ -188,8 +188,8 @@ export class Worker {
   }
 
   /**
-   * Takes a new assignment for the tasks of other workers; this worker's own stay.
-   * Drops what waits for workers that are gone: its tracked tuples time out and are replayed.
+   * Applies a new assignment in which this worker's tasks are unchanged. Tuples queued for removed workers are dropped,
+   * and tracked ones time out and are replayed.
    */
   reassign(assignment: TasksByWorker, addresses: ReadonlyMap<number, string>): void {
     this.connect(addresses);
@@ -202,14 +202,14 @@ export class Worker {
     }
   }
 
-  /** Returns connected workers that have sent nothing yet, and asks them for a sign of life. */
+  /** Returns connected workers that have sent nothing yet, and pings them. */
   probeAbsentPeers(): number[] {
     const absent = [...this.#connected].filter((peer) => !this.#peers.present.has(peer));
     for (const peer of absent) this.#endpoint?.greet(peer);
     return absent;
   }
 
-  /** Prepares bolts and opens spouts. Returns false when user code threw; the listener knows by then. */
+  /** Prepares bolts and opens spouts. Returns false when user code threw, after notifying the listener. */
   async open(): Promise<boolean> {
     try {
       const opened = this.#threads?.open() ?? null;
@@ -217,7 +217,7 @@ export class Worker {
       await this.runner.open();
       return opened === null || (await opened.done);
     } catch {
-      // The runner has told the listener whose error it was.
+      // The runner has already reported the error to the listener.
       return false;
     }
   }
@@ -254,16 +254,13 @@ export class Worker {
     this.#threads?.pool?.notifyAll.sendLastTicks(depth);
   }
 
-  /** Stops at once and for good, in all threads. */
+  /** Stops all threads immediately and permanently. */
   abandon(): void {
     this.runner.abandon();
     this.#threads?.abandon();
   }
 
-  /**
-   * Storm's name for the thread that would run user code now, such as `split-executor[3, 4]`.
-   * Null means that none does.
-   */
+  /** Storm's thread name for the running executor, such as `split-executor[3, 4]`, or null outside user code. */
   get threadName(): string | null {
     const executing = this.runner.executing;
     if (executing === null) return this.#threads?.pool?.speaker ?? null;
@@ -276,23 +273,21 @@ export class Worker {
     return { quiet, sent, received };
   }
 
-  /**
-   * Further threads count with their answers to the previous call. Until these have come, the worker counts as busy.
-   */
+  /** Uses the additional threads' responses to the previous call. Until those arrive, the worker counts as busy. */
   get localProgress(): LocalProgress {
     const progress = this.#readProgress();
     return this.#threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
   }
 
   /**
-   * Asks the further threads for what `progress`, `counters`, `metrics` and `threadFacts` tell.
-   * Never rejects, and waits for a limited time. Returns null if there is only this thread.
+   * Refreshes `progress`, `counters`, `metrics` and `threadFacts` from the additional threads, with a timeout. Never
+   * rejects. Returns null if there are no additional threads.
    */
   gather(): Promise<void> | null {
     return this.#threads?.pool?.gather(null) ?? null;
   }
 
-  /** Like `report` with results, after the further threads have answered. */
+  /** Like `report` with results, after the additional threads have answered. */
   gatherReport(entriesMax: number): Promise<TimedReport> {
     const { clock } = this.#options.runtime;
     return this.#reports.run(async () => {
@@ -303,12 +298,12 @@ export class Worker {
     });
   }
 
-  /** The heap limit of the further threads. Null means that there are none. */
+  /** The heap limit of the additional threads. Null means that there are none. */
   get threadHeapMbMax(): number | null {
     return this.#further.length === 0 ? null : (this.conf["storm-lab.worker.thread.memory.max.mb"] as number);
   }
 
-  /** Returns the memory of each thread, this one first. A thread that is in a long call is left out. */
+  /** Returns the memory of each thread, this one first. A thread that is in a long call is omitted. */
   async gatherMemory(collectsGarbage: boolean): Promise<ThreadMemory[]> {
     const { threads } = this.#options.runtime;
     const further = this.#threads?.pool?.gatherMemory(collectsGarbage);
@@ -327,8 +322,7 @@ export class Worker {
   }
 
   /**
-   * `entriesMax`: the most entries of a task's large value. Throws what user code throws while its values are read,
-   * after the listener was told.
+   * `entriesMax` limits the entries per large value and task. If user code throws, notifies the listener and rethrows.
    */
   report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): WorkerReport {
     const own = createWorkerReport(results ? this.runner.results(entriesMax) : [], this.runner.metrics());
@@ -347,7 +341,7 @@ export class Worker {
     const stopped = this.#threads?.stop() ?? null;
     await this.runner.stop();
     if (stopped !== null) {
-      // A `nextTuple` that was waiting may still emit while the other threads close. That is no error of the run.
+      // Abandon first, so that a late emit from a pending `nextTuple` during shutdown is not reported as an error.
       this.runner.abandon();
       await stopped;
     }

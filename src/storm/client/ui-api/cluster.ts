@@ -1,4 +1,4 @@
-/** The shapes of the ui daemon's answers about the cluster. Source of Storm's fields: UIHelpers of Storm 2.8. */
+/** The schemas of the ui daemon's responses about the cluster. Source of Storm's fields: UIHelpers of Storm 2.8. */
 import * as z from "zod";
 import { integer, patternString } from "./validation.ts";
 
@@ -115,12 +115,12 @@ export const ensembleShape = z.strictObject({
 });
 
 export const nodesShape = z.strictObject({
-  /** `name` is such as `node2`, and `host` is the address by which the other answers name that node. */
+  /** `name` is the node's name, such as `node2`. `host` is the address that identifies the node in other responses. */
   nodes: z.array(z.strictObject({ name: z.string(), host: z.string() })),
 });
 
 export const sessionsShape = z.strictObject({
-  /** Null means that the servers do not tell them. */
+  /** Null if the ZooKeeper servers do not report their sessions. */
   sessions: z
     .array(
       z.strictObject({
@@ -138,7 +138,7 @@ export const sessionsShape = z.strictObject({
 export const happeningsShape = z.strictObject({ happenings: z.array(z.record(z.string(), z.unknown())) });
 
 export const logsShape = z.strictObject({
-  /** The hosts whose logs are missing, because they could not be asked. */
+  /** The hosts whose logs are missing because they were unreachable. */
   unreachable: z.array(z.string()),
   logs: z.array(
     z.strictObject({

@@ -1,6 +1,6 @@
 /**
- * The shapes of the ui daemon's answers about a component and about loggers.
- * Source of every field: UIHelpers of Storm 2.8.
+ * The schemas of the ui daemon's responses about a component and about loggers. Source of every field: UIHelpers of
+ * Storm 2.8.
  */
 import * as z from "zod";
 import { integer } from "./validation.ts";
@@ -110,8 +110,8 @@ export const logConfigShape = z.strictObject({ namedLoggerLevels: z.record(z.str
 const levelName = z.enum(["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]);
 
 /**
- * If `target_level` is null, the logger returns to its former level. `timeout` is in seconds.
- * 0 or no timeout means for ever. A client may also send back the other fields of an answer.
+ * A null `target_level` restores the logger's previous level. `timeout` is in seconds; if it is 0 or absent, the level
+ * never expires. A client may also send back the other fields of a response.
  */
 export const logConfigWantedShape = z.strictObject({
   namedLoggerLevels: z.record(

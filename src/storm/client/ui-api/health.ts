@@ -1,4 +1,4 @@
-/** The shape of the diagnosis. `HealthReport` of the module `health` explains the fields. */
+/** The schema of the health report. The fields are documented at `HealthReport` in the `health` module. */
 import * as z from "zod";
 
 const text = { en: z.string(), zh: z.string() };

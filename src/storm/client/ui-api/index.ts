@@ -1,4 +1,4 @@
-/** What the ui daemon answers: one description for the daemon, for its clients and for the OpenAPI document. */
+/** Exports the schemas of the ui daemon's responses, which the daemon, its clients and the OpenAPI document share. */
 export * from "./cluster.ts";
 export * from "./component.ts";
 export * from "./health.ts";

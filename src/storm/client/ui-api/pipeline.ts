@@ -1,4 +1,4 @@
-/** What the graph of a topology shows besides Storm's numbers. Components have Storm's ids here. */
+/** The schema of the details that storm-lab adds to a topology's graph. Components are identified by Storm's ids. */
 import * as z from "zod";
 
 export const pipelineShape = z.strictObject({
@@ -6,17 +6,19 @@ export const pipelineShape = z.strictObject({
   components: z.array(
     z.strictObject({
       id: z.string(),
-      /** In Trident, the names of the user's streams, operations and states. Otherwise the id. */
+      /**
+       * The display label: in Trident, the names of the user's streams, operations and states, and otherwise the id.
+       */
       label: z.string(),
-      /** What it is known to read or write, such as `Kafka` and `Redis`. */
+      /** The services that the component is known to use, such as `Kafka` and `Redis`. */
       services: z.array(z.string()),
-      /** True means that it emits partial results, and does not count the records in them. */
+      /** True if the component emits partial results without counting the records in them. */
       isCombining: z.boolean(),
-      /** Only for a source that reads Kafka: the records after its last commit. Null means that this is unknown. */
+      /** For Kafka sources only: the number of records after the last commit, or null if unknown. */
       lag: z.number().nullable().optional(),
     }),
   ),
-  /** Each is a `WatermarkStatus`. */
+  /** The fields are documented at `WatermarkStatus`. */
   watermarks: z.array(
     z.strictObject({
       component: z.string(),
@@ -28,9 +30,9 @@ export const pipelineShape = z.strictObject({
       late: z.number().nullable(),
     }),
   ),
-  /** For each stream of partial results: the records that went into them since the workers have started. */
+  /** For each stream of partial results, the number of records combined since the workers started. */
   records: z.array(z.strictObject({ component: z.string(), stream: z.string(), count: z.number() })),
-  /** Lost data, and why a lag is unknown. */
+  /** Messages about lost data, and about why a lag is unknown. */
   problems: z.array(z.strictObject({ en: z.string(), zh: z.string() })),
 });
 

@@ -1,13 +1,13 @@
-/** The results of a topology, ready to be shown. */
+/** The schema of a topology's results, formatted for display. */
 import * as z from "zod";
 
 const resultCurveShape = z.strictObject({
   /** The name of the column that is drawn. It may be empty. */
   column: z.string(),
-  /** The first and the last time. */
+  /** `from` and `to` are the ends of the time axis. */
   from: z.string(),
   to: z.string(),
-  /** The number of series in the newest rows, also those that are left out. */
+  /** The number of series in the newest rows, including omitted series. */
   seriesCount: z.number(),
   /** Oldest points first. `x` is 0 at `from`, and 1 at `to`. */
   series: z.array(
@@ -17,36 +17,34 @@ const resultCurveShape = z.strictObject({
 
 export const resultsShape = z.strictObject({
   id: z.string(),
-  /** One for each published name, and then those that are read from databases. */
+  /** One table for each published name, followed by the tables read from databases. */
   tables: z.array(
     z.strictObject({
       name: z.string(),
       /** The whole value in one line. Null means that the value has rows. */
       text: z.string().nullable(),
-      /** The sum of a map of numbers. Null means that it is another value. */
+      /** The sum of the values in a map of numbers. Null for any other kind of value. */
       total: z.string().nullable(),
       /**
-       * The number of entries, also those that have no row.
-       * If the value is cut, a key may count once for each task that has it.
+       * The number of entries, including those not in `rows`. If the value is truncated, a key may count once per task.
        */
       size: z.number(),
-      /** True means that only a part of the value was sent. */
+      /** True if only a part of the value was sent. */
       isCut: z.boolean(),
-      /** An empty value means that the columns have no names. */
+      /** The column names. Empty if the columns have no names. */
       head: z.array(z.string()),
-      /** `share` is the length of the row's bar, from 0 to 1. Null means that it has none. */
+      /** `share` is the length of the row's bar, from 0 to 1, or null if the row has no bar. */
       rows: z.array(z.strictObject({ cells: z.array(z.string()), share: z.number().nullable() })),
-      /** True means that the rows are the newest ones of a stored table. Default: false. */
+      /** True if the rows are the newest ones of a stored table. Default: false. */
       isNewestFirst: z.boolean().exactOptional(),
-      /** Only stored rows with a time have it. */
+      /** Present only for stored tables whose rows have a timestamp. */
       curve: resultCurveShape.exactOptional(),
     }),
   ),
   /**
-   * The last lines of each task, oldest first. `task` is such as `count[3]`.
-   * Null means that they were printed outside of all tasks.
+   * The last lines that each task printed, oldest first. `task` looks like `count[3]`, and is null outside any task.
    */
   printed: z.array(z.strictObject({ task: z.string().nullable(), lines: z.array(z.string()) })),
-  /** They say what is missing, why, and what to do. `commands`: the command lines in the text, if it has any. */
+  /** Notes on missing results, with the cause and the fix. `commands` lists any command lines in the text. */
   notes: z.array(z.strictObject({ en: z.string(), zh: z.string(), commands: z.array(z.string()).exactOptional() })),
 });

@@ -1,4 +1,4 @@
-/** The shapes of the ui daemon's answers about topologies. Source of every field: UIHelpers of Storm 2.8. */
+/** The schemas of the ui daemon's responses about topologies. Source of every field: UIHelpers of Storm 2.8. */
 
 import * as z from "zod";
 import { linksElsewhereShape, workerShape } from "./cluster.ts";
@@ -18,7 +18,7 @@ const topologyFields = {
   executorsTotal: integer,
   replicationCount: integer,
   schedulerInfo: z.string().nullable(),
-  /** storm-lab only: `schedulerInfo` as data, and in each language. */
+  /** storm-lab only: a structured and localized form of `schedulerInfo`. */
   schedulerDetail: z
     .strictObject({
       en: z.string(),
@@ -147,7 +147,7 @@ export const topologyPageShape = z.strictObject({
     }),
   ),
   workers: z.array(workerShape),
-  /** The workers are Java processes. */
+  /** True if the workers are Java processes. */
   isJava: z.boolean(),
   configuration: z.record(z.string(), z.unknown()),
   debug: z.boolean(),
@@ -158,7 +158,7 @@ export const topologyPageShape = z.strictObject({
 
 const partitionLag = z.strictObject({ consumerCommittedOffset: integer, logHeadOffset: integer, lag: integer });
 
-/** The keys are spouts. A result is by topic, then by partition. */
+/** The lag of each spout, keyed by topic and then by partition. */
 export const lagShape = z.record(
   z.string(),
   z.strictObject({
@@ -199,7 +199,7 @@ export const topologyMetricsShape = z.strictObject({
       executed_ms_avg: byInput(z.string()),
     }),
   ),
-  /** `executors` has their number for each component. */
+  /** `executors` is the number of executors of each component. */
   threads: z.array(
     z.strictObject({
       host: z.string(),
@@ -209,7 +209,7 @@ export const topologyMetricsShape = z.strictObject({
       executors: z.record(z.string(), integer),
     }),
   ),
-  /** The bolts that one core holds back, and the command that helps. Null means that the bolt needs more tasks. */
+  /** The bolts that are limited by one core. `command` fixes that, and is null if the bolt needs more tasks. */
   heldBack: z.array(z.strictObject({ component: z.string(), command: z.string().nullable() })),
 });
 
@@ -246,10 +246,10 @@ export const visualizationInitShape = z.strictObject({
   visualizationTable: z.array(z.strictObject({ ":row": z.array(stream) })),
 });
 
-/** One value for each of `timesMs`. Null means that nimbus did not answer then, or there was nothing to measure. */
+/** One value for each of `timesMs`. A value is null if nimbus did not respond or there was nothing to measure. */
 const curve = z.array(z.number().nullable());
 
-/** Null means that no such topology has run within the last hour. */
+/** Null if no such topology has run within the last hour. */
 export const curvesShape = z.strictObject({
   curves: z
     .strictObject({
@@ -261,10 +261,10 @@ export const curvesShape = z.strictObject({
       components: z.array(
         z.strictObject({
           id: z.string(),
-          /** Its readable name. Default: the id. */
+          /** The component's readable name. Default: the id. */
           label: z.string().optional(),
           type: z.enum(["spout", "bolt"]),
-          /** A spout emits them, and a bolt executes them. */
+          /** Counts emitted tuples for a spout, and executed tuples for a bolt. */
           tuplesPerSecond: curve,
           /** The complete latency of a spout, or the execute latency of a bolt. */
           latencyMs: curve,

@@ -1,6 +1,7 @@
 /**
- * Uses the zod schemas of the REST API. One schema gives the type for the code, the check of requests, and the JSON
- * Schema in the OpenAPI document. Only the ui daemon loads this folder; clients and the page import its types alone.
+ * Helpers for the zod schemas of the REST API. Each schema provides a TypeScript type, request validation and a JSON
+ * Schema for the OpenAPI document. Only the ui daemon loads this folder; clients and the web page import only its
+ * types.
  */
 import * as z from "zod";
 
@@ -33,11 +34,12 @@ export function patternString(pattern: RegExp, format: string): z.ZodString {
 }
 
 /**
- * Returns one sentence about what is wrong with `value`, or null if it is valid. The sentence calls the value `name`.
+ * Returns one sentence about what is wrong with `value`, or null if it is valid. `name` identifies the value in that
+ * sentence.
  */
 export function findSchemaError(schema: z.ZodType, value: unknown, name: string): string | null {
   const issues = schema.safeParse(value, { reportInput: true, error: describeExpected }).error?.issues ?? [];
-  // A misspelt key also causes a missing one, and is the better hint.
+  // A misspelt key is reported as both unknown and missing. The unknown key is the more helpful message.
   const issue = issues.find(({ code }) => code === "unrecognized_keys") ?? issues.find(isMissingKey) ?? issues[0];
   if (issue === undefined) return null;
   const path = name + issue.path.map((key) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`)).join("");

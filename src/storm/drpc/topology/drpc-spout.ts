@@ -47,7 +47,7 @@ function toJSON(this: { readonly id: string }): string {
   return this.id;
 }
 
-/** The most calls that wait in this spout. */
+/** The maximum number of calls queued in this spout. */
 const queueMax = 1024;
 
 /**
@@ -57,9 +57,9 @@ const queueMax = 1024;
  * new TopologyBuilder().setSpout("calls", new DRPCSpout("exclamation"));
  */
 export class DRPCSpout extends BaseRichSpout {
-  /** The function whose calls it emits. */
+  /** The name of the DRPC function whose calls the spout emits. */
   readonly functionName: string;
-  /** Null means that calls come from `drpc.servers`. */
+  /** Null if calls come from `drpc.servers`. */
   private readonly localId: string | null;
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
@@ -67,7 +67,7 @@ export class DRPCSpout extends BaseRichSpout {
   private queue!: Fetched[];
   private next = 0;
 
-  /** `drpc`: takes calls from there, not from servers. */
+  /** Creates the spout. If `drpc` is given, calls come from it instead of from DRPC servers. */
   constructor(functionName: string, drpc?: LocalDRPC) {
     super();
     this.functionName = functionName;
@@ -78,12 +78,12 @@ export class DRPCSpout extends BaseRichSpout {
     return declarer.declare(["args", "return-info"]);
   }
 
-  /** A new call wakes the spout, so it need not be polled. */
+  /** Returns a conf that reduces polling, because a new call wakes the spout. */
   getComponentConfiguration(): Conf {
     return { "topology.sleep.spout.wait.strategy.time.ms": 1000 };
   }
 
-  /** Throws SL-DRPC-TOPOLOGY-SERVERS. */
+  /** Sets up the sources of calls. Throws SL-DRPC-TOPOLOGY-SERVERS if no server is configured. */
   override open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.context = toSystemContext(context);
     this.collector = collector;
@@ -98,7 +98,7 @@ export class DRPCSpout extends BaseRichSpout {
     for (const { feed } of this.sources) feed.start();
   }
 
-  /** Calls that were not emitted go to other spouts. */
+  /** Stops fetching calls. Calls that were not emitted go to other spouts. */
   override deactivate(): void {
     for (const { feed } of this.sources) feed.stop();
     this.queue = [];
@@ -150,7 +150,7 @@ export class DRPCSpout extends BaseRichSpout {
     );
   }
 
-  /** `port` 0: `host` names a LocalDRPC. */
+  /** If `port` is 0, `host` is the id of a LocalDRPC. */
   private createSource(
     host: string,
     port: number,

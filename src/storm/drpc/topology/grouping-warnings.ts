@@ -1,14 +1,14 @@
-/** Finds the groupings with which a linear DRPC function gives wrong answers without an error. This code is pure. */
+/** Warns about groupings that make a linear DRPC function silently return wrong results. This code is pure. */
 import { must } from "../../../platform/base/index.ts";
 import type { InputSpec, TopologyDescription } from "../../topology/index.ts";
 import { prepareStreams } from "./prepare-request.ts";
 
 type Warning = TopologyDescription["warnings"][number];
 
-/** With these groupings, the right task may get all tuples of its request. */
+/** These groupings are not checked, because they may well deliver all tuples of a request to the right task. */
 const uncheckedTypes: ReadonlySet<string> = new Set(["all", "direct", "custom"]);
 
-/** Only one task of a last batch bolt answers: the one that a fields grouping gives the request's id. */
+/** If the last bolt is a batch bolt, only one task responds: the one chosen by a fields grouping on the request id. */
 export function listLastBoltWarnings(
   functionName: string,
   { components }: TopologyDescription,

@@ -1,4 +1,6 @@
-/** These components answer DRPC calls inside a topology. LocalDRPC does so without a server. */
+/**
+ * Exports the components that serve DRPC calls in a topology, and LocalDRPC, which replaces the server in local runs.
+ */
 export { DRPCSpout } from "./drpc-spout.ts";
 export { KeyedFairBolt } from "./keyed-fair-bolt.ts";
 export {

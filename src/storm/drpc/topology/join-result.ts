@@ -1,6 +1,5 @@
 /**
- * Joins the result of a request with its return info.
- * Source: JoinResult of Storm 2.8; here unmatched tuples are forgotten after a while.
+ * Joins the result of a request with its return info. Source: JoinResult of Storm 2.8; here unmatched tuples expire.
  */
 import { TimeCacheMap } from "../../coordination/index.ts";
 import {
@@ -21,7 +20,7 @@ export class JoinResult extends BaseRichBolt {
   private results!: TimeCacheMap<unknown, Tuple>;
   private returns!: TimeCacheMap<unknown, Tuple>;
 
-  /** `returnComponent`: the component that emits the return info. */
+  /** `returnComponent` is the component that emits the return info. */
   constructor(returnComponent: string) {
     super();
     this.returnComponent = returnComponent;
@@ -47,7 +46,7 @@ export class JoinResult extends BaseRichBolt {
     const [own, others] = isReturn ? [this.returns, this.results] : [this.results, this.returns];
     const other = others.take(request);
     if (other === undefined) {
-      // When a bolt answers a request twice, the first answer counts.
+      // If a bolt emits two results for a request, the first one wins.
       if (own.get(request) === undefined) own.set(request, tuple);
       else this.collector.ack(tuple);
       return;

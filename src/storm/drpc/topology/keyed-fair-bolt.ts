@@ -1,7 +1,6 @@
 /**
- * Lets requests take turns. Tuples wait in queues by their first value, and one tuple of each queue is
- * executed in turn. So a request with many tuples does not delay others.
- * Source: KeyedFairBolt of Storm 2.8; a turn of the event loop replaces its thread.
+ * Schedules requests fairly. Tuples are queued by their first value and the queues are served round-robin, so that a
+ * large request does not delay others. Source: KeyedFairBolt of Storm 2.8, with the event loop instead of a thread.
  */
 import {
   BasicBoltExecutor,
@@ -22,13 +21,13 @@ import {
   toSystemContext,
 } from "../../topology/index.ts";
 
-/** The most tuples that wait here; more wait in the executor's own queue. */
+/** The maximum number of tuples queued here. Any others wait in the executor's queue. */
 const queuedMax = 1000;
-/** The most tuples that are executed before I/O is served. */
+/** The maximum number of tuples executed before yielding to I/O. */
 const turnTuplesMax = 100;
 
 /**
- * Lets requests take turns, so that a request with many tuples does not delay others.
+ * Executes the tuples of different requests round-robin, so that a request with many tuples does not delay others.
  * Tuples of one request have the same first value.
  *
  * @example
@@ -37,7 +36,7 @@ const turnTuplesMax = 100;
  */
 export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
   private context!: SystemContext;
-  /** The queues by key, in the order of their turns. */
+  /** The queues by key, in round-robin order. */
   private queues!: Map<MapKey, Tuple[]>;
   private queued = 0;
   private isTurning = false;
@@ -82,7 +81,7 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
     if (this.isTurning || this.isOver || this.queued === 0) return;
     this.isTurning = true;
     this.context.runtime.timers.soon(() => {
-      // An error belongs to the component, so it is not caught here.
+      // Errors are deliberately not caught, so that they are reported as failures of the component.
       void this.runTurn().finally(() => {
         this.isTurning = false;
         this.scheduleTurn();
@@ -98,7 +97,7 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
     }
   }
 
-  /** Takes the oldest tuple of the next key. A key with more tuples goes to the end of the line. */
+  /** Takes the oldest tuple of the next key. A key with more tuples moves to the back. */
   private take(): Tuple {
     const [[key, queue]] = this.queues as unknown as Iterable<[MapKey, Tuple[]]> as [[MapKey, Tuple[]]];
     const tuple = queue.shift() as Tuple;

@@ -1,8 +1,7 @@
 /**
- * Builds a DRPC function as a line of bolts. The first gets `(request id, arguments)`,
- * each further one gets what the one before it emits, and the last emits `(request id, result)`.
- * The request id is the first value of every tuple. A batch bolt learns when it has all tuples of a request.
- * Source: LinearDRPCTopologyBuilder of Storm 2.8, with the same component ids.
+ * Builds a DRPC function as a chain of bolts. The first receives `(request id, arguments)`, and the last emits
+ * `(request id, result)`. The request id is the first value of every tuple. Source: LinearDRPCTopologyBuilder of Storm
+ * 2.8, with the same component ids.
  */
 import {
   BasicBoltExecutor,
@@ -41,20 +40,20 @@ import { PrepareRequest, prepareStreams } from "./prepare-request.ts";
 import { getResultStream, notABoltError } from "./result-stream.ts";
 import { ReturnResults } from "./return-results.ts";
 
-/** Everything that `addBolt` takes. */
+/** The kinds of bolt that `addBolt` accepts. */
 export type LinearBolt = BoltComponent | IBatchBolt;
 
 type Declarer = BoltDeclarer<StreamFields>;
 type Grouping = (declarer: Declarer, source: string) => void;
 
 interface Draft {
-  /** A function makes the bolt for one task. */
+  /** The bolt, or a factory that is called once per task. */
   readonly bolt: IRichBolt | (() => IRichBolt);
   readonly example: IRichBolt;
   readonly parallelism: number;
   conf: Conf;
   readonly groupings: Grouping[];
-  /** The class of the user's bolt, and the lines that add it and choose its grouping. */
+  /** The class name of the user's bolt, and the source locations that add it and set its grouping. */
   readonly label: string;
   readonly site: string | undefined;
   groupingSite?: string | undefined;
@@ -64,8 +63,8 @@ const spoutId = "spout";
 const prepareId = "prepare-request";
 
 /**
- * Builds a DRPC function as a line of bolts.
- * The first gets `(request id, arguments)`, and the last emits `(request id, result)`.
+ * Builds a DRPC function as a chain of bolts. The first gets `(request id, arguments)`, and the last emits `(request
+ * id, result)`.
  *
  * @example
  * class Exclaim extends BaseBasicBolt {
@@ -90,8 +89,8 @@ export class LinearDRPCTopologyBuilder {
   }
 
   /**
-   * `bolt`: an object, or a function that makes one for each task (for a batch bolt, for each request).
-   * Throws SL-DRPC-TOPOLOGY-BOLT.
+   * Appends a bolt to the chain. `bolt` is an instance, or a factory that is called for each task (for a batch bolt,
+   * for each request). Throws SL-DRPC-TOPOLOGY-BOLT.
    */
   addBolt(bolt: LinearBolt | (() => LinearBolt), parallelism = 1): LinearDRPCInputDeclarer {
     const draft: Draft = {
@@ -105,14 +104,16 @@ export class LinearDRPCTopologyBuilder {
     return new LinearDRPCInputDeclarer(draft);
   }
 
-  /** Takes calls from `drpc` in this process. Throws the same errors as `createRemoteTopology`. */
+  /**
+   * Builds a topology that serves calls from `drpc` in this process. Throws the same errors as `createRemoteTopology`.
+   */
   createLocalTopology(drpc: LocalDRPC): StormTopology {
     return this.createTopology(new DRPCSpout(this.functionName, drpc));
   }
 
   /**
-   * Takes calls from `drpc.servers`. Throws SL-DRPC-TOPOLOGY-RESULT, SL-DRPC-TOPOLOGY-EMPTY and the errors of
-   * TopologyBuilder.createTopology.
+   * Builds a topology that serves calls from `drpc.servers`. Throws SL-DRPC-TOPOLOGY-RESULT, SL-DRPC-TOPOLOGY-EMPTY and
+   * the errors of TopologyBuilder.createTopology.
    */
   createRemoteTopology(): StormTopology {
     return this.createTopology(new DRPCSpout(this.functionName));
@@ -153,8 +154,7 @@ export class LinearDRPCTopologyBuilder {
     const before = index === 0 ? prepareId : formatBoltId(index - 1);
     const isDetecting = index === this.drafts.length - 1 && hasFinishedCallback(example);
     const spec: CoordinationSpec = {
-      // A request reaches one task of the first bolt.
-      // From later bolts every task reports, even without a tuple of the request.
+      // Only one task of the first bolt sees a request. In later bolts, every task reports, even if it got no tuples.
       sources: index === 0 ? {} : { [before]: index === 1 ? "single" : "all" },
       idStream: isDetecting ? { componentId: prepareId, streamId: prepareStreams.id } : null,
     };
@@ -172,8 +172,8 @@ export class LinearDRPCTopologyBuilder {
 }
 
 /**
- * Sets how a bolt gets the tuples of the one before it.
- * Default: `noneGrouping`; Storm has this default only for the first bolt.
+ * Sets how a bolt gets the tuples of the previous bolt. Default: `noneGrouping`; Storm has this default only for the
+ * first bolt.
  */
 export class LinearDRPCInputDeclarer {
   private readonly draft: Draft;
@@ -279,7 +279,7 @@ function toRichBoltDraft(
     const rich = toRichBolt(functionName, bolt);
     return { bolt: rich, example: rich, label: bolt.constructor.name };
   }
-  // Users may pass a class by mistake, where an object of it was meant.
+  // Users may mistakenly pass a class instead of an instance.
   if (Function.prototype.toString.call(bolt).startsWith("class"))
     throw notABoltError(functionName, `the class ${bolt.name}`);
   const example = bolt();

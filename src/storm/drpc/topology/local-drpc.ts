@@ -1,7 +1,4 @@
-/**
- * DRPC without a server: this process calls functions, and a topology in its LocalCluster answers.
- * Source: LocalDRPC of Storm 2.8.
- */
+/** Provides DRPC without a server, for topologies in a LocalCluster of this process. Source: LocalDRPC of Storm 2.8. */
 
 import { requireKnownOptions } from "../../../platform/base/index.ts";
 import { createRealRuntime, type Runtime } from "../../../runtime/index.ts";
@@ -9,11 +6,11 @@ import { DRPC } from "../drpc.ts";
 import { shutdownError } from "../failures.ts";
 import { registerService, unregisterService } from "./local-services.ts";
 
-/** How a LocalDRPC calls. */
+/** The options of a LocalDRPC. */
 export interface LocalDRPCOptions {
   /** How long a call may take. Default 600 s, like `drpc.request.timeout.secs`. */
   readonly requestTimeoutMs?: number;
-  /** Default: the real world. Use the runtime of the LocalCluster. */
+  /** Must be the runtime of the LocalCluster. Default: the real runtime. */
   readonly runtime?: Runtime;
 }
 
@@ -35,12 +32,12 @@ const heldCharactersMax = 128 * 1024 * 1024;
  * await drpc.execute("echo", "hello"); // "hello"
  */
 export class LocalDRPC implements Disposable {
-  /** Topologies refer to it by this name. */
+  /** The id by which topologies refer to this service. */
   readonly serviceId: string;
   readonly #calls: DRPC;
   #isShutDown = false;
 
-  /** Starts a DRPC service in this process. End it with `shutdown`, or declare it with `using`. */
+  /** Starts a DRPC service in this process. Stop it with `shutdown`, or declare it with `using`. */
   constructor(options: LocalDRPCOptions = {}) {
     requireKnownOptions("LocalDRPC", options, { requestTimeoutMs: true, runtime: true });
     const requestTimeoutMs = options.requestTimeoutMs ?? defaultTimeoutMs;
@@ -57,7 +54,7 @@ export class LocalDRPC implements Disposable {
     return promise;
   }
 
-  /** Open calls reject with SERVER_SHUTDOWN. Idempotent. */
+  /** Stops the service. Pending calls reject with SERVER_SHUTDOWN. Idempotent. */
   shutdown(): void {
     if (this.#isShutDown) return;
     this.#isShutDown = true;

@@ -27,14 +27,14 @@ export class LocalFeed {
     this.#poll(this.#fetcher);
   }
 
-  /** Calls without an answer go to other spouts. */
+  /** Stops fetching. Unfinished calls go to other spouts. */
   stop(): void {
     const fetcher = this.#fetcher;
     this.#fetcher = null;
     if (fetcher !== null) findService(this.#options.serviceId)?.onFetcherGone(fetcher);
   }
 
-  /** Call it when there is room again. */
+  /** Resumes fetching. Call it when the spout has capacity again. */
   resume(): void {
     if (!this.#isFull || this.#fetcher === null) return;
     this.#isFull = false;
@@ -46,7 +46,7 @@ export class LocalFeed {
     const max = capacity();
     this.#isFull = max <= 0;
     if (this.#isFull) return;
-    // After the shutdown nothing comes any more.
+    // The service is undefined after it has shut down.
     findService(serviceId)?.poll(functionName, max, waitMs, fetcher, (requests) => this.#onPolled(fetcher, requests));
   }
 

@@ -1,6 +1,6 @@
 /**
- * Registers LocalDRPC objects by name, so that a copied component still finds its own.
- * Source: ServiceRegistry of Storm 2.8.
+ * Registers LocalDRPC objects by name, so that a copied component can still find its LocalDRPC. Source: ServiceRegistry
+ * of Storm 2.8.
  */
 import type { DRPC } from "../drpc.ts";
 
@@ -13,7 +13,7 @@ export function registerService(drpc: DRPC): string {
   return id;
 }
 
-/** Returns undefined after its shutdown. */
+/** Returns undefined if the service has shut down. */
 export function findService(id: string): DRPC | undefined {
   return services.get(id);
 }

@@ -1,6 +1,6 @@
 /**
- * Fetches the calls of one function from one DRPC server. It waits for them with `fetchRequests`. Storm's own server
- * does not know that method, so it is polled with `fetchRequest`. When the server is away, the feed connects again.
+ * Fetches the calls of one function from one DRPC server, reconnecting as needed. It long-polls with `fetchRequests`,
+ * and falls back to polling `fetchRequest` on Apache Storm's server, which lacks that method.
  */
 
 import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
@@ -17,7 +17,7 @@ export interface FeedOptions {
   readonly host: string;
   readonly port: number;
   readonly functionName: string;
-  /** How many more calls may come. */
+  /** Returns how many more calls the spout can accept. */
   readonly capacity: () => number;
   readonly take: (requests: readonly DRPCRequest[]) => void;
 }
@@ -25,15 +25,13 @@ export interface FeedOptions {
 type Connection = ThriftClient<typeof DistributedRPCInvocations.methods>;
 
 const waitMs = 30_000;
-/** Waits this much longer than `waitMs` for an answer. */
+/** Added to `waitMs` to get the response timeout. */
 const timeoutMarginMs = 10_000;
 const connectTimeoutMs = 5000;
 /** The time between two attempts to reach a server. Storm tries again after 120 s. */
 const firstRetryMs = 100;
 const retryMsMax = 2000;
-/**
- * The time between two polls of Storm's server. It begins with what Storm's spout waits, and grows while nothing comes.
- */
+/** The poll interval for Apache Storm's server. It starts at the value of Storm's spout, and backs off while idle. */
 const firstPollMs = 1;
 const pollMsMax = 10;
 
@@ -52,14 +50,14 @@ export class RequestFeed {
     void this.#run(this.#running.signal);
   }
 
-  /** Closes the connection. Calls without an answer go to other spouts. */
+  /** Closes the connection. Unfinished calls go to other spouts. */
   stop(): void {
     this.#running?.abort();
     this.#running = null;
     this.#onCapacity();
   }
 
-  /** Call it when there is room again. */
+  /** Resumes fetching. Call it when the spout has capacity again. */
   resume(): void {
     this.#onCapacity();
   }
@@ -110,7 +108,7 @@ export class RequestFeed {
     }
   }
 
-  /** Polls a server of Storm's own. */
+  /** Polls an Apache Storm server. */
   async #poll(calls: Connection["calls"], signal: AbortSignal): Promise<void> {
     const { runtime, functionName, take } = this.#options;
     let askMs = firstPollMs;
@@ -124,7 +122,7 @@ export class RequestFeed {
         continue;
       }
       askMs = firstPollMs;
-      // Storm's server does not remember who has a call, so even a stopping spout must take it.
+      // Storm's server never requeues a fetched call, so even a stopping spout must accept it.
       take([request]);
     }
   }

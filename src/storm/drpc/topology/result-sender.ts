@@ -6,11 +6,11 @@ import { pause, type Runtime } from "../../../runtime/index.ts";
 import { findService } from "./local-services.ts";
 
 export interface ResultSender {
-  /** Rejects when the result did not arrive. Ignores calls that are over. */
+  /** Rejects if the result could not be delivered. Results of finished calls are ignored. */
   send(result: DRPCResult): Promise<void>;
 }
 
-/** Rejects after the shutdown of the LocalDRPC, since nobody waits any more. */
+/** The sender rejects once the LocalDRPC has shut down, because no caller is waiting. */
 export function createLocalSender(serviceId: string): ResultSender {
   return {
     send: async ({ request_id, result = "", failure }) => {
@@ -35,13 +35,13 @@ const attemptsMax = 3;
 const retryMs = 100;
 const connectTimeoutMs = 5000;
 const responseTimeoutMs = 10_000;
-/** The most results in one message. The rest of the frame is for ids and lengths. */
+/** The maximum number of results in one message. The rest of the frame is for ids and lengths. */
 const batchMax = 1024;
 const batchShare = 0.85;
 
 /**
- * One connection to one server, shared by everything that sends to it in this process. While a message is under way,
- * the next one collects results. Storm's own server does not know `results`, so it gets them one by one.
+ * A connection to one server, shared within this process. Results are batched while a message is in flight. Apache
+ * Storm's server lacks the `results` method, so it receives them one at a time.
  */
 export class RemoteSender implements ResultSender {
   readonly #runtime: Runtime;
@@ -66,7 +66,7 @@ export class RemoteSender implements ResultSender {
     this.#waiting.push({ result: this.#fitToFrame(result), resolve, reject });
     if (!this.#isSending) {
       this.#isSending = true;
-      // Results of the same turn go together.
+      // Batch the results of one event loop iteration.
       this.#runtime.timers.soon(() => void this.#sendAll());
     }
     return promise;
@@ -156,7 +156,7 @@ export class RemoteSender implements ResultSender {
   }
 }
 
-/** A message with one result has this many bytes besides the result. */
+/** The overhead in bytes of a message that contains one result. */
 const frameRest = 256;
 
 function countBytes({ request_id, result = "", failure }: DRPCResult): number {

@@ -1,4 +1,4 @@
-/** Returns results to where the calls came from, with one connection for each server. */
+/** Sends each DRPC result to the server that the call came from, with one connection per server. */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { Conf } from "../../topology/index.ts";
@@ -16,10 +16,7 @@ export class ResultSenders {
     this.maxFrameBytes = readSettings(conf).maxFrameBytes;
   }
 
-  /**
-   * `returnInfo`: as the DRPCSpout has emitted it. Resolves when the server has the result.
-   * Rejects with a text when it has not.
-   */
+  /** Sends a result, using the `returnInfo` that the DRPCSpout emitted. Rejects if the server did not receive it. */
   async send(returnInfo: unknown, result: string): Promise<void> {
     const info = decodeReturnInfo(returnInfo);
     if (info === null) throw new Error(`A result without return information: ${JSON.stringify(returnInfo)}`);

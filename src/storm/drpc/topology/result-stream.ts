@@ -1,4 +1,4 @@
-/** The last bolt of a DRPC function must declare one stream of two fields: the request id and the result. */
+/** Checks that the last bolt of a DRPC function declares one stream with two fields: the request id and the result. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import {
   type DeclaredStream,

@@ -1,4 +1,4 @@
-/** Makes a text of a result, as Java's `toString` does in Storm. Only numbers stay as JavaScript writes them. */
+/** Converts a result to a string, like Java's `toString` in Storm. Numbers keep JavaScript's formatting. */
 export function formatResult(value: unknown): string {
   if (Array.isArray(value) || value instanceof Set) return `[${Array.from(value, formatResult).join(", ")}]`;
   if (typeof value !== "object" || value === null || value.toString !== Object.prototype.toString) return String(value);

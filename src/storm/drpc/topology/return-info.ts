@@ -1,4 +1,4 @@
-/** Storm's DRPCSpout emits with each call where its result goes: JSON `{"id","host","port"}`. */
+/** Encodes and decodes the return address that Storm's DRPCSpout emits with each call: JSON `{"id","host","port"}`. */
 
 export interface ReturnInfo {
   /** The id of the request. */
@@ -12,7 +12,7 @@ export function encodeReturnInfo({ id, host, port }: ReturnInfo): string {
   return JSON.stringify({ id, host, port });
 }
 
-/** Returns null for any other text. */
+/** Returns null if the text is malformed. */
 export function decodeReturnInfo(text: unknown): ReturnInfo | null {
   try {
     const { id, host, port } = JSON.parse(String(text)) as Record<string, unknown>;

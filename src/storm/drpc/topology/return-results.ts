@@ -1,4 +1,4 @@
-/** This bolt returns results to where the calls came from. Source: ReturnResults of Storm 2.8. */
+/** The bolt that sends each DRPC result to the server that the call came from. Source: ReturnResults of Storm 2.8. */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import {
@@ -32,7 +32,7 @@ export class ReturnResults extends BaseRichBolt {
     this.senders = new ResultSenders(this.runtime, conf);
   }
 
-  /** Acks the tuple when the server has the result. Fails it, and so the call, when the server cannot be reached. */
+  /** Sends a result and acks the tuple. If the server is unreachable, fails the tuple, and with it the call. */
   override execute(tuple: Tuple): void {
     if (isTick(tuple)) return;
     this.senders.send(tuple.getValue(1), formatResult(tuple.getValue(0))).then(

@@ -1,4 +1,4 @@
-/** The components of a DRPC topology read these settings from their conf. */
+/** Reads the settings of a DRPC topology's components from their conf. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Conf } from "../../topology/index.ts";
 

@@ -1,7 +1,4 @@
-/**
- * The components of a process share their connections to DRPC servers:
- * one for each server, as long as somebody uses it.
- */
+/** Shares one reference-counted connection per DRPC server among the components of a process. */
 import type { Runtime } from "../../../runtime/index.ts";
 import { createLocalSender, RemoteSender, type ResultSender } from "./result-sender.ts";
 
@@ -16,7 +13,7 @@ interface Shared {
 
 const senders = new WeakMap<Runtime, Map<string, Shared>>();
 
-/** `port` 0: `host` names a LocalDRPC. */
+/** If `port` is 0, `host` is the id of a LocalDRPC. */
 export function borrowSender(runtime: Runtime, host: string, port: number, maxFrameBytes: number): BorrowedSender {
   if (port === 0) return { ...createLocalSender(host), release: async () => {} };
   const own = senders.get(runtime) ?? new Map<string, Shared>();

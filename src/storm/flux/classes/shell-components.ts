@@ -22,8 +22,8 @@ export class FluxShellBolt extends ShellBolt {
 }
 
 /**
- * Returns the methods by which the YAML file declares a component's streams and configuration,
- * and those that Storm then calls.
+ * Returns the methods with which YAML declares a component's streams and conf, and the component methods that report
+ * them.
  */
 function createYamlMethods(outputFields?: Names) {
   const streams = new Map(outputFields === undefined ? [] : [[defaultStreamId, outputFields]]);

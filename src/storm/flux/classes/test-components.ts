@@ -20,11 +20,11 @@ import {
 const words = ["nathan", "mike", "jackson", "golda", "bertels"] as const;
 const betweenWordsMs = 100;
 
-/** Emits one of five names, ten times a second, without end. */
+/** Emits one of five names, ten times a second, forever. */
 export class TestWordSpout extends BaseRichSpout {
   private readonly isDistributed: boolean;
   private context!: SystemContext;
-  /** Null means that the spout is not open. It may be closed during its pause. */
+  /** Null unless the spout is open. The spout can be closed while `nextTuple` sleeps. */
   private collector: SpoutOutputCollector | null = null;
 
   constructor(isDistributed = true) {

@@ -1,4 +1,4 @@
-/** `BaseWindowedBolt$Duration`, which Flux files make from a number and one of Java's time units. */
+/** Implements `BaseWindowedBolt$Duration`, which Flux files construct from a number and a Java time unit. */
 import { Duration } from "../../stateful/index.ts";
 
 const msByUnit = { MILLISECONDS: 1, SECONDS: 1000, MINUTES: 60_000, HOURS: 3_600_000, DAYS: 86_400_000 } as const;

@@ -1,6 +1,6 @@
-/** Parts of the sentence about failed tuples. */
+/** The message fragments that explain why tuples fail. */
 
-/** By the window of Storm's statistics. */
+/** The description of each of Storm's statistics windows. */
 export const periodTexts = {
   "600": { en: "within ten minutes", zh: "十分钟内" },
   ":all-time": { en: "since the worker started", zh: "worker 启动以来" },

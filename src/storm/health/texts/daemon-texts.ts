@@ -1,4 +1,4 @@
-/** The texts of problems with daemons. */
+/** The messages for health problems of daemons. */
 import { schedulerFailureText } from "../../../platform/i18n/storm-texts.ts";
 import type { ProblemText } from "./problem-text.ts";
 

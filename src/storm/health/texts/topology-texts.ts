@@ -1,4 +1,4 @@
-/** The texts of problems with topologies. */
+/** The messages for health problems of topologies. */
 import { failedInputHint } from "../../../platform/base/index.ts";
 import type { ProblemText } from "./problem-text.ts";
 

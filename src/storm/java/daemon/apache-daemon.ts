@@ -1,4 +1,4 @@
-/** Makes the command that runs one of Apache's own daemons with this machine's Java. */
+/** Builds the command that runs one of Apache's own daemons with this machine's Java. */
 
 import { parseJavaOptions } from "../../../java/toolchain.ts";
 import { join } from "../../../platform/base/paths.ts";
@@ -15,7 +15,7 @@ import { readStormConf } from "../../conf/index.ts";
 /** `home` is Apache's folder, and `config` the daemon's zoo.cfg or storm.yaml. Both are absolute paths. */
 export type ApacheDaemonOptions = { readonly home: string; readonly config: string } & (
   | { readonly daemon: "zookeeper"; readonly jvmOptions: readonly string[] }
-  /** `overrides`: `KEY=VALUE`; each overrides storm.yaml. */
+  /** `overrides` are `KEY=VALUE` strings that override storm.yaml. */
   | { readonly daemon: "nimbus" | "supervisor"; readonly overrides: readonly string[] }
 );
 
@@ -23,11 +23,11 @@ export interface ApacheDaemonCommand {
   /** The path of `java`. */
   readonly program: string;
   readonly args: readonly string[];
-  /** The whole environment. */
+  /** The daemon's complete environment variables. */
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Throws SL-APACHE-JAVA, and the errors of a wrong storm.yaml. */
+/** Throws SL-APACHE-JAVA, and the errors for an invalid storm.yaml. */
 export async function buildApacheDaemonCommand(
   runtime: Runtime,
   options: ApacheDaemonOptions,
@@ -40,7 +40,7 @@ export async function buildApacheDaemonCommand(
     options.daemon === "zookeeper"
       ? buildZooKeeperProcess(home, config, options.jvmOptions)
       : await buildStormProcess(runtime, options);
-  // A supervisor starts its workers with the Java that JAVA_HOME names.
+  // A supervisor starts its workers with the Java in JAVA_HOME.
   return {
     program: `${javaHome}/bin/java`,
     args,
@@ -62,7 +62,7 @@ async function buildStormProcess(
     childOptions: parseJavaOptions(conf.get(`${daemon}.childopts`)),
   });
   if (daemon !== "supervisor") return { args, env };
-  // Workers inherit the PATH. A topology in Java starts its components in TypeScript by the name `storm-lab`.
+  // Workers inherit PATH, and a Java topology runs its TypeScript components with the `storm-lab` command.
   const PATH = await addStormLabToPath(runtime, join(conf.getString("storm.local.dir"), "bin"));
   return { args, env: { ...env, PATH } };
 }

@@ -1,6 +1,3 @@
-/**
- * Gives daemons what they need of Java: a supervisor gets Java and Storm for its node, and Apache's own
- * daemons get their commands.
- */
+/** Exports the Java support for daemons: finding Java and Storm for a supervisor, and launching Apache's daemons. */
 export { buildApacheDaemonCommand } from "./apache-daemon.ts";
 export { createNodeJava } from "./node-java.ts";

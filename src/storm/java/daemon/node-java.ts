@@ -29,13 +29,13 @@ import {
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { createWorkerArchive } from "./worker-archive.ts";
 
-/** Writes a blob of the cluster into a file. */
+/** Downloads a blob from the cluster to a file. */
 type Download = (key: string, path: string) => Promise<void>;
 
-/** `base`: STORM_LAB_HOME. Clusters on one machine share what is there. */
+/** `base` is STORM_LAB_HOME, whose files are shared by all clusters on the machine. */
 export function createNodeJava(runtime: Runtime, base: string, stormVersion = apacheStormVersion) {
   const storm = resolveSoftware(base, "apache-storm", stormVersion);
-  /** Several slots may need these at the same time. */
+  /** These promises are shared, because several slots may need the same files concurrently. */
   let coming: Promise<void> | null = null;
   let writing: ReturnType<typeof writeSupport> | null = null;
   let rewriting: Promise<string | null> | null = null;

@@ -1,16 +1,19 @@
-/** The class archive of Java workers. A worker runs until it is killed, so its classes are dumped while it runs. */
+/**
+ * Builds the class data sharing archive for Java workers. Classes are dumped while a worker runs, because workers never
+ * exit normally.
+ */
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { pause, type Runtime, waitFor } from "../../../runtime/index.ts";
 import { type ClassArchive, openClassArchive, workerLibrary } from "../../../tools/index.ts";
 
 const wait = { what: "the first worker", intervalMs: 1000, timeoutMs: 120_000 };
-/** The worker loads further classes for its first tuples. */
+/** Gives the worker time to load the classes that it needs for its first tuples. */
 const tuplesMs = 3000;
 
 /**
- * Returns a function that gives the options of Java for the next worker. `storm`: the folder of Apache Storm.
- * `front`: the jars before Storm's on that worker's class path.
+ * Returns a function that provides the JVM options for the next worker. `storm`: the folder of Apache Storm. `front`:
+ * the jars before Storm's on that worker's class path.
  */
 export function createWorkerArchive(
   runtime: Runtime,
@@ -30,7 +33,7 @@ export function createWorkerArchive(
       isDetached: false,
     });
     if (!archive.isListing) return archive.flags;
-    // One worker's list is enough.
+    // Only one worker needs to record its class list.
     if (isListing) return archive.finish().then(() => []);
     isListing = true;
     void finish(archive)

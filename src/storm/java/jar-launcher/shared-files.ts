@@ -1,6 +1,6 @@
 /**
- * Writes the files that all Java processes of a machine share: how Log4j logs, a program's launcher,
- * and the Netty extension.
+ * Writes the files that all Java processes of a machine share: the Log4j configuration, the launcher, and the Netty
+ * extension.
  */
 
 import { createHash } from "node:crypto";
@@ -10,7 +10,7 @@ import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/i
 import { submitterLogging, workerLogging } from "../../../tools/index.ts";
 import { loadExtensionFiles } from "../listening/extension-files.ts";
 
-/** Returns the file's path. `storm`: the folder of Apache Storm. */
+/** Returns the file's path. `storm` is the folder of Apache Storm. */
 export function writeWorkerLogging(runtime: Runtime, storm: string): Promise<string> {
   return keep(runtime, `${storm}/storm-lab-worker.xml`, Buffer.from(workerLogging));
 }
@@ -34,8 +34,8 @@ export async function writeLauncher(toolchain: Toolchain): Promise<string> {
 }
 
 /**
- * Returns the folder that must be on a worker's class path. Each version of the extension has a folder
- * of its own, because a worker loads some classes late, and may run on while storm-lab is upgraded.
+ * Returns the folder that must be on a worker's class path. Each version of the extension has a folder of its own,
+ * because a worker loads some classes lazily, and may keep running while storm-lab is upgraded.
  */
 export async function writeExtension(toolchain: Toolchain): Promise<string> {
   const { runtime, stormHome } = toolchain;
@@ -46,7 +46,10 @@ export async function writeExtension(toolchain: Toolchain): Promise<string> {
   return folder;
 }
 
-/** Other processes may read or write the file right now. Workers forget their log levels when it changes. */
+/**
+ * Writes the file atomically, because other processes may be using it. An unchanged file is not rewritten, because that
+ * would reset the log levels of running workers.
+ */
 async function keep({ fs, random }: Runtime, path: string, bytes: Buffer): Promise<string> {
   if ((await readBytesIfExists(fs, path))?.equals(bytes)) return path;
   await fs.makeDirectory(dirname(path));

@@ -1,9 +1,6 @@
-/** The options of Java that switch on the Netty extension in `extension/`. */
+/** Builds the JVM options that enable the Netty extension in `extension/`. */
 
-/**
- * Java keeps the addresses of a name for 30 s by default.
- * HostName.java asks every 5 s, and must then get a fresh answer.
- */
+/** Java caches DNS lookups for 30 s by default. HostName.java resolves every 5 s and needs a fresh result each time. */
 const nameCacheSecs = 4;
 
 /**

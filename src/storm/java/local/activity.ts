@@ -1,11 +1,11 @@
 /**
- * Counts what happens to the data of a Java topology. Ticks, checkpoints and Trident's coordination are no data.
- * This code is pure.
+ * Counts the data activity of a Java topology, excluding ticks, checkpoints and Trident's coordination. This code is
+ * pure.
  */
 import type { GlobalStreamId } from "../../../platform/wire/thrift/index.ts";
 import { allTime, type TopologyStatus } from "./run-status.ts";
 
-/** By the id of the component. */
+/** Tuple counts by component id. */
 export type ComponentCounts = Readonly<
   Record<string, Readonly<Record<"emitted" | "executed" | "acked" | "failed", number>>>
 >;

@@ -4,15 +4,15 @@ import type { LocalJarOptions } from "./local-jar.ts";
 
 type Options = Pick<LocalJarOptions, "conf" | "jvmOptions" | "until">;
 
-/** Storm's own LocalCluster has its daemons in the process that stands. */
+/** Storm's LocalCluster runs its daemons in the same JVM, so a breakpoint pauses them too. */
 const daemonConf = {
   "worker.max.timeout.secs": breakpointSecsMax,
   "storm.zookeeper.session.timeout": breakpointSecsMax * 1000,
 };
 
 /**
- * Returns the options that replace the user's, or null if the run has no debugger.
- * `port`: where Java waits for one. With null, the user's own option counts, also that for workers.
+ * Returns the run's options adjusted for debugging, or null if it has no debugger. `port` is where the JVM waits for
+ * the debugger. If it is null, the user's JDWP option is used, from the JVM options or `topology.worker.childopts`.
  */
 export function planDebugging({ conf = {}, jvmOptions = [] }: Options, port: number | null): Options | null {
   const ofWorkers = findJdwpOption(conf["topology.worker.childopts"]);
@@ -23,7 +23,7 @@ export function planDebugging({ conf = {}, jvmOptions = [] }: Options, port: num
   return {
     conf: { ...conf, ...debuggerConf, ...daemonConf },
     jvmOptions: [...jvmOptions.filter((option) => findJdwpOption(option) === undefined), agent],
-    // A spout at a breakpoint looks idle, and a `main` that sleeps would kill the topology right after it.
+    // A spout at a breakpoint looks idle, and a `main` that sleeps would kill the topology as soon as it resumes.
     until: "ctrl-c",
   };
 }

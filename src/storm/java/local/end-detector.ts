@@ -1,6 +1,5 @@
 /**
- * Decides when a Java topology has done its work. A spout of Storm cannot say that its input has ended.
- * This code is pure.
+ * Detects when a Java topology has finished, because Storm's spouts cannot signal the end of input. This code is pure.
  */
 import { pluralize } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
@@ -12,25 +11,22 @@ export type Step = { readonly kind: "wait" | "hurry" | "ticks" } | Ending;
 
 export interface Ending {
   readonly kind: "end";
-  /** False means that the run gives up although work is left. */
+  /** False if the run ends with unfinished work. */
   readonly isComplete: boolean;
-  /** True means that it gives up because it has waited too long. */
+  /** True if the run ends because of a timeout. */
   readonly isTimeLimit?: boolean;
   readonly reason: Text;
 }
 
-/** A topology in which nothing has moved for this time has done its work. */
+/** A topology that has been idle for this long is considered finished. */
 export const idleMs = 5000;
-/** Storm calls an idle spout about so often in that time. For a program without a clock, only the calls count. */
+/** Roughly how many times Storm polls an idle spout in `idleMs`. Replaces that time for programs that use no clock. */
 export const emptyCallsMin = 5000;
-/** A source may need some seconds to connect, or to answer. */
+/** A source may need several seconds to connect or respond. */
 export const sourceMs = 15_000;
-/**
- * Tuples that are still pending may fail, and come again. Storm's timeout for them is 30 s.
- * Executors get as long to start.
- */
+/** Waits for pending tuples, which may be replayed after Storm's timeout of 30 s. Also limits executor startup. */
 const unfinishedMs = 40_000;
-/** What moves so soon after the last ticks is their effect. */
+/** Activity within this time after the last ticks is attributed to those ticks. */
 const afterTicksMs = 2000;
 const wait = { kind: "wait" } as const;
 
@@ -41,12 +37,12 @@ export class EndDetector {
   #last: Activity | null = null;
   #counts = "";
   #movedMs = 0;
-  /** Each spout's empty calls at the last movement, or when it was hurried. */
+  /** Each spout's count of empty `nextTuple` calls at the last activity or `hurry` request. */
   #emptyCalls: readonly number[] = [];
   #isHurried = false;
-  /** Trident's batches when a spout last emitted. All later ones are empty. */
+  /** Trident's batch counts when a spout last emitted. All later batches are empty. */
   #batches: Activity["batches"] = [];
-  /** When the last ticks were last seen on their way. Null means that the bolts have got more since. */
+  /** When the final ticks were last seen in progress. Null if the bolts have received more input since. */
   #tickedMs: number | null = null;
 
   constructor(bolts: readonly BoltOutline[], isSelfContained: boolean) {
@@ -54,13 +50,13 @@ export class EndDetector {
     this.#isSelfContained = isSelfContained;
   }
 
-  /** Takes each new count after `main` has returned. `isTicking`: the launcher is still sending last ticks. */
+  /** Call with each new set of counts after `main` has returned. `isTicking` is true while the final ticks are sent. */
   observe(activity: Activity, nowMs: number, isTicking: boolean): Step {
     if (isTicking && this.#tickedMs !== null) this.#tickedMs = nowMs;
     const hasMoved = this.#notice(activity, nowMs, isTicking);
     if (hasMoved) return wait;
     const restMs = nowMs - this.#movedMs;
-    // Trident's bolts ask for ticks only to forget old batches.
+    // Trident's bolts use ticks only to expire old batches.
     const hasTicks = activity.batches.length === 0 && this.#bolts.some((bolt) => bolt.hasTicks);
     if (hasTicks && this.#tickedMs === null && !isTicking && restMs > idleMs && activity.startingTasks === 0) {
       this.#tickedMs = nowMs;
@@ -80,7 +76,7 @@ export class EndDetector {
     return restMs > (activity.spoutEmits > 0 ? idleMs : sourceMs) ? idle : wait;
   }
 
-  /** Returns true if data has moved since the last count. */
+  /** Returns true if any data was processed since the previous counts. */
   #notice(activity: Activity, nowMs: number, isTicking: boolean): boolean {
     const { components, spoutEmits, startingTasks, emptyCalls, batches } = activity;
     const hasInput = spoutEmits !== this.#last?.spoutEmits || startingTasks !== this.#last.startingTasks;
@@ -89,13 +85,13 @@ export class EndDetector {
     let hasWorked = counts !== this.#counts && !this.#isAfterTicks(nowMs);
     if (hasInput || hasWorked) this.#tickedMs = null;
     if (hasInput) this.#batches = batches;
-    // The bolts behind a bolt that emits at each tick show work while the launcher empties their queues.
+    // Bolts downstream of a bolt that emits on every tick appear active while the launcher drains their queues.
     if (isTicking) hasWorked = hasChanged && activity.inFlight > 0;
     // An aggregate emits a tuple even for an empty batch.
     if (batches.length > 0) hasWorked = hasChanged && this.#hasOpenBatch(activity);
     this.#last = activity;
     this.#counts = counts;
-    // A call that has emitted resets the number only when it returns.
+    // A `nextTuple` call that emits resets the count only when it returns.
     this.#emptyCalls = emptyCalls.map((count, index) => Math.min(count, this.#emptyCalls[index] ?? 0));
     if (!hasInput && !hasWorked) return false;
     this.#movedMs = nowMs;

@@ -5,13 +5,13 @@ import type { BoltOutline } from "./tick-emits.ts";
 export interface LastTick {
   /** The id of a bolt. */
   readonly id: string;
-  /** The seconds between its ticks. 0 means that it gets none, and only empties its queue. */
+  /** The bolt's tick interval in seconds. 0 means that it gets no ticks, and only drains its queue. */
   readonly tickSecs: number;
 }
 
 const tickKey = "topology.tick.tuple.freq.secs";
 
-/** A bolt comes after the bolts that it reads from. */
+/** Returns the bolts in topological order. */
 export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<string, unknown>>): LastTick[] {
   const seen = new Set<string>();
   const steps: LastTick[] = [];

@@ -1,4 +1,4 @@
-/** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
+/** Builds the command for Apache Storm's local mode, with options that speed up its startup. */
 
 import {
   findRewriter,
@@ -14,44 +14,41 @@ import { writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
 import { writeLoopbackJar } from "./loopback-jar.ts";
 
-/** What Java runs in the local mode. */
+/** The program that the JVM runs in local mode. */
 export interface LocalProgram {
-  /** The program's jar, and then further ones. */
+  /** The program's jar, followed by its dependencies. */
   readonly jars: readonly string[];
-  /** Jars that come before them on the class path. */
+  /** Jars that precede `jars` on the class path. */
   readonly front: readonly string[];
   /** The class with `main`, followed by its arguments. */
   readonly argv: readonly string[];
 }
 
 export interface LocalCommand {
-  /** True means that Storm's own LocalCluster runs, with nimbus and supervisors. */
+  /** True if Storm's own LocalCluster runs, with nimbus and supervisors. */
   readonly hasDaemons: boolean;
-  /** True: a LocalCluster of the program's own listens only on loopback. */
+  /** True if a LocalCluster that the program creates listens only on loopback. */
   readonly isLoopbackOnly: boolean;
-  /** Returns the arguments of `java`. `flags`: further options for it. */
+  /** Returns the arguments for `java`. `flags` are additional JVM options. */
   buildArgs(program: LocalProgram, flags: readonly string[]): readonly string[];
-  /** Call it when Java has ended. It may be called repeatedly. */
+  /** Call it after the JVM has exited. Idempotent. */
   finish(): Promise<void>;
 }
 
-/**
- * Storm counts only some of the tuples by default.
- * The end of a run is found from the counts, so nothing overrides this.
- */
+/** Storm samples its counts by default. Detecting the end of a run needs exact counts, so this cannot be overridden. */
 const exactCounts = { "topology.stats.sample.rate": 1 };
-/** A program that asks nimbus for its counts would get them once a minute. */
+/** By default, the counts that a program can query from nimbus are updated only once a minute. */
 const promptCounts = "executor.metrics.frequency.secs=1";
 /** Only daemons read these keys. */
 const daemonKey = /^(nimbus|supervisor|storm\.(scheduler|local\.mode))\b/;
-/** Only Storm's UI reads the stored metrics, and their store unpacks RocksDB at each start. */
+/** Disables the metric store, which only Storm's UI reads and which unpacks RocksDB on every start. */
 const noMetricStore = "storm.metricstore.class=org.apache.storm.metricstore.NoOpMetricStore";
-/** A nimbus and workers that listen on loopback must be called there. */
+/** Nimbus and the workers listen on loopback, so they must advertise that address. */
 const ownName = `storm.local.hostname=${localAddress}`;
-/** A LocalCluster refuses blobs. The workers find further jars on the class path. */
+/** A LocalCluster rejects blob uploads. Workers find their dependencies on the class path instead. */
 const noUploads = "-Dstorm.dependency.jars=";
 
-/** `java`: the path of that program. `home`: the folder of Apache Storm. `conf`: the keys that the user has given. */
+/** `java` is the path of the executable, `home` is Apache Storm's folder, and `conf` contains the user's settings. */
 export async function prepareLocalCommand(
   context: Pick<Toolchain, "runtime" | "labHome" | "onEvent">,
   java: string,
@@ -66,7 +63,7 @@ export async function prepareLocalCommand(
   const isAsked =
     runtime.processes.environment.STORM_LAB_LOCAL_DAEMONS === "1" ||
     Object.keys(conf).some((key) => daemonKey.test(key));
-  // The stand-ins are for the same version of Storm as the rewritten classes.
+  // The replacements for the daemons support only the Storm version whose classes can be rewritten.
   const hasDaemons = needsDaemons || isAsked || rewritten === null;
   const cluster = hasDaemons
     ? rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter))

@@ -29,14 +29,14 @@ export interface LocalJarOptions
     Pick<JavaRunOptions, "onOutput" | "onOpenPort" | "onWarning" | "onEnding"> {
   /** Overrides keys of storm.yaml and of the topology's conf. Default: none. */
   readonly conf?: Conf;
-  /** A Java that waits for its program. Default: none; a new one starts. */
+  /** A JVM that was started in advance. By default a new JVM is started. */
   readonly standby?: LocalStandby | null;
-  /** Default: a run stays if it reads Kafka. */
+  /** When the run ends. By default it continues until Ctrl-C if it reads from Kafka. */
   readonly until?: Until | undefined;
-  /** Called once for each address that the program uses, if it calls a client or has services. */
+  /** Called once for each address that the program connects to, if it uses a client library or services. */
   readonly onConnection: (text: Text) => void;
   readonly onStaying: (event: StayEvent) => void;
-  /** Is called before Java starts. It may start services. */
+  /** Called before the JVM starts, to provide the services that the program needs. */
   readonly provide: (needs: Needs) => Promise<Mapping>;
 }
 
@@ -46,7 +46,7 @@ export interface LocalJar {
   readonly program: JavaProgram;
 }
 
-/** Throws what `openProgram` throws. */
+/** Throws the same errors as `openProgram`. */
 export function prepareLocalJar(context: JavaContext<BuildEvent>, options: LocalJarOptions): Promise<LocalJar> {
   const scope = new Scope(context.runtime);
   return scope.start(async () =>
@@ -54,7 +54,7 @@ export function prepareLocalJar(context: JavaContext<BuildEvent>, options: Local
   );
 }
 
-/** The end of the run closes `scope`. */
+/** `scope` is closed when the run ends. */
 async function prepareRun(scope: Scope, opened: Program, options: LocalJarOptions): Promise<LocalJar> {
   const { argv, jvmOptions = [], onOutput, onOpenPort } = options;
   const { java, home, linked, run, code, toolchain } = opened;
@@ -69,8 +69,7 @@ async function prepareRun(scope: Scope, opened: Program, options: LocalJarOption
   const { flags, staying } = await prepareServices(opened, options);
   const resources = await unpackResources(runtime, linked.paths[0] ?? options.jar, code);
   if (resources !== null) scope.use(resources);
-  // `getResource("/")` returns the first place that Java searches, and a Java that has started
-  // cannot get an earlier one.
+  // `getResource("/")` returns the first entry of the search path, and entries cannot be prepended in a running JVM.
   const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
   const ownFlags = [...opened.jvmOptions, ...resourceFlags, ...flags];
   const standby = ownFlags.length === 0 ? options.standby : null;
@@ -100,7 +99,7 @@ async function prepareRun(scope: Scope, opened: Program, options: LocalJarOption
 
 async function prepareServices(program: Program, options: LocalJarOptions) {
   const mapping = await options.provide(program.needs);
-  // Flux makes its spouts by reflection, so its calls do not show them.
+  // Flux creates spouts by reflection, so they do not appear among the program's calls.
   const until = options.until ?? (mapping.services.includes("kafka") || callsKafka(program) ? "auto" : "idle");
   const flags = [
     ...(await listRedirectOptions(program, mapping)),

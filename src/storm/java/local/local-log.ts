@@ -4,43 +4,40 @@ import { formatJavaException, readJavaException } from "../../../java/diagnose/j
 import { ProgramOutput } from "../../../java/index.ts";
 import { lateTupleMessage } from "../../../tools/apache/log-files.ts";
 
-/** Begins each line that is for this process. */
+/** The prefix of the log lines that this process must parse. */
 export const mark = "storm-lab: ";
-/** With `topology.debug`, at most so many of Storm's lines about tuples are shown in so many seconds. */
+/** The rate limit for the tuple log lines of `topology.debug`. */
 export const debugLimit = { lines: 100, seconds: 10 } as const;
 
 const warningsMax = 20;
-/** Stands for a line break, so that an event is one line. */
+/** Replaces line breaks, so that each log event is one line. */
 const lineBreak = "\u2424";
 const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
-/**
- * Storm ends its threads by interrupting them. One that is at work just then logs an error, although nothing is wrong.
- */
+/** Storm stops its threads by interrupting them. A thread that is busy at that moment logs a harmless error. */
 const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
 /**
- * What a task emits and receives, except on the streams of ackers, ticks, metrics, checkpoints
- * and Trident's coordinators.
+ * Matches emitted and received tuples, except on the acker, tick, metrics, checkpoint and Trident coordinator streams.
  */
 const debugEvent = "(?s)(Emitting|Processing received) (?!.*([= ]__(ack|system|metrics)|stream[=:] ?[$]|; [$])).*";
-/** Kafka's clients up to 0.10 tell only at the level debug that they cannot connect. */
+/** Kafka clients up to 0.10 log connection failures only at debug level. */
 const connectEvent = "(?s).*(Connection with .* disconnected|Error connecting to node).*";
 const eventLayout = `<PatternLayout charset="UTF-8" alwaysWriteExceptions="false"
         pattern="${mark}event %p %c %replace{${linePattern}%ex}{\\R}{${lineBreak}}%n"/>`;
 const apacheAppenders = '<appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS"/>';
 
-/** Kafka's older clients log dozens of lines at their start, so they are treated like those below `org.apache`. */
+/** Older Kafka clients log dozens of lines at startup, so they are filtered like the `org.apache` loggers. */
 const oldKafkaLoggers = ["kafka", "storm.kafka", "org.I0Itec"].map(
   (name) => `<logger name="${name}" level="info" additivity="false">${apacheAppenders}</logger>`,
 );
 
-/** Each of these loggers has its own appender beside those of all below `org.apache`. */
+/** Formats a logger that uses `appender` in addition to the appenders of all `org.apache` loggers. */
 function formatLogger(name: string, appender: string, level = "info"): string {
   return `<logger name="org.apache.${name}" level="${level}" additivity="false">
       <appender-ref ref="${appender}"/><appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS" level="warn"/>
     </logger>`;
 }
 
-/** The configuration of Log4j. Below `org.apache`, errors are shown, and `LocalLog` decides on the other events. */
+/** The Log4j configuration. Errors of `org.apache` loggers are shown, and `LocalLog` filters their other events. */
 export const logging = `<configuration>
   <appenders>
     <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="${linePattern}"/></Console>
@@ -91,7 +88,7 @@ export const logging = `<configuration>
 </configuration>
 `;
 
-/** These parts of Storm run the cluster. They warn in sound runs, too, and a program can change nothing about it. */
+/** These parts of Storm run the cluster. They log warnings even in healthy runs, which the user cannot act on. */
 const clusterParts = [
   ...["daemon.nimbus", "daemon.supervisor", "daemon.metrics", "nimbus", "blobstore", "localizer", "cluster"],
   ...["zookeeper", "security", "container", "validation", "metric", "executor.ExecutorShutdown"],
@@ -100,8 +97,8 @@ const clusterParts = [
 const eventLine = new RegExp(`^${mark}event (\\w+) (\\S+) (.*)$`, "s");
 const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
 /**
- * Storm logs this before it ends Java.
- * The shutdown hooks then remove the topology, seconds before there is an exit code.
+ * Storm logs this before it halts the JVM. The shutdown hooks then remove the topology, seconds before there is an exit
+ * code.
  */
 const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
 const lateLine = new RegExp(String.raw`^\S+ WindowedBoltExecutor \[INFO\] ${lateTupleMessage}`);
@@ -111,11 +108,11 @@ export class LocalLog {
   lateTuples = 0;
   /** The first warning, error or exception that was shown, without its time. */
   firstWarning: string | null = null;
-  /** True once Storm has begun to end Java, since a worker or a daemon has died. */
+  /** True once Storm has begun to halt the JVM because a worker or daemon died. */
   isHalting = false;
-  /** True once the components are told to close. A library then warns of each connection that is cut. */
+  /** True once the components are closing. Libraries then log a warning for each closed connection. */
   isClosing = false;
-  /** Its needs also come from the events of libraries that are not shown. */
+  /** Analyzes the output for missing servers and files, including library events that are not shown. */
   readonly output = new ProgramOutput();
   readonly #warnings = new Set<string>();
   readonly #isOwnLogger: (name: string) => boolean;
@@ -137,7 +134,7 @@ export class LocalLog {
     return lines;
   }
 
-  /** The program's events are shown whole. Each kind of other warning is shown once, without its stack. */
+  /** Shows the program's own events in full, and each other kind of warning once, without its stack trace. */
   #filterEvent(line: string): string[] {
     const [, level, logger, text = ""] = eventLine.exec(line) ?? [];
     if (logger === undefined) return [];
@@ -156,15 +153,15 @@ export class LocalLog {
     return lines.filter((each) => !each.startsWith("\t"));
   }
 
-  /** What fails while Storm halts is no cause. */
+  /** Errors during Storm's halt are ignored, because they are not the cause. */
   #read(lines: readonly string[]): void {
     if (!this.isHalting) for (const line of lines) this.output.needs.add(line);
   }
 }
 
 /**
- * True if a logger of Apache's or Kafka's packages is the program's. `classes`: those of its jar, without Storm's.
- * A jar may also contain libraries, such as Kafka's client.
+ * True if a logger in an Apache or Kafka package belongs to the program, and not to a library bundled in its jar, such
+ * as the Kafka client. `classes` are the jar's classes, excluding Storm's.
  */
 export function isOwnLogger(name: string, mainClass: string, classes: ReadonlySet<string>): boolean {
   const project = mainClass.split(".", 3).join(".");

@@ -1,7 +1,4 @@
-/**
- * Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until
- * it has done its work.
- */
+/** Runs a Java program on Apache Storm's workers in a single JVM, and monitors its counts until it has finished. */
 
 import {
   addNamesake,
@@ -50,43 +47,40 @@ import type { Staying } from "./staying.ts";
 export interface JavaRunOptions {
   readonly runtime: Runtime;
   readonly java: string;
-  /** The folder in which Java runs. Null means this process's own. */
+  /** The JVM's working directory. Null means that of this process. */
   readonly workingFolder: string | null;
-  /** True means that Java runs nimbus and supervisors. */
+  /** True if Java runs nimbus and supervisors. */
   readonly hasDaemons: boolean;
-  /** A Java that is started ahead learns this later, so it is not called before there is a program. */
-  readonly describeProgram: () => { readonly program: Program; readonly isSelfContained: boolean };
-  /** Called once for each address that the program uses, if it has the agent. */
-  readonly onConnection?: (text: Text) => void;
-  /** Decides whether the run stays. Default: it ends when it is idle. */
-  readonly staying?: Staying;
   /**
-   * Called for each topology that storm-lab ends, in contrast to the program or the user; and if there is no topology.
+   * A function, because a standby JVM starts before its program is known. It is called only once there is a program.
    */
+  readonly describeProgram: () => { readonly program: Program; readonly isSelfContained: boolean };
+  /** Called once for each address that the program uses, if the Java agent is loaded. */
+  readonly onConnection?: (text: Text) => void;
+  /** Decides whether the run continues until Ctrl-C. By default it ends when it is idle. */
+  readonly staying?: Staying;
+  /** Called when storm-lab, rather than the program or the user, ends a topology. Also called if none was submitted. */
   readonly onEnding: (ending: Ending) => void;
-  /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
+  /** Builds the arguments of `java`. `flags`: options that the local mode needs. */
   readonly argsWith: (flags: readonly string[]) => readonly string[];
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
-  /** Called when the program first misses a server or a file, and when the first stack trace is left out. */
+  /** Called the first time the program cannot find a server or file, and the first time a stack trace is omitted. */
   readonly onWarning: (text: Text) => void;
-  /**
-   * Called when the program opens a ZooKeeper server of Apache's that listens on every address,
-   * as that of an unknown Storm does.
-   */
+  /** Called if the program starts a ZooKeeper server on all interfaces, which happens with unknown Storm versions. */
   readonly onOpenPort: (port: number) => void;
-  /** True if this logger, below `org.apache`, belongs to the program. */
+  /** True if the given `org.apache` logger belongs to the program. */
   readonly isOwnLogger: (name: string) => boolean;
-  /** Called when Java has ended. */
+  /** Called when the JVM has exited. */
   readonly onStopped: () => PromiseLike<void>;
 }
 
-/** Longer than anybody waits. This process ends the program before. */
+/** Effectively unlimited, because this process stops the program itself. */
 const ttlSecs = 10 ** 7;
-/** The time for `close` and `cleanup` of all components. */
+/** The timeout for `close` and `cleanup` of all components. */
 const closeMs = 15_000;
-/** The time from Storm's line about a halt to Java's exit, in which the cause is printed. */
+/** How long to wait for the JVM to print the cause and exit after Storm logs a halt. */
 const haltMs = 5000;
-/** A Java that stands at a breakpoint sends no status. */
+/** Status requests need a timeout, because a JVM that is paused at a breakpoint does not respond. */
 const statusMs = 1000;
 const foldedTraces = { en: "a stack trace that comes again is left out", zh: "重复出现的调用栈不再显示" };
 
@@ -95,12 +89,12 @@ export class JavaProgram {
   readonly #log: LocalLog;
   readonly #options: JavaRunOptions;
   readonly #scope: Scope;
-  /** It has the temporary files of the run. */
+  /** The folder for the run's temporary files. */
   readonly #folder: string;
-  /** In the order of the status. */
+  /** In the same order as `RunStatus.topologies`. */
   readonly #topologies: (TopologyCode & { readonly detector: EndDetector })[] = [];
   #java: ChildChannel<LocalJvm, LocalListener> | null = null;
-  /** Resolves at a new status, and when the run is over. */
+  /** Resolves when a new status arrives or the run ends. */
   #changed = Promise.withResolvers<void>();
   #exitCode: number | null | undefined;
   #status: RunStatus | null = null;
@@ -147,7 +141,7 @@ export class JavaProgram {
       open: async () => {},
       describePending: () => ({ en: "the Java program", zh: "Java 程序" }),
       report: async (results) => {
-        // The last periodic status may lack what has happened just before Ctrl-C.
+        // Request a fresh status, because the last periodic one may miss the activity just before Ctrl-C.
         const { channel } = must(this.#java, "the Java of a run");
         const sent = Promise.allSettled(results && !this.hasEnded ? [channel.call.sendStatus()] : []);
         await withTimeout<unknown>(this.#options.runtime.timers, statusMs, sent, () => {});
@@ -168,8 +162,7 @@ export class JavaProgram {
   }
 
   /**
-   * Names the first server or file that the program has missed, or else its first exception.
-   * Null means that its output shows none.
+   * Describes the first missing server or file in the program's output, or else its first exception. Null if neither.
    */
   async describeFirstProblem(): Promise<Text | null> {
     const need = await this.#findUnmetNeed();
@@ -184,7 +177,7 @@ export class JavaProgram {
     return appendSentence(printed, foreseen);
   }
 
-  /** Lets Java call `main`. `program` is null unless Java was started without one. */
+  /** Tells the JVM to call `main`. `program` is needed only if the JVM was started without one. */
   async startProgram(program: LocalProgram | null): Promise<void> {
     const zooKeeperPort = await this.#scope.start(() => this.#serveComponents());
     this.#java?.channel.notify.start(zooKeeperPort, program);
@@ -234,10 +227,7 @@ export class JavaProgram {
     });
   }
 
-  /**
-   * Lets the components close, and ends Java. Returns SL-CLOSE-LATE or SL-JAR-FAILED if they have not closed.
-   * May be called repeatedly.
-   */
+  /** Closes the components and stops the JVM. Returns SL-CLOSE-LATE or SL-JAR-FAILED if closing failed. Idempotent. */
   async stop(): Promise<StormLabError | null> {
     await this.#scope.close();
     return this.#closeError;
@@ -273,13 +263,13 @@ export class JavaProgram {
       throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed(), this.#program.run.foreseen);
   }
 
-  /** Takes the next step of each topology. Returns null while one of them goes on. */
+  /** Advances the end detection of each topology. Returns null while any topology is still running. */
   #advance({ topologies, timeMs, tickRounds }: RunStatus): Ending[] | null {
     const running = topologies.filter(({ isKilled, hasWorkers }) => hasWorkers || !isKilled);
     const endings: Ending[] = [];
     for (const status of running) {
       const { detector, topology, conf } = must(this.#topologies[topologies.indexOf(status)], "the code of a topology");
-      // Nobody calls the spouts of a killed topology.
+      // The spouts of a killed topology are no longer polled.
       const activity = { ...countActivity(status), ...(status.isKilled ? { emptyCalls: [] } : {}) };
       const step = detector.observe(activity, timeMs, tickRounds < this.#orderedTickRounds);
       if (step.kind === "end") endings.push(step);
@@ -293,7 +283,7 @@ export class JavaProgram {
   }
 
   /**
-   * Gives each new status to `isDone`, until that says so, Java ends, or the user stops the run. Throws SL-JAR-FAILED.
+   * Calls `isDone` with each status until it returns true, the JVM exits or the run is stopped. Throws SL-JAR-FAILED.
    */
   async #watch(isDone: (status: RunStatus) => boolean): Promise<void> {
     const { runtime } = this.#options;
@@ -333,7 +323,7 @@ export class JavaProgram {
     return need && addNamesake(runtime.fs, workingFolder, need);
   }
 
-  /** A program that tries again and again may never end. */
+  /** Warns about a missing server or file right away, because a program that keeps retrying may never exit. */
   async #warnOfNeed(): Promise<void> {
     const need = this.#hasWarnedOfNeed ? null : await this.#findUnmetNeed();
     if (need === null) return;
@@ -352,7 +342,7 @@ export class JavaProgram {
     try {
       if (this.hasEnded || this.#topologies.length === 0) return;
       this.#log.isClosing = true;
-      // The call rejects if Java ends, whose output then says why.
+      // The call rejects if the JVM exits. The reason is then in its output.
       const settled = Promise.allSettled([channel.call.closeWorkers()]).then(() => true);
       const isInTime = await withTimeout(runtime.timers, stretchTimeout(runtime.timers, closeMs), settled, () => false);
       if (!isInTime)
@@ -384,17 +374,17 @@ export class JavaProgram {
     if (this.#log.isHalting) this.#changed.resolve();
   }
 
-  /** Trident and some spouts keep their positions in the cluster's ZooKeeper. Returns its port, if they get one. */
+  /** Starts ZooKeeper if components such as Trident's store their offsets there. Returns its port, or null. */
   async #serveComponents(): Promise<number | null> {
     const { hasDaemons, describeProgram } = this.#options;
     if (hasDaemons || describeProgram().isSelfContained) return null;
     const port = await this.#serveZooKeeper();
-    // The components must close before their server, although Java has started first.
+    // The JVM started first, but it must also stop first, because its components need ZooKeeper while they close.
     this.#scope.defer(() => this.#endJava());
     return port;
   }
 
-  /** Storm's local mode can use a ZooKeeper server that only this machine reaches. */
+  /** Starts a ZooKeeper server on loopback for Storm's local mode, and returns its port. */
   async #serveZooKeeper(): Promise<number> {
     const { runtime } = this.#options;
     const { readZooConfig, startServer } = await loadZooKeeperServer();

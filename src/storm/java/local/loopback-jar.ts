@@ -1,8 +1,7 @@
 /**
- * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address,
- * and on request a nimbus and Netty, too. No key changes that.
- * This makes a jar with the copies of Storm's classes that storm-rewrites.ts lists, so that they listen on loopback.
- * The copy of LocalCluster also calls DaemonCalls.java in place of its nimbus and its supervisors.
+ * Builds a jar with rewritten Storm classes (listed in storm-rewrites.ts) that listen only on loopback. Without it, a
+ * LocalCluster that the program creates opens ZooKeeper, and optionally nimbus and Netty, on all interfaces, and no
+ * setting prevents that. The rewritten LocalCluster also calls DaemonCalls.java instead of nimbus and supervisors.
  */
 import { createHash } from "node:crypto";
 import { ClassFile, type Reference } from "../../../java/index.ts";
@@ -28,8 +27,8 @@ const daemons = ["org/apache/storm/daemon/nimbus/Nimbus", "org/apache/storm/daem
 const zooKeeperClass = "org/apache/storm/zookeeper/Zookeeper.class";
 
 /**
- * Returns the jar, which must come before Storm's on the class path.
- * Null: this Storm opens its ZooKeeper server in an unknown way.
+ * Returns the jar, which must come before Storm's on the class path. Returns null if this Storm version opens its
+ * ZooKeeper server in an unknown way.
  */
 export async function writeLoopbackJar(
   runtime: Runtime,
@@ -64,7 +63,7 @@ export async function writeLoopbackJar(
   return file;
 }
 
-/** A method that takes an `owner` first stands in for the method of that class with its name. */
+/** A method whose first parameter has the type `owner` replaces the method of the same name in `owner`. */
 function listRedirects(localMode: ClassFile, owner: string): Array<[string, Reference]> {
   const start = `(L${owner};`;
   const methods = [...localMode.members.values()].filter(({ descriptor }) => descriptor.startsWith(start));
@@ -74,10 +73,7 @@ function listRedirects(localMode: ClassFile, owner: string): Array<[string, Refe
   ]);
 }
 
-/**
- * The user may name any Storm. LoopbackAddress can stand in only where a class uses nothing but the
- * constructor with a port.
- */
+/** The Storm version is arbitrary, so check that the class uses only the constructor that LoopbackAddress replaces. */
 function fitsLoopback(file: ClassFile): boolean {
   const uses = [...file.members.values()]
     .flatMap((member) => file.listInstructions(member))

@@ -1,12 +1,12 @@
-/** What a local run says if nothing has happened. This code is pure. */
+/** The messages for a local run that submitted no topology or emitted no tuples. This code is pure. */
 
 import { adviseNeed, appendSentence, type UnmetNeed } from "../../../java/index.ts";
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 
 /**
- * `warning` and `need`: the first ones in the log. Null means that there was none.
- * `foreseen`: what was found missing before the start.
+ * `warning` and `need` are the first warning and the first missing resource in the log, or null. `foreseen` describes
+ * the resources that were found missing before the start.
  */
 export const noTuplesError = defineError({
   code: "SL-JAR-NO-TUPLES",
@@ -31,7 +31,7 @@ export const noTuplesError = defineError({
   }),
 });
 
-/** This is no error, since a project may also have a `main` that only makes data. */
+/** This is not an error, because a project may have a `main` that only generates data. */
 export function describeNoTopology(mainClass: string): Text {
   return {
     en: `${mainClass} has submitted no topology. It may need an argument, such as a name. A client runs with storm-lab run`,

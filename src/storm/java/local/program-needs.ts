@@ -1,10 +1,10 @@
-/** Tells from the calls of a Java program what its local run needs. This code is pure. */
+/** Infers the requirements of a local run from the methods that the Java program calls. This code is pure. */
 import type { ProgramCode } from "../../../java/index.ts";
 
 type Code = Pick<ProgramCode, "calls" | "ownClassNames">;
 
 const clusterCall = /^org\/apache\/storm\/I?LocalCluster[.$]/;
-/** What our LocalCluster.java can do. */
+/** The calls that storm-lab's LocalCluster.java supports. */
 const standInCalls = [
   /Cluster\.(<init>:\(\)|killTopology|shutdown:|close:)/,
   /Cluster\.submitTopology\w*:\(Ljava\/lang\/String;Ljava\/util\/Map;Lorg\/apache\/storm\/generated\//,
@@ -13,12 +13,12 @@ const standInCalls = [
 const daemonCalls = [
   /^org\/apache\/storm\/(Testing\.|generated\/Nimbus\$|utils\/(NimbusClient|Time\$Simulated)|(blobstore|cluster|nimbus)\/)/,
   /^org\/apache\/storm\/(StormSubmitter\.pushCredentials|utils\/Utils\.get(ClientBlobStore|Topology))/,
-  // These run code that the search for calls does not find.
+  // These frameworks run code dynamically, so scanning for calls cannot find it.
   /^(clojure|groovy|org\/springframework\/(boot|context))\//,
 ];
 const reflectiveCall = /^java\/lang\/reflect\/Method\.invoke/;
 
-/** Whatever is not listed here may have a clock, a thread or a source that gets more data. */
+/** Any call that is not listed here might use a clock, a thread or an unbounded source. */
 const plainCalls = [
   /^(\[|stormlab\/|org\/slf4j\/|org\/apache\/(log4j|logging)\/|org\/apache\/commons\/lang3?\/StringUtils\.)/,
   /^java\/(lang|lang\/invoke|io|math|text|nio\/(file|charset)|util|util\/(function|regex|stream|logging|concurrent\/atomic))\/[\w$]+\./,
@@ -35,14 +35,14 @@ const exceptions = [
   /^org\/apache\/storm\/.*\.(register\w*Metric|getSharedExecutor)/,
 ];
 
-/** True if the program may ask more of its cluster than to submit and to kill. */
+/** True if the program may use cluster operations other than submit and kill. */
 export function needsDaemons({ calls: { own, libraries } }: Code): boolean {
   const isForDaemons = (call: string) =>
     clusterCall.test(call) ? !matches(standInCalls, call) : matches(daemonCalls, call);
   return [...own, ...libraries].some(isForDaemons) || [...own].some((call) => reflectiveCall.test(call));
 }
 
-/** True if the program's components do something only when Storm calls them, and the same at any time. */
+/** True if the program's components act only when Storm calls them, and do not depend on the time. */
 export function isSelfContained({ calls: { own }, ownClassNames }: Code): boolean {
   const ownClasses = new Set(ownClassNames.map((name) => name.replaceAll(".", "/")));
   const isPlain = (call: string) =>

@@ -1,6 +1,6 @@
 /**
- * In an IDE, resources lie in a folder. So many programs open `getResource(name).getFile()`,
- * which fails for a file in a jar.
+ * Unpacks a jar's resources, because many programs use `getResource(name).getFile()`, which works in an IDE but fails
+ * for a file inside a jar.
  */
 
 import { JarFile, type ProgramCode } from "../../../java/index.ts";
@@ -8,14 +8,14 @@ import { dirname } from "../../../platform/base/paths.ts";
 import { createTemporaryFolder, type Runtime, type TemporaryFolder } from "../../../runtime/index.ts";
 
 const resourceCall = /\.get(System)?Resource:/;
-/** Storm refuses to find one of its own files twice, and Java would load each service twice. */
+/** These entries are not unpacked: Storm rejects duplicate configuration files, and Java would load services twice. */
 const stays = /\.class$|\/$|^META-INF\/|^(storm|defaults)\.yaml$/;
-/** A name that leads out of the folder, or that Windows refuses. */
+/** Matches names that escape the folder or are invalid on Windows. */
 const badName = /^\/|(^|\/)\.\.(\/|$)|[\\:*?"<>|]/;
 
 /**
- * Returns a folder with the jar's resources, for the class path.
- * Returns null if the program asks for no resource's URL.
+ * Returns a folder with the jar's resources, for the class path. Returns null if the program never requests the URL of
+ * a resource.
  */
 export async function unpackResources(
   runtime: Runtime,

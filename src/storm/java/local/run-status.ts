@@ -1,4 +1,4 @@
-/** What storm-lab and the JVM of a local run tell each other. */
+/** Defines the protocol between storm-lab and the JVM of a local run. */
 import {
   type ComponentAggregateStats,
   ExecutorStats,
@@ -12,55 +12,55 @@ import type { LocalProgram } from "./local-command.ts";
 
 /** The methods of LocalLauncher.java. */
 export interface LocalJvm {
-  /** Starts and ends a worker without the program; see Rehearsal.java. Only this may come before `start`. */
+  /** Warms up the JVM by starting and stopping a worker; see Rehearsal.java. No other call may precede `start`. */
   rehearse(): void;
-  /** Comes first. The port is null if no component needs ZooKeeper, and `program` if Java's command line has it. */
+  /**
+   * Starts the program. The port is null if ZooKeeper is not needed. `program` is null if it is on the command line.
+   */
   start(zooKeeperPort: number | null, program: LocalProgram | null): void;
-  /** Each spout's next so many calls of `nextTuple` come without a pause. */
+  /** Makes each spout's next `calls` calls of `nextTuple` run without sleeping. */
   hurry(calls: number): void;
-  /** The first status with the effects of these ticks has a greater `tickRounds`. */
+  /** Sends the final ticks. `tickRounds` increases in the first status that reflects them. */
   sendLastTicks(topologyId: string, plan: readonly LastTick[]): void;
-  /** Returns when all spouts and bolts have closed. If one throws, the JVM ends. */
+  /** Returns when all spouts and bolts have closed. If one throws, the JVM exits. */
   closeWorkers(): void;
-  /** Returns after a new `onStatus`. */
+  /** Requests a status, and returns after `onStatus` has been sent. */
   sendStatus(): void;
 }
 
 /** The events of Monitor.java. Thrift's structs are in base64. */
 export interface LocalListener {
-  /** Comes before the first status that has this topology. Its components have no code. */
+  /** Sent before the first status that includes this topology. The code of its components is omitted. */
   onTopology(topology: string, conf: TopologyCode["conf"]): void;
-  /** Comes several times a second, and when Java's shutdown hooks run. */
+  /** Sent several times a second, and when Java's shutdown hooks run. */
   onStatus(status: RunStatus<string>): void;
 }
 
 export interface RunStatus<Stats = ExecutorStats> {
-  /** Java's own monotonic clock, so that old counts never look like a rest. */
+  /** The JVM's monotonic time, so that stale counts are not mistaken for idleness. */
   readonly timeMs: number;
   /** True once the program's `main` has returned. */
   readonly hasReturned: boolean;
   /** True while Java's shutdown hooks run. */
   readonly isExiting: boolean;
-  /** True means that the program wants to end a topology, and waits because the run stays. */
+  /** True if the program tried to end a topology, and is blocked because the run continues until Ctrl-C. */
   readonly isHeld: boolean;
-  /**
-   * The topics that the program reads, with commas between them. Empty: their names are unknown. Null: it reads none.
-   */
+  /** The Kafka topics that the program reads, separated by commas. Empty if unknown, and null if it reads none. */
   readonly kafkaTopics: string | null;
-  /** How often the launcher has finished sending last ticks. */
+  /** How many times the launcher has finished sending last ticks. */
   readonly tickRounds: number;
-  /** All that have ever had a worker, in that order. */
+  /** Every topology that has had a worker, in the order in which they started. */
   readonly topologies: readonly TopologyStatus<Stats>[];
 }
 
 export interface TopologyStatus<Stats = ExecutorStats> {
   readonly id: string;
   readonly hasWorkers: boolean;
-  /** True once the program has killed it, or closed its cluster. */
+  /** True once the program has killed the topology, or closed its cluster. */
   readonly isKilled: boolean;
   /** The tasks whose `open` or `prepare` has not returned. */
   readonly startingTasks: number;
-  /** Ackers and Storm's other system components are left out. */
+  /** Ackers and Storm's other system components are omitted. */
   readonly executors: readonly {
     readonly componentId: string;
     readonly executor: readonly [first: number, last: number];
@@ -68,7 +68,9 @@ export interface TopologyStatus<Stats = ExecutorStats> {
     readonly stats: Stats;
     /** A spout's calls of `nextTuple` since its last emit. */
     readonly emptyCalls?: number;
-    /** The `TaskProgress` of its tasks in event time, as a list in JSON: the channel would cut so deep a value. */
+    /**
+     * The `TaskProgress` of the executor's event-time tasks, as a JSON string because the channel limits nesting depth.
+     */
     readonly progress?: string;
   }[];
 }
@@ -92,7 +94,7 @@ export function decodeStatus(status: RunStatus<string>): RunStatus {
   return { ...status, topologies };
 }
 
-/** Returns the numbers that Storm's UI would show, and the watermarks. `lateTuples`: those of the whole run. */
+/** Returns the numbers that Storm's UI would show, and the watermarks. `lateTuples` is the total for the whole run. */
 export function buildReport(
   { executors }: TopologyStatus,
   lateTuples: number,

@@ -1,4 +1,4 @@
-/** Starts Apache Storm's local mode before its program is known: while javac works, or before the user saves. */
+/** Starts Apache Storm's local mode before its program is known: while javac is running, or before the user saves. */
 
 import type { JarOptions, JavaContext } from "../../../java/index.ts";
 import { resolveStorm } from "../../../java/toolchain.ts";
@@ -8,25 +8,20 @@ import type { Conf } from "../../topology/index.ts";
 import { type LocalProgram, prepareLocalCommand } from "./local-command.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 
-/** Disposing ends Java. */
+/** A JVM that is waiting for its program. Disposing of it stops the JVM. */
 export interface LocalStandby extends AsyncDisposable {
-  /** Uses the wait to warm Java up. Call it at most once, and before `take`. */
+  /** Warms up the JVM while it waits. Call it at most once, before `take`. */
   rehearse(): void;
-  /**
-   * Gives Java its program. Returns null if this Java has ended or does not fit, so the caller starts another.
-   * Call it at most once.
-   */
+  /** Passes the program to the JVM. Returns null if the JVM has exited or is unsuitable. Call it at most once. */
   take(program: LocalProgram, options: JavaRunOptions): Promise<JavaProgram | null>;
 }
 
 type StandbyOptions = Pick<JarOptions, "stormHome" | "jvmOptions" | "workingFolder"> & { readonly conf?: Conf };
 
-/** The launcher adds the program's jars to the class path, which Java allows only with this option. */
+/** This option lets the launcher add the program's jars to the class path of a running JVM. */
 const openClassLoader = "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED";
 
-/**
- * Returns null if Java or Storm is missing: it downloads nothing. `options` must be those of the program that follows.
- */
+/** Returns null if Java or Storm is not installed yet. `options` must match those of the program that will run. */
 export async function startLocalStandby(
   context: Pick<JavaContext, "runtime" | "labHome">,
   { stormHome, jvmOptions = [], workingFolder = null, conf }: StandbyOptions,
@@ -59,7 +54,7 @@ export async function startLocalStandby(
   await waiting.start();
   return {
     rehearse: () => {
-      // The user's settings may name classes of the program, or log what the rehearsal does.
+      // Skip the warm-up if the user has settings, which might refer to the program's classes or log the warm-up.
       if (Object.keys(conf ?? {}).length === 0 && jvmOptions.length === 0) waiting.rehearse();
     },
     take: async (program, options) => {

@@ -1,5 +1,5 @@
 /**
- * Decides whether a Java run stays until Ctrl-C, and when a record that the user sends will be read. This code is pure.
+ * Decides whether a Java run continues until Ctrl-C, and detects when it is ready to read records. This code is pure.
  */
 import type { Until } from "../../local/index.ts";
 import { countActivity } from "./activity.ts";
@@ -12,9 +12,9 @@ export type StayEvent =
   /** The program wants to end its topology. */
   | { readonly type: "held" };
 
-/** A consumer may still be joining its group when `nextTuple` first returns. Many begin at the end of their topic. */
+/** A consumer may still be joining its group when `nextTuple` first returns, and may miss records sent before that. */
 const joinMs = 2000;
-/** A spout of the program's own may wait for a record inside `nextTuple`. */
+/** A custom spout may block in `nextTuple` while it waits for a record. */
 const blockedMs = 5000;
 
 export class Staying {
@@ -26,13 +26,13 @@ export class Staying {
   #isLate = false;
   #isHeld = false;
 
-  /** `auto` means that the run stays once the program reads Kafka. */
+  /** `auto` means that the run continues until Ctrl-C once the program reads Kafka. */
   constructor(until: Until | "auto", onEvent: (event: StayEvent) => void) {
     this.#until = until;
     this.#onEvent = onEvent;
   }
 
-  /** Takes each new status. Returns true if the run stays. */
+  /** Call with each new status. Returns true if the run should continue until Ctrl-C. */
   observe(status: RunStatus): boolean {
     const { kafkaTopics, isHeld } = status;
     if (this.#until === "idle") return false;
@@ -54,11 +54,11 @@ export class Staying {
       return timeMs - (this.#seenMs.get(stage) ?? timeMs) >= ms;
     };
     const isOpen = startingTasks === 0 && kafkaTopics !== "";
-    // A program may submit a further topology, which must open, too.
+    // Reset these stages, because the program may submit another topology that also has to open.
     if (!isOpen) for (const stage of ["open", "polling"] as const) this.#seenMs.delete(stage);
     this.#isReady =
       hasLasted("polling", isOpen && isPolling, joinMs) || hasLasted("open", isOpen && !isPolling, blockedMs);
-    // A spout may also read in `open`, or by a pattern. The user must still learn why the run stays.
+    // A spout may read inside `open`, or subscribe by pattern. Tell the user anyway why the run continues.
     const becomesLate = hasLasted("reading", true, sourceMs) && !isOpen && !this.#isLate;
     this.#isLate ||= becomesLate;
     const topics = kafkaTopics.split(",").filter((topic) => topic !== "");

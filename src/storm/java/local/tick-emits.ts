@@ -1,20 +1,20 @@
 /**
- * A bolt that emits at every tick keeps the counts of a Java topology moving for ever. This file finds such bolts,
- * so that a local run can end. The launcher empties the queues behind them when it sends the last ticks.
+ * Detects bolts that emit on every tick, which would otherwise keep a local Java run from ever looking idle. The
+ * launcher drains their downstream queues when it sends the final ticks.
  */
 import type { ComponentCounts } from "./activity.ts";
 
-/** What the search needs to know of a bolt. */
+/** The properties of a bolt that the detection needs. */
 export interface BoltOutline {
   readonly id: string;
   readonly hasTicks: boolean;
-  /** The ids of the components that it reads from. */
+  /** The ids of the components that the bolt reads from. */
   readonly sources: readonly string[];
 }
 
 interface Look {
   readonly emitted: number;
-  /** The counts of executed, acked and failed inputs. Ticks are in none of them. */
+  /** The counts of executed, acked and failed inputs, excluding ticks. */
   readonly inputs: string;
   readonly inputsMovedMs: number;
 }
@@ -24,12 +24,12 @@ export class TickEmits {
   readonly #looks = new Map<string, Look>();
   readonly #emitting = new Set<string>();
 
-  /** `idleMs`: a bolt with ticks that emits so long after its last input has emitted at a tick. */
+  /** An emit at least `idleMs` after the last input of a bolt with ticks is attributed to a tick. */
   constructor(idleMs: number) {
     this.#idleMs = idleMs;
   }
 
-  /** Takes the counts of a run in turn. Omits the emits of such bolts, and the bolts behind them. */
+  /** Call with each successive set of counts. Omits the emits of tick-driven bolts, and their downstream bolts. */
   omitFrom(counts: ComponentCounts, bolts: readonly BoltOutline[], nowMs: number): ComponentCounts {
     for (const { id, hasTicks } of bolts) if (hasTicks) this.#observe(id, counts, nowMs);
     const components = { ...counts };

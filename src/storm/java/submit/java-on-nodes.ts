@@ -5,13 +5,13 @@ import { waitFor } from "../../../runtime/index.ts";
 import { readLocalJavaFacts, requireJava } from "../../../tools/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
 
-/** A supervisor looks for Java every 30 s, and tells nimbus with its next heartbeat. */
+/** Long enough for a supervisor to detect Java, which it checks every 30 s, and to send its next heartbeat. */
 const noticeTimeoutMs = 45_000;
 const pollMs = 500;
 
 /**
- * Returns what nimbus says about the cluster. If a JDK has just been installed, it waits until the supervisors have
- * found it. `nodesWithJdk`: the addresses of other machines that have one. Throws SL-APACHE-JAVA.
+ * Returns the cluster's engine information, after waiting for supervisors to detect a newly installed JDK.
+ * `nodesWithJdk` are the addresses of the remote machines that have a JDK. Throws SL-APACHE-JAVA.
  */
 export async function requireJavaOnNodes(
   { runtime, signal, onEvent }: JavaContext & { readonly signal: AbortSignal },
@@ -20,7 +20,7 @@ export async function requireJavaOnNodes(
   nodesWithJdk: readonly string[] = [],
 ) {
   let info = await fetchJavaEngineInfo(client.calls);
-  // All of them must have found it, or the first one would get all workers.
+  // Wait for every node to detect its JDK. Otherwise the first node would get all the workers.
   const isReady = () => info.whyNoJava === null && !nodesWithJdk.some((node) => info.hostsWithoutJava.includes(node));
   if (isReady()) return info;
   if (source === "local") await requireJava(runtime, await readLocalJavaFacts(runtime, []));

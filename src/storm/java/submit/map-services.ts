@@ -1,4 +1,4 @@
-/** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
+/** Redirects the connections of a submitted program's `main` and workers to the cluster's services. */
 
 import {
   hasServers,
@@ -15,7 +15,7 @@ import { getServiceAddress } from "../../../services/index.ts";
 import { agentOptionsKey, workerMainOption } from "../worker/launch-command.ts";
 import type { JavaEvent } from "./events.ts";
 
-/** In a topology's conf: the databases that its code uses. Its results are read from them. */
+/** The topology conf key that lists the databases that the code uses, from which its results are read. */
 const addressesKey = "storm-lab.results.addresses";
 
 const noMainInWorker = {
@@ -27,13 +27,12 @@ const mainInWorker = {
   zh: `${noMainInWorker.zh}。在这里，topology 默认只用一个 worker，它每次启动都会再运行一次 main，main 里的写入也会重做`,
 };
 
-/** Is called before Java starts. */
+/** Provides the services that the program needs. Called before the JVM starts. */
 export type Provide = (needs: Needs) => Promise<Mapping>;
 
 /**
- * Returns options for the `java` that submits, and keys for its topologies.
- * `isLocal`: the cluster and its services are on this machine. Otherwise only the workers get the agent.
- * `hasWorkerAgent` is false for Apache's supervisors.
+ * Returns options for the submitting JVM, and settings for its topologies. `isLocal`: the cluster and its services are
+ * on this machine. Otherwise only the workers get the agent. `hasWorkerAgent` is false for Apache's supervisors.
  */
 export async function mapServices(
   { onEvent }: JavaContext<JavaEvent>,

@@ -1,7 +1,7 @@
 /**
- * Lets a Java program on this machine reach nimbus. Nimbus tells clients the name of its host, which only the nodes may
- * know; and only storm-lab's own sockets reach a cluster through SSH. Then a server on this machine passes on what the
- * program says. That server also replaces topologies, since only the program knows their names.
+ * A local proxy through which a Java program reaches nimbus. It is needed if nimbus's host name resolves only on the
+ * nodes, or if the cluster is reachable only through storm-lab's SSH forwarding. The proxy also implements replacing
+ * topologies, because only the program knows their names.
  */
 
 import type { JavaContext } from "../../../java/index.ts";
@@ -14,36 +14,35 @@ import type { JavaEvent } from "./events.ts";
 
 export interface ProxyContext extends JavaContext<JavaEvent> {
   readonly client: NimbusClient;
-  /** Ends the program with SIGTERM, and the waits for a name and for slots. */
+  /** Stops the program with SIGTERM, and cancels waiting for a free name or for slots. */
   readonly signal: AbortSignal;
   /** The client's storm.yaml. Null means that there is none. */
   readonly confFile: string | null;
-  /** True means that only the runtime's sockets reach the cluster, and those of Java do not. */
+  /** True if the cluster is reachable through the runtime's sockets, but not directly from Java. */
   readonly isForwarded: boolean;
-  /** Opens a runtime whose files only their owner can read, since a copy of storm.yaml may hold passwords. */
+  /** Opens a runtime whose files only their owner can read, because a copy of storm.yaml may hold passwords. */
   readonly openPrivateRuntime: () => Runtime;
 }
 
 export interface ProxyOptions {
-  /** `KEY=VALUE`, as Storm's `-c` has them; each overrides storm.yaml. Default: none. */
+  /** `KEY=VALUE` overrides for storm.yaml, as with Storm's `-c`. Default: none. */
   readonly overrides?: readonly string[];
-  /** Decides whether a running topology of the same name is killed. Default: the program fails then. */
+  /** Decides whether a running topology of the same name is killed. By default the submission fails. */
   readonly replace?: ReplaceFilter | undefined;
 }
 
 interface NimbusProxy extends AsyncDisposable {
   /** The storm.yaml for the program. Null means Storm's defaults. */
   readonly config: string | null;
-  /** The overrides for the program. */
   readonly overrides: readonly string[];
 }
 
 const host = "127.0.0.1";
 
-/** Overrides of these keys would lead the program past the proxy. */
+/** Overriding these keys would make the program bypass the proxy. */
 const addressOverride = /^nimbus\.(seeds|thrift\.port)=/;
 
-/** Starts no server if the program reaches nimbus by itself, and replaces nothing. `labHome` must exist. */
+/** Starts no proxy if nimbus is directly reachable and no topology is to be replaced. `labHome` must exist. */
 export async function openNimbusProxy(
   context: ProxyContext,
   { overrides = [], replace }: ProxyOptions,
@@ -63,7 +62,7 @@ export async function openNimbusProxy(
   const limits = { maxFrameBytes: conf.getNumber("nimbus.thrift.max_buffer_size") };
   const server = await serveThrift({ runtime, host, port: 0, service: Nimbus, handlers, limits });
   const config = `${labHome}/submit-${runtime.processes.pid}.yaml`;
-  // The last one of two equal keys counts.
+  // Appending works because the last duplicate key wins.
   const seeds = `\nnimbus.seeds: [${host}]\nnimbus.thrift.port: ${server.port}\n`;
   const text = file === null ? "" : await readTextIfExists(runtime.fs, file);
   await runtime.fs.writeFile(config, Buffer.from(`${text}${seeds}`));

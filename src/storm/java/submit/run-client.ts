@@ -1,6 +1,6 @@
 /**
- * Runs a Java program that is no topology, such as a client of DRPC or a producer for Kafka,
- * with Storm's jars on its class path.
+ * Runs a Java program other than a topology, such as a DRPC client or a Kafka producer, with Storm's jars on its class
+ * path.
  */
 import { type JarOptions, mainFailed, openProgram } from "../../../java/index.ts";
 import { type ProgramContext, runProgram } from "./run-program.ts";
@@ -10,7 +10,7 @@ export interface ClientOptions extends JarOptions {
   readonly confFile: string | null;
 }
 
-/** Submitter.java then refuses a LocalCluster, since nobody has asked to submit. */
+/** Makes Submitter.java reject a LocalCluster, because the user did not ask to submit anything. */
 const clientOnly = "-Dstorm-lab.client.only=true";
 
 /**

@@ -1,4 +1,4 @@
-/** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is a stand-in: see Submitter.java. */
+/** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is replaced: see Submitter.java. */
 
 import {
   describeAgentLine,
@@ -22,14 +22,14 @@ import {
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 
 export interface ProgramContext extends JavaContext<ProgramEvent> {
-  /** Ends the program with SIGTERM. */
+  /** Stops the program with SIGTERM. */
   readonly signal: AbortSignal;
 }
 
 export interface ProgramOptions
   extends Pick<JarOptions, "jvmOptions">,
     Pick<JarProcessOptions, "config" | "overrides"> {
-  /** True: the program shares this process's standard input and output, and only its errors come as events. */
+  /** If true, the program inherits standard input and output, and only standard error is reported as events. */
   readonly inheritStdout: boolean;
 }
 
@@ -37,7 +37,7 @@ export interface ProgramOptions
 interface SubmitterListener {
   /** A LocalCluster of the program has submitted its first topology to the cluster. */
   onLocalClusterRedirected(): void;
-  /** The program is ended, since it has not submitted for a while. */
+  /** The program is being stopped because it has not submitted anything for a while. */
   onIdle(): void;
 }
 

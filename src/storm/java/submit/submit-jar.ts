@@ -16,10 +16,7 @@ import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-
 import { runProgram } from "./run-program.ts";
 import { uploadStorm } from "./upload-storm.ts";
 
-/**
- * What a submission must know about the place where the cluster lives.
- * A `Site` of provision is one, and explains the fields.
- */
+/** The properties of a cluster's site that a submission needs. They are documented at `Site` in provision. */
 interface JarSite {
   readonly software: readonly ApacheSoftware[];
   readonly javaSource: JavaSource;
@@ -27,18 +24,18 @@ interface JarSite {
 }
 
 export interface SubmitJarContext extends ProxyContext {
-  /** Where the cluster lives. Null: `up` has not made it. */
+  /** Where the cluster runs, or null if `up` did not create it. */
   readonly site: JarSite | null;
   /** The addresses of nodes that have a JDK, which their supervisors may not have found yet. Default: none. */
   readonly nodesWithJdk?: readonly string[];
 }
 
 export interface SubmitJarOptions extends JarOptions, ProxyOptions {
-  /** Only for a cluster that `up` has made. Default: nobody looks at what the program needs. */
+  /** Set only for a cluster that `up` created. By default the program's service requirements are not analyzed. */
   readonly provide?: Provide | undefined;
-  /** False: does not wait until the topologies have slots. Default: true. */
+  /** Whether to wait until the topologies are assigned slots. Default: true. */
   readonly wait?: boolean;
-  /** True: the program shares this process's standard output, and only its errors come as events. Default: false. */
+  /** If true, the program inherits standard output, and only standard error is reported as events. Default: false. */
   readonly inheritStdout?: boolean;
 }
 
@@ -47,7 +44,7 @@ export type SubmitJarResult =
   /** `topologies` is empty if the program has submitted none. */
   | { readonly status: "finished"; readonly mainClass: string; readonly topologies: readonly SubmittedTopology[] };
 
-/** A key in the conf of the topologies that this run submits, since others may submit at the same time. */
+/** A conf key that identifies the topologies of this submission, because other clients may submit concurrently. */
 const runKey = "storm-lab.submit.run";
 
 const longTimeouts = {
@@ -55,13 +52,13 @@ const longTimeouts = {
   zh: "worker 打开了调试端口，所以 worker 和 tuple 要过一天才会超时",
 };
 
-/** This is in Java's stack when the connection breaks during the submission itself. */
+/** Matches Java's stack trace when the connection breaks during the submit call. */
 const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Client\.\w+_submitTopology/;
 
 /**
- * Runs the program to its end, and returns the topologies that it has submitted.
- * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME before
- * Java starts, and SL-JAR-FAILED if the program fails.
+ * Runs the program to completion, and returns the topologies that it has submitted. Throws SL-JAR, SL-JAR-CLASS,
+ * SL-JAR-LINK, SL-JAR-JAVA, SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME before Java starts, and SL-JAR-FAILED
+ * if the program fails.
  */
 export async function submitJar(context: SubmitJarContext, options: SubmitJarOptions): Promise<SubmitJarResult> {
   const { runtime, client, labHome, onEvent } = context;
@@ -69,7 +66,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const describeCluster = () => (asked ??= inspectCluster(context));
   await using program = await openProgram(context, { ...options, command: "submit", describeCluster });
   const { engine, stormVersion, callBytesMax, isLocal } = await describeCluster();
-  // Nodes on this machine have the same folder.
+  // Local nodes need no upload, because they share this machine's Storm folder.
   if (engine === "storm-lab" && !isLocal) await uploadStorm(context, client, program.home, stormVersion);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
   const mapped = await mapServices(context, program, options.provide, {
@@ -113,8 +110,7 @@ async function inspectCluster(context: SubmitJarContext) {
     nodes.engine === "storm-lab"
       ? (nodes.stormVersion ?? apacheStormVersion)
       : (await client.calls.getLeader()).version;
-  // Apache's nimbus wants a client of its own version.
-  // The cluster's own programs have one, even if Maven Central does not.
+  // Apache's nimbus needs a client of the same version. The cluster's software has one even if Maven Central does not.
   const stormSource = site?.software.find(({ program }) => program === "apache-storm")?.source ?? stormVersion;
   return { ...nodes, stormVersion, stormSource, isLocal: site?.sharesDownloads === true };
 }

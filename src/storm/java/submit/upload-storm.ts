@@ -1,4 +1,4 @@
-/** Brings Apache Storm into a cluster whose nodes need it. */
+/** Uploads Apache Storm to a cluster whose nodes need it. */
 
 import type { JavaContext } from "../../../java/index.ts";
 import { installStorm, resolveStorm } from "../../../java/toolchain.ts";
@@ -8,8 +8,8 @@ import { keepBlob, type NimbusClient } from "../../client/index.ts";
 import type { JavaEvent } from "./events.ts";
 
 /**
- * Stores Apache Storm in the cluster, once, for the nodes that run Java topologies.
- * `home`: the folder of Storm on this machine.
+ * Stores Apache Storm in the cluster, once, for the nodes that run Java topologies. `home` is the folder of Storm on
+ * this machine.
  */
 export async function uploadStorm(
   context: JavaContext<JavaEvent>,

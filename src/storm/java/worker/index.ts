@@ -1,6 +1,6 @@
 /**
- * Tells a supervisor how to start Apache Storm's own worker.
- * This entry point loads neither provision nor the code that submits.
+ * Exports the code with which a supervisor starts Apache Storm's own worker. This entry point loads neither provision
+ * nor the code that submits.
  */
 export { listListenOptions } from "../listening/listen-options.ts";
 export {

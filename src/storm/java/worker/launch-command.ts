@@ -1,6 +1,6 @@
 /**
- * Makes the command that starts Apache Storm's own worker, for Java topologies.
- * Source: BasicContainer.mkLaunchCommand of Storm 2.8.
+ * Builds the command that starts Apache Storm's own worker, for Java topologies. Source: BasicContainer.mkLaunchCommand
+ * of Storm 2.8.
  */
 
 import type { listWorkerTuning } from "../../../java/toolchain.ts";
@@ -32,24 +32,27 @@ type Conf = Readonly<Record<string, unknown>>;
 /** The folder for the jars that a Java topology needs besides its own. */
 export const dependenciesFolder = "dependencies";
 
-/** In a topology's conf: the options with which the agent leads its connections to the cluster's services. */
+/** The topology conf key for the agent options that redirect connections to the cluster's services. */
 export const agentOptionsKey = "storm-lab.worker.agent.options";
-/** One of these options. Its value is the `main` that MainInWorker.java runs again. */
+/** The agent option that names the `main` which MainInWorker.java runs again in the worker. */
 export const workerMainOption = "-Dstorm-lab.worker.main=";
 
-/** Java on this node. */
+/** The Java installation of this node. */
 export interface NodeJava {
-  /** Returns its major version. Returns null if there is none. */
+  /** Returns the major Java version, or null if Java is not installed. */
   readVersion(): Promise<number | null>;
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
   fetchPrograms(download: (key: string, path: string) => Promise<void>, isTuned: boolean): Promise<JavaPrograms>;
-  /** Returns the options that start the agent for a cluster's services. `hosts`: those that Storm itself needs. */
+  /**
+   * Returns the JVM options for the agent that redirects service connections. `hosts` are the hosts that Storm uses.
+   */
   prepareServicesAgent(programs: JavaPrograms, hosts: readonly string[]): Promise<string[]>;
-  /** Returns the options that start the agent for watermarks. If it cannot be made, it logs why, and returns none. */
+  /**
+   * Returns the JVM options for the agent that reports watermarks. If it cannot be built, logs why and returns none.
+   */
   prepareProgressAgent(programs: JavaPrograms): Promise<string[]>;
   /**
-   * Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`.
-   * Without `path`, the node's own PATH follows.
+   * Creates `folder` with a `storm-lab` command for ShellBolts, and prepends it to `path` (default: the node's PATH).
    */
   preparePath(folder: string, path?: string): Promise<string>;
 }
@@ -63,13 +66,13 @@ export interface JavaPrograms {
   readonly library: string;
   /** Log4j's configuration for workers, as `formatLoggingFile` writes it. */
   readonly logging: string;
-  /** The folder with the Netty extension, which decides who reaches the worker's port. */
+  /** The folder with the Netty extension, which controls access to the worker's port. */
   readonly extension: string;
-  /** Options of Java that this node needs, or that let it start sooner. */
+  /** JVM options that this node needs or that speed up startup. */
   readonly options: readonly string[];
-  /** `jar`: that of `writeRewrittenStorm`. Null means that the worker is not tuned: on request, or in another Storm. */
+  /** `jar` comes from `writeRewrittenStorm`. Null if tuning is disabled or unsupported for this Storm version. */
   readonly tuning: { readonly jar: string; readonly listOptions: typeof listWorkerTuning } | null;
-  /** It gives a worker an orderly end where there are no signals. */
+  /** A launcher that shuts the worker down gracefully on systems without signals. */
   readonly launcher?: { readonly folder: string; readonly className: string };
 }
 
@@ -82,7 +85,7 @@ export interface JavaWorker extends JavaPrograms {
   readonly port: number;
   readonly workerId: string;
   readonly codeDirectory: string;
-  /** The number of jars in its `dependenciesFolder`. */
+  /** The number of jars in the topology's `dependenciesFolder`. */
   readonly dependencyCount: number;
   /** `storm.log.dir`. */
   readonly logDir: string;
@@ -93,7 +96,7 @@ export interface JavaWorker extends JavaPrograms {
   readonly localDir: string;
 }
 
-/** Returns the own conf of its spouts and bolts, by their ids. Returns null if it is no Java topology. */
+/** Returns the component conf of each spout and bolt by id, or null if the topology is not written in Java. */
 export async function readJavaComponents({ fs }: Runtime, codeDirectory: string): Promise<Map<string, Conf> | null> {
   const topology = gzipThrift(StormTopology).decode(await fs.readFile(`${codeDirectory}/stormcode.ser`));
   if (!isJavaTopology(topology)) return null;
@@ -101,7 +104,7 @@ export async function readJavaComponents({ fs }: Runtime, codeDirectory: string)
   return new Map(components.map(([id, { common }]) => [id, getComponentConf({ common })]));
 }
 
-/** Returns the hosts that this node's storm.yaml names. */
+/** Returns the hosts listed in this node's storm.yaml. */
 export function listClusterHosts(conf: StormConf): string[] {
   const keys = ["storm.zookeeper.servers", "nimbus.seeds", "drpc.servers", "storm.local.hostname"];
   const addresses = keys.flatMap((key) => splitArgs(conf.values[key]));
@@ -115,15 +118,14 @@ export function findLogin(conf: StormConf, topologyId: string): string | null {
 }
 
 /**
- * Returns the worker's storm.yaml: what this node's has, as Storm's workers need it.
- * Other users of the hosts reach their ports, so they take tuples only from those who know their topology's login.
- * The cluster's own login is left out.
+ * Derives the worker's storm.yaml from the node's, without the cluster's login. Workers accept tuples only from peers
+ * with the topology's login, because other users of the hosts can reach their ports.
  */
 export function buildJavaWorkerConf({ conf, localDir, assignment, tuning }: JavaWorker): Conf {
   const own = Object.entries(conf.values).filter(
     ([key, value]) => value !== knownKeys[key]?.default && !key.startsWith("storm.zookeeper.auth."),
   );
-  // Storm has one port for all servers, and writes it behind the last one.
+  // Storm has one port for all servers, and appends it to the last server.
   const [, servers, port] = /^(.*):(\d+)$/.exec(getConnectString(conf)) ?? [];
   const login = findLogin(conf, assignment.topology_id);
   const proof = {
@@ -142,7 +144,7 @@ export function buildJavaWorkerConf({ conf, localDir, assignment, tuning }: Java
   };
 }
 
-/** `env`: the variables that the worker will have. */
+/** `env` is the worker's environment. */
 export function buildJavaCommand(
   worker: JavaWorker,
   env: Environment = {},
@@ -216,7 +218,7 @@ function splitArgs(value: unknown): string[] {
   return typeof value === "string" ? value.split(/\s+/).filter((arg) => arg !== "") : [];
 }
 
-/** Puts the worker's own values into an option of Java. `artifacts/` is the folder of its logs. */
+/** Substitutes the worker's values into a JVM option. `artifacts/` refers to the worker's log folder. */
 function substitute(option: string, { port, workerId, assignment, artifacts }: JavaWorker, merged: Conf): string {
   const { mem_on_heap: onHeap = 0, mem_off_heap: offHeap = 0 } = assignment.resources ?? {};
   const values: Readonly<Record<string, string | number>> = {

@@ -20,12 +20,10 @@ import { hasAckers } from "./handshake-plan.ts";
 import type { HeldTuples } from "./held-tuples.ts";
 import { removeUntrackedMark } from "./untracked-mark.ts";
 
-/**
- * When more tuples wait here, the worker is told to wait. It keeps some itself (`topology.shellbolt.max.pending`, 100).
- */
+/** Above this queue length, reading pauses. The worker buffers more tuples (`topology.shellbolt.max.pending`, 100). */
 const queueTuplesMax = 256;
 
-/** The worker knows the tuple trees; this process only needs to know that there is one. */
+/** A placeholder root. The worker tracks the tuple trees, so this process only needs to mark a tuple as tracked. */
 const anyRoot = new Root(0, 0);
 
 export class ChildBolt implements ChildTask {
@@ -38,7 +36,7 @@ export class ChildBolt implements ChildTask {
   /** The streams whose values arrive encoded. */
   readonly #encoded: ReadonlySet<StreamInfo>;
   readonly #held: HeldTuples;
-  /** Infinite: trees do not time out. */
+  /** Infinity if trees do not time out. */
   readonly #messageTimeoutMs: number;
   #rotatedMs: number;
 
@@ -67,7 +65,7 @@ export class ChildBolt implements ChildTask {
 
   receive(message: unknown): void {
     const { id, comp, stream, task, tuple: sent } = message as TupleMessage;
-    // The answer shows that this process reads, however much waits.
+    // Respond immediately, regardless of the backlog, to show that this process is still reading.
     if (stream === heartbeatStream) {
       this.#parts.send({ command: "sync" });
       this.#parts.loop.wake();
@@ -91,7 +89,7 @@ export class ChildBolt implements ChildTask {
   }
 
   onTimer(): void {
-    // Executions that overlap may never all be over.
+    // With concurrent executions the bolt may never be idle, so untracked tuples are also acked on this timer.
     if (this.#task.context.conf["storm-lab.task.execute.max.in.flight"] !== 1) this.#held.ackUntracked();
     const nowMs = this.#parts.environment.nowMs();
     if (nowMs - this.#rotatedMs < this.#messageTimeoutMs) return;
@@ -124,13 +122,12 @@ class ChildBoltTask extends BoltTask {
 
   override ack(tuple: TaskTuple): void {
     super.ack(tuple);
-    // Every tuple has a root here, so the base class has counted it.
+    // The base class counted this ack as tracked, because every tuple has a placeholder root here.
     if (tuple instanceof ChildTuple && !tuple.mayBeTracked) this.trackedAcks--;
   }
 
   /**
-   * An untracked tuple waits for the end of its execution, so that Storm counts the bolt's own fail,
-   * and measures its latency.
+   * An untracked tuple is acked only after its execution, so that Storm sees any explicit fail and the real latency.
    */
   releaseTuples(): void {
     this.#held.flushAcks();
@@ -138,7 +135,7 @@ class ChildBoltTask extends BoltTask {
   }
 }
 
-/** Numbers streams by name. The next tuple usually has the same stream as the last one. */
+/** Assigns numbers to streams. It caches the last lookup, because consecutive tuples usually share a stream. */
 class StreamNumbers {
   readonly #streams: StreamInfo[];
   #last: StreamInfo;
@@ -148,7 +145,7 @@ class StreamNumbers {
     this.#last = tick;
   }
 
-  /** The streams, at the index of their numbers. */
+  /** The streams, indexed by number. */
   get all(): readonly StreamInfo[] {
     return this.#streams;
   }

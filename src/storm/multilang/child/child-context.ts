@@ -1,6 +1,6 @@
 /**
- * The `TopologyContext` of a component in its own process.
- * It knows what Storm tells such a process, and throws a clear error for everything else.
+ * The `TopologyContext` of a component in its own process. It provides the information in Storm's handshake, and throws
+ * a clear error for anything else.
  */
 
 import { defineError, exitCodes, type StormLabError, suggest } from "../../../platform/base/index.ts";
@@ -15,9 +15,7 @@ type Groupings = ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
 /** Folders that the component may use. */
 export type TaskDirectories = Pick<WorkerIdentity, "codeDirectory" | "resourcesDirectory" | "pidDirectory">;
 
-/**
- * What is known about the worker beyond the handshake. Without `transactional`, progress lives as long as the process.
- */
+/** Worker details that are not in the handshake. Without `transactional`, progress is kept only in memory. */
 export type KnownWorker = Partial<Pick<WorkerIdentity, "host" | "port" | "tasks" | "transactional">>;
 
 export class ChildContext extends TaskContext {
@@ -25,8 +23,7 @@ export class ChildContext extends TaskContext {
   readonly #handshakeContext: HandshakeContext;
 
   /**
-   * Questions about an unknown port or unknown tasks of the worker, or about components that are no
-   * neighbours, throw SL-CHILD-UNTOLD.
+   * The context throws SL-CHILD-UNTOLD if asked for worker details that are unknown, or for a non-adjacent component.
    */
   constructor(
     plan: TopologyPlan,
@@ -76,7 +73,7 @@ export class ChildContext extends TaskContext {
     if (!isKnown) this.#checkOwn(componentId, "streams");
   }
 
-  /** For a component that does not exist, the topology itself throws. */
+  /** Throws for any other component of the topology. An unknown id is left to the base class to reject. */
   #checkOwn(componentId: string, what: string): void {
     if (componentId === this.thisComponentId || this.getComponentTasks(componentId).length === 0) return;
     throw this.#notInHandshakeError({ en: `the ${what} of "${componentId}"`, zh: `“${componentId}”的 ${what}` });
@@ -97,7 +94,7 @@ export class ChildContext extends TaskContext {
   }
 }
 
-/** `what`: who asked for what. */
+/** `what` names the component and the information that it requested. */
 export const notInHandshakeError = defineError({
   code: "SL-CHILD-UNTOLD",
   meaning: {

@@ -1,4 +1,4 @@
-/** Sends a task's emits as messages to the worker. That does the grouping, unless the stream has routes here. */
+/** Sends a task's emits to the worker as messages. The worker applies the groupings, except for streams routed here. */
 
 import type { ChildMessage } from "../../../platform/wire/multilang/index.ts";
 import { ValueTextCodec } from "../../../platform/wire/tuple/index.ts";
@@ -8,14 +8,14 @@ import { notInHandshakeError } from "./child-context.ts";
 import { RootCopies } from "./root-copies.ts";
 import { addUntrackedMark } from "./untracked-mark.ts";
 
-/** A tuple from the worker, which knows it by `id`. */
+/** A tuple received from the worker, which identifies it by `id`. */
 export class ChildTuple extends TaskTuple {
   id = "";
-  /** False means that it is known to belong to no tree. */
+  /** False if the tuple is known to be untracked. */
   mayBeTracked = true;
-  /** True means that a tuple that is anchored to it has gone to a task. */
+  /** True if a tuple anchored to this one has been sent to a task. */
   hasChildren = false;
-  /** The set of `HeldTuples` that has it. Null means that the worker has got its ack or fail. */
+  /** The set in `HeldTuples` that contains this tuple, or null once its ack or fail has been sent. */
   holder: Set<ChildTuple> | null = null;
 
   override getMessageId(): never {
@@ -26,7 +26,7 @@ export class ChildTuple extends TaskTuple {
   }
 }
 
-/** The ids of a spout's tuples. The worker only returns them, so counting is enough. */
+/** Generates the ids of a spout's tuples. A counter is enough, because the worker only echoes them. */
 export class RootNumbers extends EdgeIds {
   override next(): void {
     this.lo = (this.lo + 1) | 0;
@@ -48,9 +48,9 @@ type Send = (message: ChildMessage) => void;
 
 export class ChildOutputs extends TaskOutputs {
   readonly copies = new RootCopies();
-  /** The streams whose values travel encoded. */
+  /** The streams whose values are sent encoded. */
   readonly encoded = new Set<OutStream>();
-  /** The streams whose tasks are chosen here. */
+  /** The streams whose target tasks are chosen in this process. */
   readonly routed = new Set<OutStream>();
   /** The streams that no bolt reads. */
   readonly unread = new Set<OutStream>();
@@ -58,17 +58,17 @@ export class ChildOutputs extends TaskOutputs {
   readonly #send: Send;
   readonly #taskIds: readonly number[];
   #emitHooks: readonly TaskHook[] = [];
-  /** Emits for which the worker has not named the target tasks yet. Hooks hear of them then. */
+  /** Emits whose target tasks the worker has not reported yet. Hooks are called when it does. */
   readonly #unanswered: Omit<EmitInfo, "outTasks">[] = [];
 
-  /** `base`: the arguments of every task. */
+  /** `base` contains the constructor arguments of the base class. */
   constructor(send: Send, componentId: string, ...base: ConstructorParameters<typeof TaskOutputs>) {
     super(...base);
     this.#send = send;
     this.#taskIds = createUnknownTaskList(componentId);
   }
 
-  /** Takes the worker's answer to an emit that asked for one. */
+  /** Handles the worker's response to an emit that requested its target task ids. */
   onTaskIds(outTasks: readonly number[]): void {
     const emit = this.#unanswered.shift();
     if (emit !== undefined) for (const hook of this.#emitHooks) hook.emit?.({ ...emit, outTasks });
@@ -121,7 +121,7 @@ export class ChildOutputs extends TaskOutputs {
     for (const anchor of open) anchor.hasChildren = true;
   }
 
-  /** Storm refuses an anchor that it no longer holds. An anchor without a tree would change nothing. */
+  /** Omits anchors that Storm has released, which it would reject, and untracked anchors, which have no effect. */
   #listOpenAnchors(anchors: readonly TaskTuple[]): ChildTuple[] {
     if (anchors.some(({ settled }) => settled)) this.onEmitAfterAck();
     return (anchors as readonly ChildTuple[]).filter(
@@ -137,7 +137,7 @@ export class ChildOutputs extends TaskOutputs {
     const isAwaited = this.#emitHooks.length > 0;
     const { streamId } = out.info;
     const stream = streamId === defaultStreamId ? undefined : streamId;
-    // Each answer would be one more message, and a component could not wait for it without blocking.
+    // Avoid requesting task ids: each response is an extra message, which `emit` cannot wait for without blocking.
     this.#send({
       command: "emit",
       need_task_ids: isAwaited,
@@ -163,7 +163,7 @@ export class ChildOutputs extends TaskOutputs {
     return outTasks;
   }
 
-  /** Hooks hear of every plain emit after it has returned, whoever has chosen the tasks. */
+  /** Hooks are always notified after a non-direct emit has returned, whether the worker or this process routed it. */
   #notifyLater(info: EmitInfo): void {
     void Promise.resolve().then(() => {
       for (const hook of this.#emitHooks) hook.emit?.(info);
@@ -202,8 +202,8 @@ function chooseTasks({ sole, routes }: OutStream, values: readonly unknown[]): r
 }
 
 /**
- * For a direct emit, Apache Storm 2.8 needs a task id that Java reads as a Long; an Integer ends its worker.
- * Every Storm then uses only the lower half of the Long.
+ * Added to the task id of a direct emit, so that Java parses it as a Long: an Integer crashes Apache Storm 2.8's
+ * worker. All Storm versions use only the lower 32 bits.
  */
 const aboveInt = 2 ** 32;
 
@@ -212,13 +212,13 @@ type Tracked = Pick<ChildMessage, "anchors" | "id">;
 const noAnchors: readonly string[] = [];
 
 /**
- * `emit` returns this list. Reading it throws, since the task ids are unknown; an empty list would mean that
- * no task got the tuple.
+ * `emit` returns this list. Reading it throws, because the task ids are unknown; an empty list would mean that no task
+ * got the tuple.
  */
 function createUnknownTaskList(componentId: string): readonly number[] {
   return new Proxy<readonly number[]>([], {
     get: (_list, key) => {
-      // Code that awaits or prints the list asks for these.
+      // Allow the properties that are read when the list is awaited or printed.
       if (key === "then" || (typeof key === "symbol" && key !== Symbol.iterator)) return undefined;
       throw notInHandshakeError({
         en: `component "${componentId}" asked to which tasks its tuple went`,

@@ -1,7 +1,7 @@
 /**
- * Runs a spout on the worker's commands. Each command is answered with `sync`, after everything that the spout
- * said because of it. Only a `nextTuple` that waits is answered earlier, since Storm's executor reads no acks
- * until then (docs/design/multilang.md).
+ * Runs a spout in response to the worker's commands. Each command ends with `sync`, after all messages that it caused.
+ * A waiting `nextTuple` sends `sync` early, because Storm's executor reads no acks until then
+ * (docs/design/multilang.md).
  */
 import type { AsyncResource } from "node:async_hooks";
 import { BoundedQueue, type StormLabError } from "../../../platform/base/index.ts";
@@ -23,9 +23,9 @@ import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
 import { childTalkError } from "./errors.ts";
 import { hasAckers } from "./handshake-plan.ts";
 
-/** When more commands wait here, the worker is told to wait; it may send them in advance. */
+/** Above this many queued commands, reading pauses. The worker may send commands ahead of time. */
 const commandsMax = 1024;
-/** The id of the tuple that keeps the commands coming. Those of the spout's tuples are not negative. */
+/** The id of the keep-alive tuple. The ids of real tuples are never negative. */
 const keepAliveId = -1;
 
 export class ChildSpout implements ChildTask {
@@ -45,8 +45,7 @@ export class ChildSpout implements ChildTask {
     const { thisComponentId: componentId, thisTaskId } = context;
     this.#parts = parts;
     this.outputs = createOutputs(parts);
-    // Without ackers the task acks by itself, and Storm gets no ids.
-    // ShellSpout would send each ack in the middle of another command.
+    // Without ackers, ack locally and send no ids, because ShellSpout would send each ack during another command.
     this.#hasAckers = hasAckers(parts.plan);
     const numbers = new RootNumbers(runtime.random);
     this.#task = new SpoutTask(component, context, this.outputs, this.#hasAckers, numbers, environment);
@@ -100,8 +99,8 @@ export class ChildSpout implements ChildTask {
   }
 
   /**
-   * A `next` joins the call that is under way.
-   * A `deactivate` waits for its end, since Storm would not read a later emit.
+   * Handles a command while `nextTuple` is in progress. A `next` is merged into the running call. A `deactivate` waits
+   * for the call to finish, because Storm would not read a later emit.
    */
   #answerMeanwhile(): boolean {
     const name = this.#commands.peek()?.command;
@@ -143,8 +142,8 @@ export class ChildSpout implements ChildTask {
   }
 
   /**
-   * Storm reads what a spout says only after a command, and an inactive spout gets only acks.
-   * So each ack is answered with a new tuple.
+   * Emits a dummy tuple so that Storm sends another ack. Storm reads a spout's output only after a command, and acks
+   * are the only commands that an inactive spout receives.
    */
   #keepAlive(): void {
     const stream = this.#parts.plan.conf[subprocessKeys.inactiveStream];

@@ -1,4 +1,4 @@
-/** The interface of this process's task, a bolt or a spout, for the conversation with the worker. */
+/** The interface through which the multilang protocol drives this process's bolt or spout task. */
 
 import { must } from "../../../platform/base/index.ts";
 import type { ChildMessage, HandshakeContext } from "../../../platform/wire/multilang/index.ts";
@@ -22,13 +22,13 @@ export interface ChildTask {
   readonly outputs: ChildOutputs;
   /** Runs `prepare` or `open`. */
   open(): Promise<void>;
-  /** Takes the worker's messages, except answers to emits. */
+  /** Handles every message from the worker except responses to emits. */
   receive(message: unknown): void;
   /** Does one piece of the received work. Returns false when there is nothing to do now. */
   step(): boolean;
-  /** Called several times a second. It sends what must not wait for a promise of the component. */
+  /** Called several times a second, to send messages that must not wait for the component's pending promise. */
   onTimer(): void;
-  /** True means that the worker may be waiting for an answer that cannot be given now. */
+  /** True if the worker may be waiting for a response that the task cannot send yet. */
   readonly isBehind: boolean;
   /** Returns the counters since the start. */
   metrics(): TaskMetrics;
@@ -39,7 +39,7 @@ export interface ChildTask {
 export interface TaskParts<C extends AnyComponent = AnyComponent> {
   readonly runtime: Runtime;
   readonly component: C;
-  /** The topology that user code has made. Null means that there is only the component. */
+  /** The user's topology, or null if the component was loaded on its own. */
   readonly topology: StormTopology | null;
   /** The tasks of the worker. An empty list means that they are unknown. */
   readonly workerTasks: readonly number[];
@@ -73,14 +73,14 @@ export function createOutputs(parts: TaskParts): ChildOutputs {
   return outputs;
 }
 
-/** Makes the routes as our own worker does, so a key reaches the same task on both engines. */
+/** Builds the same routes as storm-lab's worker, so that a key reaches the same task on both engines. */
 function createRoutedStream(
   { plan, topology, workerTasks, context }: TaskParts,
   ids: EdgeIds,
   info: StreamInfo,
 ): OutStream {
   const made = must(topology, "the topology of a component that chooses its target tasks");
-  // The plan has only those inputs of a reader that come from this component, so their indexes differ from the user's.
+  // The plan lists only a subscriber's inputs from this component, so their indexes differ from the topology's.
   const makeGrouping = (readerId: string) => {
     const { inputs } = must(
       made.description.components.find(({ id }) => id === readerId),

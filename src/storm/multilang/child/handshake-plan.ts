@@ -1,4 +1,4 @@
-/** Builds a topology plan, as a worker has it, from what the handshake tells. */
+/** Builds a topology plan from the multilang handshake. */
 
 import { findMax, pushAll } from "../../../platform/base/index.ts";
 import type { Handshake, HandshakeContext, HandshakeGrouping } from "../../../platform/wire/multilang/index.ts";
@@ -21,7 +21,7 @@ import {
   topologyDefaults,
 } from "../../topology/index.ts";
 
-/** `kind`: that of the component in this process. */
+/** `kind` is the kind of the component that this process runs. */
 export function planFromHandshake({ conf: handshakeConf, context }: Handshake, kind: ComponentKind): TopologyPlan {
   const conf = mergeConf(topologyDefaults, handshakeConf);
   const componentOfTask = listTaskComponents(context);
@@ -57,7 +57,7 @@ export function planFromHandshake({ conf: handshakeConf, context }: Handshake, k
   return { conf, components, componentOfTask, streams, executors: [], ackerTasks, tick };
 }
 
-/** Only Apache Storm's handshake names the ackers' tasks, so their absence alone proves nothing. */
+/** Only Apache Storm's handshake lists the acker tasks, so an empty list does not prove that there are none. */
 export function hasAckers({ conf, ackerTasks }: TopologyPlan): boolean {
   return ackerTasks.length > 0 || conf["topology.acker.executors"] !== 0;
 }
@@ -82,7 +82,7 @@ function listTaskComponents(context: HandshakeContext): string[] {
       0,
     ),
   ).fill("");
-  // The system's own task is −1.
+  // Skip the system task, whose id is −1.
   for (const [id, name] of entries) if (id > 0) names[id - 1] = name;
   return names;
 }

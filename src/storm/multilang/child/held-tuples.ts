@@ -1,7 +1,6 @@
 /**
- * Storm's worker holds each tuple of a bolt's process until it gets one ack or fail, and accepts no second one.
- * A bolt may give none, or several. This class turns what the bolt does into exactly one message for
- * each tuple (docs/design/multilang.md).
+ * Sends exactly one ack or fail for each tuple, even if the bolt calls them never or repeatedly. Storm's worker holds
+ * each tuple until it receives an ack or fail, and rejects a second one (docs/design/multilang.md).
  */
 import type { ChildMessage } from "../../../platform/wire/multilang/index.ts";
 import type { ChildTuple } from "./child-outputs.ts";
@@ -17,14 +16,17 @@ export class HeldTuples {
   readonly #untracked = new Set<ChildTuple>();
   /** The tuples that may belong to a tree. The newest bucket is the first. */
   readonly #buckets = Array.from({ length: bucketCount }, () => new Set<ChildTuple>());
-  /** These tuples have children, so their acks complete no tree. A second call can still change how it ends. */
+  /**
+   * Deferred acks. These tuples have children, so their acks cannot complete a tree, and a second ack or fail can still
+   * change the outcome.
+   */
   readonly #unsentAcks = new Set<ChildTuple>();
 
   constructor(send: (message: ChildMessage) => void) {
     this.#send = send;
   }
 
-  /** Takes a tuple whose execution begins. */
+  /** Adds a tuple when its execution begins. */
   add(tuple: ChildTuple): void {
     tuple.holder = tuple.mayBeTracked ? (this.#buckets[0] as Set<ChildTuple>) : this.#untracked;
     tuple.holder.add(tuple);
@@ -44,7 +46,7 @@ export class HeldTuples {
     this.#releaseAll(this.#unsentAcks, "ack");
   }
 
-  /** No spout hears of these acks. The bolt may go on using the tuples. */
+  /** Acks the untracked tuples, which does not affect any spout. The bolt may keep using them. */
   ackUntracked(): void {
     this.#releaseAll(this.#untracked, "ack");
   }

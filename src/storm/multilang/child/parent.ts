@@ -16,19 +16,16 @@ import { childTalkError } from "./errors.ts";
 
 export interface ParentHandlers {
   onMessage(message: unknown): void;
-  /** The worker reads again after `isFull`. */
+  /** Called when the output buffer has drained after `isFull`. */
   onDrain(): void;
 }
 
 export class Parent {
-  /**
-   * Resolves when the worker has closed standard input: it has ended, or wants this process to end.
-   * Rejects with SL-CHILD-TALK.
-   */
+  /** Resolves when the worker closes standard input, by exiting or to stop this process. Rejects with SL-CHILD-TALK. */
   readonly ended: Promise<void>;
-  /** True means that the worker has not read what was sent, so nothing more should be made. */
+  /** True if the output buffer is full, so that the task should pause. */
   isFull = false;
-  /** True means that the worker knows this process, so messages may be sent. */
+  /** True once the handshake is complete, so that messages may be sent. */
   isGreeted = false;
   readonly #runtime: Runtime;
   readonly #pipe: Pipe;
@@ -41,12 +38,12 @@ export class Parent {
   #isPaused = false;
   #handlers: ParentHandlers | null = null;
 
-  /** Takes standard input and output. Messages wait until a handler is set. */
+  /** Takes over standard input and output. Incoming messages are queued until a handler is set. */
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
     this.#pipe = runtime.processes.openStdio();
     this.ended = this.#over.promise;
-    // Whoever waits for the handshake gets the error, too.
+    // Avoid an unhandled rejection. The caller of `readHandshake` receives the error too.
     this.ended.catch(() => {});
     const end = (): void => {
       this.#first.resolve(null);
@@ -66,17 +63,16 @@ export class Parent {
     });
   }
 
-  /** Returns null when the worker has ended without a message. Throws SL-CHILD-TALK. */
+  /** Returns null if the worker exits without sending a message. Throws SL-CHILD-TALK. */
   readHandshake(): Promise<Handshake | null> {
     return this.#first.promise;
   }
 
-  /** Tells the worker this process's id. From then on both may talk. */
+  /** Completes the handshake by sending this process's id to the worker. */
   async sendPid({ pidDir }: Handshake): Promise<void> {
     const { fs, processes, log } = this.#runtime;
     const { pid } = processes;
-    // A supervisor uses these files to kill processes that outlive their worker.
-    // This process ends with its standard input anyway.
+    // Supervisors use pid files to kill orphans. This is best effort, because this process exits when stdin closes.
     await fs
       .writeFile(`${pidDir}/${pid}`, new Uint8Array())
       .catch((error: unknown) => log.warn(`${pidDir} has no file for this process: ${String(error)}`));
@@ -90,7 +86,7 @@ export class Parent {
     this.resume();
   }
 
-  /** The message leaves with the next `flush`. */
+  /** Queues a message until the next `flush`. */
   send(message: ChildMessage): void {
     this.#writer.write(message);
   }
@@ -121,7 +117,7 @@ export class Parent {
     }
   }
 
-  /** The handshake contains `topology.multilang.serializer`, and is itself written with it. */
+  /** The format must be detected, because the handshake that names the serializer is already encoded with it. */
   async #switchToMsgpack(first: Uint8Array): Promise<void> {
     this.#pipe.pause();
     const codec = await loadMsgpackCodec();
@@ -155,7 +151,7 @@ export class Parent {
   }
 }
 
-/** Maps of MessagePack begin with these bytes; a JSON text never does. */
+/** A MessagePack map begins with one of these bytes, and JSON never does. */
 function isMsgpack([first = 0]: Uint8Array): boolean {
   return first >= 0x80;
 }

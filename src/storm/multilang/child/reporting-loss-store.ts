@@ -1,11 +1,11 @@
 /**
- * A component that is a process cannot store a loss in its worker, which may be Apache Storm's. So it reports the total
- * of its late tuples as an error. A spout reports deleted records by itself, with their offsets.
+ * Reports a subprocess component's total of late tuples as an error, because it cannot record losses through its
+ * worker, which may be Apache Storm's. Spouts report deleted records themselves, with their offsets.
  */
 import type { TaskSystem } from "../../executor/index.ts";
 import { type Loss, lateTuplesError, MemoryLossStore } from "../../topology/index.ts";
 
-/** Storm drops errors that come too often: `topology.error.throttle.interval.secs`. */
+/** Storm throttles frequent errors; see `topology.error.throttle.interval.secs`. */
 const reportMs = 10_000;
 
 export class ReportingLossStore extends MemoryLossStore {

@@ -1,6 +1,6 @@
 /**
- * A spout that chooses the tasks itself emits a tuple once for each of them, and Storm tracks each emit alone.
- * The spout hears of its tuple once: when all copies are acked, or when the first one fails.
+ * Combines the acks for the copies of a spout tuple. A spout that does its own routing emits one copy per target task,
+ * and Storm tracks each separately. The spout is notified once: when all copies are acked, or the first one fails.
  */
 export class RootCopies {
   readonly #pending = new Map<number, { left: number; hasFailed: boolean }>();
@@ -9,7 +9,7 @@ export class RootCopies {
     if (count > 1) this.#pending.set(id, { left: count, hasFailed: false });
   }
 
-  /** Takes the worker's answer for one copy. Returns whether the spout gets it. */
+  /** Records the ack or fail of one copy. Returns true if the spout should be notified. */
   settle(id: number, outcome: "ack" | "fail"): boolean {
     const copies = this.#pending.get(id);
     if (copies === undefined) return true;

@@ -1,7 +1,4 @@
-/**
- * Runs one task of one component, from the handshake to the worker's end.
- * Everything that it says in a turn leaves in one write.
- */
+/** Runs one task from the handshake until the worker exits. All messages of a turn are sent in one write. */
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
 import { type Runtime, stretchTimeout, type Timer } from "../../../runtime/index.ts";
@@ -25,19 +22,19 @@ import type { Parent } from "./parent.ts";
 
 export interface ChildOptions {
   readonly runtime: Runtime;
-  /** The worker must have been greeted. */
+  /** The connection to the worker. The handshake must be complete. */
   readonly parent: Parent;
   readonly handshake: Handshake;
   readonly component: AnyComponent;
   readonly directories: Omit<TaskDirectories, "pidDirectory">;
   readonly errors: ErrorFormatter;
-  /** The topology that has made the component. It is needed where the component chooses its target tasks. */
+  /** The topology that contains the component. Required if the component chooses its own target tasks. */
   readonly topology?: StormTopology;
-  /** Default: nothing is known. */
+  /** Worker details that are not in the handshake. Default: none. */
   readonly worker?: KnownWorker;
 }
 
-/** Turns a component's errors into texts for people. */
+/** Formats a component's errors for the user. */
 export interface ErrorFormatter {
   /** The error that ends the component. */
   toFatalError(failure: ComponentFailure): StormLabError;
@@ -47,11 +44,11 @@ export interface ErrorFormatter {
   format(error: StormLabError): string;
 }
 
-/** After this long a turn ends, so that new messages are read and answers written. */
+/** The maximum duration of a turn, after which messages are read and written. */
 const turnMsMax = 2;
-/** How long `cleanup` and `close` may take when the worker has gone. */
+/** How long `cleanup` and `close` may take when the worker has exited. */
 const closeMsMax = 5000;
-/** Storm's spout executor reads its acks at every fourth command, and the shortest of its timeouts is a second. */
+/** A quarter of Storm's shortest timeout (1 s), because its spout executor reads acks only on every fourth command. */
 const timerMs = 250;
 const msPerSecond = 1000;
 /** Storm's default for `topology.builtin.metrics.bucket.size.secs`. */
@@ -65,7 +62,7 @@ export class ComponentProcess {
   readonly #held = new HeldTuples((message) => this.#send(message));
   readonly #failed = Promise.withResolvers<StormLabError>();
   #turnStartMs = 0;
-  /** True means that a message has left since the timer last ran. */
+  /** True if a message was sent since the timer last ran. */
   #hasSent = false;
   #isReady = false;
   #isOver = false;
@@ -82,12 +79,12 @@ export class ComponentProcess {
       { ...directories, ...worker, pidDirectory },
       {
         runtime,
-        // The worker decides when it asks a spout for tuples.
+        // A no-op, because the worker decides when to poll the spout.
         wakeUp: () => {},
         fail: (thrown) => this.#onThrown(thrown),
         reportError: (thrown) => this.#report(thrown),
         isBlocked: () => parent.isFull,
-        // The process ends, and everything that it has started ends with it.
+        // No cleanup is needed, because the whole process exits on a failure.
         addFailureCleanup: () => {},
       },
     );
@@ -112,10 +109,7 @@ export class ComponentProcess {
     });
   }
 
-  /**
-   * Resolves with the error that ends the component, which the worker then knows, or with null once
-   * `ended` has settled.
-   */
+  /** Resolves with the component's fatal error after reporting it to the worker, or with null once `ended` settles. */
   async run(ended: Promise<unknown>): Promise<StormLabError | null> {
     const metrics = this.#startMetricsTimer();
     const timer = this.#options.runtime.timers.every(timerMs, () => this.#onTimer());
@@ -147,7 +141,7 @@ export class ComponentProcess {
     return new Map([...this.#context.results()].map(([name, value]) => [name, [value]]));
   }
 
-  /** Ends the component, for instance with an error of code that it has left running. */
+  /** Fails the component, for example with an uncaught error from its background work. */
   fail(error: StormLabError): void {
     if (this.#isOver) return;
     this.#isOver = true;
@@ -178,7 +172,9 @@ export class ComponentProcess {
     return isMore && !this.#isOver && !parent.isFull;
   }
 
-  /** Storm takes each message as a heartbeat, and by default writes none of the level trace into its log. */
+  /**
+   * Sends trace-level log messages as heartbeats: Storm accepts any message as one, and does not log these by default.
+   */
   #onTimer(): void {
     this.#task.onTimer();
     if (this.#task.isBehind && !this.#hasSent && !this.#options.parent.isFull)
@@ -214,8 +210,7 @@ export class ComponentProcess {
   }
 
   /**
-   * Metrics go to the worker's log. Storm's worker accepts a child's metric only under a registered name,
-   * and dies of any other.
+   * Metrics are sent as log messages, because Storm's worker crashes on a subprocess metric with an unregistered name.
    */
   #startMetricsTimer(): Timer {
     const seconds = Number(this.#context.conf["topology.builtin.metrics.bucket.size.secs"] ?? bucketSecs);
@@ -231,7 +226,7 @@ export class ComponentProcess {
     const { thisComponentId: componentId, thisTaskId: taskId } = this.#context;
     void keepIfLasting(this.#context, componentId, thrown);
     const text = errors.format(errors.toReportedError({ componentId, taskId, thrown }));
-    // Apache's workers pass on only a text, so it carries the code for the diagnosis.
+    // Apache's workers forward only the text, so include the error code that the health check needs.
     this.#send({ command: "error", msg: isLastingError(thrown) ? `${text}\n${lastingProblemCode}` : text });
   }
 
@@ -241,7 +236,7 @@ export class ComponentProcess {
     return {
       log: runtime.log,
       random: runtime.random,
-      // Every tuple leaves as a message.
+      // Unused, because every tuple is sent as a multilang message.
       remote: { send: () => {} },
       acks: {
         chooseLowHalf: (_hi, lo) => lo,

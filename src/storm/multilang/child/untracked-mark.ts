@@ -1,7 +1,7 @@
 /**
- * Storm does not tell a process whether a tuple belongs to a tree.
- * So on an encoded stream, the first value of a tuple without a tree travels as a prefix and its JSON.
- * No encoded value begins so, since base64 has no colon. A tuple without values has no mark.
+ * Marks untracked tuples on encoded streams, because Storm does not tell a subprocess whether a tuple is tracked. The
+ * first value is sent as a prefix followed by JSON. The prefix contains a colon, so it cannot occur in base64. A tuple
+ * without values cannot be marked.
  */
 const prefix = "$storm-lab:untracked:";
 

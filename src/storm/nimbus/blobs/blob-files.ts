@@ -83,7 +83,7 @@ export class BlobFiles {
     return this.#createDraft(`data_${key}`, () => this.#versions.delete(key));
   }
 
-  /** The reader stays on this version, even when the blob is replaced. Throws `FsError` ENOENT. */
+  /** The reader keeps reading this version, even when the blob is replaced. Throws `FsError` ENOENT. */
   async open(key: string): Promise<BlobReader> {
     const file = await this.#runtime.fs.open(`${this.#getFolder(`data_${key}`)}/data`, "read");
     try {
@@ -94,7 +94,7 @@ export class BlobFiles {
     }
   }
 
-  /** A missing blob is no error. */
+  /** Deletes the blob if it exists. */
   async delete(key: string): Promise<void> {
     this.#versions.delete(key);
     await this.#runtime.fs.remove(this.#getFolder(`data_${key}`));
@@ -105,7 +105,7 @@ export class BlobFiles {
     const { fs, clock } = this.#runtime;
     const folder = this.#getFolder(name);
     if ((await fs.stat(folder)) === null) await makeDurableDirectory(fs, folder);
-    // Storm names a draft by the millisecond. The number behind it keeps two drafts of one millisecond apart.
+    // Storm names a temporary file after the time. The counter distinguishes files created in the same millisecond.
     const path = `${folder}/${clock.nowMs()}${this.#drafts++ % 1000}${draftSuffix}`;
     return new BlobDraft(fs, folder, path, await fs.open(path, "create"), committing);
   }
@@ -148,7 +148,7 @@ export class BlobDraft {
     this.bytes += chunk.length;
   }
 
-  /** When it resolves, the blob is on stable storage, and every later reader gets it. */
+  /** Resolves once the blob is on stable storage and visible to new readers. */
   async commit(): Promise<void> {
     this.#committing();
     try {
@@ -176,7 +176,7 @@ export class BlobReader {
     this.size = size;
   }
 
-  /** Returns no bytes at the end. */
+  /** Returns an empty array at the end of the blob. */
   async read(bytesMax: number): Promise<Uint8Array> {
     const chunk = new Uint8Array(Math.min(bytesMax, this.size - this.#at));
     if (chunk.length === 0) return chunk;

@@ -12,10 +12,10 @@ export function isBlobKey(key: string): boolean {
   return legal && Buffer.byteLength(key) <= keyBytesMax;
 }
 
-/** A file name has at most 255 bytes, and `data_` stands before the key. */
+/** A file name is limited to 255 bytes, including the `data_` prefix. */
 const keyBytesMax = 240;
 
-/** Throws AuthorizationException, since every call of the blob store declares it. */
+/** Throws AuthorizationException, because every call of the blob store declares it. */
 export function checkBlobKey(key: string): void {
   if (isBlobKey(key)) return;
   throw AuthorizationException.error({

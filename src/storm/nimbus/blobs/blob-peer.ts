@@ -1,4 +1,4 @@
-/** Copies blobs from another nimbus, with the calls that every client makes. */
+/** Copies blobs from another nimbus through the ordinary client API. */
 
 import { connectThrift } from "../../../network/rpc/index.ts";
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
@@ -9,16 +9,16 @@ import { BlobChecksum, parseNimbusInfo } from "../../cluster-state/index.ts";
 
 export interface PeerBlob {
   readonly meta: SettableBlobMeta;
-  /** The checksum that the peer names. */
+  /** The checksum that the peer reports. */
   readonly checksum: number;
-  /** Read it to the end, once. Throws SL-NIMBUS-BLOB-DAMAGED when the bytes do not have that checksum. */
+  /** Must be consumed completely, once. Throws SL-NIMBUS-BLOB-DAMAGED if the data does not match `checksum`. */
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
-/** A peer on the same network that does not answer within this time counts as dead. */
+/** A peer on the same network that does not respond within this time counts as dead. */
 const callTimeoutMs = 10_000;
 
-/** `use` gets the blob while the connection is open. Throws what the call throws: KeyNotFoundException, SL-RPC-… */
+/** Calls `use` with the blob while the connection is open. Throws KeyNotFoundException and SL-RPC-… errors. */
 export async function withPeerBlob<T>(
   runtime: Runtime,
   nimbusId: string,

@@ -38,10 +38,7 @@ export class BlobStore {
     this.#nimbusId = nimbusId;
   }
 
-  /**
-   * Finds the blobs on the disk. A blob that ZooKeeper does not know is removed:
-   * it was never finished, or it was deleted.
-   */
+  /** Loads the blobs on disk. Deletes any that are not registered in ZooKeeper, which are unfinished or deleted. */
   async load(): Promise<void> {
     await this.#state.sync();
     const known = new Set(await this.#state.listBlobKeys());
@@ -59,16 +56,13 @@ export class BlobStore {
     return this.#keys.has(key);
   }
 
-  /**
-   * Takes a blob that somebody has put on the disk since the start, as `doctor --fix` does.
-   * Returns whether the blob is here.
-   */
+  /** Loads a blob that was added to the disk after startup, as by `doctor --fix`. Returns true if the blob exists. */
   async loadIfPresent(key: string): Promise<boolean> {
     if (!this.has(key) && isBlobKey(key) && (await this.#files.readMeta(key)) !== null) this.#keys.add(key);
     return this.has(key);
   }
 
-  /** The ids of topologies that have any of their three blobs here. */
+  /** The ids of the topologies for which this nimbus has at least one blob. */
   get topologyIds(): Set<string> {
     const ids = new Set<string>();
     for (const key of this.#keys) {
@@ -124,7 +118,7 @@ export class BlobStore {
     }
   }
 
-  /** Stores a copy of another nimbus's blob, with that version. */
+  /** Stores a copy of another nimbus's blob, under the given version. */
   async copy(key: string, draft: BlobDraft, meta: SettableBlobMeta, version: number): Promise<void> {
     await this.#files.setMeta(key, meta);
     await draft.commit();
@@ -137,17 +131,17 @@ export class BlobStore {
     return this.#files.write(key);
   }
 
-  /** Tells the other nimbuses that this copy has that version. */
+  /** Announces to the other nimbuses that this nimbus has the given version of the blob. */
   async hold(key: string, version: number): Promise<void> {
     if (this.#kept.get(key)?.version !== version) await this.#hold(key, version);
   }
 
-  /** The version that this nimbus has announced; 0: none yet. */
+  /** Returns the version that this nimbus has announced, or 0 if none. */
   getHeldVersion(key: string): number {
     return this.#kept.get(key)?.version ?? 0;
   }
 
-  /** Announces this copy as the newest, since no running nimbus has a newer one. */
+  /** Announces this copy as the newest, because no running nimbus has a newer one. */
   async holdAsNewest(key: string): Promise<void> {
     if (this.getHeldVersion(key) === 0) await this.#hold(key, await this.#readNewestVersion(key));
   }
@@ -203,13 +197,13 @@ export class BlobStore {
     }
   }
 
-  /** Deletes the blob here and in ZooKeeper. */
+  /** Deletes the blob locally and in ZooKeeper. */
   async delete(key: string, writes: LeaderWrites): Promise<void> {
     await this.drop(key);
     await writes.removeBlob(key);
   }
 
-  /** Deletes the blob here alone, when ZooKeeper no longer knows it. */
+  /** Deletes only the local copy of a blob that is no longer registered in ZooKeeper. */
   async drop(key: string): Promise<void> {
     this.#keys.delete(key);
     const kept = this.#kept.get(key);

@@ -1,7 +1,6 @@
 /**
- * Keeps the blobs of a nimbus that does not lead up to date, so that it can take over when the leader dies.
- * It copies missing blobs from nimbuses that have the newest version, and removes deleted ones.
- * Source: LocalFsBlobStoreSynchronizer.
+ * Keeps the blobs of a standby nimbus up to date, so that it can take over when the leader dies. It copies missing
+ * blobs from nimbuses that have the newest version, and removes deleted ones. Source: LocalFsBlobStoreSynchronizer.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -21,10 +20,10 @@ export class BlobSync {
   readonly #onRound: () => Promise<void>;
   #watcher: ZnodeWatcher | null = null;
   #running: Promise<void> = Promise.resolve();
-  /** The last trouble that was logged. */
+  /** The last problem that was logged. */
   #trouble: string | null = null;
 
-  /** `onRound` is called after each round, also if a blob is still missing: no topology may need that one. */
+  /** `onRound` is called after each round, even if a blob is still missing, because that blob may be unused. */
   constructor(
     runtime: Runtime,
     state: ClusterState,
@@ -51,7 +50,7 @@ export class BlobSync {
     });
   }
 
-  /** When it resolves, no part of it runs any more. */
+  /** Stops syncing, and resolves once all work in progress has finished. */
   async stop(): Promise<void> {
     this.#watcher?.stop();
     this.#watcher = null;
@@ -59,8 +58,8 @@ export class BlobSync {
   }
 
   /**
-   * Copies blobs that are missing here or newer elsewhere. Returns the keys that no running nimbus could give,
-   * with the reasons. Call it before this nimbus leads, while the sync is stopped.
+   * Copies blobs that are missing or outdated. Returns the keys that no running nimbus could provide, with the reasons.
+   * Call it while the sync is stopped, before this nimbus becomes the leader.
    */
   async complete(keys: readonly string[]): Promise<Map<string, string>> {
     const missing = new Map<string, string>();
@@ -95,7 +94,7 @@ export class BlobSync {
     await this.#onRound();
   }
 
-  /** Returns null when this nimbus has the newest version, or else why it has not. */
+  /** Returns null if this nimbus now has the newest version, and otherwise the reason why not. */
   async #copyIfNewer(key: string, holders: readonly BlobHolder[]): Promise<string | null> {
     const peers = BlobStore.findNewestPeers(holders, this.#nimbusId);
     const version = peers[0]?.version ?? 0;
@@ -132,5 +131,5 @@ export class BlobSync {
   }
 }
 
-/** After a failed copy, the next try comes this late. The holder may be dying, or answer in a moment. */
+/** The delay before a failed copy is retried. The peer may be shutting down or briefly unavailable. */
 const retryMs = 2000;

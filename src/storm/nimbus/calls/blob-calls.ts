@@ -1,4 +1,4 @@
-/** The calls for blobs and uploads. Any nimbus answers reads; only the leader changes blobs. */
+/** Implements the Thrift methods for blobs and uploads. Any nimbus serves reads, but only the leader modifies blobs. */
 
 import { applicationError, IllegalStateException, KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import { listMappedBlobs } from "../../conf/index.ts";
@@ -15,9 +15,9 @@ interface Upload {
 
 const sessionsMax = 1000;
 const blobBytesMax = 512 * 1024 * 1024;
-/** The most bytes of one answer. Stock clients read frames of up to 1 MiB. */
+/** The maximum size of a download chunk. Stock clients read frames of up to 1 MiB. */
 const chunkBytes = 256 * 1024;
-/** The most keys of one answer, as in Storm. */
+/** The maximum number of keys per response, as in Storm. */
 const listedMax = 100;
 
 export class BlobService {
@@ -141,8 +141,8 @@ export class BlobService {
       uploadChunk: ({ location, chunk }) => inbox.writeChunk(location, chunk),
       finishFileUpload: async ({ location }, { connection }) => {
         await inbox.finish(location);
-        // A submission that is too long ends its connection unread.
-        // Other clients may come back for the file by a new one.
+        // Discard the upload only if an oversized submission closed the connection. Other clients may reconnect to use
+        // it.
         connection.onGone(() => void (connection.isRefused && inbox.discard(location)));
       },
       downloadChunk: ({ id }) => {

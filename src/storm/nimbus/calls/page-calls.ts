@@ -1,5 +1,6 @@
 /**
- * The calls behind the pages of Storm's UI: topology, component, supervisor. Source: Nimbus and StatsUtil of Storm 2.8.
+ * Implements the Thrift methods for the pages of Storm's UI: topology, component, supervisor. Source: Nimbus and
+ * StatsUtil of Storm 2.8.
  */
 
 import { workerKindKey } from "../../../network/rpc/index.ts";
@@ -82,10 +83,7 @@ async function buildTopologyPage(
   };
 }
 
-/**
- * Completes the list of components. One without a heartbeat has zeros.
- * Each gets its last error and its requested resources.
- */
+/** Adds zero statistics for components without a heartbeat, and each component's last error and requested resources. */
 async function completeComponents(
   { state }: NimbusContext,
   { id, topology, conf }: TopologyView,
@@ -121,7 +119,7 @@ async function completeComponents(
   return { spouts, bolts };
 }
 
-/** Storm's pages know only errors, so a component's losses stand among them. The newest comes first. */
+/** Adds a component's data losses to its errors, newest first, because Storm's pages have no field for losses. */
 function addLosses(errors: readonly ErrorInfo[], losses: readonly LossInfo[], componentId: string): ErrorInfo[] {
   const own = losses
     .filter(({ component }) => component === componentId)
@@ -138,7 +136,7 @@ function getDeclaredTotals(component: Parameters<typeof getParallelismHint>[0]) 
   };
 }
 
-/** Executors share no memory here, except what RAS counts for a worker. */
+/** Executors have no shared memory in storm-lab, except what the resource-aware scheduler counts per worker. */
 function computeMemoryUse(
   { resources }: TopologyView,
   assignment: TopologyView["assignment"],

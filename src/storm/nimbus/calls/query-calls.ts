@@ -1,6 +1,6 @@
 /**
- * The calls that only read. Any nimbus answers them from ZooKeeper and its own copy of the code.
- * Source: Nimbus of Storm 2.8.
+ * Implements the read-only Thrift methods. Any nimbus serves them from ZooKeeper and its own copy of the code. Source:
+ * Nimbus of Storm 2.8.
  */
 import packageFile from "../../../../package.json" with { type: "json" };
 import {
@@ -106,7 +106,7 @@ export function createQueryCalls(context: NimbusContext) {
   } satisfies Partial<NimbusCalls>;
 }
 
-/** Leaves secrets out: the conf of a component may hold some, and only its workers need them. */
+/** Redacts the secrets in component confs, which only the workers need. */
 function redactTopology(topology: StormTopology): StormTopology {
   return withCommon(topology, ({ common }) => {
     const { json_conf } = common;
@@ -167,7 +167,7 @@ async function readErrors(
   const ids = [...new Set(components.values())];
   const [ofWorkers, ...errors] = await Promise.all([systemId, ...ids].map(read));
   const entries = ids.map((component, index) => [component, errors[index] ?? []] as const);
-  // The system's component has no task, and no entry in Storm; here its errors tell what workers died of.
+  // Unlike Storm, include the system component, whose errors explain why workers died.
   return new Map(ofWorkers?.length ? [...entries, [systemId, ofWorkers]] : entries);
 }
 

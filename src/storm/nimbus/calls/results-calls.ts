@@ -1,6 +1,6 @@
 /**
- * Collects the results of a topology's workers from their supervisors. Nimbus passes them on unread, and keeps nothing.
- * It reads the cluster's services itself.
+ * Collects the results of a topology's workers from their supervisors. Nimbus forwards them without parsing or caching
+ * them. It reads the cluster's services itself.
  */
 
 import { connectThrift } from "../../../network/rpc/index.ts";
@@ -12,9 +12,9 @@ import type { NimbusCalls } from "../readiness.ts";
 import { requireStored } from "./topology-calls.ts";
 
 const connectTimeoutMs = 2000;
-/** A supervisor waits for its workers half as long. */
+/** Twice the time that a supervisor waits for its workers. */
 const timeoutMs = 4000;
-/** The answer must fit into a frame of Thrift, which has 16 MB. */
+/** The response must fit in a 16 MB Thrift frame. */
 const bytesMax = 15_000_000;
 
 type ResultsArgs = Parameters<NimbusCalls["getWorkerResults"]>[0];
@@ -24,7 +24,7 @@ export function createResultsCalls(context: NimbusContext, services: ClusterServ
   const openStored = deferStoredReader({ runtime: context.runtime, services, loadTopology, signal });
   return {
     async getServiceResults({ id, rows_max: rowsMax }) {
-      // The reader remembers topologies that are gone. Workers may have results even if nimbus has lost their code.
+      // Check first, because the reader caches removed topologies. Do not fail: the workers may still have results.
       if ((await context.store.read(id)) === null) return "[]";
       return JSON.stringify(await (await openStored()).readServices(id, rowsMax));
     },
@@ -41,7 +41,7 @@ export function createResultsCalls(context: NimbusContext, services: ClusterServ
   } satisfies Partial<NimbusCalls>;
 }
 
-/** Returns nothing if the supervisor does not answer. The client says so. */
+/** Returns an empty result if the supervisor does not respond. The client reports that to the user. */
 async function askSupervisor({ runtime, state }: NimbusContext, args: ResultsArgs, node: string, host: string) {
   const port = (await state.getSupervisorInfo(node))?.server_port;
   if (port === undefined) return [];

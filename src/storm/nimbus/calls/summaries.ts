@@ -1,4 +1,4 @@
-/** Short descriptions of topologies, supervisors, nimbuses and owners, for lists and the UI's first page. */
+/** Builds the summaries of topologies, supervisors, nimbuses and owners, for lists and the UI's home page. */
 
 import type {
   ClusterSummary,
@@ -83,7 +83,7 @@ export function buildSupervisorSummary(
   };
 }
 
-/** Returns all nimbuses with their ages, and marks the leader. */
+/** Returns all nimbuses with their uptimes, and marks the leader. */
 export async function listNimbusSummaries(context: NimbusContext): Promise<NimbusSummary[]> {
   const [nimbuses, leader] = await Promise.all([context.state.listNimbuses(), context.leader.findLeader()]);
   return nimbuses.map((each) => ({
@@ -93,7 +93,7 @@ export async function listNimbusSummaries(context: NimbusContext): Promise<Nimbu
   }));
 }
 
-/** `owner`: returns only this one. */
+/** If `owner` is given, returns only that owner's summary. */
 export async function listOwnerSummaries(
   context: NimbusContext,
   owner: string | undefined,

@@ -1,4 +1,4 @@
-/** The calls that change topologies. Only the leading nimbus answers them. Source: Nimbus of Storm 2.8. */
+/** Implements the Thrift methods that modify topologies, which only the leader serves. Source: Nimbus of Storm 2.8. */
 import { getErrorMessage, isStormLabError, parseJsonObject, writeJson } from "../../../platform/base/index.ts";
 import {
   applicationError,
@@ -129,7 +129,7 @@ async function setLogConfig(context: NimbusContext, id: string, config: LogConfi
   await term.writes.setLogConfig(id, { named_logger_level: merged });
 }
 
-/** Adds the time at which the level ends. */
+/** Adds the time at which the log level expires. */
 function withEpoch({ reset_log_level_timeout_epoch: _, ...level }: LogLevel, nowMs: number): LogLevel {
   const secs = level.reset_log_level_timeout_secs ?? 0;
   return secs > 0 ? { ...level, reset_log_level_timeout_epoch: nowMs + secs * 1000 } : level;

@@ -1,4 +1,4 @@
-/** Collects everything that answers about one topology need. Source: Nimbus.getCommonTopoInfo of Storm 2.8. */
+/** Collects the data needed for responses about one topology. Source: Nimbus.getCommonTopoInfo of Storm 2.8. */
 import {
   type Assignment,
   isJavaTopology,
@@ -74,7 +74,7 @@ export async function countReplicas({ state }: Pick<NimbusContext, "state">, id:
   return (await state.listBlobHolders(`${id}-stormcode.ser`)).length;
 }
 
-/** Leaves out an optional field without a value. */
+/** Omits an optional field without a value. */
 export function optionalField<K extends string, V>(key: K, value: V | undefined): { readonly [P in K]?: V } {
   return value === undefined ? {} : ({ [key]: value } as { readonly [P in K]?: V });
 }

@@ -1,4 +1,4 @@
-/** The calls that supervisors and workers make. */
+/** Implements the Thrift methods that supervisors and workers call. */
 import type { Assignment } from "../../../platform/wire/thrift/index.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";
@@ -7,7 +7,7 @@ import { notAliveError } from "../topology-names.ts";
 
 export function createWorkerCalls({ leader, state, heartbeats }: NimbusContext) {
   return {
-    /** Only the leader answers, as in Storm. The supervisor then asks ZooKeeper. */
+    /** As in Storm, only the leader serves this call. Otherwise the supervisor falls back to ZooKeeper. */
     async getSupervisorAssignments({ node }) {
       if (leader.term === null) return null;
       const all = new Map<string, Assignment>();
@@ -15,9 +15,8 @@ export function createWorkerCalls({ leader, state, heartbeats }: NimbusContext) 
       return { storm_assignment: filterNodeAssignments(node, all) };
     },
     /**
-     * A nimbus that does not lead refuses heartbeats. Storm's nimbus drops them silently.
-     * That does no harm there, since its supervisors look for the leader before each heartbeat.
-     * Supervisors of storm-lab keep their connection, and would never notice a new leader.
+     * A standby nimbus rejects heartbeats, because storm-lab's supervisors keep their connection and would otherwise
+     * never notice a new leader. Storm drops them silently, but its supervisors look up the leader for each heartbeat.
      */
     async sendSupervisorWorkerHeartbeats({ heartbeats: { supervisor_id, worker_heartbeats } }) {
       await leader.require();
@@ -28,7 +27,7 @@ export function createWorkerCalls({ leader, state, heartbeats }: NimbusContext) 
       if ((await state.getStormBase(heatbeat.storm_id)) === null) throw notAliveError(heatbeat.storm_id);
       heartbeats.record(heatbeat, null);
     },
-    /** Storm keeps these metrics in a store that only its own API reads. */
+    /** A no-op: Storm keeps these metrics in a store that only its own API reads. */
     processWorkerMetrics: () => {},
   } satisfies Partial<NimbusCalls>;
 }

@@ -1,7 +1,6 @@
 /**
- * The leader's metrics about the whole cluster. They are read from ZooKeeper when Prometheus asks,
- * once for everybody who asks meanwhile, and left out when ZooKeeper does not answer in time.
- * Only the leader reports them, as in Storm; otherwise every nimbus would report the same numbers.
+ * Collects cluster-wide metrics from ZooKeeper when Prometheus scrapes. Concurrent scrapes share one read, and the
+ * metrics are omitted on a timeout. As in Storm, only the leader reports them, to avoid duplicates.
  */
 
 import { gauge, type MetricFamily } from "../../../network/metrics/index.ts";
@@ -16,7 +15,7 @@ import { buildTopologyFamilies, type MeasuredTopology } from "./topology-familie
 
 type Sources = Pick<NimbusContext, "runtime" | "conf" | "state" | "store" | "leader">;
 
-/** Prometheus gives up after ten seconds by default. */
+/** Below Prometheus's default scrape timeout of ten seconds. */
 const timeoutMs = 5000;
 
 export class ClusterCollector {
@@ -71,7 +70,7 @@ export class ClusterCollector {
     }
   }
 
-  /** Returns null when the topology's code is gone, or not here yet. */
+  /** Returns null if the topology's code has been deleted or not yet replicated to this nimbus. */
   async #measure(id: string, { name }: StormBase): Promise<MeasuredTopology | null> {
     const { state, store, conf } = this.#sources;
     const [stored, assignment] = await Promise.all([store.read(id), state.getAssignment(id)]);

@@ -1,7 +1,6 @@
 /**
- * The counters of topologies, by component and worker, from the workers' last heartbeats.
- * A restarted worker counts from 0 again. So each worker has its own series: Prometheus then sees a new counter,
- * not a sum that falls a little. The system's own components and streams are left out.
+ * Builds Prometheus counters for topologies from the workers' latest heartbeats. Each worker has its own series, so
+ * that a restart appears as a counter reset and not as a drop in a sum. System components and streams are omitted.
  */
 import { counter, gauge, type Labels, type MetricFamily } from "../../../network/metrics/index.ts";
 import { isSystemId } from "../../topology/index.ts";

@@ -79,7 +79,7 @@ export class AssignmentPush {
   }
 }
 
-/** `assignments`: those of the node. Returns null when the supervisor is away, or does not say where it listens. */
+/** `assignments` are the node's assignments. Returns null if the supervisor is absent or has not published its port. */
 export function pushTo(
   node: string,
   info: SupervisorInfo | undefined,

@@ -16,7 +16,9 @@ export interface AssignmentInput {
   readonly owner: string | undefined;
 }
 
-/** An executor keeps its start time if its worker keeps all executors. A worker that changes is restarted. */
+/**
+ * An executor keeps its start time only if its worker's executors are unchanged, because otherwise the worker restarts.
+ */
 export function buildAssignment({
   workers,
   before,
@@ -51,12 +53,12 @@ export function buildAssignment({
   };
 }
 
-/** The order does not matter. */
+/** Compares two assignments, ignoring the order of entries. */
 export function isSameAssignment(a: Assignment, b: Assignment): boolean {
   return canonicalize(a) === canonicalize(b);
 }
 
-/** Returns the supervisors that have to learn of the change. */
+/** Returns the supervisors that must be notified of the change. */
 export function findChangedNodes(before: Assignment | null, after: Assignment | null): Set<string> {
   const had = new Set(before === null ? [] : listWorkerSignatures(before));
   const has = new Set(after === null ? [] : listWorkerSignatures(after));

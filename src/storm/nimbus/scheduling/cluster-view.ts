@@ -1,6 +1,5 @@
 /**
- * Reads what a round of scheduling needs: topologies with their code, their assignments, the supervisors,
- * and which executors are silent.
+ * Reads the input of a scheduling round: topologies, their code and assignments, supervisors, and executor liveness.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Assignment, StormBase, SupervisorInfo } from "../../../platform/wire/thrift/index.ts";
@@ -35,7 +34,7 @@ export interface ViewSources {
 }
 
 export async function readView({ runtime, conf, state, store }: ViewSources) {
-  // Bases are read after assignments: a topology that is assigned but has no base is gone.
+  // Read assignments before StormBases, so that an assignment without a base proves that the topology was removed.
   const assignments = await state.getAssignments(cacheOnly);
   const [bases, supervisors] = await Promise.all([state.getStormBases(cacheOnly), state.getSupervisorInfos(cacheOnly)]);
   const topologies: TopologyEntry[] = [];
@@ -52,12 +51,12 @@ export async function readView({ runtime, conf, state, store }: ViewSources) {
     const executors = computeExecutors(base.component_executors ?? new Map(), shape.tasks);
     topologies.push({ id, base, shape, executors, assignment });
   }
-  // An unreadable node is no assignment. Whoever wrote it may remove it.
+  // An unreadable znode is not treated as an orphaned assignment, because another client must have written it.
   const orphans = [...assignments].flatMap(([id, assignment]) => (assignment === null || bases.has(id) ? [] : [id]));
   return {
     topologies,
     supervisors,
-    /** The ids of topologies that have an assignment's znode, whatever it holds. */
+    /** The ids of topologies that have an assignment znode, readable or not. */
     assigned: new Set(assignments.keys()),
     /** Assignments whose topologies are gone. */
     orphans,
@@ -77,7 +76,7 @@ async function readStored(runtime: Runtime, store: TopologyStore, id: string): P
   }
 }
 
-/** Returns how long this topology's executors may be silent. The topology's own limit counts only if it is longer. */
+/** Returns the heartbeat timeouts for a topology's executors. The topology can only lengthen the cluster's timeout. */
 export function getLivenessRules(
   { conf, isJava }: Pick<TopologyShape, "conf" | "isJava">,
   { taskTimeoutSecs, taskLaunchSecs }: Pick<NimbusSettings, "taskTimeoutSecs" | "taskLaunchSecs">,
@@ -86,7 +85,7 @@ export function getLivenessRules(
   return { timeoutSecs, launchSecs: Math.max(taskLaunchSecs, timeoutSecs, isJava ? javaStartSecs : 0) };
 }
 
-/** `scratch`: this topology gives up its slots and is placed anew. */
+/** `scratch` is the id of a topology that releases its slots and is rescheduled from scratch. */
 export function buildSnapshot(
   view: ClusterView,
   heartbeats: HeartbeatCache,
@@ -111,8 +110,7 @@ export function buildSnapshot(
     topologies: view.topologies.map((topology) => ({
       ...toTopologyDetails(topology),
       ...findClosedNodes(topology.shape, view.supervisors, withoutJava),
-      // A Java worker needs four seconds to end.
-      // So a topology that replaces its older self does not wait for the same slot.
+      // A Java worker takes four seconds to exit, so a replacement topology avoids waiting for its predecessor's slot.
       ...(topology.shape.isJava && topology.assignment === null ? { avoidedPorts: usedPorts } : {}),
     })),
     assignments,
@@ -120,7 +118,7 @@ export function buildSnapshot(
   };
 }
 
-/** A Java topology needs a node with Java, and `storm-lab.topology.host` closes all other hosts. */
+/** Returns the nodes that a topology cannot use, for lack of Java or because of `storm-lab.topology.host`. */
 function findClosedNodes(
   { conf, isJava }: TopologyShape,
   supervisors: ReadonlyMap<string, SupervisorInfo>,

@@ -1,6 +1,6 @@
 /**
- * Runs the scheduler in the file that nimbus's own `storm.scheduler` names. Each call has a thread of its own.
- * So the code cannot block or end nimbus, and a changed file counts from the next round on.
+ * Runs the custom scheduler file set in nimbus's `storm.scheduler`. Each call runs in a new thread, so that the code
+ * cannot block or crash nimbus, and edits take effect in the next round.
  */
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
@@ -27,19 +27,16 @@ export interface SchedulerThread {
 
 export interface SchedulerListener {
   onPrint(line: string): void;
-  /** The response is an event, because a thread must also send it from within an endless loop. */
+  /** The response is an event, because the thread must be able to send it even while stuck in an infinite loop. */
   onResponse(response: SchedulerResponse): void;
 }
 
 type SchedulerResponse = { readonly answer: unknown } | { readonly fault: string };
 
 const heapMbMax = 128;
-/**
- * This limit is for code that waits. The thread itself tells of an endless loop earlier,
- * even with a twentieth of a core.
- */
+/** Catches code that awaits forever. The thread itself reports an infinite loop sooner, even with 5% of a core. */
 const responseTimeoutMs = 60_000;
-/** A busy machine may be the cause of a fault. */
+/** A failure is cached only this long, because it may have been caused by a busy machine. */
 const faultKeptMs = 60_000;
 const faultLengthMax = 300;
 
@@ -56,7 +53,9 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     this.#minWorkerCpu = minWorkerCpu;
   }
 
-  /** Never rejects for the file's sake: the default scheduler then decides, and each topology's status says why. */
+  /**
+   * If the custom scheduler fails, falls back to the default scheduler and puts the reason in each topology's status.
+   */
   async schedule(snapshot: ClusterSnapshot): Promise<Schedule> {
     const { assignments, status, fault } = await scheduleByFunction(snapshot, this.#minWorkerCpu, (question) =>
       this.#query(question),
@@ -74,10 +73,10 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     return { assignments, status: new Map(statuses) };
   }
 
-  /** Most rounds find the cluster and the file as they were. */
+  /** Reuses the last response if neither the cluster nor the file has changed, which is true in most rounds. */
   async #query(question: SchedulerInput): Promise<SchedulerResponse> {
     const { fs, clock } = this.#runtime;
-    // Best effort: the next line reports it, and nimbus goes on.
+    // An unreadable file is reported below, and must not stop nimbus.
     const code = await readTextIfExists(fs, this.name).catch(() => null);
     if (code === null) return { fault: `${this.name} cannot be read` };
     const requestKey = JSON.stringify([code, question]);
@@ -85,7 +84,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     const came = await this.#call(question).catch(
       (error: unknown): SchedulerResponse => ({ fault: getErrorMessage(error) }),
     );
-    // The file may be a copy, so its folder would only mislead.
+    // Omit the folder from the message, because the file may be a copy of the user's.
     const response =
       "fault" in came ? { fault: came.fault.replaceAll(`${dirname(this.name)}/`, "").slice(0, faultLengthMax) } : came;
     this.#last = {

@@ -1,8 +1,7 @@
 /**
- * Keeps every topology placed. Each round reads the cluster, lets the scheduler decide, writes what has changed
- * and informs the supervisors. Rounds run after every change and every nimbus.monitor.freq.secs.
- * A round that finds everything right writes nothing.
- * Source: Nimbus.mkAssignments.
+ * Runs the scheduling loop. Each round reads the cluster, lets the scheduler decide, writes what has changed and
+ * informs the supervisors. Rounds run after every change and every nimbus.monitor.freq.secs. Source:
+ * Nimbus.mkAssignments.
  */
 import { getErrorMessage, type MaybeAsync, SerialQueue } from "../../../platform/base/index.ts";
 import { describeScheduling, type SchedulingDetail } from "../../../platform/i18n/storm-texts.ts";
@@ -24,7 +23,7 @@ import {
   type ViewSources,
 } from "./cluster-view.ts";
 
-/** The scheduling status of a topology, as the fields of an answer. */
+/** The scheduling status of a topology, as the fields of a Thrift response. */
 export type SchedulingFields = Pick<TopologySummary, "sched_status" | "sched_detail">;
 
 export interface SchedulingContext extends ViewSources {
@@ -50,7 +49,7 @@ export class Scheduling {
     this.#runtime = context.runtime;
   }
 
-  /** Runs until the term is over. */
+  /** Schedules until this nimbus loses leadership. */
   begin(term: Term): void {
     this.#term = term;
     const timer = this.#runtime.timers.every(this.#context.settings.monitorMs, () => this.requestRound());
@@ -76,7 +75,7 @@ export class Scheduling {
       });
   }
 
-  /** Places the topology as if it had no slots. The new assignment is written when it resolves. */
+  /** Reschedules the topology as if it had no slots. Resolves once the new assignment is written. */
   rescheduleFromScratch(id: string): Promise<void> {
     return this.#queue.run(async () => {
       for (let attempt = 0; attempt < attemptsMax; attempt++) if (await this.#runRound(id)) return;
@@ -84,7 +83,7 @@ export class Scheduling {
     });
   }
 
-  /** Says in words what the last round did with the topology. */
+  /** Returns the topology's scheduling status from the last round. */
   getStatus(id: string): SchedulingFields {
     return this.#statuses.get(id) ?? {};
   }
@@ -175,7 +174,7 @@ export class Scheduling {
     this.#pushAssignments(view, current, findChangedNodes(before, null));
   }
 
-  /** Logs the scheduler's words about a topology when they change. */
+  /** Logs a topology's scheduling status when it changes. */
   #logStatus(
     view: ClusterView,
     status: ReadonlyMap<string, { readonly message: SchedulingDetail; readonly unassigned: readonly unknown[] }>,

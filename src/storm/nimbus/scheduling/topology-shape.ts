@@ -1,7 +1,4 @@
-/**
- * A round of scheduling looks at all topologies.
- * What never changes about a topology is computed once, in its first round.
- */
+/** Caches the immutable properties of each topology, because every scheduling round examines all topologies. */
 
 import { getComponentConf, isJavaTopology } from "../../../platform/wire/thrift/index.ts";
 import type { ComponentDetails, TopologyDetails } from "../../scheduler/index.ts";
@@ -14,7 +11,7 @@ export interface TopologyShape {
   readonly conf: ConfObject;
   /** The component of each task. */
   readonly tasks: ReadonlyMap<number, string>;
-  /** Sorted by id. A rebalance changes only their executors. */
+  /** The components, sorted by id. Their executors are excluded, because a rebalance changes them. */
   readonly components: readonly Omit<ComponentDetails, "executors">[];
   readonly sharedMemory: TopologyDetails["sharedMemory"];
   readonly isJava: boolean;

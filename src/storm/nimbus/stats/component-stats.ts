@@ -1,6 +1,6 @@
 /**
- * The numbers of a component's page: totals for every window, and its streams, inputs and executors for one window.
- * Source: StatsUtil of Storm 2.8.
+ * Computes the statistics for a component's page: totals for every window, and its streams, inputs and executors for
+ * one window. Source: StatsUtil of Storm 2.8.
  */
 
 import type {
@@ -29,7 +29,7 @@ export type ComponentPageStats = Required<
 > &
   Pick<ComponentPageInfo, "gsid_to_input_stats">;
 
-/** `beats`: those of the component's executors. */
+/** Aggregates the heartbeats of one component's executors. */
 export function aggregateComponentStats(
   beats: readonly ExecutorBeat[],
   kind: "SPOUT" | "BOLT",

@@ -46,8 +46,8 @@ export function formatSlotName(node: string, port: number): string {
 }
 
 /**
- * Reads only the heartbeats of assigned workers, and of them only the executors assigned there.
- * So old workers, and workers with a wrong clock, do not count. Executors without a heartbeat are left out.
+ * Reads the heartbeat of each executor from its assigned worker, ignoring stale workers regardless of their clocks.
+ * Executors without a heartbeat are omitted.
  */
 export async function readBeats(
   state: ClusterState,

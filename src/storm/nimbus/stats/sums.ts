@@ -3,7 +3,7 @@
 import type { BoltStats, GlobalStreamId } from "../../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../../topology/index.ts";
 
-/** Bolts count by input. */
+/** A bolt's statistics, keyed by input stream. */
 type Inputs<T> = readonly (readonly [GlobalStreamId, T])[];
 
 /** Storm's windows, in seconds, and everything since the start. */
@@ -11,7 +11,7 @@ export const windows = ["600", "10800", "86400", ":all-time"] as const;
 /** The window over which capacity is computed. */
 const capacityWindow = "600";
 
-/** Adds up the emitted or transferred tuples of one window. `includeSys`: with those of system streams. */
+/** Adds up the emitted or transferred tuples of one window. `includeSys` includes system streams. */
 export function sumStreams(streams: ReadonlyMap<string, number> | undefined, includeSys: boolean): number {
   let sum = 0;
   for (const [stream, count] of streams ?? []) if (includeSys || !isSystemId(stream)) sum += count;
@@ -47,8 +47,8 @@ export function average(total: number, count: number): number {
 }
 
 /**
- * Returns the share of time in which the executor was busy, over the last ten minutes, or over its
- * life if that is shorter.
+ * Returns the share of time in which the executor was busy, over the last ten minutes, or over its uptime if that is
+ * shorter.
  */
 export function computeCapacity({ execute_ms_avg, executed }: BoltStats, uptimeSecs: number): number {
   const busyMs = sumWeightedInputs(execute_ms_avg.get(capacityWindow), executed.get(capacityWindow));

@@ -1,5 +1,5 @@
 /**
- * The numbers of a topology's page: each component in one window, and the whole topology in every window.
+ * Computes the statistics for a topology's page: each component in one window, and the whole topology in every window.
  * Source: StatsUtil of Storm 2.8.
  */
 
@@ -16,7 +16,7 @@ import {
   toSpoutAggregate,
 } from "./totals.ts";
 
-/** `includeSys`: counts the system's components and streams, too. */
+/** If `includeSys` is true, system components and streams are counted too. */
 export function aggregateTopologyStats(
   beats: readonly Omit<ExecutorBeat, "node" | "host" | "port">[],
   window: string,

@@ -1,4 +1,6 @@
-/** Adds up what executors, streams or inputs counted in one window, and writes it as the structs of Storm's UI. */
+/**
+ * Sums the counters of executors, streams or inputs over one window, and converts them to the structs for Storm's UI.
+ */
 import type { ComponentAggregateStats, ExecutorStats } from "../../../platform/wire/thrift/index.ts";
 import { average, sumInputs, sumStreams, sumWeightedInputs, sumWeightedStreams } from "./sums.ts";
 

@@ -1,11 +1,11 @@
-/** Lists the workers of a topology for the UI: what runs in each, and since when. */
+/** Lists the workers of a topology for the UI: their components and uptimes. */
 
 import type { WorkerSummary } from "../../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../../topology/index.ts";
 import { optionalField, type TopologyView } from "../calls/topology-view.ts";
 import { type ExecutorLocation, formatSlotName, getPort } from "./executor-heartbeats.ts";
 
-/** `node`: only the workers of this supervisor. */
+/** If `node` is given, lists only the workers of that supervisor. */
 export function listWorkerSummaries(topology: TopologyView, includeSys: boolean, node?: string): WorkerSummary[] {
   const uptimes = new Map(topology.beats.map((beat) => [formatSlotName(beat.node, beat.port), beat.uptimeSecs]));
   const bySlot = Map.groupBy(

@@ -15,7 +15,7 @@ interface Point {
 const seriesMax = 8;
 const timesMax = 240;
 
-/** Cells keep the database's text, and rows its order. Each bar and each point is one row. */
+/** Cell text and row order are preserved. Each bar or point corresponds to one row. */
 export function chartTable(table: ResultTable): UiResultTable {
   const { name, head, rows, size, order } = table;
   const common = { name, text: null, total: null, size, isCut: false, head: [...head] };
@@ -31,7 +31,7 @@ export function chartTable(table: ResultTable): UiResultTable {
   };
 }
 
-/** A bar cannot show a negative number, so there are none then. */
+/** Omits all bars if any value is negative, because a bar cannot show that. */
 function computeShares(values: readonly (number | null)[]): (number | null)[] {
   const numbers = values.filter((value) => value !== null);
   const longest = numbers.some((value) => value < 0) ? 0 : findMax(numbers);
@@ -42,7 +42,7 @@ function computeShares(values: readonly (number | null)[]): (number | null)[] {
 function buildCurve(table: ResultTable, order: Timeline): UiResultCurve | null {
   const groups = [...Map.groupBy(listPoints(table, order), ({ key }) => key)];
   const isAmbiguous = groups.some(([, own]) => own.some(({ ms }, at) => ms === own[at - 1]?.ms));
-  // The highest ones are chosen. Their order is that of their names, so each keeps its colour.
+  // Pick the highest series, then sort them by name so that each keeps its colour.
   const series = groups
     .map(([name, own]) => ({ name, own, peak: findMax(own.map(({ value }) => value)) }))
     .sort((a, b) => b.peak - a.peak)
@@ -64,9 +64,9 @@ function buildCurve(table: ResultTable, order: Timeline): UiResultCurve | null {
   };
 }
 
-/** Returns all points of the latest times, oldest first. */
+/** Returns the points for the most recent timestamps, oldest first. */
 function listPoints({ rows, size }: ResultTable, { keysAt, timeAt, valueAt }: Timeline): Point[] {
-  // The store may have further rows of the oldest time that was read.
+  // The oldest timestamp may be incomplete, because the store can have more rows for it than were read.
   const incompleteMs = size > rows.length ? parseTime(rows.at(-1)?.[timeAt] ?? "") : null;
   const points = rows.flatMap((row) => {
     const time = row[timeAt] ?? "";

@@ -1,18 +1,20 @@
-/** Hides secrets in the tables of all stores: a course's database often has its users beside its results. */
+/**
+ * Redacts secrets in stored tables, because a course project's database often holds user accounts next to its results.
+ */
 import { hiddenText, isPasswordName, isSecretName, redactSecrets } from "../../../platform/base/index.ts";
 import { parseNumber, type ResultTable } from "../../../services/tables/index.ts";
 
 /**
- * Hides a cell if its column or its key names a secret, and secrets within a text such as JSON. A cell's keys are the
- * cells before it; for the last cell, also the table's name. A chart's number is hidden by its key only if
- * that names a password, so a word count keeps "secret" and "pass".
- * Call it before drawing, since a bar would reveal a number.
+ * Redacts a cell if its column name or key looks like a secret's, and redacts secrets inside text such as JSON. A
+ * cell's keys are the preceding cells, plus the table name for the last cell. A charted number is redacted by key only
+ * if the key means a password, so that a word count keeps "secret" and "pass". Call this before charting, because a bar
+ * would reveal the number.
  */
 export function hideSecrets({ total, ...table }: ResultTable): ResultTable {
   const { name, head, order } = table;
   const isSecretColumn = head.map(isSecretName);
   const rows = table.rows.map((row) => {
-    // A sentence in a column is no key.
+    // A cell that contains whitespace is free text, not a key.
     const keys = row.map((cell) => (head.length > 0 && /\s/.test(cell ?? "") ? "" : cell));
     return row.map((cell, at) => {
       if (cell === null) return null;
@@ -24,7 +26,7 @@ export function hideSecrets({ total, ...table }: ResultTable): ResultTable {
     });
   });
   const hasHiddenValue = "valueAt" in order && rows.some((row) => row[order.valueAt] === hiddenText);
-  // Hidden keys look alike, and their points would join into one curve.
+  // Redacted keys are identical, so their points would merge into one curve.
   const hasHiddenKey =
     order.kind === "timeline" && rows.some((row) => order.keysAt.some((at) => row[at]?.includes(hiddenText)));
   return {

@@ -1,26 +1,26 @@
-/** Bounds what viewers cost a database, and how long they wait for it. */
+/** Shares database reads among viewers, to limit both the load on the database and the response time. */
 import { getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
 import { pause, type Runtime, withTimeout } from "../../../runtime/index.ts";
 import { Scans } from "../../../services/tables/index.ts";
 import type { StoredResult } from "../types.ts";
 
-/** Reading takes at most this share of the time, as long as the pause stays within its limits. */
+/** The maximum fraction of time spent reading, subject to the limits of `pauseMs`. */
 const timeShareMax = 0.02;
 const pauseMs = { min: 1000, max: 10_000 } as const;
-/** A query cannot be split as a scan can. After two slow readings in a row, the pause is longer than `pauseMs.max`. */
+/** Unlike a scan, a query cannot be split, so after two consecutive slow reads the pause may exceed `pauseMs.max`. */
 const slowPause = { factor: 10, maxMs: 60_000 } as const;
-/** A reading scans for the share of the time since the last one, within these limits. */
+/** Limits on one read's scan time, which is `timeShareMax` of the time since the previous read. */
 const scanMs = { min: timeShareMax * pauseMs.max, max: 1000 } as const;
-/** Nimbus waits twice as long for a supervisor. */
+/** Half the time that nimbus waits for a supervisor. */
 const answerMsMax = 2000;
 const late = { en: "it has not answered yet", zh: "它还没有应答" };
 
 export type Reading = Omit<StoredResult, "source" | "scan">;
 
 /**
- * Returns a function that calls `read`, or repeats its last answer if that is recent. It never rejects:
- * if `read` fails or is late, the answer has a `problem`, and the tables that were read last.
- * An incomplete scan continues in the background until `signal` is aborted. Without one, only calls continue it.
+ * Wraps `read` so that a recent result is reused. The wrapper never rejects: on an error or timeout, it returns the
+ * previous tables and a `problem`. An incomplete scan continues in the background until `signal` is aborted. Without a
+ * signal, it advances only during calls.
  */
 export function shareRead(
   { clock, timers }: Pick<Runtime, "clock" | "timers">,
@@ -60,7 +60,7 @@ export function shareRead(
   };
   const continueAfter = async (reading: StoredResult, stopped: AbortSignal) => {
     await pause(timers, dueMs - endMs, stopped);
-    // A viewer may have come first.
+    // A viewer may have started the next read already.
     if (!stopped.aborted && last === reading) await start();
   };
   return async () => {

@@ -13,29 +13,31 @@ export interface SubmittedTopology {
 export interface StateSource extends Pick<StateSpec, "kind" | "name"> {
   readonly topologyName: string;
   readonly componentId: string;
-  /** It may have a password. */
+  /** The database's address, which may contain a password. */
   readonly database: string;
 }
 
 export interface StoredSources {
   readonly states: readonly StateSource[];
   readonly addresses: readonly ServiceAddress[];
-  /** Texts of the topology that may be keys. */
+  /** Strings found in the topology that may be database keys. */
   readonly keys: readonly string[];
   readonly isTrident: boolean;
 }
 
-/** A URL whose scheme is the name of a service, without its login. */
+/** A URL whose scheme is the name of a service, without credentials. */
 export interface ServiceAddress extends Pick<Endpoint, "host" | "port"> {
   readonly service: Service;
-  /** In small letters. Empty means that the URL names none. */
+  /** The database name in lower case, or empty if the URL has none. */
   readonly database: string;
 }
 
 const keysMax = 500;
 const serviceUrl = /^(?:jdbc:)?(\w+):\/\/(?:[^/]*@)?([\w.-]+)(?::(\d+))?(?:\/([\w-]*)|\?|$)/;
 
-/** A topology uses a service if a value of its conf, or of a bolt's, is its address. Throws SL-STATEFUL-PROVIDER. */
+/**
+ * A topology uses a service if its conf or a bolt's conf contains the service's address. Throws SL-STATEFUL-PROVIDER.
+ */
 export function findSources({ topology, conf }: SubmittedTopology): StoredSources {
   const topologyName = String(conf["topology.name"]);
   const bolts = [...topology.bolts].map(([id, { common, bolt_object: object }]) => ({
@@ -68,7 +70,7 @@ function parseServiceUrl(text: string): ServiceAddress[] {
   return [{ service, host, port: Number(port ?? servicePorts[service]), database }];
 }
 
-/** Open windows are no result. A changelog cannot be read in part, and its task has all values in memory. */
+/** Excludes open windows, and changelogs, which cannot be read partially and whose tasks have all values in memory. */
 function isResult({ name, form, component: { conf } }: StateSpec): boolean {
   const isInternal = listTridentStates(conf).some((state) => state.name === name && state.isInternal === true);
   return form === "rows" && !isInternal && !isWindowed(conf);

@@ -10,7 +10,7 @@ import {
 import { resolveHome } from "../../stateful/identity/index.ts";
 import type { StateSource } from "./sources.ts";
 
-/** The keys under which storm-lab keeps states, and what belongs to them. */
+/** Matches the keys under which storm-lab stores states and their metadata. */
 export const stateKeyPattern =
   /:\[.*\]$|:fence:|#\d+\/|\/(transaction|epoch|changelog|(__)?identity|partitions|__generation)(\/|$)/;
 
@@ -31,7 +31,7 @@ export async function readStateTable(
 ): Promise<ResultTable | null> {
   const address = resolveHome(runtime, state.database);
   const parsed = parseDatabaseAddress(address);
-  // Opening would create the file.
+  // Check first, because opening a missing SQLite file would create it.
   if (parsed.kind === "sqlite" && (await runtime.fs.stat(parsed.path)) === null) return null;
   const database = await runtime.databases.open(address);
   try {
@@ -63,7 +63,7 @@ function startScan(state: StateSource, prefix: string, limits: ReadLimits): Scan
     if (cursor !== null) return null;
     const table = collector.finish(formatStateTitle(state));
     if (table.order.kind !== "ranking") return table;
-    // Several tasks of a bolt may each have a value for one key, and then none of them is that key's bar.
+    // Several tasks may each have a value for the same key, in which case no single bar represents that key.
     const keys = new Set(table.rows.map((row) => JSON.stringify(row.slice(0, -1))));
     return keys.size < table.rows.length
       ? { ...table, order: { kind: "unknown" } }
@@ -76,7 +76,7 @@ function splitStateKey(key: string): string[] {
   try {
     return [JSON.parse(key) as unknown].flat().map((part) => (typeof part === "string" ? part : JSON.stringify(part)));
   } catch {
-    // Another program has written it.
+    // The key is not JSON, so another program wrote it.
     return [key];
   }
 }

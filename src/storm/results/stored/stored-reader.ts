@@ -1,4 +1,7 @@
-/** Reads what topologies have stored, for all who look (docs/design/views.md). A caller never names an address. */
+/**
+ * Reads the stored results of topologies on behalf of all viewers (docs/design/views.md). Callers never supply an
+ * address.
+ */
 import type { Runtime } from "../../../runtime/index.ts";
 import { isAddressOf } from "../../../runtime/index.ts";
 import {
@@ -18,9 +21,9 @@ import { describeReadError, type Reading, shareRead } from "./shared-read.ts";
 import { findSources, type StoredSources, type SubmittedTopology } from "./sources.ts";
 import { formatStateTitle, readStateTable, stateKeyPattern } from "./state-table.ts";
 
-/** The services of a cluster, as one of its nodes reaches them. */
+/** Provides the addresses of a cluster's services, as seen from one of its nodes. */
 export interface ClusterServices {
-  /** Null means that the cluster does not have this service. */
+  /** Null if the cluster does not have this service. */
   find(service: Service): Promise<ClusterServer | null>;
 }
 
@@ -32,9 +35,9 @@ interface ClusterServer {
 export interface StoredReaderOptions {
   readonly runtime: Runtime;
   readonly loadTopology: (id: string) => Promise<SubmittedTopology>;
-  /** Default: the cluster has none. */
+  /** The cluster's services. Default: none. */
   readonly services?: ClusterServices | undefined;
-  /** Long scans continue in the background until it is aborted. Default: they continue only while somebody looks. */
+  /** Long scans continue in the background until this signal is aborted. Without it, they advance only during reads. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -46,7 +49,7 @@ interface Reads {
 }
 
 const limits = { tables: 12, rows: 2000, cellLength: 200 } as const;
-/** The one that was asked for first is forgotten first. */
+/** The size of the topology cache. The oldest entry is evicted first. */
 const topologiesMax = 32;
 const foreign: Reading = {
   tables: [],
@@ -57,7 +60,7 @@ const foreign: Reading = {
   },
 };
 
-/** Its methods never reject, so that other results stay visible. What fails is a `problem` of their answer. */
+/** Failures are returned as a `problem` instead of being thrown, so that other results stay visible. */
 export class StoredReader {
   readonly #options: StoredReaderOptions;
   readonly #topologies = new Map<string, Reads>();
@@ -66,14 +69,14 @@ export class StoredReader {
     this.#options = options;
   }
 
-  /** Reads the states of these components, whose tasks must be on this host. `rowsMax`: of each table. */
+  /** Reads the states of these components, whose tasks must be on this host. `rowsMax` applies per table. */
   async readStates(id: string, componentIds: readonly string[], rowsMax: number): Promise<StoredResult[]> {
     return this.#read(id, rowsMax, ({ states }) =>
       states.flatMap(({ componentId, read }) => (componentIds.includes(componentId) ? read : [])),
     );
   }
 
-  /** Reads those of the cluster's Redis and MySQL that the topology uses. `rowsMax`: of each table. */
+  /** Reads the cluster's Redis and MySQL, if the topology uses them. `rowsMax` applies per table. */
   async readServices(id: string, rowsMax: number): Promise<StoredResult[]> {
     return this.#read(id, rowsMax, ({ services }) => services);
   }
@@ -90,7 +93,7 @@ export class StoredReader {
     const known = this.#topologies.get(id);
     if (known !== undefined) return known;
     const sources = findSources(await this.#options.loadTopology(id));
-    // Another viewer may have come first.
+    // Another viewer may have created the entry during the await.
     const reads = this.#topologies.get(id) ?? createReads(this.#options, sources);
     this.#topologies.set(id, reads);
     if (this.#topologies.size > topologiesMax) this.#topologies.delete(this.#topologies.keys().next().value ?? "");
@@ -123,7 +126,7 @@ async function readAll(reads: readonly Read[], rowsMax: number): Promise<StoredR
   }));
 }
 
-/** Only the cluster's server is read, and only if the topology has its address. */
+/** Reads only the cluster's own server, and only if the topology is configured with its address. */
 async function readService(
   services: ClusterServices | undefined,
   service: Service,

@@ -1,7 +1,6 @@
 /**
- * Decides whether a topology could fit at all, and what was missing when it did not.
- * So the scheduler knows whether a search is worth its time, and how many topologies of lower priority must leave.
- * Source: Storm's ResourceAwareScheduler, 2.8.
+ * Estimates whether a topology can fit, and which resources a failed search lacked. The scheduler uses this to skip
+ * hopeless searches and to decide how many topologies to evict. Source: Storm's ResourceAwareScheduler, 2.8.
  */
 
 import type { Text } from "../../../platform/i18n/index.ts";
@@ -21,7 +20,7 @@ export class Demand {
   readonly #requiredMemory: number;
   #available: Offer;
   #availableMemory: number;
-  /** The resources of what runs already. */
+  /** The resources of the executors that are already assigned. */
   #placed: Offer = emptyOffer;
   #placedMemory = 0;
   /** Undefined until a search has failed. */
@@ -45,7 +44,7 @@ export class Demand {
     return this.#missing === undefined || (!isOverZero(this.#missing.resources) && this.#missing.memory <= 0);
   }
 
-  /** Call it when a search has failed with this much placed. */
+  /** Records a failed search. `trial` contains its partial placement. */
   onSearchFailed(trial: Cluster): void {
     this.#measurePlaced(trial);
     this.#missing = {
@@ -54,7 +53,7 @@ export class Demand {
     };
   }
 
-  /** Call it when another search begins. */
+  /** Call before each new search. */
   onSearchStart(): void {
     this.#missing = undefined;
   }
@@ -74,7 +73,7 @@ export class Demand {
     };
   }
 
-  /** Describes the shortage in Storm's words. */
+  /** Describes the shortage, using Storm's wording. */
   describeShortage(): Text {
     const { resources, memory } = this.#missing ?? { resources: emptyOffer, memory: 0 };
     const left = subtractOffers(this.#available, this.#placed);
@@ -119,7 +118,7 @@ function sumSharedMemory({ details }: PlannedTopology): number {
   );
 }
 
-/** Returns the workers' memory with what they share. All belong to one topology. */
+/** Returns the total memory of one topology's workers, including shared memory. */
 function sumWorkerMemory(workers: readonly Worker[]): number {
   const byNode = Map.groupBy(workers, ({ slot }) => slot.node);
   let memory = 0;

@@ -1,5 +1,5 @@
 /**
- * Sorts a topology's executors for placing, so that those that exchange tuples come close together. Source: Storm's
+ * Sorts a topology's executors so that executors that exchange tuples are placed close together. Source: Storm's
  * ExecSorterByConnectionCount and ExecSorterByProximity, 2.8.
  */
 
@@ -9,7 +9,7 @@ import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
 
 export const ackerId = "__acker";
 
-/** Ackers come last, since they join the workers of other executors (see `search.ts`). */
+/** Ackers come last, because they join the workers of other executors (see `search.ts`). */
 export function sortExecutors(topology: PlannedTopology, waiting: readonly PlannedExecutor[]): PlannedExecutor[] {
   const graph = buildGraph(topology, waiting);
   const near = topology.details.conf["topology.ras.order.executors.by.proximity.needs"] === true;
@@ -26,17 +26,17 @@ export function isAcker({ component }: PlannedExecutor): boolean {
 /** One of the user's components. */
 interface Vertex {
   readonly id: string;
-  /** The number of its executors, placed or not. */
+  /** The number of the component's executors, assigned or not. */
   readonly executors: number;
   readonly parents: Set<Vertex>;
   readonly children: Set<Vertex>;
-  /** The components that read it by shuffle grouping. */
+  /** The components that subscribe to this one with a shuffle grouping. */
   readonly shuffled: Set<Vertex>;
-  /** The component's executors that the order does not have yet. */
+  /** The component's executors that have not been added to the order yet. */
   readonly waiting: PlannedExecutor[];
 }
 
-/** Sorted by id. */
+/** Returns the user's components as graph vertices, sorted by id. */
 function buildGraph(topology: PlannedTopology, waiting: readonly PlannedExecutor[]): Vertex[] {
   const vertices = new Map<string, Vertex>();
   for (const { id, executors } of topology.details.components) {
@@ -81,7 +81,7 @@ function sortByConnections(graph: readonly Vertex[]): PlannedExecutor[] {
   return ordered;
 }
 
-/** Goes from the spouts downwards, and takes with each executor its share of those that read it. */
+/** Walks downstream from the spouts, following each executor with its share of the subscribing executors. */
 function sortByProximity(graph: readonly Vertex[]): PlannedExecutor[] {
   const ordered: PlannedExecutor[] = [];
   const take = (vertex: Vertex): void => {

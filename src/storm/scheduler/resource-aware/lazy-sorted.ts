@@ -1,4 +1,4 @@
-/** Sorts items only as far as somebody reads them. It uses a heap, since callers mostly need the first few. */
+/** Sorts items lazily with a heap, because callers usually need only the first few. */
 
 export class LazySorted<Item, Shown> implements Iterable<Shown> {
   readonly #heap: Item[];

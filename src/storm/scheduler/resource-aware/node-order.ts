@@ -1,7 +1,8 @@
 /**
- * Sorts nodes for placing an executor: hosts, on each its nodes. Those with more executors of the same topology come
- * first, then those with more of the requested resources, compared with their neighbours. All hosts count as one rack.
- * Source: Storm's NodeSorterHostProximity and Resource_Aware_Scheduler_overview ("Node Selection Enhancements"), 2.8.
+ * Sorts the candidate hosts for an executor, and the nodes within each host. Those with more executors of the same
+ * topology come first, then those with more of the requested resources, compared with their neighbours. All hosts count
+ * as one rack. Source: Storm's NodeSorterHostProximity and Resource_Aware_Scheduler_overview ("Node Selection
+ * Enhancements"), 2.8.
  */
 import { must } from "../../../platform/base/index.ts";
 import type { Cluster } from "../cluster.ts";
@@ -28,7 +29,7 @@ export function collectLiveNodes(cluster: Cluster) {
 
 export type Candidates = ReturnType<typeof selectCandidates>;
 
-/** Returns the hosts as one topology sees them. They stay the same for a whole search. */
+/** Returns the candidate hosts for one topology. They do not change during a search. */
 export function selectCandidates({ nodes, hosts }: LiveNodes, { greylisted }: Cluster, { details }: PlannedTopology) {
   const listNamedNodes = (key: string) =>
     parseHostNames(details.conf[key])
@@ -39,9 +40,7 @@ export function selectCandidates({ nodes, hosts }: LiveNodes, { greylisted }: Cl
   return { hosts, favoured, avoided: [...unfavoured, ...nodes.filter((id) => greylisted.has(id))] };
 }
 
-/**
- * Hosts are sorted at once, the nodes of each when they are first reached. The result can be iterated several times.
- */
+/** Sorts the hosts eagerly and each host's nodes lazily. The result can be iterated several times. */
 export function sortNodes(
   { hosts, favoured, avoided }: Candidates,
   cluster: Cluster,
@@ -104,8 +103,8 @@ function isBetter(a: ScoredGroup, b: ScoredGroup): boolean {
 }
 
 /**
- * Returns which share of all free resources is here: the average over the resources, and the smallest.
- * Resources that nobody asked for count against the node.
+ * Returns the average and the minimum of the offer's share of each free resource in the cluster. Resources that the
+ * request does not need count against the node.
  */
 function computeShare(offer: Offer, overall: Offer, request: Request): { average: number; minimum: number } {
   let sum = 0;

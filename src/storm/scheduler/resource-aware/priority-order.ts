@@ -1,7 +1,7 @@
 /**
- * Sorts topologies by Storm's DefaultSchedulingPriorityStrategy.
- * A user's topologies go by priority, then by age. Users take turns: first comes the one whose next topology exceeds
- * the guarantee in `resource.aware.scheduler.user.pools` least. Source: Resource_Aware_Scheduler_overview, 2.8.
+ * Sorts topologies by Storm's DefaultSchedulingPriorityStrategy. A user's topologies are ordered by priority, then by
+ * age. Each step picks the user whose next topology exceeds the guarantee in `resource.aware.scheduler.user.pools`
+ * least. Source: Resource_Aware_Scheduler_overview, 2.8.
  */
 import type { PlannedTopology } from "../planned-topology.ts";
 import type { Offer } from "../resources.ts";
@@ -10,7 +10,7 @@ import { computeRequired } from "./demand.ts";
 /** The cpu and memory (MB) that each user is guaranteed. */
 export type UserPools = ReadonlyMap<string, { readonly cpu: number; readonly memory: number }>;
 
-/** `total`: what all supervisors offer together. */
+/** `total` is the combined capacity of all supervisors. */
 export function sortByPriority(
   topologies: readonly PlannedTopology[],
   total: Offer,
@@ -20,7 +20,7 @@ export function sortByPriority(
   let users = groupByUser(topologies, pools);
   const ordered: PlannedTopology[] = [];
   while (users.length > 0) {
-    // For users with equal scores, the order of the previous turn stays.
+    // The sort is stable, so users with equal scores keep their previous order.
     users = [...users].sort((a, b) => computeScore(a, left) - computeScore(b, left));
     const [user] = users;
     const next = user?.waiting.shift();
@@ -79,7 +79,7 @@ function getPriority({ details }: PlannedTopology): number {
   return typeof priority === "number" ? priority : lowestPriority;
 }
 
-/** Storm's default. */
+/** Storm's default `topology.priority`. */
 const lowestPriority = 29;
 
 function compareByAge({ details: a }: PlannedTopology, { details: b }: PlannedTopology): number {

@@ -1,7 +1,6 @@
 /**
- * Storm's ResourceAwareScheduler. It places topologies by priority, each whole or not at all.
- * A topology that does not fit drives out those of lower priority, the lowest first.
- * Source: its code and Resource_Aware_Scheduler_overview, 2.8.
+ * Storm's ResourceAwareScheduler. It places topologies by priority, each whole or not at all. A topology that does not
+ * fit evicts those of lower priority, the lowest first. Source: its code and Resource_Aware_Scheduler_overview, 2.8.
  */
 
 import { verbatim } from "../../../platform/base/index.ts";
@@ -18,7 +17,7 @@ import { Search } from "./search.ts";
 
 export type ResourceRules = Readonly<ReturnType<typeof readResourceRules>>;
 
-/** `conf`: that of nimbus. */
+/** `conf` is the configuration of nimbus. */
 export function readResourceRules(conf: Conf) {
   const count = (key: string, missing: number): number => {
     const value = conf[key];
@@ -26,9 +25,9 @@ export function readResourceRules(conf: Conf) {
   };
   return {
     pools: parseUserPools(conf["resource.aware.scheduler.user.pools"]),
-    /** The most searches for one topology. Each search drives out more topologies. */
+    /** The maximum number of searches per topology. Each retry evicts more topologies. */
     attemptsMax: count("resource.aware.scheduler.max.topology.scheduling.attempts", 5),
-    /** The most placements that a search may try. */
+    /** The maximum number of placements that a search may try. */
     statesMax: count("resource.aware.scheduler.constraint.max.state.search", 100_000),
   };
 }
@@ -97,7 +96,7 @@ function placeTopology(
   return { en: `${lead.en} ${shortage.en}`, zh: `${lead.zh}${shortage.zh}` };
 }
 
-/** Returns false when there is no topology to drive out. */
+/** Returns false when there is no topology to evict. */
 function evict(cluster: Cluster, behind: readonly PlannedTopology[], demand: Demand): boolean {
   let drivenOut = false;
   for (const topology of behind) {
@@ -111,7 +110,7 @@ function evict(cluster: Cluster, behind: readonly PlannedTopology[], demand: Dem
   return drivenOut;
 }
 
-/** Returns a reason why no search is worth trying. */
+/** Returns the reason if the topology cannot be scheduled by any search. */
 function refuse(cluster: Cluster, neighbourhood: LiveNodes, topology: PlannedTopology, statesMax: number): Text | null {
   const { details } = topology;
   const strategy = details.conf["topology.scheduler.strategy"];
@@ -134,7 +133,7 @@ function refuse(cluster: Cluster, neighbourhood: LiveNodes, topology: PlannedTop
       };
 }
 
-/** In Storm 2.8, the two differ only in their names. */
+/** In Storm 2.8, these two strategies differ only in their names. */
 const strategies = new Set(["DefaultResourceAwareStrategy", "GenericResourceAwareStrategy"]);
 
 function getMaxStates({ details }: PlannedTopology): number {

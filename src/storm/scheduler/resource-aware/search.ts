@@ -1,6 +1,6 @@
 /**
- * Places the executors of one topology one after the other, each in the first slot where it fits.
- * When an executor fits nowhere, the search moves the one before it. Source: Storm's BaseResourceAwareStrategy and
+ * Places the executors of one topology one after the other, each in the first slot where it fits. When an executor fits
+ * nowhere, the search backtracks to the previous executor. Source: Storm's BaseResourceAwareStrategy and
  * SchedulingSearcherState, 2.8 (DefaultResourceAwareStrategy adds nothing).
  */
 import { assert, must } from "../../../platform/base/index.ts";
@@ -14,17 +14,17 @@ import { type Candidates, type LiveNodes, selectCandidates, sortNodes } from "./
 
 export interface SearchResult {
   readonly success: boolean;
-  /** Says in Storm's words how much was tried. */
+  /** Describes the search effort, using Storm's wording. */
   readonly message: Text;
 }
 
 /**
- * The search gives up after looking at this many nodes without progress.
- * Storm has a limit in seconds; there is no clock here.
+ * The search gives up after looking at this many nodes without progress. This replaces Storm's time limit, because the
+ * scheduler has no clock.
  */
 const visitsMax = 200_000;
 
-/** Changes `cluster`, even when it fails. */
+/** A backtracking search. It modifies `cluster` even if it fails. */
 export class Search {
   readonly #cluster: Cluster;
   readonly #topology: PlannedTopology;
@@ -62,8 +62,8 @@ export class Search {
         this.#index++;
         continue;
       }
-      // Storm sorts the nodes anew when the next executor belongs to the same component as the last one,
-      // and keeps the order otherwise.
+      // Storm re-sorts the nodes when the next executor belongs to the same component as the last one, and keeps the
+      // order otherwise.
       if (order === undefined || this.#isSameComponentAsLast()) {
         this.#visits += this.#cluster.nodeCount;
         order = sortNodes(this.#candidates, this.#cluster, this.#topology, this.#topology.getRequest(executor));
@@ -82,7 +82,7 @@ export class Search {
       this.#visits++;
       if (!this.#canEverFit(this.#cluster.getNode(id), executor)) continue;
       for (const slot of this.#listSlots(id)) {
-        // The empty slots of a node are all alike, so one of them is enough.
+        // A node's empty slots are equivalent, so only one of them needs to be tried.
         const choice = this.#cluster.findWorker(slot) === undefined ? id : toSlotKey(slot);
         if (tried.has(choice)) continue;
         tried.add(choice);
@@ -104,14 +104,14 @@ export class Search {
   #listSlots(node: string): readonly Slot[] {
     const known = this.#slots.get(node);
     if (known !== undefined) return known;
-    // Only this search places executors now, and it asks here before it does.
+    // Caching the free slots is safe: only this search assigns slots, and it calls this method first.
     const isClosed = this.#topology.details.closedNodes?.has(node) === true;
     const slots = isClosed ? [] : this.#cluster.getNode(node).free.map((port) => ({ node, port }));
     this.#slots.set(node, slots);
     return slots;
   }
 
-  /** Returns false when there is nothing to go back to. */
+  /** Returns false if there is no earlier placement to undo. */
   #backtrack(): boolean {
     this.#tried[this.#index]?.clear();
     do this.#index--;
@@ -132,7 +132,7 @@ export class Search {
   #canEverFit({ open, supervisor, available }: Node, executor: PlannedExecutor): boolean {
     if (!open || supervisor === undefined) return false;
     const request = toOffer(this.#topology.getRequest(executor));
-    // A worker below the minimum cpu may be there already, with room for the executor.
+    // An existing worker may be using less than its minimum CPU, which leaves room for the executor.
     const cpu = Math.max(0, request.cpu - this.#cluster.minWorkerCpu);
     return canHold(available, { ...request, cpu });
   }
@@ -155,7 +155,7 @@ export class Search {
     );
   }
 
-  /** Returns how much more memory the node shares with the new worker than with the old one. */
+  /** Returns how much the node's shared memory grows if `after` replaces the worker in its slot. */
   #computeExtraShared(node: Node, after: Worker): number {
     if (this.#topology.details.sharedMemory === undefined) return 0;
     const workers = new Map([...node.workers, [after.slot.port, after]]);
@@ -244,7 +244,7 @@ class BoundAckers {
     this.#bySlot.set(toSlotKey(slot), { to, ackers });
   }
 
-  /** Frees the ackers that came with this executor, and returns them in their old order. */
+  /** Frees the ackers that were placed with this executor, and returns them in their old order. */
   release(slot: Slot, executor: PlannedExecutor): readonly PlannedExecutor[] {
     const binding = this.#bySlot.get(toSlotKey(slot));
     if (binding?.to !== executor) return [];

@@ -1,19 +1,19 @@
 /**
- * Makes a table of values durable by writing only its changes. Source of the idea:
- * Flink's state changelog, and Kafka's compacted logs.
+ * Makes a table of values durable by writing only its changes. Source of the idea: Flink's state changelog, and Kafka's
+ * compacted logs.
  *
- * Each write is one transaction: its records, and a new head. The last transaction is open.
- * Another write replaces it, until `settle` makes it final or `discard` drops it.
- * That serves the replay of a Trident batch, and the two phases of a checkpoint.
+ * Each write is one transaction: its records, and a new head. The last transaction is open. Another write replaces it,
+ * until `settle` makes it final or `discard` drops it. This supports the replay of a Trident batch, and the two phases
+ * of a checkpoint.
  *
- * The log is compacted in rounds, a little with each write, so no write holds the whole state. Once a round has as
- * many entries as the table has values, each write also copies some values that the round still lacks.
- * When it lacks none, the records before it are removed.
+ * The log is compacted in rounds, a little with each write, so no write holds the whole state. Once a round has as many
+ * entries as the table has values, each write also copies some values that the round still lacks. When it lacks none,
+ * the records before it are removed.
  *
  * Invariants:
- * - Only one task writes a log, so its own head is the truth.
- *   A write that failed may have been done; the next one replaces it.
- * - The final records from `first` on give the final table.
+ * - Only one task writes a log, so its in-memory head is authoritative.
+ *   A failed write may have been applied; the next one replaces it.
+ * - The final records from `first` on reproduce the final table.
  *   Those from `round` on have a value for each key that `#isInRound` marks.
  */
 import { type Entries, formatRecords } from "./record.ts";
@@ -28,14 +28,14 @@ import {
 } from "./stored-log.ts";
 import type { Changes, ValueTable } from "./value-table.ts";
 
-/** A write counts as at least so many entries, so that many small records are compacted, too. */
+/** A write counts as at least this many entries, so that many small records are compacted, too. */
 const writeEntriesMin = 32;
-/** A write looks at so many keys for each value that it may copy. */
+/** The maximum number of keys that a write scans per value that it may copy. */
 const visitsPerCopy = 16;
-/** A write removes at most so many records more than it adds. */
+/** The maximum number of records that a write removes beyond those it adds. */
 const removalsMax = 64;
 
-/** What the open transaction does to the round, if it becomes final. */
+/** The effect of the open transaction on the compaction round, applied when the transaction becomes final. */
 interface OpenWrite {
   readonly changedNumbers: Int32Array;
   readonly entries: number;
@@ -47,27 +47,27 @@ export class Changelog<V> {
   readonly #place: LogPlace;
   readonly #table: ValueTable<V>;
   #head = emptyHead;
-  /** The text of the head in the store. Null means that a write has failed, so it is not known. */
+  /** The serialized head in the store, or null if it is unknown after a failed write. */
   #savedHead: string | null = JSON.stringify(emptyHead);
-  /** No record from this number on is in the store. */
+  /** All records in the store have a lower number than this. */
   #savedEnd = 0;
   #open: OpenWrite | null = null;
-  /** 1 at the number of each key whose value the round has. */
+  /** Indexed by key number: 1 if the current compaction round contains the key's value. */
   #isInRound = new Uint8Array(1024);
   #roundEntries = 0;
-  /** The round has the values of all keys with a lower number. */
+  /** The current compaction round contains the values of all keys numbered below this. */
   #cursor = 0;
 
   /**
-   * `table` is empty. The log fills it in `load`, and reads it in `write`.
-   * Only this task may write to the store: see `fenceStore`.
+   * `table` must be empty. The log fills it in `load`, and reads it in `write`. Only this task may write to the store:
+   * see `fenceStore`.
    */
   constructor(place: LogPlace, table: ValueTable<V>) {
     this.#place = place;
     this.#table = table;
   }
 
-  /** The id of the open transaction. Null means that there is none. */
+  /** The id of the open transaction, or null if there is none. */
   get txid(): number | null {
     return this.#head.txid;
   }
@@ -98,9 +98,9 @@ export class Changelog<V> {
   }
 
   /**
-   * Writes a transaction, all or nothing, in place of the open one.
-   * If the table has values of that one, `changes` must have all its keys. `txid` is null for a part of an import.
-   * Throws the errors of the store; the log then has no open transaction.
+   * Atomically writes a transaction that replaces the open one. If the table contains values from the replaced
+   * transaction, `changes` must cover all its keys. `txid` is null during an import. If the store throws, the log is
+   * left without an open transaction.
    */
   async write(txid: number | null, changes: Entries<V>): Promise<void> {
     this.discard();
@@ -112,10 +112,7 @@ export class Changelog<V> {
     this.#open = describeWrite(changes, cursor, cursor >= keys.size && this.#isCopying(changes.size));
   }
 
-  /**
-   * Makes the open transaction final. The table must have its values.
-   * The store learns of it with the next `write` or `flush`.
-   */
+  /** Makes the open transaction final. The table must contain its values. Persisted by the next `write` or `flush`. */
   settle(): void {
     const open = this.#open;
     const head = { ...this.#head, open: this.#head.end, txid: null };
@@ -134,7 +131,7 @@ export class Changelog<V> {
     if (this.#table.compact()) this.#forgetMarks();
   }
 
-  /** Drops all values, also those of the table. The store learns of it with the next `write` or `flush`. */
+  /** Drops all values from the log and the table. Persisted by the next `write` or `flush`. */
   clear(): void {
     const { oldest, end } = this.#head;
     this.#head = { oldest, first: end, round: end, open: end, end, txid: null };
@@ -144,18 +141,18 @@ export class Changelog<V> {
     this.#table.clear();
   }
 
-  /** Drops the open transaction. The store learns of it with the next `write` or `flush`. */
+  /** Drops the open transaction. Persisted by the next `write` or `flush`. */
   discard(): void {
     this.#open = null;
     this.#head = { ...this.#head, end: this.#head.open, txid: null };
   }
 
-  /** Saves what `settle` or `discard` has done. Throws the errors of the store, and may then be called again. */
+  /** Persists the effect of `settle` or `discard`. Can be retried if the store throws. */
   async flush(): Promise<void> {
     if (JSON.stringify(this.#head) !== this.#savedHead) await this.#save(this.#head, []);
   }
 
-  /** `records` are the last ones of the head. */
+  /** Stores the head together with `records`, which are its last records. */
   async #save(planned: Head, records: readonly string[]): Promise<void> {
     const { store, prefix } = this.#place;
     const oldest = Math.min(planned.first, planned.oldest + records.length + removalsMax);
@@ -178,10 +175,7 @@ export class Changelog<V> {
     return changed > 0 && this.#roundEntries >= this.#table.size;
   }
 
-  /**
-   * Returns the next values that the round lacks, at most as many as the transaction changes,
-   * and the cursor behind them.
-   */
+  /** Returns the next values to copy into the compaction round, limited by `changed`, and the new cursor. */
   #collectCopies(changed: number): { readonly copies: Entries<V>; readonly cursor: number } {
     const table = this.#table;
     const isInRound = this.#isInRound;

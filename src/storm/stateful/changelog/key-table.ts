@@ -1,29 +1,27 @@
 /**
- * Gives each key a number: 0, 1, 2 and so on. The keys are bytes in typed arrays, so the garbage collector
- * has nothing to do for them, and there may be more than the 2²⁴ of a `Map`.
- * The same bytes travel between tasks and go into a changelog.
+ * Assigns consecutive numbers to keys. The keys are packed into typed arrays, which avoids garbage collection and the
+ * 2²⁴ entry limit of a `Map`. The same bytes are sent between tasks and written to changelogs.
  *
- * A key is what `toMapKey` returns, so keys are equal by the one rule. A packed string is its UTF-16 units and
- * then `endByte`. A unit below 0x80 is one byte, and any other is three bytes from 0x80 to 0xbf.
- * A packed number is `numberByte` and its packed text.
+ * Keys come from `toMapKey`, which defines key equality everywhere. A packed string is its UTF-16 units and then
+ * `endByte`. A unit below 0x80 is one byte, and any other is three bytes from 0x80 to 0xbf. A packed number is
+ * `numberByte` and its packed text.
  */
 import type { MapKey } from "../../topology/index.ts";
 
 const endByte = 0xff;
 const numberByte = 0xfe;
 const firstCapacity = 64;
-/** `String.fromCharCode` gets at most so many arguments. */
+/** The maximum number of arguments per call of `String.fromCharCode`. */
 const unitsMax = 4096;
 
 /**
- * In a large table, a key costs three reads that miss the processor's cache, each after the one before.
- * So many keys are taken together, and a short loop does the same read for each of them.
- * Then the processor waits for all of these at once.
+ * In a large table, a lookup causes three dependent cache misses. Keys are therefore processed in blocks of this size,
+ * with a short prefetch loop for each read, so that the misses overlap.
  */
 const blockKeys = 128;
 const blockHashes = new Int32Array(blockKeys);
 const blockEnds = new Uint32Array(blockKeys);
-/** Takes what those loops read, so that the compiler keeps them. */
+/** Stores the results of the prefetch loops, so that the compiler does not optimize them away. */
 const prefetched = new Uint32Array(blockKeys);
 
 export class KeyTable {
@@ -31,14 +29,14 @@ export class KeyTable {
   size = 0;
   readonly seed: number;
   #bytes = new Uint8Array(16 * firstCapacity);
-  /** Where each key begins in `#bytes`, and where the next one would. */
+  /** The offset of each key in `#bytes`, followed by the end offset of the last key. */
   #starts = new Uint32Array(firstCapacity + 1);
   /**
    * Open addressing. A slot is two numbers: a hash, and the key's number plus 1. At most half of the slots are used.
    */
   #slots = new Int32Array(4 * firstCapacity);
 
-  /** `seed` should be random, so that nobody can choose keys with equal hashes. The numbers do not depend on it. */
+  /** `seed` should be random, to prevent deliberate hash collisions. Key numbers do not depend on it. */
   constructor(seed: number) {
     this.seed = seed | 0;
   }
@@ -53,10 +51,7 @@ export class KeyTable {
     return this.#lookUp(key, true);
   }
 
-  /**
-   * Like `add`, for each of these packed keys. `visit` gets its number, and its index among them.
-   * It must not use a key table.
-   */
+  /** Adds each packed key, and calls `visit` with its number and input index. `visit` must not use any key table. */
   addPacked(packed: Uint8Array, visit: (number: number, index: number) => void): void {
     for (let from = 0, index = 0; from < packed.length; ) {
       const count = hashBlock(this.seed, packed, from);
@@ -95,7 +90,7 @@ export class KeyTable {
     return unpackKey(this.#bytes, this.#starts[number] as number);
   }
 
-  /** Forgets all keys, and keeps the memory. */
+  /** Removes all keys but keeps the allocated memory. */
   clear(): void {
     if (this.size > 0) this.#slots.fill(0);
     this.size = 0;
@@ -105,7 +100,7 @@ export class KeyTable {
     const slots = this.#slots;
     const mask = slots.length - 1;
     for (let i = 0; i < count; i++) prefetched[i] = slots[(((blockHashes[i] as number) << 1) & mask) + 1] as number;
-    // A slot has the key's number plus 1. The key ends where that next one begins.
+    // A slot stores the key's number plus 1, so this reads the next key's start, which is this key's end.
     for (let i = 0; i < count; i++) prefetched[i] = this.#starts[prefetched[i] as number] as number;
     const last = this.#bytes.length - 1;
     for (let i = 0; i < count; i++) prefetched[i] = this.#bytes[Math.min(last, prefetched[i] as number)] as number;
@@ -126,7 +121,7 @@ export class KeyTable {
     return this.#insert(slot, hash, to);
   }
 
-  /** Packs the key behind the last one. It stays there if it is added. */
+  /** Packs the key after the last stored key, where it remains if it is added. */
   #lookUp(key: MapKey, isAdded: boolean): number {
     const text = typeof key === "string" ? key : String(key);
     const start = this.#reserve(3 * text.length + 2);
@@ -197,7 +192,7 @@ export class KeyTable {
     this.#slots = slots;
   }
 
-  /** Makes room for so many bytes behind the last key, and returns where they begin. */
+  /** Reserves `length` bytes after the last key, and returns their offset. */
   #reserve(length: number): number {
     const start = this.#starts[this.size] as number;
     if (start + length <= this.#bytes.length) return start;
@@ -225,12 +220,12 @@ export function unpackKey(packed: Uint8Array, from: number): MapKey {
   return isNumber ? Number(text) : text;
 }
 
-/** Returns where the next key begins, behind the packed key at `from`. */
+/** Returns the offset of the key that follows the packed key at `from`. */
 export function skipKey(packed: Uint8Array, from: number): number {
   return packed.indexOf(endByte, from) + 1;
 }
 
-/** Fills `blockHashes` and `blockEnds` for the packed keys from `from` on. Returns how many it has taken. */
+/** Fills `blockHashes` and `blockEnds` for the packed keys from `from` on. Returns the number of keys hashed. */
 function hashBlock(seed: number, packed: Uint8Array, from: number): number {
   let count = 0;
   for (let at = from; at < packed.length && count < blockKeys; count++) {

@@ -1,12 +1,12 @@
 /**
- * The text of a changelog's record: packed keys in Base64, and then their values as a list in tagged JSON.
- * Keys without a value, at the end, are removed. This code is pure.
+ * Encodes and decodes a changelog record: the packed keys in Base64, then their values as a tagged JSON list. Trailing
+ * keys without a value are deletions. This code is pure.
  */
 import { readTaggedJson } from "../../../platform/base/index.ts";
 import { serializeValue } from "../state-serializer.ts";
 import type { KeyTable } from "./key-table.ts";
 
-/** A record has at most so many keys. A longer text is halved, unless it has only one key. */
+/** The maximum number of keys per record. A record whose text is too long is split in half, unless it has one key. */
 const keysMax = 16_384;
 const charactersMax = 4 * 1024 * 1024;
 
@@ -22,9 +22,7 @@ export interface ParsedRecord<V> {
   readonly values: readonly V[];
 }
 
-/**
- * Returns the records of these entries; none if there is no entry. An instance of a class is written as JSON writes it.
- */
+/** Encodes the entries as zero or more records. Class instances are written as `JSON.stringify` would write them. */
 export function formatRecords<V>(keys: KeyTable, entries: Entries<V>): string[] {
   const records: string[] = [];
   const addRecords = (from: number, to: number): void => {
@@ -60,7 +58,7 @@ function joinRecord(packedKeys: Uint8Array, values: readonly unknown[]): string 
 
 export function parseRecord<V>(text: string): ParsedRecord<V> {
   const middle = text.indexOf("[");
-  // The loops over packed keys stay fast if they never see a Buffer.
+  // Copy to a plain Uint8Array, because V8 slows down the loops over packed keys if they also see Buffers.
   const packedKeys = new Uint8Array(Buffer.from(text.slice(0, middle), "base64"));
   return { packedKeys, values: readTaggedJson(text.slice(middle)) as V[] };
 }

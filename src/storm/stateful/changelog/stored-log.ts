@@ -1,18 +1,18 @@
 /**
- * A changelog as it lies in a store. The key `PREFIX/head` says which records there are, and `PREFIX/0`,
- * `PREFIX/1` and so on are the records. A later record wins over an earlier one.
- * A reader needs no scan, and holds only a few records at a time.
+ * Defines the storage layout of a changelog. The key `PREFIX/head` holds the range of records, and `PREFIX/0`,
+ * `PREFIX/1` and so on are the records. A later record wins over an earlier one. A reader needs no scan, and holds only
+ * a few records at a time.
  */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { pause, type Timers } from "../../../runtime/index.ts";
 import type { StateStore } from "../state-store.ts";
 import { type ParsedRecord, parseRecord } from "./record.ts";
 
-/** One read takes at most so many records. It takes fewer while they are long. */
+/** The maximum number of records per read. Fewer are read if they are large. */
 const readRecordsMax = 64;
 const readCharactersMax = 1024 * 1024;
 
-/** The numbers of records, in rising order. */
+/** The record numbers that delimit the parts of a log. The fields are in ascending order. */
 export interface Head {
   /** The oldest record that is not removed yet. */
   readonly oldest: number;
@@ -24,7 +24,7 @@ export interface Head {
   readonly open: number;
   /** The number that the next record gets. */
   readonly end: number;
-  /** The id of the open transaction. Null means that there is none. */
+  /** The id of the open transaction, or null if there is none. */
   readonly txid: number | null;
 }
 
@@ -32,9 +32,9 @@ export const emptyHead: Head = { oldest: 0, first: 0, round: 0, open: 0, end: 0,
 
 export interface LogPlace {
   readonly store: StateStore;
-  /** The beginning of the log's keys, without the last slash. */
+  /** The prefix of the log's keys, without the trailing slash. */
   readonly prefix: string;
-  /** A long read lets other work run in between. Default: it does not. */
+  /** If set, a long read periodically yields to the event loop. */
   readonly timers?: Timers;
 }
 

@@ -1,11 +1,11 @@
 /**
- * The committed values of a state, and the changes of one transaction. Both find a value by the number of its key.
- * This code is pure.
+ * The committed values of a state, and the changes of one transaction. Both are indexed by key number. This code is
+ * pure.
  */
 import type { MapKey } from "../../topology/index.ts";
 import { KeyTable } from "./key-table.ts";
 
-/** So many keys without a value stay in a table, however small it is. */
+/** A table tolerates at least this many deleted keys before it is compacted. */
 const removedKeysMin = 1024;
 
 export class ValueTable<V> {
@@ -19,7 +19,7 @@ export class ValueTable<V> {
     this.keys = new KeyTable(seed);
   }
 
-  /** Returns the value of a key's number. */
+  /** Returns the value of the key with this number. */
   at(number: number): V | undefined {
     return number < this.#values.length ? this.#values[number] : undefined;
   }
@@ -57,9 +57,7 @@ export class ValueTable<V> {
     this.size = 0;
   }
 
-  /**
-   * Drops the keys without a value if they are the greater part. Returns true if it has, and all keys have new numbers.
-   */
+  /** Drops the deleted keys if they are the majority. Returns true if it did, which renumbers all keys. */
   compact(): boolean {
     const removed = this.keys.size - this.size;
     if (removed <= removedKeysMin || removed <= this.size) return false;
@@ -75,16 +73,15 @@ export class ValueTable<V> {
   }
 }
 
-/**
- * New values by the numbers of their keys, each key once.
- * The lists may be longer than `size`: the next transaction writes over them.
- */
+/** The changed values of one transaction, by key number. The lists are reused, so they may be longer than `size`. */
 export class Changes<V> {
   size = 0;
   readonly numbers: number[] = [];
   /** Undefined removes a key. */
   readonly values: (V | undefined)[] = [];
-  /** The index of each key in the lists. An entry counts only if `numbers` agrees, so the entries are never cleared. */
+  /**
+   * The list index for each key number. An entry is valid only if `numbers` points back to it, so it needs no clearing.
+   */
   #indexes = new Int32Array(1024);
 
   /** Returns the index of a key in the lists, or −1. */

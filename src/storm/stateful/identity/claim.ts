@@ -1,4 +1,4 @@
-/** A task compares the two copies of its state's identity before it uses the state, and then writes both anew. */
+/** A task compares the two copies of its state's identity before it uses the state, and then updates both. */
 import { dataFormats } from "../../../runtime/index.ts";
 import { hidePassword, resolveStatePath, type SystemContext } from "../../topology/index.ts";
 import type { StateStore } from "../state-store.ts";
@@ -13,8 +13,8 @@ export function listOwnStates({ topologyName, components, thisComponentId, conf 
 }
 
 /**
- * Call it before anything else is written to the state. `store`: null for a state in memory. `generation`: the one that
- * the task has entered. Throws SL-STATE-MISMATCH, and the errors of ZooKeeper and the database.
+ * Verifies and records the state's identity. Call it before any other write. `store` is null for an in-memory state.
+ * Throws SL-STATE-MISMATCH, and the errors of ZooKeeper and the database.
  */
 export async function claimState(
   context: SystemContext,
@@ -26,7 +26,7 @@ export async function claimState(
   const own = createIdentity(context, state, generation);
   if (own.isLocal) return store === null ? undefined : claimLocally(context, state, store, own);
   const path = resolveStatePath(context, state.identityPath);
-  // The other tasks write in the opposite order, so this one never finds their identity in ZooKeeper alone.
+  // Tasks write in the opposite order, so a concurrent task's identity is never seen in ZooKeeper alone.
   const recorded = parseIdentity(await transactional.get(path));
   const stored = await readStored(store, state);
   const isReplaced = savepoints.isRestoring(state.kind, state.kind === "trident" ? state.name : undefined);
@@ -37,7 +37,7 @@ export async function claimState(
   }
   // A worker of a replaced topology may start late.
   if (stored !== null && (stored.generation > generation || (!isClaimed && stored.previousId === topologyId))) return;
-  // A first task that dies between its two writes must not leave a state that seems to have lost its position.
+  // If the first task dies between its two writes, the state must not appear to have lost its source positions.
   if (recorded === null && store !== null && (stored === null || stored.generation < generation))
     await transactional.replace(path, null, JSON.stringify({ ...own, address: null, database: null }));
   const text = JSON.stringify({ ...own, previousId: isReplaced ? null : (recorded?.topologyId ?? topologyId) });
@@ -45,10 +45,7 @@ export async function claimState(
   if (recorded?.topologyId !== topologyId || recorded.database !== own.database) await transactional.set(path, text);
 }
 
-/**
- * A local run keeps no positions. Trident notices an earlier local run by its transactions,
- * so only a bolt reports one here.
- */
+/** A local run stores no positions, so a bolt warns about state from an earlier run. Trident detects that by itself. */
 async function claimLocally(context: SystemContext, state: StateSpec, store: StateStore, own: StateIdentity) {
   const stored = await readStored(store, state);
   if (stored?.isLocal === false) throw clusterStateError(state);
@@ -59,8 +56,7 @@ async function claimLocally(context: SystemContext, state: StateSpec, store: Sta
 }
 
 /**
- * A local run calls it before it writes below its topology's name.
- * Throws SL-STATE-MISMATCH if a cluster has a bolt's state there.
+ * Call before a local run writes its state. Throws SL-STATE-MISMATCH if a cluster has bolt state under the same name.
  */
 export async function requireNoClusterState(store: StateStore, topologyName: string): Promise<void> {
   for (const text of (await store.scan(getIdentityPrefix(topologyName))).values()) {

@@ -1,10 +1,10 @@
 /**
- * Decides whether a state belongs to the positions of its sources. This code is pure.
+ * Decides whether a state is consistent with the positions of its sources. This code is pure.
  *
- * A word count has read 100 lines. ZooKeeper has the position, line 100, and a database has the counts. If only the
- * counts go, 100 lines are lost. If only the position goes, they count twice. So a state has an identity, with one copy
- * beside each half: `recorded` in ZooKeeper, and `stored` in the database. Below, wc-1 and wc-2 are the ids of two
- * submits of that topology:
+ * Suppose a word count has read 100 lines. ZooKeeper has the position, line 100, and a database has the counts. If only
+ * the counts are deleted, 100 lines are lost. If only the position is deleted, they are counted twice. So a state has
+ * an identity, with one copy beside each half: `recorded` in ZooKeeper, and `stored` in the database. Below, wc-1 and
+ * wc-2 are the ids of two submits of that topology:
  *
  * | what has happened                         | recorded | stored               | verdict     |
  * |-------------------------------------------|----------|----------------------|-------------|
@@ -20,46 +20,43 @@
  *
  * Invariants:
  *
- * - Tasks write the identities, before anything else of the state (`claim.ts`). So they say what has run.
+ * - Tasks write the identities, before anything else of the state (`claim.ts`). They record what actually ran.
  * - A task writes the database first, and reads ZooKeeper first. So `stored` may be ahead of `recorded`, and then names
  *   it as `previousId`. If it is behind, it is not the database that the positions belong to.
- * - The same comparison guards twice: in `submit` before the old topology stops (`submit/states/decide.ts`), and in
+ * - The same comparison runs twice: in `submit` before the old topology stops (`submit/states/decide.ts`), and in
  *   each task that opens the state.
- * - An identity changes with a submit, not with a checkpoint. So an older copy from the same submit passes here.
+ * - An identity changes with a submit, not with a checkpoint. So an older copy from the same submit is not detected.
  */
 import { requireDataFormat } from "../../../runtime/index.ts";
 import type { StateForm } from "../../topology/index.ts";
 import type { StateSpec } from "./state-spec.ts";
 
 export interface StateIdentity {
-  /** The format number of all that the state stores. */
+  /** The version of the state's storage format. */
   readonly format: number;
   readonly name: string;
-  /** The topology that has opened the state last. */
+  /** The id of the last topology that opened the state. */
   readonly topologyId: string;
-  /**
-   * The topology that ZooKeeper had before.
-   * A task writes to the database first, and may die before it writes to ZooKeeper.
-   */
+  /** The topology id that ZooKeeper had before, in case the task dies between writing the database and ZooKeeper. */
   readonly previousId: string | null;
-  /** True means that that topology ran without a cluster, so its positions have ended with it. */
+  /** True if the state was written by a local run, whose source positions were not saved. */
   readonly isLocal: boolean;
   readonly generation: number;
-  /** These two are those of `StateSpec`, with hidden passwords. */
+  /** `address` and `database` are copied from `StateSpec`, with passwords redacted. */
   readonly address: string | null;
   readonly database: string | null;
   readonly form: StateForm;
   readonly tasks: number;
-  /** The nodes of the positions that belong to the state. */
+  /** The znodes that store the positions of the state's sources. */
   readonly positions: readonly string[];
 }
 
-/** What is known of a state that is about to be opened. */
+/** The information available about a state that is about to be opened. */
 export interface StateFacts {
   readonly state: Pick<StateSpec, "kind" | "form" | "sources">;
   readonly tasks: number;
   readonly generation: number;
-  /** The identity in ZooKeeper, and the one in the state's database. Null means that there is none. */
+  /** The identity in ZooKeeper, and the one in the state's database, or null if there is none. */
   readonly recorded: StateIdentity | null;
   readonly stored: StateIdentity | null;
 }
@@ -73,7 +70,7 @@ export interface StateMismatch {
    * - `form`, `tasks`, `sources`: the topology has changed these.
    */
   readonly reason: "missing" | "other" | "no-position" | "form" | "tasks" | "sources";
-  /** The identity that the topology does not fit. */
+  /** The identity that the topology does not match. */
   readonly identity: StateIdentity;
 }
 
@@ -81,7 +78,7 @@ export interface StateMismatch {
 export type StateVerdict = { readonly outcome: "continues" | "empty" } | StateMismatch;
 
 export function compareIdentities({ state, tasks, generation, recorded, stored }: StateFacts): StateVerdict {
-  // The first task of a generation removes the older ones.
+  // A state from an older generation counts as absent, because the first task of a new generation deletes it.
   if (stored === null || stored.generation < generation)
     return recorded?.database == null ? { outcome: "empty" } : toMismatch("missing", recorded);
   if (recorded === null) {
@@ -89,7 +86,7 @@ export function compareIdentities({ state, tasks, generation, recorded, stored }
   } else if (recorded.topologyId !== stored.topologyId && recorded.topologyId !== stored.previousId)
     return toMismatch("other", recorded);
   if (stored.form !== state.form) return toMismatch("form", stored);
-  // Trident divides its keys anew by itself.
+  // Only bolts need this check, because Trident redistributes its keys automatically.
   if (state.kind === "bolt" && stored.tasks !== tasks) return toMismatch("tasks", stored);
   return isRenamed(stored.positions, listPositions(state)) ? toMismatch("sources", stored) : { outcome: "continues" };
 }
@@ -98,7 +95,7 @@ export function listPositions({ sources }: Pick<StateSpec, "sources">): string[]
   return sources.flatMap(({ path }) => path ?? []);
 }
 
-/** Returns null if there is no text. Throws SL-DATA-FORMAT. */
+/** Returns null if `text` is missing. Throws SL-DATA-FORMAT. */
 export function parseIdentity(text: string | null | undefined): StateIdentity | null {
   if (!text) return null;
   const identity = JSON.parse(text) as StateIdentity;
@@ -106,10 +103,7 @@ export function parseIdentity(text: string | null | undefined): StateIdentity | 
   return identity;
 }
 
-/**
- * A source may be added, or removed. Both at once look like a new name, under which the source would
- * read everything again.
- */
+/** Adding or removing a source is allowed. Doing both looks like a rename, which would reread all input. */
 function isRenamed(before: readonly string[], now: readonly string[]): boolean {
   return before.some((path) => !now.includes(path)) && now.some((path) => !before.includes(path));
 }

@@ -1,6 +1,6 @@
 /**
- * A second entry point: which states a topology has, and whether each fits the position of
- * its sources (docs/design/state.md).
+ * Exports the code that lists a topology's states and checks them against their sources' positions
+ * (docs/design/state.md).
  */
 export { compareIdentities, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";

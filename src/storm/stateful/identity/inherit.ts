@@ -1,12 +1,12 @@
-/** Lets a submit that names no place for a state use the recorded one. This code is pure. */
+/** Lets a submission that specifies no location for a state inherit the recorded location. This code is pure. */
 import { type Conf, stateKeys } from "../../topology/index.ts";
 import type { StateIdentity } from "./compare.ts";
 import { configKey, homeVariable, providerKey } from "./state-address.ts";
 import type { StateSpec } from "./state-spec.ts";
 
 /**
- * Returns the keys that lead the state to its recorded place and form. `named`: what the user has set,
- * for the topology or the component; none of these keys is returned. A password in an address is hidden.
+ * Returns the settings that select the state's recorded location and format, with passwords redacted. Keys in `named`,
+ * which the user set for the topology or the component, are omitted.
  */
 export function inheritStateConf(state: StateSpec, named: Conf, recorded: StateIdentity): Conf {
   const { address, database, form } = recorded;

@@ -1,4 +1,4 @@
-/** The errors of a state that does not fit the positions of its sources. */
+/** Defines the errors for a state that is inconsistent with the positions of its sources. */
 import {
   exitCodes,
   incompatibleStateError,
@@ -23,7 +23,7 @@ const useOtherDatabase: Text = {
   zh: "请让本地运行使用另一个数据库，或者给它的状态换一个名字",
 };
 
-/** `tasks`: the number that the state's component has now. */
+/** `tasks` is the component's current number of tasks. */
 export function stateMismatchError(
   topologyName: string,
   state: StateSpec,
@@ -41,7 +41,7 @@ export function stateMismatchError(
       }
     : { en: "", zh: "" };
   return incompatibleStateError({
-    // `status` shows only this line of a task's error.
+    // Include the reason here, because `status` shows only the first line of a task's error.
     what: {
       en: `${topologyName} cannot go on with its state "${name}": ${why.en}`,
       zh: `${topologyName} 无法接着使用状态 "${name}"：${why.zh}`,
@@ -60,7 +60,10 @@ export function stateMismatchError(
   });
 }
 
-/** Returns whether the state is intact, and the new topology only asks for another place, form or number of tasks. */
+/**
+ * Returns whether the state is intact, and the new topology only asks for a different location, format or number of
+ * tasks.
+ */
 function isChangedByUser({ database }: StateSpec, { reason, identity }: StateMismatch): boolean {
   if (reason === "missing" || reason === "other") return hidePassword(database) !== identity.database;
   return reason === "form" || reason === "tasks";

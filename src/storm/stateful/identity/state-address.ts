@@ -1,13 +1,13 @@
 /**
- * The topology's conf says where its states are kept. Source of the keys:
- * StateFactory and RedisKeyValueStateProvider of Storm 2.8.
+ * Reads the location of a topology's states from its conf. Source of the keys: StateFactory and
+ * RedisKeyValueStateProvider of Storm 2.8.
  */
 import { defineError, exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
 import { type Conf, hidePassword, stateKeys } from "../../topology/index.ts";
 
-/** Stands in an address for storm-lab's folder on the host that opens it. */
+/** A placeholder in an address for storm-lab's folder on the host that opens the database. */
 export const homeVariable = "$STORM_LAB_HOME";
 
 export const providerKey = "topology.state.provider";
@@ -15,7 +15,7 @@ export const configKey = "topology.state.provider.config";
 
 type Provider = "memory" | "sqlite" | "redis";
 
-/** Storm's class names, and shorter ones. */
+/** Storm's class names and their short aliases. */
 const providers: Readonly<Record<string, Provider>> = {
   memory: "memory",
   sqlite: "sqlite",
@@ -41,10 +41,7 @@ export function getStateAddress(conf: Conf, home: string, topologyName: string):
   }
 }
 
-/**
- * Returns the database of `storm-lab.state.database` for a SQLite file, if the conf has one.
- * Otherwise it returns `address`.
- */
+/** Returns `storm-lab.state.database` if it is set and `address` is a SQLite file, and otherwise `address`. */
 export function replaceSqliteAddress(address: string, conf: Conf): string {
   const replacement = address.startsWith("sqlite:") ? conf[stateKeys.database] : null;
   return typeof replacement === "string" ? replacement : address;
@@ -62,8 +59,7 @@ export function resolveHome({ processes, fs }: Runtime, address: string): string
 }
 
 /**
- * Returns the name under which ZooKeeper knows the file. The users of two hosts may have different home folders.
- * Returns null if it is no file.
+ * Returns a SQLite file's key in ZooKeeper, which is independent of the host's home folder. Null for other addresses.
  */
 export function toSqliteFileKey(address: string, topologyName: string): string | null {
   if (address.includes(homeVariable)) return `~/${topologyName}`;
@@ -71,7 +67,7 @@ export function toSqliteFileKey(address: string, topologyName: string): string |
   return parsed.kind === "sqlite" ? parsed.path : null;
 }
 
-/** Returns the place of a state for people, without a password. `address`: null for memory. */
+/** Formats a state's location for display, without a password. A null `address` means memory. */
 export function formatDatabase(address: string | null): Text {
   const shown = hidePassword(address);
   return { en: shown ?? "memory", zh: shown ?? "worker 的内存" };
@@ -90,10 +86,10 @@ function parseJedisAddress(config: string): string {
 
 function parseConfig(config: string): unknown {
   try {
-    // Nimbus hides a password from clients together with its quotes.
+    // Nimbus redacts a password together with its quotes, so restore the quotes to get valid JSON.
     return JSON.parse(config.replace(/(?<="\s*:\s*)\*+/g, '"$&"'));
   } catch {
-    // The text may hold a password, and the parser's own error quotes it.
+    // Do not pass on the parser's error, because it quotes the text, which may contain a password.
     throw statefulProviderError({
       what: { en: `${configKey} is not valid JSON`, zh: `${configKey} 不是合法的 JSON` },
       why: {

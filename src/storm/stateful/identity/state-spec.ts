@@ -12,14 +12,14 @@ import {
 } from "../../topology/index.ts";
 import { getStateAddress, homeVariable, replaceSqliteAddress } from "./state-address.ts";
 
-/** `conf`: the component's, over its topology's. */
+/** `conf` is the topology's conf, overridden by the component's. */
 type Component = Pick<ComponentSpec, "id" | "conf" | "inputs">;
 
-/** A spout or a Trident stream that goes on where it has stopped. */
+/** A spout or Trident stream that resumes from a stored position. */
 export interface Source {
   readonly name: string;
   readonly component: Component;
-  /** The node of its position, as `resolveStatePath` takes it. Null means that Kafka has the position. */
+  /** The znode that stores the position, as an argument for `resolveStatePath`. Null if Kafka stores the position. */
   readonly path: string | null;
 }
 
@@ -28,22 +28,21 @@ export interface StateSpec {
   /** The id of a stateful bolt, or the name of a Trident state. */
   readonly name: string;
   readonly component: Component;
-  /**
-   * The database that the topology names, perhaps with a password or `homeVariable`.
-   * Null means that the state lies in memory.
-   */
+  /** The configured database address, which may contain a password or `homeVariable`. Null for an in-memory state. */
   readonly address: string | null;
-  /** The database that it uses. It differs from `address` if `storm-lab.state.database` replaces a SQLite file. */
+  /**
+   * The database that is actually used. It differs from `address` if `storm-lab.state.database` replaces a SQLite file.
+   */
   readonly database: string | null;
   readonly form: StateForm;
   readonly sources: readonly Source[];
-  /** The node of its identity, as `resolveStatePath` takes it. So the identity begins and ends with the positions. */
+  /** The identity's znode, as an argument for `resolveStatePath`, so that it has the same lifetime as the positions. */
   readonly identityPath: string;
-  /** The key of its identity in its database. */
+  /** The key of the state's identity in the database. */
   readonly identityKey: string;
 }
 
-/** Leaves out Trident states of the user's own classes. Throws SL-STATEFUL-PROVIDER. */
+/** Omits Trident states that are implemented by user classes. Throws SL-STATEFUL-PROVIDER. */
 export function listStates(topologyName: string, components: readonly Component[]): StateSpec[] {
   const all = listSources(topologyName, components);
   return components.flatMap((component) => {
@@ -54,7 +53,7 @@ export function listStates(topologyName: string, components: readonly Component[
   });
 }
 
-/** Merged Trident streams are one source, whose name has theirs, joined by `+`. */
+/** Merged Trident streams count as one source, with their names joined by `+`. */
 export function listSources(topologyName: string, components: readonly Component[]): Source[] {
   return components.flatMap((component): Source[] => {
     const { id, conf } = component;
@@ -67,8 +66,7 @@ export function listSources(topologyName: string, components: readonly Component
 }
 
 /**
- * Returns the nodes whose children are the identities of all states that the source may have fed,
- * also in earlier topologies.
+ * Returns the parent znodes of the identities of all states that these sources may have fed, now or in earlier runs.
  */
 export function listIdentityFolders(topologyName: string, sources: readonly Source[]) {
   return sources.map((source) => {
@@ -77,7 +75,7 @@ export function listIdentityFolders(topologyName: string, sources: readonly Sour
   });
 }
 
-/** Returns the beginning of the keys of the identities of a topology's stateful bolts. */
+/** Returns the key prefix for the identities of a topology's stateful bolts. */
 export function getIdentityPrefix(topologyName: string): string {
   return `${topologyName}/__identity/`;
 }
@@ -131,12 +129,12 @@ function toStreamFolder(stream: string): string {
   return `${stream}/states`;
 }
 
-/** Returns undefined if the component is no coordinator of Trident. */
+/** Returns undefined if the component is not a Trident coordinator. */
 export function getStreamName({ conf }: Component): string | undefined {
   return (conf[savepointKeys.streams] as string[] | undefined)?.join("+");
 }
 
-/** The component itself is among them. */
+/** The result includes the component itself. */
 function listUpstreamIds(component: Component, components: readonly Component[]): ReadonlySet<string> {
   const ids = new Set([component.id]);
   // The loop also visits the ids that it adds.

@@ -1,11 +1,11 @@
-/** Compares a join with the streams that its bolt gets. Storm does not, so a wrong name gives it no rows, or nulls. */
+/** Validates a join against its bolt's input streams. In Storm, a wrong name silently produces no rows or nulls. */
 import { type GroupingSpec, groupingProperties, type TopologyContext, toSystemContext } from "../../topology/index.ts";
 import { checkpointStreamId } from "../checkpoint-markers.ts";
 import type { FieldSelector } from "./field-selector.ts";
 import type { JoinInput } from "./hash-join.ts";
 import { missingInputError, unjoinedInputError, unknownFieldError } from "./join-errors.ts";
 
-/** What the inputs of a join are named by: the ids of components, or of streams. */
+/** Whether a join's inputs are identified by component id or by stream id. */
 export type JoinSelector = "SOURCE" | "STREAM";
 
 interface Subscription {
@@ -49,7 +49,9 @@ function listSubscriptions(context: TopologyContext, selector: JoinSelector): re
   );
 }
 
-/** Storm runs such a join, so it is not refused. It is right if every task gets all tuples of the other inputs. */
+/**
+ * Only warns about a grouping that scatters keys: Storm allows it, and it works if the other inputs reach every task.
+ */
 function warnOfScattering(context: TopologyContext, subscriptions: readonly Subscription[]): void {
   const { thisComponentId } = context;
   if (context.thisTaskIndex !== 0 || context.getComponentTasks(thisComponentId).length === 1) return;

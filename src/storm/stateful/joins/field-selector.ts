@@ -1,6 +1,6 @@
 /**
- * Names a value in the tuples of a join: `field`, `outer.inner` or `input:field`.
- * Source of the form: JoinBolt of Storm 2.8.
+ * Parses and evaluates the field selectors of a join: `field`, `outer.inner` or `input:field`. Source of the form:
+ * JoinBolt of Storm 2.8.
  */
 import { isRecord } from "../../../platform/base/index.ts";
 import type { Tuple } from "../../topology/index.ts";
@@ -12,7 +12,7 @@ export interface FieldSelector {
   /** Null means any input that has the field. */
   readonly input: string | null;
   readonly field: string;
-  /** The keys that lead from the field's value to a nested one. */
+  /** The path to a nested value within the field. */
   readonly keys: readonly string[];
 }
 
@@ -27,9 +27,7 @@ export function parseFieldSelector(text: string): FieldSelector {
   return { name, input: colon < 0 ? null : name.slice(0, colon).trim(), field, keys };
 }
 
-/**
- * Null means that the tuple has no such value. Throws SL-JOIN-FIELD if a key is looked up in a value that has no keys.
- */
+/** Null if the tuple has no such value. Throws SL-JOIN-FIELD if a key is looked up in a value that has no keys. */
 export function readField({ name, field, keys }: FieldSelector, tuple: Tuple): unknown {
   let value = tuple.contains(field) ? tuple.getValueByField(field) : null;
   for (const key of keys) {

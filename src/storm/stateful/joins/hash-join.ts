@@ -12,7 +12,7 @@ export interface JoinInput {
   readonly join: { readonly type: "inner" | "left"; readonly prior: number } | null;
 }
 
-/** One tuple for each input, in the order of the inputs. Null means that a left join has found no partner. */
+/** One tuple for each input, in the order of the inputs. Null means that a left join found no match. */
 export type JoinedRow = readonly (Tuple | null)[];
 
 /**
@@ -36,7 +36,7 @@ export function joinTuples(inputs: readonly JoinInput[], tuples: readonly (reado
   return rows;
 }
 
-/** Returns the first value that is not null among the tuples that the selector can mean. */
+/** Returns the first non-null value among the tuples that the selector matches. */
 export function selectValue(inputs: readonly JoinInput[], row: JoinedRow, selector: FieldSelector): unknown {
   for (const [index, tuple] of row.entries()) {
     if (tuple === null || (selector.input !== null && selector.input !== inputs[index]?.name)) continue;

@@ -36,7 +36,7 @@ import {
  *   .withTumblingWindow(Duration.seconds(10));
  */
 export class JoinBolt extends BaseWindowedBolt {
-  /** What the inputs are named by: `SOURCE` means the ids of components, and `STREAM` the ids of streams. */
+  /** Selects how inputs are identified: `SOURCE` means the ids of components, and `STREAM` the ids of streams. */
   static readonly Selector = { SOURCE: "SOURCE", STREAM: "STREAM" } as const;
 
   private readonly selector: JoinSelector;
@@ -45,12 +45,9 @@ export class JoinBolt extends BaseWindowedBolt {
   private outputStreamId: string = defaultStreamId;
   private collector!: OutputCollector;
 
-  /**
-   * Begins with the tuples of the component `sourceId`. `field` has their key; `outer.inner` names a nested one.
-   * Throws SL-JOIN.
-   */
+  /** Starts a join with the component `sourceId`, keyed by `field` (`outer.inner` for a nested key). Throws SL-JOIN. */
   constructor(sourceId: string, field: string);
-  /** With `JoinBolt.Selector.STREAM`, this input and all further ones are named by their streams. Throws SL-JOIN. */
+  /** Starts a join. With `JoinBolt.Selector.STREAM`, all inputs are identified by stream id. Throws SL-JOIN. */
   constructor(selector: "SOURCE" | "STREAM", input: string, field: string);
   constructor(...args: readonly string[]) {
     super();
@@ -69,8 +66,8 @@ export class JoinBolt extends BaseWindowedBolt {
   }
 
   /**
-   * Like `join`, but a row without a partner stays, with null for the fields of `input`.
-   * It also stays if its key is null or missing, as in SQL. Storm 2.8.3 drops such a row.
+   * Like `join`, but keeps an unmatched row, with null for the fields of `input`. The row is kept even if its key is
+   * null or missing, as in SQL. Storm 2.8.3 drops such a row.
    */
   leftJoin(input: string, field: string, prior: string): this {
     return this.addInput("left", input, field, prior);
@@ -107,10 +104,7 @@ export class JoinBolt extends BaseWindowedBolt {
     this.collector = collector;
   }
 
-  /**
-   * Emits the joined rows of one window.
-   * Throws SL-KEY-VALUE, and SL-JOIN-FIELD if a dot leads into a value without keys.
-   */
+  /** Emits the joined rows of one window. Throws SL-KEY-VALUE, and SL-JOIN-FIELD for an invalid nested field. */
   override execute(window: TupleWindow): void {
     const { inputs } = this;
     const byInput = Map.groupBy(window.get(), (tuple) => this.getInputName(tuple));

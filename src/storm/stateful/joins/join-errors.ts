@@ -1,4 +1,4 @@
-/** The errors of joins that cannot work. */
+/** Defines the errors for invalid joins. */
 
 import {
   defineError,

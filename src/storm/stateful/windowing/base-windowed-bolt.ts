@@ -1,4 +1,4 @@
-/** The bolt over windows that users extend. Source: BaseWindowedBolt of Storm 2.8. */
+/** The base class for windowed bolts. Source: BaseWindowedBolt of Storm 2.8. */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type {
   AlsoEmits,
@@ -14,12 +14,12 @@ import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-
 import { WindowedBoltExecutor } from "./windowed-bolt-executor.ts";
 
 /**
- * A bolt that processes windows of tuples. Windows use the time at which tuples arrive.
- * `withTimestampField` or `withTimestampExtractor` uses the tuples' own time.
+ * A bolt that processes windows of tuples. Windows use arrival time, unless `withTimestampField` or
+ * `withTimestampExtractor` selects event time.
  *
- * Each result is anchored to all tuples of its window, as in Storm. So an emit costs time in proportion to the
- * window's length. `collector.emit(window.getNew(), values)` costs only the slide.
- * But a lost result then replays only the new tuples, and none if the window has no new ones.
+ * Each result is anchored to all tuples of its window, as in Storm. So an emit costs time in proportion to the window's
+ * length. `collector.emit(window.getNew(), values)` costs only the slide. But a lost result then replays only the new
+ * tuples, and none if the window has no new ones.
  *
  * @example
  * class Sum extends BaseWindowedBolt {
@@ -44,8 +44,8 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * A window has the last `length` tuples or the last `length` of time, and is evaluated after every `slide`.
-   * Default slide: each tuple. Throws SL-WINDOW.
+   * Sets a sliding window, which contains the last `length` tuples or the last `length` of time, and is evaluated after
+   * every `slide`. Default slide: each tuple. Throws SL-WINDOW.
    */
   withWindow(length: Count | Duration, slide: Count | Duration = Count.of(1)): this {
     this.windowConf = {
@@ -55,20 +55,20 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
     return this;
   }
 
-  /** Windows that follow each other: each tuple is in one. */
+  /** Sets consecutive, non-overlapping windows, so that each tuple is in exactly one. */
   withTumblingWindow(length: Count | Duration): this {
     return this.withWindow(length, length);
   }
 
-  /** Reads each tuple's own time from this field, in milliseconds. */
+  /** Reads each tuple's event time from this field, in milliseconds. */
   withTimestampField(field: string): this {
     this.timestampField = field;
     return this;
   }
 
   /**
-   * Computes each tuple's own time, in milliseconds, with this function. `withTimestampField` takes precedence.
-   * Default: the time of arrival counts.
+   * Sets a function that returns a tuple's event time in milliseconds. `withTimestampField` takes precedence. By
+   * default, arrival time is used.
    */
   withTimestampExtractor(extractor: TimestampExtractor): this {
     this.timestampExtractor = extractor;
@@ -76,9 +76,8 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * Emits tuples that come too late for their windows on this stream.
-   * The field `late_tuple` holds each as an object of its values by field name.
-   * Default: late tuples are dropped, and the log says so. Only for tuples with their own time.
+   * Emits late tuples on this stream. The field `late_tuple` contains the tuple's values, keyed by field name. By
+   * default, late tuples are dropped and logged. Requires event time.
    */
   withLateTupleStream<const Id extends string>(streamId: Id): this & AlsoEmits<Readonly<Record<Id, "late_tuple">>> {
     this.configure({ [windowKeys.lateStream]: streamId });
@@ -86,16 +85,16 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * Sets how much later than the latest tuple of its stream a tuple may come. A tuple that comes even later is late
-   * only if the watermark has moved meanwhile, which depends on speed. Default: 0. Only for tuples with their own time.
+   * Sets how far a tuple's timestamp may lag behind the latest one in its stream. A tuple that lags further is late
+   * only if the watermark has advanced in the meantime, which depends on timing. Default: 0. Requires event time.
    */
   withLag(lag: Duration): this {
     return this.configure({ [windowKeys.lagMs]: lag.value });
   }
 
   /**
-   * Sets how often the watermark moves, which ends windows and makes older tuples late. Default: every second.
-   * Only for tuples with their own time. Storm 2.8.3 ignores this call.
+   * Sets how often the watermark advances, which closes windows and makes older tuples late. Default: every second.
+   * Requires event time. Storm 2.8.3 ignores this call.
    */
   withWatermarkInterval(interval: Duration): this {
     return this.configure({ [windowKeys.watermarkMs]: interval.value });

@@ -1,6 +1,6 @@
 /**
- * Sorts tuples by their own time. Each waits here until the watermark has passed its time.
- * Source: Storm 2.8, WaterMarkEventGenerator.
+ * Orders tuples by event time. Each is buffered until the watermark has passed its time. Source: Storm 2.8,
+ * WaterMarkEventGenerator.
  */
 import { findMin } from "../../../platform/base/index.ts";
 import type { StreamId } from "../../topology/index.ts";
@@ -17,15 +17,12 @@ interface InputStream extends StreamId {
 export class EventTime<T> {
   readonly #inputs: number;
   readonly #lagMs: number;
-  /** The streams that have sent something. */
+  /** The streams that have delivered at least one tuple. */
   readonly #streams: InputStream[] = [];
   #ahead: Timed<T>[] = [];
   #markMs = Number.NEGATIVE_INFINITY;
 
-  /**
-   * `inputs`: the number of input streams.
-   * `lagMs`: how much later than the latest tuple of its stream a tuple may come.
-   */
+  /** `inputs` is the number of input streams. `lagMs` is the allowed lateness. */
   constructor(inputs: number, lagMs: number) {
     this.#inputs = inputs;
     this.#lagMs = lagMs;
@@ -48,7 +45,7 @@ export class EventTime<T> {
     return this.#ahead.map(({ atMs }) => atMs);
   }
 
-  /** Returns the input that holds the watermark back. One that has sent nothing comes first. */
+  /** Returns the input that holds the watermark back. An input without any tuples takes precedence. */
   findSlowest(inputs: readonly StreamId[]): StreamId | undefined {
     const getLatestMs = ({ componentId, streamId }: StreamId) =>
       this.#findStream(componentId, streamId)?.latestMs ?? Number.MIN_SAFE_INTEGER;
@@ -85,7 +82,7 @@ export class EventTime<T> {
     this.#markMs = markMs;
     const passed = this.#ahead.filter(({ atMs }) => atMs < markMs);
     this.#ahead = this.#ahead.filter(({ atMs }) => atMs >= markMs);
-    // Tuples of the same time stay in the order in which they came.
+    // The sort is stable, so tuples with equal timestamps stay in arrival order.
     return passed.sort((a, b) => a.atMs - b.atMs);
   }
 

@@ -1,6 +1,6 @@
 /**
  * Counts and acks the tuples that a windowed bolt drops as late. On a cluster the ack waits until the count is stored,
- * so a killed worker hides no loss.
+ * so that killing the worker cannot hide the loss.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { hasDurableLosses, isLocalRun, LossCounter, type SystemContext, type Tuple } from "../../topology/index.ts";
@@ -10,7 +10,7 @@ export class LateTuples {
   readonly #ack: (tuple: Tuple) => void;
   readonly #counter: LossCounter;
   readonly #unacked: Tuple[] = [];
-  /** The count of this task in earlier workers. Null means that it was not read yet. */
+  /** This task's count from earlier workers, or null until it has been read. */
   #inherited: number | null = null;
   #dropped = 0;
   #stored = 0;
@@ -23,7 +23,7 @@ export class LateTuples {
   }
 
   add(tuple: Tuple): void {
-    // A local run reads the metric at its end, which may come before the next `store`.
+    // Update the metric now, because a local run may end before the next `store`.
     if (isLocalRun(this.#context)) this.#context.registerCounter("late-tuples").increment();
     else this.#dropped++;
     if (hasDurableLosses(this.#context)) this.#unacked.push(tuple);
@@ -31,7 +31,7 @@ export class LateTuples {
     if (this.#unacked.length === 1) void this.store();
   }
 
-  /** Call it at each watermark. It never rejects: the next call tries again. */
+  /** Stores the count. Call it at each watermark. It never rejects, and the next call retries after a failure. */
   async store(): Promise<void> {
     if (this.#dropped === this.#stored) return;
     this.#storing ??= this.#write();
@@ -48,7 +48,7 @@ export class LateTuples {
       });
       this.#stored = dropped;
     } catch (error) {
-      // Best effort: a topology goes on without ZooKeeper, and tuples that time out would be counted again.
+      // Ack anyway: the topology must keep running without ZooKeeper, and timed-out tuples would be counted twice.
       this.#context.runtime.log.warn(`The count of late tuples is not stored yet: ${getErrorMessage(error)}`);
     }
     this.#storing = null;

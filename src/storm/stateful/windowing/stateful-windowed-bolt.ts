@@ -1,6 +1,6 @@
 /**
- * These bolts have windows and a state that survives their worker.
- * Source: BaseStatefulWindowedBolt of Storm 2.8; docs/design/state.md tells the differences.
+ * The base class for windowed bolts whose state survives a worker restart. Source: BaseStatefulWindowedBolt of Storm
+ * 2.8; docs/design/state.md lists the differences.
  */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { IRichBolt } from "../../topology/index.ts";

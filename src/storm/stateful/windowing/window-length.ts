@@ -8,12 +8,12 @@ import { invalidWindowError } from "../errors.ts";
  * Count.of(100);
  */
 export class Count {
-  /** Tells a count from a duration, even if another copy of this package has made it. */
+  /** Distinguishes a count from a duration, even if it was created by another copy of this package. */
   readonly unit = "tuples";
   /** The number of tuples. */
   readonly value: number;
 
-  /** Throws SL-WINDOW for anything but a whole number above 0. */
+  /** Creates a count of tuples. Throws SL-WINDOW unless `tuples` is a positive integer. */
   constructor(tuples: number) {
     if (!Number.isInteger(tuples) || tuples < 1)
       throw invalidWindowError({
@@ -43,10 +43,10 @@ const msPerDay = 24 * msPerHour;
 export class Duration {
   /** Distinguishes a duration from a count. `value` is always in milliseconds. */
   readonly unit = "ms";
-  /** Milliseconds. */
+  /** The duration in milliseconds. */
   readonly value: number;
 
-  /** Throws SL-WINDOW for anything but whole milliseconds, 0 or more. */
+  /** Creates a duration. Throws SL-WINDOW unless `milliseconds` is a non-negative integer. */
   constructor(milliseconds: number) {
     if (!Number.isSafeInteger(milliseconds) || milliseconds < 0)
       throw invalidWindowError({
@@ -56,27 +56,27 @@ export class Duration {
     this.value = milliseconds;
   }
 
-  /** Returns a duration in milliseconds. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
+  /** Returns a duration in milliseconds. Throws SL-WINDOW unless it is a non-negative integer. */
   static of(milliseconds: number): Duration {
     return new Duration(milliseconds);
   }
 
-  /** Returns a duration in seconds. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
+  /** Returns a duration in seconds. Throws SL-WINDOW unless it is a non-negative whole number of ms. */
   static seconds(seconds: number): Duration {
     return new Duration(seconds * msPerSecond);
   }
 
-  /** Returns a duration in minutes. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
+  /** Returns a duration in minutes. Throws SL-WINDOW unless it is a non-negative whole number of ms. */
   static minutes(minutes: number): Duration {
     return new Duration(minutes * msPerMinute);
   }
 
-  /** Returns a duration in hours. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
+  /** Returns a duration in hours. Throws SL-WINDOW unless it is a non-negative whole number of ms. */
   static hours(hours: number): Duration {
     return new Duration(hours * msPerHour);
   }
 
-  /** Returns a duration in days of 24 hours. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
+  /** Returns a duration in days of 24 hours. Throws SL-WINDOW unless it is a non-negative whole number of ms. */
   static days(days: number): Duration {
     return new Duration(days * msPerDay);
   }

@@ -24,9 +24,9 @@ import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-
 import { WindowedCollector } from "./windowed-collector.ts";
 import { type WindowContents, Windows } from "./windows.ts";
 
-/** When the bolt's emits find no room, its next window is tried again after this time. */
+/** The delay before the next window is retried while downstream queues are full. */
 const blockedRetryMs = 5;
-/** Two clocks that nobody has set differ by less, and one window must begin exactly where the last has ended. */
+/** Smaller shifts of the wall clock are ignored as jitter, so that consecutive windows stay exactly adjacent. */
 const clockChangeMsMin = 1000;
 const lateField = "late_tuple";
 
@@ -41,12 +41,12 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private epochMs = 0;
   private clockChangeMs = 0;
   private watermarks: Timer | null = null;
-  /** Wakes the executor when time alone ends a window, or for the next try. */
+  /** Wakes the executor when a time window ends or a retry is due. */
   private wakeTimer: Timer | null = null;
   private wakeAtMs = 0;
   /** Set while the bolt processes a window and has returned a promise. */
   private working: Promise<void> | null = null;
-  /** True means that nothing more will come. */
+  /** True once the input has ended. */
   private isLast = false;
   private isStopped = false;
   private late!: LateTuples;
@@ -59,7 +59,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   /** Throws SL-WINDOW and SL-WINDOW-LIMIT. */
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
-    // Apache Storm leaves out some keys of a component's own conf.
+    // Apache Storm omits some keys of a component's own conf.
     this.settings = { ...this.getComponentConfiguration(), ...conf };
     this.context = toSystemContext(context);
     this.collector = new WindowedCollector(collector, this.context);
@@ -107,7 +107,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     await this.working;
   }
 
-  /** Starts again without a window, and fails the tuples it holds, so that they are replayed. */
+  /** Discards all windows and fails their tuples, so that they are replayed. */
   async startAnew(): Promise<void> {
     await this.waitUntilIdle();
     const tuples = [...this.windows.items, ...(this.eventTime?.items ?? [])];
@@ -128,10 +128,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     return this.epochMs + Math.floor(this.context.runtime.clock.monotonicMs());
   }
 
-  /**
-   * Windows keep their lengths when somebody sets the clock.
-   * Their timestamps follow it, unless they are the tuples' own.
-   */
+  /** Returns how far the system time has been changed. This shifts arrival-time timestamps, but not window lengths. */
   private readClockChangeMs(): number {
     if (this.eventTime !== null) return 0;
     const changeMs = Math.round(this.context.runtime.clock.nowMs() - this.nowMs());
@@ -142,7 +139,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private begin(): void {
     const { context, settings } = this;
     const isEventTime = this.timestampExtractor !== null;
-    // Tuples of this very millisecond belong to the first window, not to one that ends now.
+    // Subtract 1 so that tuples from the current millisecond fall into the first window, not one that ends now.
     const originMs = isEventTime ? 0 : this.nowMs() - 1;
     this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
     if (!isEventTime) return;

@@ -2,35 +2,36 @@
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { Conf, HostedBolt, OutputCollector, TopologyContext, Tuple } from "../../topology/index.ts";
 
-/** A windowed bolt gets this instead of a tuple. */
+/** A window of tuples, which is passed to a windowed bolt's `execute`. */
 export interface TupleWindow {
   /**
-   * All tuples of the window, in the order in which they came, or in the order of their own time if they have one.
-   * The first call copies a long window. A window that you keep still has the same tuples later.
+   * Returns all tuples of the window, ordered by event time if it is used, and otherwise by arrival. For a large
+   * window, the first call makes a copy. A window's tuples never change, so it is safe to keep the window.
    */
   get(): readonly Tuple[];
-  /** The tuples that the previous window did not have. */
+  /** Returns the tuples that were not in the previous window. */
   getNew(): readonly Tuple[];
-  /** The tuples that have left since the previous window. */
+  /** Returns the tuples that have expired since the previous window. */
   getExpired(): readonly Tuple[];
-  /** Milliseconds since 1970, or in the tuples' own time. Returns null if the window's length is a number of tuples. */
+  /** Returns the start of the window in epoch milliseconds or event time, or null for a count-based window. */
   getStartTimestamp(): number | null;
-  /** Returns the end of the window, in milliseconds since 1970, or in the tuples' own time. */
+  /** Returns the end of the window in epoch milliseconds or event time. */
   getEndTimestamp(): number;
 }
 
-/** A tuple's own time, in milliseconds. */
+/** Returns a tuple's event time in milliseconds. */
 export type TimestampExtractor = (tuple: Tuple) => number;
 
-/** A bolt over windows. `BaseWindowedBolt` has everything but `execute`. */
+/** A bolt that processes windows of tuples. `BaseWindowedBolt` implements everything except `execute`. */
 export interface IWindowedBolt extends HostedBolt {
-  /** Returns null if tuples have no time of their own, so the time of their arrival counts. */
+  /** Returns the function that extracts event time, or null if arrival time is used. */
   getTimestampExtractor(): TimestampExtractor | null;
   /**
-   * The collector anchors emits to all tuples of the current window. A tuple is acked when it leaves its last window.
+   * Prepares a task. The collector anchors emits to all tuples of the current window. A tuple is acked when it leaves
+   * its last window.
    */
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): MaybeAsync;
-  /** If it returns a promise, the next window waits for it. An error ends the worker. */
+  /** Processes a window. If it returns a promise, the next window waits for it. An error is fatal to the worker. */
   execute(window: TupleWindow): MaybeAsync;
   /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */
   cleanup(): MaybeAsync;

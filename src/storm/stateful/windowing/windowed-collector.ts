@@ -30,7 +30,7 @@ export class WindowedCollector implements OutputCollector {
     this.context.shareAnchors(null);
   }
 
-  /** Returns the tuples of a window. The emits that name those of the current one as their anchors share them. */
+  /** Returns a window's tuples. Emits that pass the current window's list as their anchors use shared anchors. */
   getTuples(window: Pick<WindowContents<Tuple>, "items">): readonly Tuple[] {
     if (this.isExecuting && window === this.window) this.context.shareAnchors(window.items);
     return window.items;

@@ -8,7 +8,7 @@ export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & State
     return this.bolt.initState(state);
   }
 
-  /** Waits until the current window is finished, so that no half of one is saved. */
+  /** Waits for the current window to finish, so that a partially processed window is never saved. */
   async prePrepare(txid: number): Promise<void> {
     await this.waitUntilIdle();
     await this.bolt.prePrepare(txid);
@@ -18,7 +18,7 @@ export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & State
     return this.bolt.preCommit(txid);
   }
 
-  /** The state loses what the windows have changed, so their tuples are replayed. */
+  /** A rollback discards the windows' changes to the state, so their tuples must be replayed. */
   async preRollback(): Promise<void> {
     await this.startAnew();
     await this.bolt.preRollback();

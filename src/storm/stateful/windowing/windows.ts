@@ -1,7 +1,7 @@
 /**
- * Decides which tuples make a window, and when it ends.
- * This code has no clock: its caller passes the time, and adds items in the order of their time.
- * Source of the rules: WindowManager and its policies, Storm 2.8; docs/differences.md tells the differences.
+ * Decides which tuples belong to a window, and when it ends. This code has no clock: its caller passes the time, and
+ * adds items in the order of their time. Source of the rules: WindowManager and its policies, Storm 2.8;
+ * docs/differences.md lists the differences.
  */
 
 import { listWindowEnds } from "../../topology/index.ts";
@@ -12,22 +12,22 @@ export interface WindowShape {
   readonly slide: Count | Duration;
 }
 
-/** A finished window. A window by time includes `endMs` and excludes `startMs`. */
+/** A finished window. A time-based window includes `endMs` and excludes `startMs`. */
 export interface WindowContents<T> {
   readonly items: readonly T[];
   /** The items that the previous window did not have. */
   readonly fresh: readonly T[];
-  /** The items that have left since the previous window. */
+  /** The items that have expired since the previous window. */
   readonly expired: readonly T[];
-  /** Null means that the window's length is a number of tuples. */
+  /** Null if the window's length is a number of tuples. */
   readonly startMs: number | null;
   readonly endMs: number;
 }
 
-/** The free space at the front of the list is released when it is larger than this and than the number of items. */
+/** The list is compacted when the unused space at its front exceeds both this value and the number of items. */
 const frontMax = 1024;
 
-/** A window with more items is copied only when somebody asks for them. */
+/** Windows with more items than this are copied lazily. */
 const copiedMax = 256;
 
 /** A range of a list. The list may grow meanwhile, but `Windows` never moves or overwrites an item in it. */
@@ -37,10 +37,10 @@ class LongWindow<T> implements WindowContents<T> {
   readonly startMs: number | null;
   readonly endMs: number;
   #items: readonly T[];
-  /** Null means that `#items` is the copy. */
+  /** Null once the range has been copied into `#items`. */
   #range: readonly [first: number, end: number] | null;
 
-  /** The `items` of `window` are the whole list. */
+  /** `window.items` is the whole list, of which this window covers `first` to `end`. */
   constructor(window: WindowContents<T>, first: number, end: number) {
     this.fresh = window.fresh;
     this.expired = window.expired;
@@ -64,21 +64,20 @@ export class Windows<T> {
   readonly #slideCount: number;
   readonly #originMs: number;
   readonly #left: (item: T) => void;
-  /** Sorted by time. Items before `#first` are gone; those from `#entered` on wait for an earlier window. */
+  /**
+   * Sorted by time. Items before `#first` have expired. Items from `#entered` on wait for an earlier window to close.
+   */
   #items: T[] = [];
   #times: number[] = [];
   #first = 0;
   #entered = 0;
-  /** The first item that no window has had yet. */
+  /** The index of the first item that has not been in any window yet. */
   #fresh = 0;
   #expired: T[] = [];
-  /** The end of the next window by time, while there is one. */
+  /** The end time of the next time-based window, if any. */
   #endMs = Number.NEGATIVE_INFINITY;
 
-  /**
-   * `originMs`: a window by time ends here, and at every slide before and after.
-   * `left` is called for each item that no further window needs.
-   */
+  /** Time-based windows end at `originMs` plus a multiple of the slide. `left` is called for each item that expires. */
   constructor({ length, slide }: WindowShape, originMs: number, left: (item: T) => void) {
     this.#lengthMs = length.unit === "tuples" ? null : length.value;
     this.#lengthCount = length.unit === "tuples" ? length.value : Number.POSITIVE_INFINITY;
@@ -88,7 +87,7 @@ export class Windows<T> {
     this.#left = left;
   }
 
-  /** The number of items that it keeps. */
+  /** The number of buffered items. */
   get size(): number {
     return this.#items.length - this.#first;
   }
@@ -98,8 +97,7 @@ export class Windows<T> {
   }
 
   /**
-   * Returns the ends of the windows that have an item, or will get one with a time of `comingMs`.
-   * Returns undefined for windows by count.
+   * Returns the end times of the windows that contain an item or any time in `comingMs`. Undefined for count windows.
    */
   listOpenEnds(comingMs: readonly number[]): number[] | undefined {
     const lengthMs = this.#lengthMs;
@@ -120,8 +118,8 @@ export class Windows<T> {
   }
 
   /**
-   * Returns the next window that has ended, given that everything before `nowMs` has been added.
-   * Returns null if there is none. The previous window is finished now, so items that no further window needs leave.
+   * Returns the next window that has ended, given that everything before `nowMs` has been added. Returns null if there
+   * is none. Also expires the items that only the previous window needed.
    */
   next(nowMs: number): WindowContents<T> | null {
     for (;;) {
@@ -144,10 +142,7 @@ export class Windows<T> {
     }
   }
 
-  /**
-   * Like `next`, when nothing more will come. Also returns an unfinished window by count.
-   * After null, all items have left.
-   */
+  /** Like `next`, for the end of input. Also returns an incomplete count window. After null, all items have expired. */
   takeLast(): WindowContents<T> | null {
     const isByTime = this.#slideMs !== null;
     const window = this.next(isByTime ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY);
@@ -161,7 +156,7 @@ export class Windows<T> {
     return null;
   }
 
-  /** When `next` should be called even if nothing has come. Null means never. */
+  /** The time at which to call `next` even if no item arrives, or null if there is none. */
   get dueMs(): number | null {
     if (this.#slideMs !== null) return this.#isDue ? this.#endMs + 1 : null;
     return this.#lengthMs === null || this.#first === this.#items.length
@@ -170,8 +165,8 @@ export class Windows<T> {
   }
 
   /**
-   * True when time alone ends another window. A window by count changes only when items come.
-   * Storm would evaluate the same tuples at each slide for ever.
+   * True if another window will end without new items. A count-based window is not re-evaluated unless items arrive,
+   * whereas Storm would evaluate the same tuples at every slide.
    */
   get #isDue(): boolean {
     if (this.#slideMs === null) return false;
@@ -200,10 +195,10 @@ export class Windows<T> {
     return isLong ? new LongWindow(window, this.#first, this.#entered) : window;
   }
 
-  /** Releases items that the next window cannot have, however soon it ends. */
+  /** Releases the items that cannot be in the next window, no matter how soon it ends. */
   #release(nowMs: number): void {
     if (this.#lengthMs === null) {
-      // The next window has the last items before its end. If it slides by a count, that end is known.
+      // A count-based window contains the last items before its end, which is known if the slide is a count too.
       const end = this.#slideMs === null ? this.#fresh + this.#slideCount : this.#entered;
       this.#dropUntil(end - this.#lengthCount);
     } else {
@@ -228,14 +223,14 @@ export class Windows<T> {
     }
   }
 
-  /** Makes new lists, since a long window may still refer to the old one. */
+  /** Compacts into new lists, because a `LongWindow` may still refer to the old ones. */
   #closeUp(): void {
     const gone = this.#first;
     this.#items = this.#items.slice(gone);
     this.#times = this.#times.slice(gone);
     this.#first = 0;
     this.#entered -= gone;
-    // A negative number means that an item left before any window came; it still counts as expired.
+    // The result is negative if an item was dropped before it was in any window. It still counts as expired.
     this.#fresh -= gone;
   }
 }

@@ -1,4 +1,4 @@
-/** Defines what taking and restoring a savepoint need, and what they report. */
+/** Defines the context and the progress events for taking and restoring a savepoint. */
 import type { Runtime } from "../../../runtime/index.ts";
 import type { NimbusClient } from "../../client/index.ts";
 import { TransactionalZnodes } from "../../cluster-state/index.ts";
@@ -8,22 +8,22 @@ import type { TransactionalState } from "../../topology/index.ts";
 export interface SavepointContext {
   readonly runtime: Runtime;
   readonly client: NimbusClient;
-  /** The cluster's nodes below `transactional.zookeeper.root`. */
+  /** The cluster's znodes below `transactional.zookeeper.root`. */
   readonly transactional: TransactionalState;
-  /** Ends the work with an error. The client must not have this signal, since it cleans up afterwards. */
+  /** Aborts the operation with an error. Do not pass this signal to the client, which is still needed for cleanup. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: SavepointProgress) => void;
 }
 
 export type SavepointProgress =
-  /** These components are not at rest yet, or have not answered. */
+  /** These components are not at rest yet, or have not responded. */
   | { readonly step: "pausing"; readonly components: readonly string[] }
-  /** The tasks have saved or loaded so many entries. */
+  /** The number of entries that the tasks have saved or loaded. */
   | { readonly step: "saving" | "loading"; readonly entries: number }
-  /** So much has gone from the cluster into the file, or the other way. */
+  /** The number of bytes transferred between the cluster and the file. */
   | { readonly step: "downloading" | "uploading"; readonly bytes: number; readonly totalBytes: number };
 
-/** `conf`: the client's, which says where ZooKeeper is. It connects when it is first used. */
+/** `conf` is the client's configuration, with ZooKeeper's address. The connection is opened on first use. */
 export function openSavepointContext(
   context: Omit<SavepointContext, "transactional">,
   conf: StormConf,

@@ -1,14 +1,11 @@
-/**
- * Makes the savepoint of a Trident topology that has read nothing yet.
- * Restoring it begins the streams and their states anew.
- */
+/** Creates an empty savepoint for a Trident topology. Restoring it resets the streams and their states. */
 import { formatEntries, type SavepointFile, type Section } from "../../savepoint/index.ts";
 import { listSources, listStates, type Source } from "../../stateful/identity/index.ts";
 import { type ComponentSpec, listStreamPositionPaths, savepointKeys } from "../../topology/index.ts";
 
 interface Part {
   readonly section: Pick<Section, "kind" | "component" | "name" | "txid">;
-  /** The nodes that a restore removes. */
+  /** The znodes that a restore removes. */
   readonly paths: readonly string[];
 }
 

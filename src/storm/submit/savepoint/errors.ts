@@ -54,7 +54,7 @@ const savepointNoRestError = defineError({
   exitCode: exitCodes.refused,
 });
 
-/** `silent`: the components with a task that has not answered. `busy`: the others that are not at rest. */
+/** `silent`: the components with a task that has not responded. `busy`: the others that are not at rest. */
 export function noRestError(
   name: string,
   seconds: number,
@@ -79,7 +79,7 @@ export function noRestError(
   });
 }
 
-/** For an inactive topology. `silent`: the components with a task that has not answered. */
+/** For an inactive topology. `silent` lists the components with an unresponsive task. */
 export function unopenedTasksError(name: string, silent: readonly string[]): StormLabError {
   return savepointNoRestError({
     what: { en: `no savepoint of ${name} was written`, zh: `没有写出 ${name} 的 savepoint` },

@@ -3,10 +3,7 @@ import { chooseTaskOfKey, parseEntries, type SavepointFile, type Section } from 
 import { fitSections, type RestoredTopology } from "./fit.ts";
 import { ungroupedKeyError } from "./misfit-errors.ts";
 
-/**
- * Works like `fitSections`. A bolt with another number of tasks fits only if its grouping has sent each
- * saved key to its task.
- */
+/** Like `fitSections`, but if a bolt's task count changed, also checks that its saved keys match its grouping. */
 export async function fitSavepoint(
   file: Pick<SavepointFile, "sections" | "readSection">,
   topology: RestoredTopology,

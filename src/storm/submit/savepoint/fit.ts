@@ -20,9 +20,9 @@ export interface RestoredTopology {
 type Component = TopologyDescription["components"][number];
 
 /**
- * Returns the sections in the same order, each with the id that its component has now.
- * Trident numbers its components anew when it changes, so its states and streams are found by their names.
- * Throws SL-SAVEPOINT-RESTORE if a section has no place in the topology.
+ * Returns the sections in the same order, each with the id that its component has now. Trident renumbers its components
+ * when the topology changes, so its states and streams are found by their names. Throws SL-SAVEPOINT-RESTORE if a
+ * section matches no component.
  */
 export function fitSections(sections: readonly Section[], { description, conf }: RestoredTopology): Section[] {
   return sections.map((section) => {
@@ -35,21 +35,16 @@ export function fitSections(sections: readonly Section[], { description, conf }:
   });
 }
 
-/**
- * Returns the ids of the components that keep something, but have no section.
- * `fitted`: what `fitSections` has returned.
- */
+/** Returns the ids of the stateful components that have no section. `fitted` is the result of `fitSections`. */
 export function listUnsavedComponents(fitted: readonly Section[], { description }: RestoredTopology): string[] {
   return description.components
     .filter(({ id, conf }) => takesPart(false, conf) && !fitted.some(({ component }) => component === id))
     .map(({ id }) => id);
 }
 
-/**
- * Throws SL-STATE-MISMATCH if the topology would overwrite the position of a stream of one of the `others`, which run.
- */
+/** Throws SL-STATE-MISMATCH if the topology would overwrite a stream position of one of the running `others`. */
 export function requireOwnStreams(topology: RestoredTopology, others: readonly RestoredTopology[]): void {
-  // Without a database, a stream gets a new generation, which nobody shares.
+  // Only streams with a database can conflict, because any other stream gets a new, unshared generation.
   const components = topology.description.components.filter(({ conf }) => conf[stateKeys.kind] === "database");
   const paths = listStreamPaths({ ...topology, description: { components } });
   for (const other of others) {
@@ -80,7 +75,7 @@ function findComponent(section: Section, sections: readonly Section[], component
   const isUnique = sections.every((each) => each.kind !== kind || each.name !== name || each.component === id);
   const [only] = named;
   if (only !== undefined && named.length === 1 && isUnique) return only;
-  // A factory of the user's own may make any state. The task checks that when it opens.
+  // A custom state factory can create any state, so the check is left to the task when it opens.
   if (same !== undefined && listNames(same, kind) === null) return same;
   throw named.length === 0
     ? missingNameError(kind === "trident" ? "state" : "stream", name)

@@ -1,5 +1,5 @@
 /**
- * Removes the copies of states that stay in the blob store when a command, a worker or nimbus dies during a
+ * Removes the copies of states that are left in the blob store when a command, a worker or nimbus dies during a
  * savepoint or a restore.
  */
 import { discardBlobs, listBlobKeys, type NimbusClient } from "../../client/index.ts";

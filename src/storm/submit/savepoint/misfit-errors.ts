@@ -39,7 +39,7 @@ export function resizedBoltError({ component: id, tasks }: Section, now: number)
   );
 }
 
-/** `key`: as it is saved. */
+/** `key` is the key in its saved form. */
 export function ungroupedKeyError({ component: id, tasks }: Section, key: string): StormLabError {
   const shown = key.slice(0, keyLengthMax);
   return misfitError(

@@ -38,7 +38,7 @@ export class Request {
     return this.#request.round;
   }
 
-  /** Takes the place of a request whose command has died. Throws SL-SAVEPOINT-FAILED if that command still runs. */
+  /** Writes the request, replacing an abandoned one. Throws SL-SAVEPOINT-FAILED if another savepoint is in progress. */
   async begin(): Promise<void> {
     const { transactional, runtime, signal } = this.#context;
     const other = await transactional.get(getRequestPath(this.#topology.id));
@@ -63,16 +63,13 @@ export class Request {
     return new Map(reports.flatMap(([task, report]) => (report?.id === this.#request.id ? [[task, report]] : [])));
   }
 
-  /** Throws SL-SAVEPOINT-FAILED if the command is interrupted, or if the request is no longer its own. */
+  /** Throws SL-SAVEPOINT-FAILED if the command is interrupted, or if another command has replaced the request. */
   async renew(phase: SavepointRequest["phase"]): Promise<void> {
     if (this.#context.signal.aborted) throw savepointFailedError(this.#topology.name, interrupted);
     await this.#write(this.#text, { ...this.#request, phase, round: this.round + 1 });
   }
 
-  /**
-   * Lets the tasks go on, unless they are stopped, and removes the request.
-   * Never rejects: the lease ends by itself, too.
-   */
+  /** Deletes the request, which resumes the tasks unless they are stopped. Never rejects: the lease expires anyway. */
   async release(): Promise<void> {
     await this.#remove().catch(() => undefined);
   }

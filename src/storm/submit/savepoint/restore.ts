@@ -1,7 +1,7 @@
 /**
- * Restores a savepoint into a topology that is being submitted, on either engine.
- * The topology is submitted inactive, with a new generation of its state.
- * The components open only when it is activated, so the sources' positions can be written before.
+ * Restores a savepoint into a topology that is being submitted, on either engine. The topology is submitted inactive,
+ * with a new generation of its state. The components open only when it is activated, so the sources' positions can be
+ * written first.
  */
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
 import { AuthorizationException, NotAliveException } from "../../../platform/wire/thrift/index.ts";
@@ -32,17 +32,13 @@ import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { canSave } from "./take-savepoint.ts";
 import { waitUntilLoaded } from "./wait-until-loaded.ts";
 
-/**
- * The workers of a replaced topology may still write its positions.
- * They count as written when they have stayed so for this long.
- */
+/** Workers of a replaced topology may still overwrite the positions, so they must remain unchanged for this long. */
 const settleMs = 1000;
 const settleAttemptsMax = 30;
 
 /**
- * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that.
- * The tasks of an active topology get the time to finish it.
- * Returns false if they have done so, or the topology has no such restore.
+ * Cleans up after a command that died during a restore, and kills its topology. The tasks of an active topology first
+ * get time to finish the restore. Returns false if they do, or if there is no unfinished restore.
  */
 export async function abandonRestore(context: SavepointContext, name: string): Promise<boolean> {
   const { client, transactional } = context;
@@ -85,7 +81,7 @@ export async function requireUnsharedStreams(context: SavepointContext, topology
   requireOwnStreams(topology, await fetchOthers(context, topology.name));
 }
 
-/** Returns the other topologies that run and keep something. */
+/** Returns the other running topologies that have state. */
 async function fetchOthers({ client: { calls } }: SavepointContext, ownName: string): Promise<RestoredTopology[]> {
   const others: RestoredTopology[] = [];
   for (const { id, name, status } of (await calls.getClusterInfo()).topologies) {
@@ -96,7 +92,7 @@ async function fetchOthers({ client: { calls } }: SavepointContext, ownName: str
       const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
       others.push({ name, description: topologyFromThrift(topology), conf });
     } catch (error) {
-      // It has ended meanwhile, or belongs to another user.
+      // Skip a topology that has ended in the meantime or belongs to another user.
       if (!NotAliveException.is(error) && !AuthorizationException.is(error)) throw error;
     }
   }
@@ -104,7 +100,7 @@ async function fetchOthers({ client: { calls } }: SavepointContext, ownName: str
 }
 
 export class Restore {
-  /** Add it to the topology's conf, and submit the topology inactive and fresh. */
+  /** The settings to add to the topology's conf. The topology must be submitted inactive and fresh. */
   readonly conf: Conf;
   readonly #context: SavepointContext;
   readonly #file: SavepointFile;
@@ -115,8 +111,8 @@ export class Restore {
   readonly #sections: StoredSection[] = [];
 
   /**
-   * Changes nothing. Throws SL-SAVEPOINT-RESTORE if the file does not fit the topology,
-   * and like `requireUnsharedStreams`.
+   * Validates the restore without changing anything. Throws SL-SAVEPOINT-RESTORE if the file does not match the
+   * topology, and the errors of `requireUnsharedStreams`.
    */
   static async prepare(context: SavepointContext, file: SavepointFile, topology: RestoredTopology): Promise<Restore> {
     const fitted = await fitSavepoint(file, topology);
@@ -138,15 +134,12 @@ export class Restore {
     this.conf = { [savepointKeys.restoreId]: this.#id };
   }
 
-  /** The ids of the components that keep something, but get nothing from the savepoint. */
+  /** The ids of the stateful components for which the savepoint has no data. */
   get unsavedComponents(): string[] {
     return listUnsavedComponents(this.#fitted, this.#topology);
   }
 
-  /**
-   * The ids of the bolts that had one task, and have more now.
-   * Their keys could not show how they belong to the grouping.
-   */
+  /** The ids of the bolts that grew from one task to several. Their keys could not be checked against the grouping. */
   get dividedComponents(): string[] {
     return this.#fitted
       .filter((each) => each.groupingFields !== undefined && each.tasks === 1 && each.entries > 0)
@@ -169,7 +162,7 @@ export class Restore {
     const { name } = this.#topology;
     const unfinished = getUnfinishedPath(name);
     const earlierId = await transactional.get(unfinished);
-    // Nimbus may have taken a topology whose submit was interrupted, so the mark then stays.
+    // Nimbus may have accepted an interrupted submission, so the unfinished-restore marker must stay once it is sent.
     let isSent = false;
     let isSubmitted = false;
     try {
@@ -186,7 +179,7 @@ export class Restore {
       await client.calls.activate({ name });
       await waitUntilLoaded(this.#context, name, this.#id);
     } catch (error) {
-      // Without its plan, a task would begin with an empty state. So the plan stays if the topology does.
+      // Kill the topology before deleting the plan, because without the plan its tasks would start with empty states.
       if (isSubmitted) await killWithoutWait(client, name);
       await removePlan(this.#context, this.#id, this.#sections).catch(() => undefined);
       if (!isSent && earlierId === null) await transactional.remove(unfinished).catch(() => undefined);
@@ -223,7 +216,7 @@ export class Restore {
     }
   }
 
-  /** Each task removes its node when it has loaded its state. */
+  /** Creates a pending znode for each task, which the task deletes once it has loaded its state. */
   async #markTasksPending(): Promise<void> {
     const { transactional } = this.#context;
     const { description, conf } = this.#topology;
@@ -256,7 +249,7 @@ export class Restore {
     });
   }
 
-  /** Returns the text of each node by its path in the new topology. An empty text stands for a node without one. */
+  /** Returns the content of each position znode by its path in the new topology. An empty string means no data. */
   async #readPositions(submittedConf: Conf): Promise<ReadonlyMap<string, string>> {
     const { name, description } = this.#topology;
     const nodes = new Map<string, string>();

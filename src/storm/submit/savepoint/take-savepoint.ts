@@ -31,16 +31,13 @@ import {
 import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { Request } from "./request.ts";
 
-/**
- * Nothing may change for so long before the topology counts as at rest.
- * Tuples without a message id are under way meanwhile.
- */
+/** The topology is at rest once nothing has changed for this long, which gives untracked tuples time to arrive. */
 const restMs = 1000;
-/** The tasks may save nothing for so long. */
+/** The savepoint fails if the tasks make no progress for this long. */
 const stalledMs = 60_000;
-/** The request is renewed so often while the file is written. */
+/** The renewal interval of the request while the file is being written. */
 const renewalMs = 1000;
-/** The default time to come to rest is this, and two message timeouts. */
+/** The default timeout for coming to rest is this value plus two message timeouts. */
 const timeoutMsMin = 30_000;
 
 export interface SavepointOptions {
@@ -48,31 +45,27 @@ export interface SavepointOptions {
   readonly name: string;
   /** The file to write. It must not exist. */
   readonly path: string;
-  /** How long the topology may take to come to rest, in seconds. Default: two message timeouts, and 30 more. */
+  /** How long the topology may take to come to rest, in seconds. Default: two message timeouts plus 30. */
   readonly timeoutSecs?: number | undefined;
   /**
-   * True means that the topology is killed while it is at rest, so it does nothing that the savepoint lacks.
-   * Default: it goes on.
+   * If true, the topology is killed while at rest, so that it processes nothing after the savepoint. Default: false.
    */
   readonly kill?: boolean;
-  /**
-   * Called when the file is written. If it rejects, the file is removed, and the topology goes on. Default: nothing.
-   */
+  /** Called after the file is written. If it rejects, the file is deleted and the topology resumes. */
   readonly beforeKill?: () => Promise<void>;
 }
 
 export interface TakenSavepoint {
   readonly sections: readonly Section[];
-  /** The file's size. */
   readonly bytes: number;
-  /** The components with a state of the user's own class, which is not in the file. */
+  /** The components that have a custom state class, which the savepoint does not include. */
   readonly foreignComponents: readonly string[];
 }
 
 interface Running {
   readonly id: string;
   readonly name: string;
-  /** The component of each task that takes part. */
+  /** The component of each task that takes part in the savepoint. */
   readonly components: ReadonlyMap<number, string>;
   readonly timeoutSecs: number;
   readonly isInactive: boolean;
@@ -89,8 +82,8 @@ export function canSave(topology: StormTopology): boolean {
 
 /**
  * Pauses the spouts, waits until the topology is at rest, and writes its states and its sources' positions as one file.
- * The topology goes on afterwards, also after an error.
- * Throws SL-SAVEPOINT-… errors, and those of nimbus and ZooKeeper.
+ * The topology resumes afterwards, even after an error. Throws SL-SAVEPOINT-… errors, and those of nimbus and
+ * ZooKeeper.
  *
  * @example
  * await takeSavepoint(context, { name: "word-count", path: "/backup/monday.savepoint" });
@@ -118,7 +111,7 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
       ),
     };
   } finally {
-    // The topology goes on first, since nimbus may be away.
+    // Resume the topology first, because the remaining cleanup needs nimbus, which may be unreachable.
     await request.release();
     await discardLeftoverBlobs(context.client, toBlobPrefix(running.name, "save", request.id));
   }
@@ -150,13 +143,13 @@ async function fetchRunning(
   const silent = parts.map((part) => part.id).filter((part) => ![...components.values()].includes(part));
   if (silent.length > 0) throw noRestError(name, 0, silent, []);
   const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
-  // A savepoint must not wait as long as a breakpoint may hold.
+  // Ignore the debugger's very long message timeout.
   const messageSecs = hasDebugger(conf) ? undefined : conf["topology.message.timeout.secs"];
   const defaultSecs = stretchTimeout(runtime.timers, timeoutMsMin) / 1000 + 2 * Number(messageSecs ?? 30);
   return { id, name, components, timeoutSecs: timeoutSecs ?? defaultSecs, isInactive: status === "INACTIVE" };
 }
 
-/** Returns reports that all tasks have given twice, the second time at least `restMs` after the first. */
+/** Waits until all tasks send the same reports twice, at least `restMs` apart, and returns those reports. */
 async function waitForRest(context: SavepointContext, request: Request, running: Running): Promise<Reports> {
   const { clock } = context.runtime;
   const tasks = [...running.components.keys()];
@@ -194,7 +187,7 @@ async function waitForRest(context: SavepointContext, request: Request, running:
   throw noRestError(running.name, running.timeoutSecs, listComponents(running, absent), listComponents(running, busy));
 }
 
-/** Returns reports that all tasks have given after the last one had saved its sections. */
+/** Waits until all sections are saved, and returns a report that each task sent after that point. */
 async function waitForSections(
   context: SavepointContext,
   request: Request,
@@ -274,7 +267,7 @@ async function download(
   });
 }
 
-/** A topology that has gone on after the savepoint is not killed, and its file is removed. */
+/** Kills the topology. If it has resumed since the savepoint, leaves it running and deletes the file instead. */
 async function killAtRest(
   context: SavepointContext,
   request: Request,

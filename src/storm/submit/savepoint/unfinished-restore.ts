@@ -1,13 +1,13 @@
 /**
- * A restore that has failed may have written the sources' positions, but not the states. A later submit would go on
- * from there with wrong totals. So a node marks the topology's name from before the submit until all is loaded.
+ * Tracks unfinished restores with a marker znode per topology name. A failed restore may have written the source
+ * positions but not the states, so a later submission would continue with wrong totals.
  */
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { getRestorePath, getUnfinishedPath, savepointRestoreError, toBlobPrefix } from "../../savepoint/index.ts";
 import type { SavepointContext } from "./context.ts";
 import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 
-/** Call it after a fresh submit. It removes what the restore has left. */
+/** Removes the remains of an unfinished restore. Call it after a fresh submit. */
 export async function forgetUnfinishedRestore(
   { client, transactional }: SavepointContext,
   name: string,

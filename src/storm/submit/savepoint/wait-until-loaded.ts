@@ -10,30 +10,25 @@ import type { SavepointContext } from "./context.ts";
 import { interrupted, notRestoredError } from "./errors.ts";
 
 const pollMs = 250;
-/**
- * While tasks load, the open ones may report errors of their own.
- * So an error counts only after this long without progress.
- */
+/** An error fails the restore only after this long without progress, because open tasks may report unrelated errors. */
 const quietMs = 5000;
 /**
- * A worker may die once, as when its topology moves to its files. An error that comes this many times will not go away.
+ * An error that occurs this many times is permanent. One crash can be normal, as when a topology moves to its files.
  */
 const failuresMax = 3;
-/** A topology without slots, or with an error, may load nothing for this long. */
+/** The timeout without progress for a topology that has an error or no slots. */
 const stalledMs = 120_000;
-/**
- * Otherwise its workers are still starting. On Apache Storm and a busy machine, a process for each task takes minutes.
- */
+/** The timeout while workers are starting. On Apache Storm, starting a process per task can take minutes under load. */
 const startingMs = 600_000;
 
-/** `id`: the restore's. Throws SL-SAVEPOINT-RESTORE. */
+/** `id` is the restore's id. Throws SL-SAVEPOINT-RESTORE. */
 export async function waitUntilLoaded(context: SavepointContext, name: string, id: string): Promise<void> {
   const { client, transactional, runtime, signal, onProgress } = context;
   const folder = getRestorePath(id);
   const entriesByTask = new Map<string, number>();
   let seen = "";
   let seenAtMs = runtime.clock.monotonicMs();
-  // The timeout depends on what the tasks report, so `findFailure` has it.
+  // `findFailure` enforces the timeout, because it depends on what the tasks report.
   const wait = { what: `the state of ${name}`, intervalMs: pollMs, timeoutMs: Infinity, signal };
   const isLoaded = await waitFor(runtime, wait, async () => {
     const pending = await transactional.list(folder);
@@ -52,7 +47,7 @@ export async function waitUntilLoaded(context: SavepointContext, name: string, i
   if (!isLoaded) throw notRestoredError(name, interrupted);
 }
 
-/** `waitedMs`: since the last progress. Null means that the tasks may still load. */
+/** Returns why the restore failed, or null if it may still succeed. `waitedMs` is the time since the last progress. */
 function findFailure(info: TopologyInfo, waitedMs: number, pending: string): Text | null {
   if (waitedMs < quietMs) return null;
   const errors = listTaskErrors(info);

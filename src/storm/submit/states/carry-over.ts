@@ -1,6 +1,6 @@
 /**
- * Carries the states of a running topology into the one that replaces it, by a savepoint.
- * The file stays if anything fails on the way.
+ * Carries the states of a running topology into the one that replaces it, through a savepoint. The file is kept if any
+ * step fails.
  */
 import {
   getErrorMessage,
@@ -19,22 +19,16 @@ import { listTaskErrors } from "../task-errors.ts";
 
 export interface Replacement {
   readonly name: string;
-  /** Called while the old topology is at rest. If it rejects, that topology goes on. */
+  /** Called while the old topology is at rest. If it rejects, that topology resumes. */
   prepare(file: SavepointFile): Promise<Restore>;
   send(restore: Restore): Promise<void>;
 }
 
-/**
- * A topology is often replaced because it fails, and then it may never come to rest.
- * So it gets less time after a recent error.
- */
+/** The timeout is shorter after a recent error, because a failing topology may never come to rest. */
 const recentErrorSecs = 60;
 const failingTimeoutSecs = 15;
 
-/**
- * Returns the finished restore. If the old topology still runs, it returns the reason instead.
- * Throws SL-SAVEPOINT-RESTORE.
- */
+/** Returns the finished restore, or the reason why the old topology was left running. Throws SL-SAVEPOINT-RESTORE. */
 export async function carryOver(
   { runtime: { fs, clock }, client, signal, onEvent }: SubmitContext,
   { savepoints, savepointFolder }: StateAccess,
@@ -54,7 +48,7 @@ export async function carryOver(
     const restore = await prepared.promise;
     await restore.run(() => send(restore));
   } catch (error) {
-    // The file exists only once the old topology may be killed.
+    // If the file exists, the old topology may already have been killed.
     if ((await fs.stat(path)) !== null) throw notCarriedError(name, path, error);
     if (signal.aborted || !isStormLabError(error) || !error.code.startsWith("SL-SAVEPOINT-")) throw error;
     const { en, zh } = error.messages.why;

@@ -1,4 +1,4 @@
-/** Refuses a rebalance that would lose a state, or lead the tasks to another one. */
+/** Rejects a rebalance that would lose a state or switch the tasks to a different state. */
 import type { NimbusCalls } from "../../client/index.ts";
 import { listStates } from "../../stateful/identity/index.ts";
 import { type Conf, hidePassword } from "../../topology/index.ts";
@@ -7,8 +7,8 @@ import { toLoss } from "./decide.ts";
 import { rebalanceLossError, rebalanceMoveError, type StateLoss } from "./errors.ts";
 
 /**
- * `conf`: the keys that the rebalance sets. Returns the losses that the user has accepted.
- * Throws SL-STATE-LOSS and SL-STATE-MISMATCH.
+ * `conf` has the keys that the rebalance sets. Returns the losses that the user has accepted. Throws SL-STATE-LOSS and
+ * SL-STATE-MISMATCH.
  */
 export async function checkRebalance(
   calls: NimbusCalls,

@@ -1,4 +1,4 @@
-/** Gives the components of a topology the conf that their tasks get. */
+/** Resolves the effective conf of each component of a topology. */
 import type { NimbusCalls } from "../../client/index.ts";
 import { listStates, type StateSpec } from "../../stateful/identity/index.ts";
 import {
@@ -17,7 +17,7 @@ export interface RunningStates {
   readonly states: readonly StateSpec[];
 }
 
-/** `conf`: the topology's. */
+/** `conf` is the topology's conf. */
 export function resolveComponents(
   { components }: Pick<TopologyDescription, "components">,
   conf: Conf,
@@ -32,10 +32,7 @@ export async function fetchClusterConf(calls: NimbusCalls): Promise<Conf> {
   return JSON.parse(await calls.getNimbusConf()) as Conf;
 }
 
-/**
- * Returns the states of the topology that has this name.
- * Returns null if there is none, it is killed, or it keeps nothing in our way.
- */
+/** Returns the states of the named topology, or null if it is missing, killed, or has no storm-lab state. */
 export async function fetchRunningStates(calls: NimbusCalls, name: string): Promise<RunningStates | null> {
   const summary = (await calls.getTopologySummaries()).find((each) => each.name === name);
   if (summary === undefined || summary.status === "KILLED") return null;

@@ -6,7 +6,7 @@
  *
  * | the counts                                      | decision                                          |
  * |-------------------------------------------------|---------------------------------------------------|
- * | are in the same database as before              | `continuing`: it goes on with line 101            |
+ * | are in the same database as before              | `continuing`: it resumes with line 101            |
  * | are in the memory of the topology it replaces   | `inMemory`: a savepoint carries them over         |
  * | were in the memory of a killed topology         | `losses`: they would lack 100 lines               |
  * | are in a database, but their bolt was removed   | `losses`: they would never fit the position again |
@@ -15,10 +15,10 @@
  *
  * Invariants:
  *
- * - Nothing has been changed yet, so after a refusal the old topology runs on.
- * - Each of `losses` needs `--accept-state-loss`. That lets a state begin empty or be given up. It never lets a state
- *   go on after a mismatch.
- * - If ZooKeeper does not answer, each state of the running topology counts as a loss.
+ * - Nothing has been changed yet, so after a refusal the old topology keeps running.
+ * - Each of `losses` needs `--accept-state-loss`. That lets a state begin empty or be dropped. It never lets a state
+ *   continue after a mismatch.
+ * - If ZooKeeper does not respond, each state of the running topology counts as a loss.
  */
 import type { Text } from "../../../platform/i18n/index.ts";
 import {
@@ -36,32 +36,32 @@ import type { RecordedState, StateRecords } from "./records.ts";
 export interface InspectedState {
   readonly state: StateSpec;
   readonly tasks: number;
-  /** The identity in its database. Null means that there is none. Undefined means that it is not known. */
+  /** The identity in the state's database: null if there is none, undefined if unknown. */
   readonly stored: StateIdentity | null | undefined;
 }
 
 export interface SubmitFacts {
   readonly name: string;
   readonly states: readonly InspectedState[];
-  /** The nodes of the positions of all its sources. */
+  /** The znodes that store the positions of the topology's sources. */
   readonly positions: readonly string[];
-  /** Null means that ZooKeeper did not answer. */
+  /** Null if ZooKeeper did not respond. */
   readonly records: StateRecords | null;
   /** The topology that the submit replaces. */
   readonly running: RunningStates | null;
-  /** True means that a Trident stream writes to a database, so a new generation does not begin it anew. */
+  /** True if a Trident stream writes to a database, so a new generation does not reset it. */
   readonly hasDatabaseStream: boolean;
 }
 
 export interface StateDecision {
-  /** `reset`: the tasks empty their Trident states, and the streams begin anew. */
+  /** `reset`: the tasks empty their Trident states, and the streams restart from the beginning. */
   readonly action: "submit" | "reset";
-  /** They need the user's consent, and `why` explains them. */
+  /** The state losses that the user must accept. `why` explains them. */
   readonly losses: readonly StateLoss[];
   readonly why: Text;
-  /** What the replaced topology loses with its workers, unless a savepoint carries it over. */
+  /** The in-memory states of the replaced topology, which are lost unless a savepoint carries them over. */
   readonly inMemory: readonly StateLoss[];
-  /** The states that go on in their databases. */
+  /** The states that continue from their databases. */
   readonly continuing: readonly StateSpec[];
 }
 
@@ -130,8 +130,7 @@ export function decideStates(
 }
 
 /**
- * Returns the states in databases that the topology no longer has, although their sources go on.
- * They will never fit again.
+ * Returns the stored states that the topology dropped while keeping their sources. They can never be consistent again.
  */
 export function listDroppedStates({ records, states, positions }: SubmitFacts): RecordedState[] {
   return [...(records?.states ?? [])]
@@ -146,7 +145,7 @@ export function toLoss(kind: StateLoss["kind"], { name, database }: Pick<StateSp
   return { kind, name, database: hidePassword(database) };
 }
 
-/** A database that nobody could look at counts as unchanged. The tasks compare again. */
+/** A database that could not be inspected is assumed to be unchanged. The tasks check it again. */
 function judge({ state, tasks, stored }: InspectedState, records: StateRecords): StateVerdict {
   const recorded = records.states.get(state.identityPath)?.identity ?? null;
   const expected = recorded?.database === hidePassword(state.database) ? recorded : null;

@@ -1,4 +1,4 @@
-/** The errors of commands that are refused for the sake of a state, before they change anything. */
+/** The errors of commands that are rejected to protect a state, before they change anything. */
 import {
   commandValueError,
   exitCodes,
@@ -16,15 +16,15 @@ import type { Placement } from "./probe-hosts.ts";
 
 export interface StateLoss {
   /**
-   * - `empty`: the state begins empty, and lacks what it had, or what its sources have read.
-   * - `dropped`: the new topology lacks the state.
+   * - `empty`: the state starts empty, losing its data or the input that its sources have already read.
+   * - `dropped`: the new topology no longer has the state.
    * - `emptied`: `--fresh` removes a Trident state from its database.
-   * - `unknown`: nobody could compare the state with its position.
-   * - `untried`: nobody could try the database into which a savepoint goes.
+   * - `unknown`: the state could not be checked against its source positions.
+   * - `untried`: the database that a savepoint is restored into could not be tested.
    */
   readonly kind: "empty" | "dropped" | "emptied" | "unknown" | "untried";
   readonly name: string;
-  /** Null means memory. */
+  /** Null for an in-memory state. */
   readonly database: string | null;
 }
 
@@ -120,7 +120,7 @@ function describeRefusal(topologyName: string, losses: readonly StateLoss[]): Te
   };
 }
 
-/** `address` has a hidden password. */
+/** The password in `address` is redacted. */
 export function passwordNeededError({ name }: StateSpec, key: string, address: string): StormLabError {
   return incompatibleStateError({
     what: {
@@ -176,7 +176,7 @@ export function filesElsewhereError(
   });
 }
 
-/** `host`: the one that the topology needs. Null allows any. */
+/** `host` is the host that the topology requires, or null if any will do. */
 export function noSupervisorError({ topologyName, hosts }: Placement, host: string | null): StormLabError {
   const option = `--conf ${topologyHostKey}=${hosts[0]}`;
   const start = { en: "{0}   starts the daemons", zh: "{0}   启动守护进程" };

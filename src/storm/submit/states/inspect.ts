@@ -1,7 +1,4 @@
-/**
- * Finds out all that a submit must know about the states of its topology:
- * from nimbus, from ZooKeeper and from the hosts.
- */
+/** Collects information about a topology's states from nimbus, ZooKeeper and the hosts before it is submitted. */
 import { hiddenText, isStormLabError } from "../../../platform/base/index.ts";
 import { stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { inheritStateConf, listSources, listStates } from "../../stateful/identity/index.ts";
@@ -22,10 +19,10 @@ export interface Inspection extends SubmitFacts {
   readonly states: readonly (InspectedState & ProbedState)[];
 }
 
-/** A client may reach nimbus, but not ZooKeeper. */
+/** Needed because a client that can reach nimbus may be unable to reach ZooKeeper. */
 const recordsTimeoutMs = 10_000;
 
-/** It changes nothing. Throws SL-STATE-MISMATCH, SL-STATEFUL-PROVIDER, SL-DATABASE-ADDRESS and the errors of nimbus. */
+/** Read-only. Throws SL-STATE-MISMATCH, SL-STATEFUL-PROVIDER, SL-DATABASE-ADDRESS and the errors of nimbus. */
 export async function inspectStates(
   { client: { calls }, onEvent }: SubmitContext,
   access: StateAccess,
@@ -71,7 +68,7 @@ export async function inspectStates(
   };
 }
 
-/** Returns null if ZooKeeper does not answer, or does not let this client read. */
+/** Returns null if ZooKeeper does not respond, or does not let this client read. */
 async function tryReadRecords({ savepoints }: StateAccess, topology: RestoredTopology): Promise<StateRecords | null> {
   const reading = readStateRecords(savepoints.transactional, topology).catch((error: unknown) => {
     if (isStormLabError(error) && error.code.startsWith("SL-ZK-")) return null;

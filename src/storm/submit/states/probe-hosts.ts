@@ -1,6 +1,6 @@
 /**
- * Tries the databases and source files of a topology on the hosts where its tasks may start,
- * before anything is stopped.
+ * Tests the databases and source files of a topology on the hosts where its tasks may start, before anything is
+ * stopped.
  */
 import { fromErrorData, hiddenText, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
@@ -14,20 +14,20 @@ export interface Placement {
   readonly hosts: readonly string[];
   /** The only host on which the topology may run. Null allows any. */
   readonly chosenHost: string | null;
-  /** False means that the engine is Apache Storm, which does not move a topology to the host of its files. */
+  /** False if the engine is Apache Storm, which does not move a topology to the host of its files. */
   readonly followsFiles: boolean;
 }
 
 export interface ProbedState {
-  /** The identity in the state's database. Null means that it has none. Undefined means that no host could tell. */
+  /** The identity in the state's database: null if there is none, undefined if no host could check. */
   readonly stored: StateIdentity | null | undefined;
   /** Why a task could not use the database. */
   readonly databaseError?: StormLabError;
-  /** Why a host could not be asked. */
+  /** Why a host could not be probed. */
   readonly hostError?: StormLabError;
 }
 
-/** `files`: the SQLite files whose hosts ZooKeeper knows. */
+/** `files` are the SQLite files whose hosts are recorded in ZooKeeper. */
 export async function probeState(
   probe: DataProbe,
   placement: Placement,
@@ -41,7 +41,7 @@ export async function probeState(
   const file = files.find((each) => each.key === fileKey);
   const dataHost = placement.chosenHost ?? file?.host;
   const hosts = listMachines(placement).filter((host) => isSameMachine(host, dataHost ?? host));
-  // A plan has deleted the file together with its host.
+  // The file was deleted when its host was removed from the cluster.
   if (file?.isLost === true && hosts.length === 0) return { stored: null };
   const probeHost = async (host: string): Promise<ProbedState> => {
     try {
@@ -63,7 +63,7 @@ export async function probeState(
 
 /**
  * Throws SL-DATA-ELSEWHERE if a restored spout may start on a host that lacks its files, and cannot move to them.
- * `savedHosts`: those that have read the files of the savepoint. Rejects like `probe`.
+ * `savedHosts` are the hosts that read the files when the savepoint was taken. Rejects like `probe`.
  */
 export async function requireSourceFiles(
   probe: DataProbe,

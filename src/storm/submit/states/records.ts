@@ -1,4 +1,4 @@
-/** Reads what ZooKeeper has about the states and sources of a topology that is about to be submitted. */
+/** Reads ZooKeeper's records of the states and sources of a topology that is about to be submitted. */
 import { getUnfinishedPath } from "../../savepoint/index.ts";
 import {
   listIdentityFolders,
@@ -21,7 +21,7 @@ import type { RestoredTopology } from "../savepoint/fit.ts";
 import { resolveComponents } from "./components.ts";
 
 export interface RecordedState {
-  /** The node in the `TransactionalState`. */
+  /** The record's path in the `TransactionalState`. */
   readonly node: string;
   readonly identity: StateIdentity;
 }
@@ -30,9 +30,9 @@ export interface StateRecords {
   readonly generation: number;
   /** The topology's states, and the others that its sources have fed, by their `identityPath`. */
   readonly states: ReadonlyMap<string, RecordedState>;
-  /** The names of the sources that have read something, and would go on from there. */
+  /** The names of the sources that have a stored position to resume from. */
   readonly started: ReadonlySet<string>;
-  /** True means that a restore has begun, and may have written only some states and positions. */
+  /** True if a restore has begun, and may have written only some states and positions. */
   readonly hasUnfinishedRestore: boolean;
   readonly files: readonly SqliteFileRecord[];
 }
@@ -57,7 +57,7 @@ export async function readStateRecords(
     const identity = parseIdentity(await state.get(node));
     if (identity !== null) states.set(path, { node, identity });
   }
-  // Only Kafka knows a group's offsets. A group that has fed a state has some.
+  // The offsets are stored in Kafka, so assume that a consumer group has some if it has fed a state.
   const hasStarted = async ({ path, component }: Source) =>
     path === null ? states.size > 0 : (await state.get(resolve(component.conf, path))) !== null;
   const started = new Set<string>();

@@ -1,6 +1,6 @@
 /**
- * Submits a topology so that each of its states fits the position of its sources.
- * All checks come before the old topology stops.
+ * Submits a topology so that each of its states is consistent with its source positions. All checks run before the old
+ * topology stops.
  */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { awaitStateQuery } from "../../health/index.ts";
@@ -32,18 +32,18 @@ export interface StateSubmission {
   readonly isInactive: boolean;
   readonly acceptsLoss: boolean;
   readonly from: SavepointFile | undefined;
-  /** Uploads the code, and returns the function that replaces the old topology. `conf`: the topology's. */
+  /** Uploads the code, and returns the function that replaces the old topology. `conf` is the topology's conf. */
   upload(conf: Conf): Promise<Send>;
 }
 
-/** With a restore, it submits the topology inactive and fresh, with the restore's conf. */
+/** Submits the topology. If `restore` is given, submits it inactive and fresh, with the restore's conf. */
 export type Send = (restore: Restore | null) => Promise<void>;
 
 export interface StateOutcome {
   readonly start: "continued" | "restored" | "reset";
-  /** The states that have begun in this way. `database`: without its password; null for memory. */
+  /** The states that this outcome applies to. `database` has no password, and is null for an in-memory state. */
   readonly states: readonly Pick<StateSpec, "name" | "database">[];
-  /** What the user has accepted. */
+  /** The state losses that the user accepted. */
   readonly losses: readonly StateLoss[];
 }
 
@@ -79,7 +79,7 @@ export async function submitWithStates(
   const lasting = submit.isFresh || submit.from !== undefined ? await tryReadLasting(access, name) : null;
   const outcome = submit.from === undefined ? await submitWithoutFile(submit) : await restoreFile(submit, submit.from);
   if (lasting !== null) await clearLastingErrors(transactional, name, lasting);
-  // Without its identity, a dropped state is refused if it comes back.
+  // Delete the identities of dropped states, so that they are rejected if a later topology adds them back.
   for (const { node } of listDroppedStates(inspection)) await transactional.remove(node);
   const kept = inspection.states
     .map(({ state }) => state)
@@ -91,7 +91,7 @@ export async function submitWithStates(
   return { ...outcome, missing: findMissingStates(earlier, inspection, inspection.conf, submit.isFresh) };
 }
 
-/** Best effort: a client may reach nimbus, but not ZooKeeper. The errors then stay until they are acknowledged. */
+/** Best effort, because ZooKeeper may be unreachable. Lasting errors then remain until they are acknowledged. */
 function tryReadLasting({ savepoints }: StateAccess, name: string): Promise<LastingRecords | null> {
   return awaitStateQuery(savepoints.runtime, readLastingRecords(savepoints.transactional, name));
 }
@@ -132,7 +132,7 @@ async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
   return toOutcome("continued", decision.continuing, [...decision.losses, ...decision.inMemory]);
 }
 
-/** A savepoint without entries empties the states, and removes the positions. */
+/** Resets the states and positions by restoring an empty savepoint. */
 async function reset(submit: Submit, { losses }: StateDecision): Promise<StateOutcome> {
   if (submit.isInactive) throw inactiveResetError();
   const restore = await prepareRestore(
@@ -144,7 +144,7 @@ async function reset(submit: Submit, { losses }: StateDecision): Promise<StateOu
   return toOutcome("reset", [], losses);
 }
 
-/** Tries all that the tasks will need to load the file. */
+/** Checks everything that the tasks will need to load the savepoint. */
 async function prepareRestore(
   { context, access, inspection, topology, acceptsLoss }: Submit,
   file: SavepointFile,

@@ -1,4 +1,4 @@
-/** The inbox checks every frame that arrives, hands its tuples on, and lets the rest of the process have its turn. */
+/** Validates each incoming frame and delivers its tuples, periodically yielding to the event loop. */
 import { isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import {
   type FrameHeader,
@@ -12,10 +12,7 @@ import type { Counters } from "../counters.ts";
 import { foreignFrameError } from "../errors.ts";
 import type { Senders } from "./senders.ts";
 
-/**
- * After this many bytes of frames the next turn of the event loop begins:
- * that is some 10,000 small tuples, or about 2 ms.
- */
+/** The inbox yields to the event loop after this many bytes: about 10,000 small tuples, or 2 ms. */
 const turnBytes = 256 * 1024;
 
 export interface InboxOptions {
@@ -91,7 +88,7 @@ export class Inbox {
     }
   }
 
-  /** Reports the 1st, 2nd, 4th, 8th … refusal: a flood of them must not become a flood of reports. */
+  /** Reports only the 1st, 2nd, 4th, 8th … rejected frame, to avoid flooding the log. */
   #refuse(error: StormLabError): void {
     const refused = ++this.#options.counters.framesRefused;
     if ((refused & (refused - 1)) === 0) this.#options.onProblem(error);

@@ -1,7 +1,6 @@
 /**
- * The outbox holds what waits for one peer: the frame that is being filled, finished frames, and statuses,
- * which go first. While a frame is on its way, the next one stays open and fills up.
- * So a busy link gets large frames, and an idle one gets each frame at once.
+ * Buffers the output for one peer: the open frame, finished frames, and status messages, which are sent first. While
+ * one frame is in flight the next keeps filling, so a busy link gets large frames and an idle link low latency.
  */
 import { assert, BoundedQueue } from "../../../platform/base/index.ts";
 import {
@@ -31,11 +30,11 @@ interface Lane {
   readonly connection: number;
   sequence: number;
   busy: boolean;
-  /** Bytes of tuples that the link has taken and not yet sent. */
+  /** Bytes of tuples that the link has accepted but not yet sent. */
   flightBytes: number;
 }
 
-/** Far above what the marks let in: a guard, not a limit. */
+/** A safety bound, far above what the watermarks allow. */
 const frameSlots = 2 ** 24;
 
 export class Outbox {
@@ -45,10 +44,10 @@ export class Outbox {
   readonly #congestionGate: CongestionGate;
   readonly #frames = new BoundedQueue<Uint8Array>(frameSlots);
   #lane: Lane | null = null;
-  /** At most one of each waits: the latest one says everything. */
+  /** At most one greeting and one status are queued, because a newer message supersedes the older. */
   #hello: Uint8Array | null = null;
   #status: Uint8Array | null = null;
-  /** Bytes of finished frames, and of the one on its way. */
+  /** Bytes of finished frames, and of the one in flight. */
   #finishedBytes = 0;
   #flushing = false;
   #onEmpty: (() => void) | null = null;
@@ -72,13 +71,13 @@ export class Outbox {
     return this.#lane?.link.address ?? null;
   }
 
-  /** Frames go over this link from now on. The caller closes the link before it. */
+  /** Sends frames over this link from now on. The caller must close the previous link. */
   attach(link: PushLink, connection: number): void {
     this.#lane = { link, connection, sequence: 0, busy: false, flightBytes: 0 };
     this.#run();
   }
 
-  /** Takes the link away and gives up what was on its way over it. */
+  /** Detaches and returns the link, abandoning any frame in flight. */
   detach(): PushLink | null {
     const lane = this.#lane;
     if (lane === null) return null;
@@ -105,7 +104,7 @@ export class Outbox {
     this.#run();
   }
 
-  /** Replaces the status that still waits, if any. */
+  /** Queues a status message, replacing any that has not been sent yet. */
   sendStatus(frame: Uint8Array): void {
     this.#status = frame;
     this.#run();
@@ -116,7 +115,7 @@ export class Outbox {
     this.#run();
   }
 
-  /** Resolves when nothing waits any more; at most one call. */
+  /** Resolves when the outbox is empty. Call it at most once. */
   waitUntilEmpty(): Promise<void> {
     assert(this.#onEmpty === null, "one waits for an outbox to be empty");
     this.flush();
@@ -143,7 +142,7 @@ export class Outbox {
     });
   }
 
-  /** Uses one promise for each frame. Ends when nothing waits, or when another link has taken over. */
+  /** Sends frames until the outbox is empty or the link is replaced. Allocates one promise per frame. */
   async #pump(lane: Lane): Promise<void> {
     const counters = this.#counters;
     for (;;) {

@@ -8,7 +8,7 @@ import type { FrameHeader } from "../../../platform/wire/tuple/index.ts";
  */
 export type Arrival = "next" | "late";
 
-/** A sender's process from its start to its end. */
+/** One process of a sender, between restarts. */
 interface Incarnation {
   readonly session: number;
   connection: number;
@@ -16,17 +16,16 @@ interface Incarnation {
 }
 
 export interface SenderEvents {
-  /** The first frame of a process. */
+  /** Called on the first frame from a peer process. */
   onPeerUp(peer: number): void;
-  /** The peer is another process than before. */
+  /** Called when the peer has restarted as a new process. */
   onRestart(peer: number): void;
   onFramesLost(peer: number, frames: number): void;
 }
 
 /**
- * Frames of a dead process may still arrive, even after the first ones of its successor, and even if none of
- * it was seen before. The receiver cannot tell the two apart. So it counts the lives of a sender side by side,
- * each in its own order, and remembers as many lives as can have frames under way.
+ * Frames from a dead process can arrive after those of its successor, and the receiver cannot tell which process is
+ * newer. It therefore tracks the sequence numbers of this many incarnations of each sender separately.
  */
 const incarnationsMax = 4;
 
@@ -44,7 +43,7 @@ export class Senders {
     const carries = kind === "tuples" ? 1 : 0;
     const lives = this.#incarnations.get(peer);
     if (lives === undefined) {
-      // The receiver may itself have been restarted: it cannot know what was lost before.
+      // Do not count earlier frames as lost, because the receiver itself may have restarted.
       this.#incarnations.set(peer, [{ session, connection, nextSequence: sequence + carries }]);
       this.#events.onPeerUp(peer);
       return "next";
@@ -72,7 +71,7 @@ export class Senders {
   }
 }
 
-/** Compares in a counter that wraps at 32 bits. */
+/** Compares two values of a counter that wraps at 32 bits. */
 function isAfter(a: number, b: number): boolean {
   return ((a - b) | 0) > 0;
 }

@@ -1,4 +1,4 @@
-/** The endpoint of one logical worker, with the tuples that wait for each of its peers. */
+/** The in-process endpoint of one logical worker, with a tuple queue for each peer. */
 import { assert } from "../../../platform/base/index.ts";
 import type { AddressedTuple } from "../../../platform/wire/tuple/index.ts";
 import { CongestionGate } from "../congestion-gate.ts";
@@ -7,7 +7,7 @@ import { PressureTracker } from "../pressure-tracker.ts";
 import type { Endpoint, TransportHandlers, TransportStats, WaterMarks } from "../transport.ts";
 import type { InprocessRuntime } from "./hub.ts";
 
-/** Every tuple counts as this many bytes against the marks. */
+/** Every tuple counts as this many bytes against the watermarks. */
 const inprocessTupleBytes = 64;
 
 export interface InprocessEndpointOptions {
@@ -22,10 +22,10 @@ export interface InprocessEndpointOptions {
 
 interface Peer {
   address: string;
-  /** Tuples on their way, oldest first. */
+  /** The queued tuples, oldest first. */
   waiting: AddressedTuple[];
   readonly congestionGate: CongestionGate;
-  /** True means that a flush has released the tuples. */
+  /** True if a flush has released the tuples. */
   ready: boolean;
   planned: boolean;
 }
@@ -147,7 +147,7 @@ export class InprocessEndpoint implements Endpoint {
     const there = this.#options.find(to.address);
     if (there === undefined) return;
     to.ready = false;
-    // What the handlers' calls add meanwhile waits for the next turn.
+    // Tuples that the handlers send during delivery wait for the next turn.
     const tuples = to.waiting;
     to.waiting = [];
     there.#markPresent(this.#options.worker);
@@ -159,7 +159,7 @@ export class InprocessEndpoint implements Endpoint {
     if (this.#onEmpty !== null && this.stats().bytesWaiting === 0) this.#onEmpty();
   }
 
-  /** Sends a status in a later turn, if the peer is there by then. */
+  /** Sends a status in a later turn, if the peer is open by then. */
   #sendStatus(peer: number, deliver: (there: InprocessEndpoint, self: number) => void): void {
     const { world, find, worker } = this.#options;
     world.timers.soon(() => {

@@ -1,7 +1,7 @@
 /**
- * The hub connects the logical workers of one process (LocalCluster).
- * Tuples pass by reference, in a later turn of the event loop, under the same marks.
- * Nothing is encoded, so values pass that another process would refuse, as in Storm's local mode.
+ * The hub connects the logical workers of one process (LocalCluster). Tuples pass by reference, in a later turn of the
+ * event loop, with the usual watermarks. As in Storm's local mode, nothing is encoded, so unserializable values are
+ * accepted.
  */
 import { NetError, type Runtime } from "../../../runtime/index.ts";
 import { defaultMarks, type Endpoint, type Transport, type TransportHandlers, type WaterMarks } from "../transport.ts";
@@ -12,7 +12,7 @@ export interface InprocessTransportOptions {
   readonly worker: number;
   /** Default: `inprocess://` and the worker's number. */
   readonly listen?: string;
-  /** A tuple counts as 64 bytes. */
+  /** The watermarks, for which each tuple counts as 64 bytes. */
   readonly marks?: WaterMarks;
 }
 

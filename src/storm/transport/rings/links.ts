@@ -1,23 +1,23 @@
 /**
- * Message links between the threads of one process. Each thread has a slot in one shared memory: a bell, and a ring
- * from every other slot. Whoever writes a frame, or makes room for a writer that waits, rings the other's bell.
- * A thread reads its bell before it looks at its rings, and sleeps only while the bell is unchanged.
- * So no wake-up is lost.
+ * Message links between the threads of one process. Each thread has a slot in shared memory, with a wake-up counter
+ * (its "bell") and a ring buffer from every other slot. A thread increments the other side's bell after it writes a
+ * frame or frees space for a waiting writer. A thread reads its bell before checking its rings, and sleeps only while
+ * the bell is unchanged, so no wake-up is lost.
  */
 import { assert } from "../../../platform/base/index.ts";
 import type { PullLink, PushLink, Threads } from "../../../runtime/index.ts";
 import { computeRingBytes, Ring } from "./ring.ts";
 
-/** Plain data that every thread gets. */
+/** Describes the shared memory, in a form that can be passed to every thread. */
 export interface RingMemory {
   readonly buffer: SharedArrayBuffer;
   readonly slots: number;
   readonly capacityBytes: number;
 }
 
-/** Each bell lies in a cache line of its own. */
+/** Gives each wake-up counter its own cache line. */
 const bellCells = 16;
-/** This holds two full frames. Only the rings that are used take memory. */
+/** Large enough for two full frames. Unused rings take no physical memory. */
 const defaultCapacityBytes = 128 * 1024;
 const scheme = "ring://";
 
@@ -30,19 +30,19 @@ export function formatRingAddress(slot: number): string {
   return `${scheme}${slot}`;
 }
 
-/** The links of one slot. It pulls at its own address, once. */
+/** The links of one slot. `pull` may be called only once, with the slot's own address. */
 export class RingLinks {
   readonly #threads: Pick<Threads, "wait" | "notify">;
   readonly #memory: RingMemory;
   readonly #slot: number;
   readonly #bells: Int32Array;
   readonly #incoming: readonly Ring[];
-  /** Each function goes on with a frame that has found no room. */
+  /** Callbacks that resume writing a frame that did not fit in its ring. */
   readonly #stalled = new Set<() => void>();
   #onFrame: ((frame: Uint8Array) => void) | null = null;
   #isPaused = false;
   #isPolling = false;
-  /** The slot that is read first. It changes, so that a busy sender cannot keep the others out. */
+  /** The slot that is read first. It rotates so that a busy sender cannot starve the others. */
   #first = 0;
 
   constructor(threads: Pick<Threads, "wait" | "notify">, memory: RingMemory, slot: number) {

@@ -1,11 +1,10 @@
 /**
- * A ring in shared memory carries frames from one thread to one other, without a lock.
- * A frame travels in pieces, so it may be larger than the ring. A piece has a head of eight bytes (its length,
- * and the frame's length if it is the first piece, else −1), then its bytes. A piece never wraps around the end.
- * Each side moves only its own position, and moves it after it has touched the bytes.
+ * A lock-free, single-producer, single-consumer ring buffer in shared memory. A frame is split into pieces, so it may
+ * be larger than the ring. Each piece has an eight-byte header (its length, then the frame's length in the first piece
+ * and −1 otherwise), and never wraps around. Each side advances only its own position, after accessing the bytes.
  */
 
-/** The two positions count bytes modulo 2³². Each lies in a cache line of its own. */
+/** The read and write positions count bytes modulo 2³². Each has its own cache line. */
 const writtenCell = 0;
 const readCell = 16;
 /** This cell is 1 while the writer waits for room. */
@@ -24,7 +23,7 @@ export class Ring {
   readonly #cells: Int32Array;
   readonly #bytes: Uint8Array;
   readonly #heads: Int32Array;
-  /** The frame whose pieces the reader collects, and how much of it has come. */
+  /** The frame that the reader is reassembling. The next field is the number of bytes received. */
   #frame: Uint8Array | null = null;
   #filled = 0;
 
@@ -35,8 +34,8 @@ export class Ring {
   }
 
   /**
-   * Writes the frame from `from` on, as far as there is room, and returns how far it has come.
-   * When that is not the end, the reader's `takeWish` is true after it has made room. A frame has one byte at least.
+   * Writes as much of a non-empty frame as fits, starting at `from`, and returns the new offset. If the frame is
+   * incomplete, the reader's `takeWish` returns true once it has freed space.
    */
   write(frame: Uint8Array, from: number): number {
     const cells = this.#cells;
@@ -46,7 +45,7 @@ export class Ring {
       const written = Atomics.load(cells, writtenCell);
       const free = capacity - ((written - Atomics.load(cells, readCell)) | 0);
       if (free <= headBytes) {
-        // The reader may have made room before it could see the wish, so the writer looks once more.
+        // Check again, because the reader may have freed space before it could see the flag.
         if (Atomics.exchange(cells, writerWaitingCell, 1) === 0) continue;
         break;
       }
@@ -62,8 +61,8 @@ export class Ring {
   }
 
   /**
-   * Returns the next whole frame, which the caller owns. Returns null if none has come.
-   * A frame whose writer gave up is dropped.
+   * Returns the next whole frame, which the caller owns. Returns null if there is none. A frame whose writer gave up is
+   * dropped.
    */
   read(): Uint8Array | null {
     const cells = this.#cells;

@@ -1,4 +1,4 @@
-/** Carries tuples between the threads of one worker: the frames of every other link, through rings in shared memory. */
+/** Carries tuples between the threads of one worker, using the usual frame format over shared-memory ring buffers. */
 import type { Runtime } from "../../../runtime/index.ts";
 import { createFrameTransport } from "../frames/endpoint.ts";
 import type { Transport, WaterMarks } from "../transport.ts";
@@ -8,12 +8,12 @@ export interface RingTransportOptions {
   readonly memory: RingMemory;
   /** This thread's number. */
   readonly thread: number;
-  /** Default: the thread's number. */
+  /** The thread's slot in the shared memory. Default: its number. */
   readonly slot?: number;
   readonly marks?: WaterMarks;
 }
 
-/** A ring has no delay to cover, so little has to wait before it. */
+/** The watermarks are low, because a ring has no network latency to hide. */
 const ringMarks: WaterMarks = { highMarkBytes: 256 * 1024, lowMarkBytes: 128 * 1024 };
 
 export function createRingTransport(

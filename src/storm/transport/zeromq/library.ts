@@ -1,6 +1,5 @@
 /**
- * ZeroMQ's own sockets, as its guide and the package `zeromq` describe them.
- * Users' programs import them as `storm-lab/zeromq`; `socket.ts` builds links from them.
- * Only this file knows the package. Importing it loads the native part.
+ * Re-exports the sockets of the `zeromq` package, which no other file imports. User programs import them as
+ * `storm-lab/zeromq`, and `links.ts` builds on them. Importing this file loads the native addon.
  */
 export * from "zeromq";

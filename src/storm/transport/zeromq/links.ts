@@ -18,27 +18,27 @@ import type { Pull, Push, Request, Router } from "./library.ts";
 type Library = typeof import("./library.ts");
 
 /**
- * Frames that ZeroMQ holds at each end of a link, beside what the operating system holds.
- * With frames of 64 KiB these are 1 MiB a side. Measured over loopback: 4 is slower, more than 16 is not faster.
+ * The number of frames that ZeroMQ buffers at each end of a link, in addition to OS buffers: 1 MiB with 64 KiB frames.
+ * Measured over loopback, 4 is slower and more than 16 is no faster.
  */
 const highWaterMark = 16;
 
 /**
- * Over ipc the receiving side holds more: when a pusher closes while the puller's queue is full,
- * libzmq drops what it has not yet read from the socket, lingering or not (libzmq issue 4660).
- * A longer queue keeps that for readers that stand still.
+ * Over ipc the receiving side holds more: when a pusher closes while the puller's queue is full, libzmq drops what it
+ * has not yet read from the socket, lingering or not (libzmq issue 4660). A longer queue limits that loss to stalled
+ * readers.
  */
 const ipcReceiveHighWaterMark = 128;
 
-/** An unreachable host is tried anew after this time, not after the operating system's two minutes. */
+/** An unreachable host is retried after this time, not after the operating system's two minutes. */
 const connectTimeoutMs = 5_000;
 const reconnectMs = 50;
 const reconnectMaxMs = 1_000;
 
-/** ZeroMQ holds this many questions of one asker, who asks one at a time. */
+/** The number of requests that ZeroMQ queues per client. Clients send one request at a time. */
 const queuedRequestsMax = 2;
 
-/** A peer that claims a larger message is cut off; the codec's largest tuple and its frame fit twice. */
+/** A peer that announces a larger message is disconnected. This is twice the largest frame that the codec produces. */
 const maxMessageBytes = 512 * 1024 * 1024;
 
 export function createZeromqLinks(): Links {
@@ -68,7 +68,7 @@ export function createZeromqLinks(): Links {
 }
 
 async function listen(zeromq: Library, address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink> {
-  // Without this check, the library would take the path from the process that listens there.
+  // Without this check, ZeroMQ would silently take over an ipc path that another process is listening on.
   if (isIpc(address) && (await hasListener(zeromq, address))) throw addressInUseError(address);
   const link = new ZeromqPullLink(new zeromq.Pull(getReceiveOptions(address)), onFrame);
   await link.bind(address);
@@ -122,7 +122,7 @@ class ZeromqPullLink implements PullLink {
 
   async bind(address: string): Promise<void> {
     this.#address = await bindSocket(this.#socket, address);
-    // Not awaited: what a handler throws is a bug, and ends the process as an unhandled rejection.
+    // Not awaited: an error from a handler is a bug, and crashes the process as an unhandled rejection.
     void this.#receive();
   }
 
@@ -173,7 +173,7 @@ class ZeromqPushLink implements PushLink {
   constructor(address: string) {
     this.address = address;
     this.#opening = this.#open();
-    // The sender gets the error.
+    // Avoid an unhandled rejection. The error is reported when a frame is sent.
     this.#opening.catch(() => undefined);
   }
 
@@ -213,7 +213,7 @@ class ZeromqPushLink implements PushLink {
   }
 }
 
-/** Uses a ROUTER instead of a REP: a REP falls silent when it receives something that is not ZeroMQ. */
+/** Uses a ROUTER instead of a REP: a REP stops responding when it receives something that is not ZeroMQ. */
 class ZeromqReplyLink implements ReplyLink {
   readonly #socket: Router;
   readonly #handler: RequestHandler;
@@ -230,7 +230,7 @@ class ZeromqReplyLink implements ReplyLink {
 
   async bind(address: string): Promise<void> {
     this.#address = await bindSocket(this.#socket, address);
-    // Not awaited: what the answerer throws is a bug, and ends the process as an unhandled rejection.
+    // Not awaited: an error from the handler is a bug, and crashes the process as an unhandled rejection.
     void this.#serve();
   }
 
@@ -238,7 +238,7 @@ class ZeromqReplyLink implements ReplyLink {
     if (!this.#socket.closed) await closeSocket(this.#socket);
   }
 
-  /** A question has three parts: who asks, an empty frame, and the question itself. Everything else is ignored. */
+  /** A request has three parts: the client's identity, an empty frame and the body. Other messages are ignored. */
   async #serve(): Promise<void> {
     const socket = this.#socket;
     try {
@@ -254,7 +254,7 @@ class ZeromqReplyLink implements ReplyLink {
   }
 }
 
-/** A REQ socket that got no answer must not ask again, so a new socket replaces it. */
+/** A REQ socket cannot send again after a missing response, so it is replaced with a new socket. */
 class ZeromqRequestLink implements RequestLink {
   readonly #address: string;
   readonly #maxBytes: number;
@@ -292,7 +292,7 @@ class ZeromqRequestLink implements RequestLink {
   }
 }
 
-/** Whether a connection to the path is accepted; a path that a killed process left behind accepts none. */
+/** True if the ipc path accepts connections. A stale path from a killed process does not. */
 async function hasListener(zeromq: Library, address: string): Promise<boolean> {
   const probe = new zeromq.Push(sending);
   try {
@@ -334,7 +334,7 @@ function isIpc(address: string): boolean {
   return address.startsWith("ipc:");
 }
 
-/** Throws `NetError` (`EINVAL`) for anything else. */
+/** Throws `NetError` (`EINVAL`) unless the address is a tcp address. */
 function requireTcp(address: string): string {
   if (/^tcp:\/\/.+:(\d+|\*)$/.test(address)) return address;
   throw new NetError("EINVAL", `not the address of a host and its port: ${address}`);

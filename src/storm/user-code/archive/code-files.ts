@@ -1,6 +1,6 @@
 /**
- * Collects every file that a user's module needs elsewhere: its imports, files that they name for later,
- * the package.json files that Node reads, and the npm packages that it uses.
+ * Collects every file that a user's module needs on a worker: its imports, the files that they load lazily, the
+ * package.json files that Node reads, and the npm packages that it uses.
  */
 
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -14,7 +14,7 @@ import { listNativeAddons } from "./native-addons.ts";
 import { findPackages, type NpmPackage } from "./npm-packages.ts";
 import { findReferences } from "./source-scan.ts";
 
-/** `others`: further files of the archive, which leave less room for packages. Throws SL-CODE-TOO-LARGE. */
+/** `others` are the archive's other files, which leave less room for packages. Throws SL-CODE-TOO-LARGE. */
 export async function collectCode(runtime: Runtime, imports: ImportRecord, others: ReadonlyMap<string, Uint8Array>) {
   const collected = new FileCollector(runtime, imports);
   await collected.addAll();
@@ -29,18 +29,19 @@ export async function collectCode(runtime: Runtime, imports: ImportRecord, other
   // Without a package.json, Node would use the one above the folder where the archive is unpacked.
   if (collected.lacksPackageFile) files.push([packageFile, new TextEncoder().encode("{}\n")]);
   return {
-    /** The folder that contains all of them. */
+    /** The common ancestor folder of all collected files. */
     root,
     /** The path of the module from the root, with `/`. */
     entry: toRelative(imports.entry),
     files: new Map(files.sort(([a], [b]) => (a < b ? -1 : 1))),
-    /** The files of packages that may be run as programs. Paths start at the root. */
+    /** The executable files of packages, relative to the root. */
     executables: executables.map(({ path }) => toRelative(path)).sort(),
-    /** The names of the packages that were too large to go whole. */
+    /** The names of the packages that were too large to include completely. */
     incomplete,
     addons: listNativeAddons(packages, collected.files),
     /**
-     * Imports that Node would not find among these files by itself, such as linked packages. Paths start at the root.
+     * Imports that Node would not find among these files by itself, such as linked packages. Paths are relative to the
+     * root.
      */
     imports: [...imports.imports]
       .filter(({ from }) => collected.files.has(from))
@@ -102,10 +103,7 @@ class FileCollector {
     });
   }
 
-  /**
-   * Node reads the nearest package.json to learn the kind of a module, and a package's own to learn what it exports.
-   * Returns false when there is none.
-   */
+  /** Collects the package.json files that Node needs for module types and exports. Returns false if there is none. */
   #hasPackageFile(folder: string): Promise<boolean> {
     const known = this.#packageFiles.get(folder);
     if (known !== undefined) return known;
@@ -139,7 +137,7 @@ class FileCollector {
   }
 }
 
-/** Finds data files beside the code, however they are written. Web addresses and absolute paths do not count. */
+/** Resolves a relative reference to a data file. URLs and absolute paths are ignored. */
 function findDataFile(from: string, specifier: string): string[] {
   if (specifier.startsWith("/") || specifier.includes(":")) return [];
   return [toSlashes(fileURLToPath(new URL(specifier, pathToFileURL(from))))];

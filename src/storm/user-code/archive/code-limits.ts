@@ -1,5 +1,5 @@
-/** These limits bound a topology's code: what is packed, and what an archive may unpack to. */
+/** The size limits for a topology's code, when packing and when unpacking. */
 
-/** Storm's own example jars have less than 50 MB with all libraries. */
+/** For comparison, Storm's example jars are under 50 MB including all libraries. */
 export const codeBytesMax = 128 * 1024 * 1024;
 export const codeFilesMax = 10_000;

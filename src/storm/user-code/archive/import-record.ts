@@ -9,15 +9,14 @@ import { toSlashes } from "../../../platform/base/paths.ts";
 import { decodeSource, findOwnSpecifier, isOwnPackage } from "../load/program-package.ts";
 
 export interface RecordedImport {
-  /** Paths of files. */
+  /** `from` and `to` are file paths. */
   readonly from: string;
   readonly to: string;
   readonly specifier: string;
-  /** True means that it is loaded by `require`, for which packages may have another file. */
+  /** True if the import uses `require`, for which a package may resolve to a different file. */
   readonly require: boolean;
   /**
-   * True means that the user has named a file of storm-lab by its path, and `to` is the package's specifier for it.
-   * Default: false.
+   * True if the user imported a storm-lab file by its path, and `to` is the package's specifier for it. Default: false.
    */
   readonly isOwn?: boolean;
 }
@@ -27,8 +26,8 @@ export function mapImportPaths(recorded: RecordedImport, map: (path: string) => 
 }
 
 /**
- * Asks Node where a specifier leads from a given file. `import.meta.resolve` has no parameter for the file,
- * so the question is part of the specifier.
+ * Marks a request to resolve a specifier relative to a given file. The request is encoded in the specifier, because
+ * `import.meta.resolve` has no parameter for the parent file.
  */
 const resolvePrefix = "storm-lab-resolve:";
 
@@ -36,9 +35,9 @@ export class ImportRecord {
   /** The real path of the entry, with links resolved. */
   entry: string;
   readonly files = new Set<string>();
-  /** New contents for files that must not travel unchanged. */
+  /** Replacement contents for files that must be modified in the archive. */
   readonly contents = new Map<string, Uint8Array>();
-  /** The sources of those files that Node has loaded as ES modules in TypeScript. */
+  /** The source text of the TypeScript files that Node loaded as ES modules. */
   readonly typeScriptSources: string[] = [];
   readonly #imports = new Map<string, RecordedImport>();
   readonly #entryUrl: string;
@@ -70,7 +69,7 @@ export class ImportRecord {
     this.#hooks.deregister();
   }
 
-  /** Adds a module that is imported for the entry, but not by it. */
+  /** Adds a module that is loaded on behalf of the entry, but that the entry does not import. */
   beginAt(path: string): void {
     this.#begun.add(pathToFileURL(path).href);
   }
@@ -79,9 +78,7 @@ export class ImportRecord {
     return this.#imports.values();
   }
 
-  /**
-   * Returns the file that `specifier` means in `from`, and adds it to the record. Returns undefined if there is none.
-   */
+  /** Resolves `specifier` from the file `from`, and records the result. Returns undefined if it cannot be resolved. */
   resolve(specifier: string, from: string, require: boolean): string | undefined {
     const key = toKey(from, specifier, require);
     if (this.#imports.has(key)) return this.#findFile(key);
@@ -104,7 +101,7 @@ export class ImportRecord {
     return known?.isOwn === true ? undefined : known?.to;
   }
 
-  /** Node accepts only an address as an answer, so it is wrapped in a `data:` URL. */
+  /** A resolve hook must return a URL, so the result of a resolve request is wrapped in a `data:` URL. */
   #resolveHook: Resolve = (specifier, context, next) => {
     const [original, from] = JSON.parse(decodeURIComponent(specifier.slice(resolvePrefix.length))) as [string, string];
     const { url } = next(original, { ...context, parentURL: pathToFileURL(from).href });
@@ -122,7 +119,7 @@ export class ImportRecord {
     const from = parentUrl === undefined ? undefined : toFilePath(parentUrl);
     if (from === undefined || !this.files.has(from)) return;
     const key = toKey(from, specifier, require);
-    // A copy of that file would be useless on a worker, because no import leads to the chunks that it loads.
+    // Do not pack storm-lab's own files: a copy would lack the chunks that they load dynamically.
     const own = findOwnSpecifier(to);
     if (own === undefined) this.files.add(to);
     this.#imports.set(key, { from, to, specifier, require, ...(own === undefined ? {} : { to: own, isOwn: true }) });

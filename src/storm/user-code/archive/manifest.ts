@@ -1,6 +1,6 @@
 /**
- * The archive's file `resources/storm-lab.json` says what the archive contains, and how a worker makes the
- * submitted topology from it.
+ * The archive's file `resources/storm-lab.json` describes its contents, and how a worker rebuilds the submitted
+ * topology from it.
  */
 import { createHash } from "node:crypto";
 import packageFile from "../../../../package.json" with { type: "json" };
@@ -12,28 +12,28 @@ import type { RecordedImport } from "./import-record.ts";
 export interface Manifest {
   /** The version of this file's format. */
   readonly version: number;
-  /** The path of the module from `resources`. */
+  /** The path of the module relative to `resources`. */
   readonly entry: string;
   /** `function`: the module exports a function. `program`: it runs until it submits. */
   readonly build: "function" | "program";
-  /** The topology's name, since a program may submit several. */
+  /** The topology's name, because a program may submit several. */
   readonly name: string;
   readonly args: readonly string[];
   /** The working folder at the submission. */
   readonly workingDirectory: string;
-  /** True means that the module is a YAML topology whose variables and includes were filled in. */
+  /** True if the module is a YAML topology whose variables and includes were filled in. */
   readonly resolved?: boolean;
-  /** The user's folder that became `codeFolder`; errors name it. */
+  /** The user's folder that was packed as `codeFolder`. Error messages use this path. */
   readonly root: string;
-  /** Imports that lead elsewhere than Node would look. Paths start at `resources`. */
+  /** Imports that Node's default resolution would not find. Paths are relative to `resources`. */
   readonly imports: readonly RecordedImport[];
   /** The SHA-256 of each file, by its path from `resources`. */
   readonly files: Readonly<Record<string, string>>;
   /** The files that may be run as programs, by their paths from `resources`. Default: none. */
   readonly executables?: readonly string[];
-  /** The ES modules in TypeScript without their types, by the SHA-256 of their source. Default: none. */
+  /** The TypeScript ES modules with their types stripped, keyed by the SHA-256 of the source. Default: none. */
   readonly stripped?: Readonly<Record<string, string>>;
-  /** The versions that packed it, for people. */
+  /** The versions that created the archive, for information only. */
   readonly packedBy: { readonly stormLab: string; readonly node: string };
 }
 
@@ -54,7 +54,7 @@ export function formatManifest(manifest: Manifest): string {
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
 
-/** Throws SL-CODE-ARCHIVE when the text is no manifest, and SL-DATA-FORMAT when it has another format. */
+/** Throws SL-CODE-ARCHIVE when the text is not a manifest, and SL-DATA-FORMAT when it has another format. */
 export function readManifest(text: string): Manifest {
   let value: Partial<Record<keyof Manifest, unknown>> | null;
   try {

@@ -1,16 +1,15 @@
 /**
- * Says for which systems the npm packages of an archive have native addons, and which nodes they leave out.
- * This code is pure.
+ * Determines which platforms the native addons in an archive support, and which nodes they do not. This code is pure.
  */
 import type { NpmPackage } from "./npm-packages.ts";
 
 export interface NativeAddon extends Pick<NpmPackage, "name" | "optionalDependencies"> {
-  /** Sorted, such as `linux-x64`. */
+  /** The supported platforms, such as `linux-x64`, sorted. */
   readonly systems: readonly string[];
 }
 
 export interface ForeignAddon extends Pick<NativeAddon, "name" | "systems"> {
-  /** The system of nodes for which the package has no addon. */
+  /** The node platform for which the package has no addon. */
   readonly nodeSystem: string;
   /** The packages that hold the missing addon, as `npm install` takes them. An empty list means that none is known. */
   readonly install: readonly string[];
@@ -25,8 +24,8 @@ const peProcessors: Readonly<Record<number, string>> = { 332: "ia32", 34404: "x6
 const headerBytes = 64;
 
 /**
- * `files`: the contents by absolute path. Many packages have one optional dependency for each system,
- * which is named after it. That addon counts for the package that depends on it.
+ * `files` maps absolute paths to contents. Many packages have one optional dependency per platform, whose addon is
+ * attributed to the parent package.
  */
 export function listNativeAddons(
   packages: readonly NpmPackage[],
@@ -40,7 +39,7 @@ export function listNativeAddons(
     const systems = contents.flatMap(readSystems);
     const isForOneSystem = /\b(linux|linuxmusl|darwin|win32)-/.test(holder.name);
     const owner = (isForOneSystem ? findOptionalParent(holder) : undefined) ?? holder;
-    // A package works without its other optional dependencies, such as fsevents.
+    // Skip other optional dependencies, such as fsevents, because their parent works without them.
     if (systems.length === 0 || findOptionalParent(owner) !== undefined) continue;
     addons.set(owner, new Set([...(addons.get(owner) ?? []), ...systems]));
   }
@@ -67,7 +66,7 @@ export function findForeignAddons(addons: readonly NativeAddon[], nodeSystems: r
   );
 }
 
-/** Reads a library's header. Returns nothing for an unknown format. */
+/** Returns the platforms in a native library's header, or an empty list for an unknown format. */
 function readSystems(bytes: Uint8Array): string[] {
   if (bytes.length < headerBytes) return [];
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);

@@ -1,25 +1,25 @@
 /**
- * Finds the npm packages that a topology uses, with all their files.
- * A package reads dictionaries, WebAssembly, libraries and further modules by paths that it puts together while it
- * runs, so no scan of its sources can tell which files it needs.
+ * Finds the npm packages that a topology uses, with all their files. A package reads dictionaries, WebAssembly,
+ * libraries and other modules by paths that it computes at run time, so no scan of its sources can tell which files it
+ * needs.
  */
 import { basename, dirname, join } from "../../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
 import { codeFilesMax } from "./code-limits.ts";
 
 export interface NpmPackage {
-  /** The name under which it is installed. */
+  /** The name under which the package is installed. */
   readonly name: string;
   /** An absolute path without links. */
   readonly folder: string;
-  /** The version ranges by name, also of those that are not installed. */
+  /** The version range of each optional dependency, whether or not it is installed. */
   readonly optionalDependencies: Readonly<Record<string, string>>;
   readonly files: readonly PackageFile[];
 }
 
 interface PackageFile {
   readonly path: string;
-  /** In bytes. */
+  /** The file's size in bytes. */
   readonly size: number;
   readonly isExecutable: boolean;
 }
@@ -34,8 +34,8 @@ const unneeded =
   /^\.|^node_modules$|\.d\.[cm]?ts$|\.([cm]?[jt]s|css)\.map$|^(readme|changelog|history)\b.*\.md$|\.(c|cc|cpp|h|hpp|o)$/i;
 
 /**
- * Returns the packages that hold `files`, and the installed packages that they depend on, sorted by folder.
- * A package that holds `entry` is the user's project, and is left out. So is storm-lab, which every worker has.
+ * Returns the packages that hold `files`, and the installed packages that they depend on, sorted by folder. A package
+ * that holds `entry` is the user's project, and is omitted. So is storm-lab, which every worker has.
  */
 export async function findPackages(fs: FileSystem, entry: string, files: readonly string[]): Promise<NpmPackage[]> {
   const folders = new Set(files.flatMap((path) => findPackageFolder(path) ?? []));
@@ -63,13 +63,14 @@ async function readDependencies(fs: FileSystem, folder: string): Promise<Depende
   try {
     return (JSON.parse(text ?? "{}") as Dependencies | null) ?? {};
   } catch {
-    // Node reports such a file if it is ever needed.
+    // Ignore an invalid package.json. Node reports it if the file is ever needed.
     return {};
   }
 }
 
 /**
- * Looks where Node does. Returns null if the package is not installed, or is a link to a folder outside `node_modules`.
+ * Resolves a package as Node does. Returns null if the package is not installed, or is a link to a folder outside
+ * `node_modules`.
  */
 async function findInstalled(fs: FileSystem, name: string, from: string): Promise<string | null> {
   for (let folder = from; folder !== dirname(folder); folder = dirname(folder)) {
@@ -81,8 +82,7 @@ async function findInstalled(fs: FileSystem, name: string, from: string): Promis
 }
 
 /**
- * It stops at more files than an archive may hold.
- * It follows no link to a folder, and none that leads out of the package.
+ * Stops once the archive's file limit is exceeded. Ignores links to folders, and links that point outside the package.
  */
 async function listPackageFiles(fs: FileSystem, root: string): Promise<PackageFile[]> {
   const files: PackageFile[] = [];

@@ -31,9 +31,11 @@ export interface PackedCode {
   readonly entry: string;
   /** The user's own source texts, without packages. */
   readonly sources: readonly string[];
-  /** The npm packages of which only the imported files are in the archive, since they are too large. Default: none. */
+  /**
+   * The npm packages of which only the imported files are in the archive, because they are too large. Default: none.
+   */
   readonly incomplete?: readonly string[];
-  /** Default: none. */
+  /** The native addons in the archive. Default: none. */
   readonly addons?: readonly NativeAddon[];
 }
 
@@ -80,7 +82,7 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
   };
 }
 
-/** `files`: by path. Returns the user's own texts. */
+/** Returns the text of the user's own source files. `files` is keyed by path. */
 export function listUserSources(files: ReadonlyMap<string, Uint8Array>): string[] {
   const own = [...files].filter(([path]) => sourceName.test(path) && !path.split("/").includes("node_modules"));
   return own.map(([, bytes]) => new TextDecoder().decode(bytes));

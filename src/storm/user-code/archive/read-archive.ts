@@ -14,7 +14,7 @@ export async function readArchive(archive: Uint8Array<ArrayBuffer>): Promise<Pac
   const shouldExtract = (path: string) => path === manifestPath || path.startsWith(codePrefix);
   const files = unzip(archive, shouldExtract, { bytesMax: 2 * codeBytesMax, filesMax: codeFilesMax + 1 });
   const manifest = files.get(manifestPath);
-  // Archives of other programs contain executables, which need no module.
+  // An archive from another tool has no manifest and no entry module, only executables.
   const entry = manifest === undefined ? "" : readManifest(new TextDecoder().decode(manifest)).entry;
   return { archive, entry, sources: listUserSources(files) };
 }

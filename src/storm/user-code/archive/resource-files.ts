@@ -35,7 +35,7 @@ export async function collectResources({ fs }: Runtime, modulePath: string): Pro
   return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Returns those of the collected files that their owner may run. */
+/** Returns the collected files that have the owner's execute permission. */
 export async function listExecutables(
   { fs }: Runtime,
   modulePath: string,

@@ -1,7 +1,7 @@
 /**
- * Finds files that a source names but has not loaded yet: `import("./late.ts")`, `require("./late.cjs")`,
- * and data by `new URL("./words.txt", import.meta.url)` or `join(import.meta.dirname, "words.txt")`.
- * It sees only quoted texts, not names that are put together while the code runs.
+ * Finds files that a source refers to but has not loaded yet: `import("./late.ts")`, `require("./late.cjs")`, and data
+ * by `new URL("./words.txt", import.meta.url)` or `join(import.meta.dirname, "words.txt")`. It finds only string
+ * literals, not computed paths.
  */
 
 export interface Reference {
@@ -13,7 +13,7 @@ export interface Reference {
 const quoted = String.raw`(["'\`])((?:(?!\1)[^\n$\\])+)\1`;
 
 const patterns: ReadonlyArray<readonly [Reference["kind"], RegExp]> = [
-  // `import type` and `export type` vanish with the types.
+  // Skip `import type` and `export type`, which are removed with the types.
   [
     "import",
     new RegExp(String.raw`(?<=^|[;}\n])\s*(?:import|export)\b(?!\s+type\b)(?:[^"'\`;()=]*?\bfrom)?\s*${quoted}`, "g"),
@@ -29,7 +29,7 @@ const patterns: ReadonlyArray<readonly [Reference["kind"], RegExp]> = [
   ["data", new RegExp(String.raw`\bnew\s+URL\s*\(\s*${quoted}\s*,\s*import\.meta\.url\s*\)`, "g")],
 ];
 
-/** Returns each mention once. Comment lines are skipped; other places that are no code may be found, too. */
+/** Returns the distinct references. Comment lines are skipped, but other non-code text may produce false matches. */
 export function findReferences(source: string): Reference[] {
   const found = new Map<string, Reference>();
   for (const [kind, pattern] of patterns) {

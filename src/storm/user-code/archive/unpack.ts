@@ -8,9 +8,9 @@ import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
 import { computeChecksum, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";
 
 const prefix = `${resourcesFolder}/`;
-/** The manifest names every file, so the archive may be a little larger than the code. */
+/** The limits leave extra room for the manifest, which lists every file. */
 const bounds = { bytesMax: codeBytesMax + 8 * 1024 * 1024, filesMax: codeFilesMax + 10 };
-/** A package may have a thousand files, and each waits for the disk. */
+/** Files are written concurrently, because a package may have a thousand and each write waits for the disk. */
 const parallelWrites = 16;
 
 /**
@@ -49,12 +49,12 @@ async function writeFiles(
   const writeWaiting = async (): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const [path, bytes] = next;
-      // Only a new file gets a mode.
+      // The mode can be set only when the file is created.
       if (executables.has(path)) await fs.writeFile(join(directory, path), new Uint8Array(), 0o755);
       await writeSynced(fs, join(directory, path), bytes);
     }
   };
-  // The caller removes the folder after a failure, so no write may still be under way then.
+  // Wait for all writes even after a failure, because the caller then deletes the folder.
   await settleAll(Array.from({ length: parallelWrites }, writeWaiting));
   for (const folder of new Set([...folders].flatMap(withParents))) await fs.syncDirectory(join(directory, folder));
 }
@@ -69,13 +69,13 @@ async function writeSynced(fs: FileSystem, path: string, bytes: Uint8Array): Pro
   }
 }
 
-/** Returns `a/b` and `a`. */
+/** Returns a folder and its ancestors: `a/b` and `a` for `a/b`. */
 function withParents(folder: string): string[] {
   const parts = folder.split("/");
   return parts.map((_, index) => parts.slice(0, parts.length - index).join("/"));
 }
 
-/** A path that leads out of the folder makes the whole archive suspect. */
+/** Rejects the whole archive if a path escapes the target folder. */
 function checkPath(path: string): string {
   const parts = path.split("/");
   const leadsOut = parts.some((part) => part === "" || part === "." || part === "..");

@@ -1,4 +1,4 @@
-/** Reads zip archives, which Storm calls jars, within bounds. It is loaded only when needed. */
+/** Reads zip archives, which Storm calls jars, with size limits. It is loaded only when needed. */
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { beginsAsZip, listZipEntries, readZipEntry, type ZipEntry } from "../../../platform/base/zip-archive.ts";
@@ -12,8 +12,8 @@ export interface UnzipBounds {
 }
 
 /**
- * Returns the files that `shouldExtract` accepts, by path. The unpacked size is counted while it grows,
- * whatever the archive claims. Bytes that are no archive at all have no files. Throws SL-CODE-ARCHIVE.
+ * Returns the files that `shouldExtract` accepts, by path. The size limit applies to the actual output, not the
+ * declared size. Data that is not a zip yields no files. Throws SL-CODE-ARCHIVE.
  */
 export function unzip(
   archive: Uint8Array,
@@ -43,7 +43,7 @@ export function unzip(
   return files;
 }
 
-/** Returns one file of a trusted archive, or null if it has none of that path. Throws SL-CODE-ARCHIVE. */
+/** Returns one file of a trusted archive, or null if it has no such file. Throws SL-CODE-ARCHIVE. */
 export function unzipEntry(archive: Uint8Array, path: string): Uint8Array | null {
   return unzip(archive, (name) => name === path, { bytesMax: 2 ** 31, filesMax: 1 }).get(path) ?? null;
 }

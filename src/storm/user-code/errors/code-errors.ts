@@ -1,4 +1,4 @@
-/** The errors of this module, in words. */
+/** Defines the errors of packing and loading user code. */
 
 import { defineError, exitCodes, type StormLabError, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
@@ -104,7 +104,7 @@ export const invalidArchiveError = defineError({
   }),
 });
 
-/** On the worker, the module makes another topology than it made at the submission. */
+/** The module built a different topology on the worker than at submission. */
 export const codeDiffersError = defineError({
   code: "SL-CODE-DIFFERS",
   meaning: {

@@ -7,12 +7,12 @@ export interface MissingExport {
   readonly location: string;
   readonly from: string;
   readonly name: string;
-  /** The importing file without its types. Null means that it is not TypeScript. */
+  /** The importing file's source with types stripped, or null if it is not TypeScript. */
   readonly stripped: string | null;
 }
 
 export function missingExportError({ location, from, name, stripped }: MissingExport, cause: Error): StormLabError {
-  // The import of a type helps only if no code that runs needs the name.
+  // Suggest a type-only import only if the name is never used as a value.
   const mayBeType = stripped !== null && !isUsedAsValue(stripped, name);
   return topologyLoadError({
     what: {
@@ -33,7 +33,7 @@ export function missingExportError({ location, from, name, stripped }: MissingEx
   });
 }
 
-/** Comments and quoted texts do not count. */
+/** Ignores comments and string literals. */
 function isUsedAsValue(code: string, name: string): boolean {
   const bare = code.replace(/"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*|\/\*[\s\S]*?\*\//g, " ");
   const words: readonly string[] = bare.match(/[\p{ID_Continue}$]+/gu) ?? [];

@@ -1,4 +1,4 @@
-/** Knows slips of people who write Storm in Java, or misspell its names, and says the right form. */
+/** Recognizes common mistakes, such as Java idioms and misspelt Storm names, and suggests the correct form. */
 import { createRequire } from "node:module";
 import { findNearest } from "../../../platform/base/index.ts";
 import {
@@ -21,7 +21,7 @@ const members: readonly Member[] = [
   ...(["getString", "getStringByField", "getNumber", "getNumberByField", "getValue", "getValueByField"] as const),
 ];
 
-/** Methods of Storm's Java classes that have another form here. */
+/** Maps methods of Storm's Java API to their storm-lab equivalents. */
 const stormsMethods: ReadonlyMap<string, string> = new Map(
   Object.entries({
     getThisComponentId: "context.thisComponentId",
@@ -49,7 +49,7 @@ const stormsMethods: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** Returns null when the error comes from no such slip. */
+/** Returns null if the error does not match a known mistake. */
 export function findMistakeHint(thrown: unknown): Hint | null {
   const message = thrown instanceof Error ? thrown.message : "";
   if (needsMainThread(thrown))
@@ -83,10 +83,10 @@ export function findMistakeHint(thrown: unknown): Hint | null {
   return near === null || near === called ? null : { en: `did you mean ${near}?`, zh: `是不是想写 ${near}？` };
 }
 
-/** The words are Node 24's. */
+/** Matches the error messages of Node 24. */
 function findImportHint(message: string): Hint | null {
   const [, name] = /^Cannot find package '((?:@\w[\w.-]*\/)?\w[\w.-]*)' imported from /.exec(message) ?? [];
-  // The package of our name on npm is not ours.
+  // Never suggest installing `storm-lab`, because the npm package of that name is unrelated.
   if (name !== undefined && name !== "storm-lab")
     return {
       en: `check the package's name; if it is right, type in the project's folder: npm install ${name}`,
@@ -100,12 +100,12 @@ function findImportHint(message: string): Hint | null {
   };
 }
 
-/** The words are Node 24's. An error that has crossed threads has no code. */
+/** Matches Node 24's message text, because an error loses its code when it crosses threads. */
 function needsMainThread(thrown: unknown): boolean {
   return thrown instanceof Error && /is not supported in workers|^Module did not self-register/.test(thrown.message);
 }
 
-/** The user's file has loaded the package already. */
+/** Lists the exports of `storm-lab`, which the user's file has already loaded. */
 function listOwnExports(): readonly string[] {
   return Object.keys(createRequire(import.meta.url)("storm-lab") as object);
 }

@@ -1,8 +1,8 @@
-/** Makes the error for a user who has called `process.exit`. */
+/** Builds the error for user code that calls `process.exit`. */
 import { type StormLabError, workerDiedError } from "../../../platform/base/index.ts";
 import { listUserFrames } from "./user-frames.ts";
 
-/** Call it while `process.exit` runs, since its stack shows the caller. */
+/** Call it while `process.exit` runs, because its stack shows the caller. */
 export function userCodeExitError(exitCode: number): StormLabError {
   const trace = listUserFrames(new Error("process.exit"));
   return workerDiedError({

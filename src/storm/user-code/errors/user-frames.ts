@@ -1,16 +1,15 @@
-/** Finds the lines of a stack that a user can use: those in the user's own files. */
+/** Extracts the stack frames that are in the user's own files. */
 import { fileURLToPath } from "node:url";
 import { isStormLabError } from "../../../platform/base/index.ts";
 
-/** Returns the lines that belong neither to storm-lab nor to Node. */
+/** Returns the stack frames that belong neither to storm-lab nor to Node. */
 export function listUserFrames(thrown: unknown): string[] {
   return listFrames(thrown).filter((frame) => !isBuiltIn(frame) && !isOurs(frame));
 }
 
 /**
- * Says whose code has caused an error. The uppermost line of the stack that is storm-lab's or the user's decides,
- * since both call packages. An error that storm-lab makes for a user is the user's whenever one of the user's lines is
- * in the stack. Returns null if the stack does not tell.
+ * Attributes an error to the user or to storm-lab by the topmost frame that belongs to either, skipping packages. A
+ * storm-lab error is attributed to the user if any user frame is on the stack. Returns null if that is inconclusive.
  */
 export function findErrorOrigin(thrown: unknown): "user-code" | "storm-lab" | null {
   const frames = listFrames(thrown).filter(
@@ -22,7 +21,7 @@ export function findErrorOrigin(thrown: unknown): "user-code" | "storm-lab" | nu
   return isOurs(frame) ? "storm-lab" : "user-code";
 }
 
-/** True when the uppermost line of the stack that is not Node's is storm-lab's. */
+/** True if the topmost stack frame outside Node belongs to storm-lab. */
 export function isCalledByStormLab(here: Error): boolean {
   return isOurs(listFrames(here).find((frame) => !isBuiltIn(frame)) ?? "");
 }
@@ -33,12 +32,12 @@ function listFrames(thrown: unknown): string[] {
   return lines.map((line) => line.trim());
 }
 
-/** True for lines of Node or of the language, such as `Array.map` and `async Promise.all (index 0)`. */
+/** True for stack frames of Node or of the language, such as `Array.map` and `async Promise.all (index 0)`. */
 function isBuiltIn(frame: string): boolean {
   return /[( ]node:|<anonymous>\)?$|\((native|index \d+)\)$/.test(frame);
 }
 
-/** The program is all of `src`, or `dist` when it is bundled. */
+/** The folder of storm-lab's own code: `src`, or `dist` when bundled. */
 const program = import.meta.url.endsWith(".ts")
   ? new URL("../../../", import.meta.url)
   : new URL("./", import.meta.url);

@@ -1,4 +1,4 @@
-/** Errors on a worker name files where they were unpacked. This replaces the names by those on the user's machine. */
+/** Maps the unpacked file paths in a worker's errors back to the paths on the user's machine. */
 
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { toSlashes } from "../../../platform/base/paths.ts";
@@ -7,7 +7,7 @@ import { toSlashes } from "../../../platform/base/paths.ts";
  * `entry`: a file below `resources`; both are paths on this machine. `root`: the user's folder that became `resources`.
  */
 export function createUserPathMapper(entry: string, resources: string, root: string): (text: string) => string {
-  // Node resolves links before it names a file.
+  // Node's stack traces contain paths with symbolic links resolved.
   const realPath = toSlashes(fileURLToPath(import.meta.resolve(pathToFileURL(entry).href)));
   const inside = entry.slice(resources.length);
   const folders = realPath.endsWith(inside) ? [realPath.slice(0, -inside.length), resources] : [resources];

@@ -1,5 +1,5 @@
 /**
- * Checks that the code still makes the submitted topology. Nimbus may change conf and parallelism, but not components,
+ * Checks that the code still builds the submitted topology. Nimbus may change conf and parallelism, but not components,
  * streams and groupings: workers that disagree on them would send tuples to the wrong tasks.
  */
 import type { Text } from "../../../platform/i18n/index.ts";
@@ -20,7 +20,7 @@ export function findDifference(submitted: TopologyDescription, made: TopologyDes
   return null;
 }
 
-/** Leaves out system components such as ackers, which no code makes. */
+/** Omits system components such as ackers, which user code does not define. */
 function indexById({ components }: TopologyDescription): Map<string, ComponentSpec> {
   return new Map(components.filter(({ id }) => !isSystemId(id)).map((spec) => [spec.id, spec]));
 }

@@ -1,6 +1,6 @@
 /**
- * Some imports on the user's machine led to other places than Node would look, such as linked packages.
- * This leads them to the same files here.
+ * Redirects imports that resolved in a non-default way on the user's machine, such as linked packages, to the same
+ * files in the archive.
  */
 import { registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -8,7 +8,7 @@ import { join } from "../../../platform/base/paths.ts";
 import type { RecordedImport } from "../archive/import-record.ts";
 import { getEntryPointUrl } from "./program-package.ts";
 
-/** `imports`: with paths from `resources`. It lasts as long as the process. */
+/** The paths in `imports` are relative to `resources`. The redirects last for the life of the process. */
 export function redirectImports(resources: string, imports: readonly RecordedImport[]): void {
   const targets = new Map<string, string>();
   for (const { from, to, specifier, require, isOwn } of imports) {

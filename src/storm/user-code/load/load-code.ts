@@ -1,4 +1,4 @@
-/** Loads a submitted topology on a worker: the unpacked user code makes its components. */
+/** Loads a submitted topology on a worker: the unpacked user code creates its components. */
 
 import { type ErrorData, fromErrorData, isStormLabError, must, toErrorData } from "../../../platform/base/index.ts";
 import { dirname, join, resolve } from "../../../platform/base/paths.ts";
@@ -27,12 +27,13 @@ export interface LoadedCode {
 }
 
 /**
- * `directory`: the folder that `unpackCode` has filled. `topology`: nimbus's version, whose conf and parallelism count.
- * Throws SL-CODE-ARCHIVE, SL-DATA-FORMAT, SL-CODE-DIFFERS, SL-TOPOLOGY-FOREIGN, and errors of loading the module.
+ * `directory`: the folder that `unpackCode` has filled. `topology`: nimbus's version, whose conf and parallelism take
+ * precedence. Throws SL-CODE-ARCHIVE, SL-DATA-FORMAT, SL-CODE-DIFFERS, SL-TOPOLOGY-FOREIGN, and errors of loading the
+ * module.
  */
 export async function loadCode(runtime: Runtime, directory: string, topology: ThriftTopology): Promise<LoadedCode> {
   const given = topologyFromThrift(topology);
-  // The path must be absolute, since user code will see another working folder.
+  // The path must be absolute, because user code will see another working folder.
   const resources = resolve(directory, resourcesFolder);
   const manifest = await findManifest(runtime, resources);
   if (manifest === null)
@@ -44,7 +45,7 @@ export async function loadCode(runtime: Runtime, directory: string, topology: Th
   });
 }
 
-/** `resources`: an absolute path. `ready` gets the topology that the module has made. Throws like `loadCode`. */
+/** `resources` is an absolute path. `ready` receives the topology that the module built. Throws like `loadCode`. */
 export async function loadUnpacked(
   runtime: Runtime,
   resources: string,
@@ -65,16 +66,14 @@ export async function loadUnpacked(
   }
 }
 
-/** Returns null when another program has made the archive. */
+/** Returns null if the archive was created by another tool. */
 export async function findManifest(runtime: Runtime, resources: string): Promise<Manifest | null> {
   const file = join(resources, manifestFile);
   if ((await runtime.fs.stat(file)) === null) return null;
   return readManifest(new TextDecoder().decode(await runtime.fs.readFile(file)));
 }
 
-/**
- * Makes a topology whose components are all processes, which needs no module. Throws SL-CODE-ARCHIVE when one is not.
- */
+/** Builds a topology of only multilang components, without a module. Throws SL-CODE-ARCHIVE for any other component. */
 function createShellTopology(description: TopologyDescription): StormTopology {
   const commands = new Map(description.components.map(({ id, kind, shell }) => [id, { kind, shell }]));
   for (const [id, { shell }] of commands)
@@ -98,7 +97,10 @@ function createShellTopology(description: TopologyDescription): StormTopology {
   };
 }
 
-/** Thrift does not say which bolts are basic, nor which custom grouping is which. The code does. */
+/**
+ * Combines the submitted description with the code's, because Thrift identifies neither basic bolts nor custom
+ * groupings.
+ */
 function withSubmittedDescription(given: TopologyDescription, made: StormTopology): StormTopology {
   const specs = new Map(made.description.components.map((spec) => [spec.id, spec]));
   const components = given.components.map((spec) => ({ ...spec, kind: specs.get(spec.id)?.kind ?? spec.kind }));

@@ -17,12 +17,12 @@ import { loadTopology } from "./load-topology.ts";
 
 export interface LoadedComponent extends Pick<LoadedCode, "topology" | "codeDirectory" | "mapUserPaths"> {
   readonly component: AnyComponent;
-  /** The topology's `resources`, where components that are processes work. */
+  /** The topology's `resources` folder, which is the working directory of subprocess components. */
   readonly resourcesDirectory: string;
 }
 
 /**
- * `file`: a topology's module, or the module in an archive that Storm's worker has unpacked into the working folder;
+ * `file` is a topology's module, or the module in an archive that Storm's worker has unpacked into the working folder;
  * then `args` are those of the submission. Throws SL-COMPONENT-UNKNOWN, the errors of `loadTopology` and `loadCode`,
  * and those of the component.
  */
@@ -45,7 +45,7 @@ export async function loadComponent(
   return { component: topology.makeComponent(id), topology, codeDirectory, resourcesDirectory, mapUserPaths };
 }
 
-/** Apache Storm unpacks an archive without the modes of its files. */
+/** Restores execute permissions, which Apache Storm drops when it unpacks an archive. */
 async function restoreExecutables(
   { fs, processes }: Runtime,
   resources: string,

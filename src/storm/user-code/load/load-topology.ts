@@ -1,4 +1,4 @@
-/** Loads a topology from a file of any form. Each task gets newly made components. */
+/** Loads a topology from a module, a program or a YAML file. Each task gets new component instances. */
 
 import { must } from "../../../platform/base/index.ts";
 import { dirname, resolve } from "../../../platform/base/paths.ts";
@@ -64,7 +64,7 @@ export async function createTopology(
     receive: (submission) => {
       if (expected !== undefined && submission.name !== expected) return Promise.resolve();
       capture(submission);
-      // The program stops here. What it does after a submission concerns only the process that submits.
+      // Suspend the program forever, because its code after the submission should run only in the submitting process.
       return new Promise(() => {});
     },
   });
@@ -87,8 +87,8 @@ function rebuildOnDemand(given: SubmissionArguments, build: TopologyFunction, fi
 }
 
 /**
- * The user's function may be asynchronous, but making a component is not.
- * So one topology for each task is built in advance.
+ * The user's function may be asynchronous, but creating a component is not, so one topology for each task is built in
+ * advance.
  */
 async function prebuild(
   given: SubmissionArguments,
@@ -101,7 +101,7 @@ async function prebuild(
   return withRebuildPerTask(first.topology, () => must(spare.pop(), "a build of the topology for each task"));
 }
 
-/** At most as many as there are tasks and custom groupings of tasks. */
+/** Returns an upper bound on the instances needed: one per task, plus one per custom grouping of each task. */
 function countComponentUses({ topology }: TopologyDefinition): number {
   const { components } = topology.description;
   const tasks = components.map(({ conf, parallelismHint }) =>

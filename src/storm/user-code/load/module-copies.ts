@@ -13,13 +13,12 @@ const copyQuery = /\?copy=\d+$/;
 
 let copies = 0;
 let isLoading = false;
-/** Removing the types takes longer than all else, so it is done once for each file. */
+/** Caches the type-stripped sources, because stripping is the slowest step. */
 const sources = new Map<string, string>();
 const resolutions = new Map<string, ResolveFnOutput>();
 
 /**
- * Works like `loadTopology`, which must have succeeded for this file. Only one call may be under way.
- * Node never frees a copy.
+ * Works like `loadTopology`, which must have succeeded for this file. Calls must not overlap. Node never frees a copy.
  */
 export async function loadTopologyCopy(
   runtime: Runtime,
@@ -57,7 +56,7 @@ function registerCopyHooks(): void {
         const loaded = next(original, context);
         if (loaded.format?.startsWith("module") !== true) return loaded;
         const text = decodeSource(loaded.source);
-        // With this name, a stack trace shows the file as the user knows it.
+        // Set the source URL, so that stack traces show the original file name.
         sources.set(
           original,
           `${loaded.format === "module" ? text : stripTypeScriptTypes(text)}\n//# sourceURL=${original}`,

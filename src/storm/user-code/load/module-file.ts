@@ -1,4 +1,4 @@
-/** Checks and imports a user's module, and explains in words what is wrong with it. */
+/** Validates and imports a user's module, and turns failures into helpful errors. */
 
 import { stripTypeScriptTypes } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -26,7 +26,7 @@ import { reportSource } from "./source-observer.ts";
 
 export type ModuleExports = Readonly<Record<string, unknown>>;
 
-/** The command `java` takes a name without its extension, so students type that here, too. */
+/** Suggests a missing extension, which students omit out of habit from the `java` command. */
 async function suggestExtension({ fs }: Runtime, path: string): Promise<Text | null> {
   for (const file of [".ts", ".js", ".java"].map((extension) => `${path}${extension}`))
     if ((await fs.stat(file))?.kind === "file")
@@ -100,8 +100,8 @@ function otherLanguageError(path: string, language: string): StormLabError {
 }
 
 /**
- * `imported` has the files that the module has imported when it fails.
- * Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, and storm-lab's errors that the module's code has caused.
+ * `imported` lists the files imported so far, for diagnosing a failure. Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, and
+ * storm-lab's errors that the module's code has caused.
  */
 export async function importModule(runtime: Runtime, path: string, imported: Iterable<string>): Promise<ModuleExports> {
   reportSource(path);
@@ -109,7 +109,7 @@ export async function importModule(runtime: Runtime, path: string, imported: Ite
     return (await import(pathToFileURL(path).href)) as ModuleExports;
   } catch (thrown) {
     if (isStormLabError(thrown)) throw thrown;
-    // A SyntaxError with lines of user code was thrown by code that ran, such as `JSON.parse`.
+    // A SyntaxError with user frames was thrown at run time, for example by `JSON.parse`.
     const isAboutText = isSyntaxError(thrown) && listUserFrames(thrown).length === 0;
     throw isAboutText
       ? await sourceError(runtime, path, thrown, imported)
@@ -176,7 +176,7 @@ async function sourceError(
   error: Error,
   imported: Iterable<string>,
 ): Promise<StormLabError> {
-  // Node often puts the place and the source line above the message.
+  // Node often puts the location and the source line above the message.
   const [first = ""] = (error.stack ?? "").split("\n");
   const location =
     /^(?:file:\/\/)?(\/.*:\d+)$/.exec(first)?.[1] ?? (await locateSyntaxError(runtime, imported)) ?? path;
@@ -187,7 +187,7 @@ async function sourceError(
   return missingExportError({ location, from, name, stripped: await readStripped(runtime, location) }, error);
 }
 
-/** Returns the file of a location without its types. Returns null if it is not TypeScript, or cannot be read. */
+/** Returns the type-stripped source of the file at `location`, or null if it is unreadable or not TypeScript. */
 async function readStripped({ fs }: Runtime, location: string): Promise<string | null> {
   const [, file] = /^(.*\.[cm]?ts):\d+$/.exec(location) ?? [];
   if (file === undefined) return null;
@@ -201,8 +201,8 @@ async function readStripped({ fs }: Runtime, location: string): Promise<string |
 }
 
 /**
- * Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is.
- * Returns null if no file is wrong as such.
+ * Locates a syntax error by parsing each file as TypeScript, because Node reports no location for JavaScript modules.
+ * Returns null if all files parse.
  */
 async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Promise<string | null> {
   for (const file of files) {
@@ -213,7 +213,7 @@ async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Prom
   return null;
 }
 
-/** Returns the number of the first line that is no valid TypeScript. Returns null if there is none. */
+/** Returns the number of the first line that is not valid TypeScript. Returns null if there is none. */
 export function findErrorLine(text: string): string | null {
   try {
     stripTypes(text);
@@ -225,7 +225,7 @@ export function findErrorLine(text: string): string | null {
 
 function stripTypes(text: string): string {
   const { emitWarning } = process;
-  // Node warns that the function is new.
+  // Suppress Node's warning that the function is experimental.
   process.emitWarning = () => {};
   try {
     return stripTypeScriptTypes(text);

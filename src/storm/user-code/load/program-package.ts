@@ -1,6 +1,6 @@
 /**
- * Lets `import … from "storm-lab"` in a user's file mean the running program, wherever the file lies. It also allows
- * TypeScript below node_modules, which Node alone refuses: a topology may be installed as part of a package.
+ * Resolves `import … from "storm-lab"` in any user file to the running copy of storm-lab. It also allows TypeScript
+ * below node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { pathToFileURL } from "node:url";
@@ -10,7 +10,7 @@ import { getPackageFolder, readPackageName } from "../../../runtime/index.ts";
 
 const bundled = !import.meta.url.endsWith(".ts");
 
-/** The files that the package's specifiers stand for. */
+/** The files that the package's specifiers resolve to. */
 const entryPoints = new Map<string, () => URL>([
   ["storm-lab", () => new URL(bundled ? "./index.js" : "../../../index.ts", import.meta.url)],
   [
@@ -45,20 +45,17 @@ export function resolvePackageToThisProgram(): void {
   });
 }
 
-/** Loads what `import … from "storm-lab"` means. */
+/** Loads the module that `"storm-lab"` resolves to. */
 export async function importOwnPackage(): Promise<void> {
   await import(getEntryPointUrl("storm-lab"));
 }
 
-/** `specifier`: one for which `isOwnPackage` is true. */
+/** `specifier` must satisfy `isOwnPackage`. */
 export function getEntryPointUrl(specifier: string): string {
   return must(entryPoints.get(specifier), `the entry point ${specifier}`)().href;
 }
 
-/**
- * Returns the specifier that stands for a built file of any copy of storm-lab, such as `storm-lab`
- * for its dist/index.js.
- */
+/** Returns the specifier for a built file of any copy of storm-lab, such as `storm-lab` for its dist/index.js. */
 export function findOwnSpecifier(path: string): string | undefined {
   const [, folder = "", name] = /^(.*)\/dist\/(\w+)\.js$/.exec(path) ?? [];
   const specifier = name === "index" ? "storm-lab" : `storm-lab/${name}`;
@@ -70,9 +67,8 @@ export function isOwnPackage(specifier: string): boolean {
 }
 
 /**
- * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same.
- * On a worker, the file that it tells the user to change is only a copy.
- * Node also warns about `stripTypeScriptTypes`, which the user has not called.
+ * Suppresses two Node 24 warnings that the user cannot act on: about a package.json without `type`, which on a worker
+ * is only a copy, and about `stripTypeScriptTypes`, which storm-lab calls.
  */
 function hideLoaderWarnings(): void {
   const { emitWarning } = process;

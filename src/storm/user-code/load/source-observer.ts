@@ -1,4 +1,4 @@
-/** Reports the user's own source files as they are read, also when loading fails. `storm-lab dev` watches them. */
+/** Reports the user's own source files as they are read, even if loading fails. `storm-lab dev` watches them. */
 
 import { registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -9,7 +9,7 @@ let listener: ((path: string) => void) | null = null;
 /** The URLs of the files that were reported. */
 const reported = new Set<string>();
 
-/** Call it once, before the topology is loaded. `onSource` gets each file once. Files of packages are left out. */
+/** Call it once, before the topology is loaded. `onSource` gets each file once. Files of packages are omitted. */
 export function observeSources(onSource: (path: string) => void): void {
   listener = onSource;
   registerHooks({
@@ -21,7 +21,7 @@ export function observeSources(onSource: (path: string) => void): void {
         if (isUsers) reportUrl(result.url);
         return result;
       } catch (error) {
-        // The file is missing, and may be written next.
+        // Report a missing file too, because the user may create it next.
         if (isUsers && specifier.startsWith(".")) reportUrl(new URL(specifier, parentURL).href);
         throw error;
       }

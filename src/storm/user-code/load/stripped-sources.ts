@@ -1,7 +1,6 @@
 /**
- * Node's type stripper is a large WebAssembly program, and starting it takes a quarter of a worker's start.
- * `submit` has started it anyway. So the archive also has the user's TypeScript without its types,
- * and a worker needs the stripper only for other files.
+ * Stores type-stripped sources in the archive, so that workers usually do not need Node's type stripper. That large
+ * WebAssembly program accounts for a quarter of a worker's startup time, and `submit` has loaded it anyway.
  */
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { computeChecksum, type Manifest } from "../archive/manifest.ts";
@@ -9,7 +8,7 @@ import { decodeSource } from "./program-package.ts";
 
 type StrippedSources = NonNullable<Manifest["stripped"]>;
 
-/** Each worker reads the whole manifest. A larger project has its further files stripped by the workers. */
+/** Limits the manifest, which every worker reads in full. Workers strip any remaining files themselves. */
 const charactersMax = 512 * 1024;
 
 /** `sources`: ES modules in TypeScript that Node has loaded. */
@@ -22,16 +21,16 @@ export function stripSources(sources: readonly string[]): StrippedSources {
     try {
       stripped[toKey(source)] = stripTypeScriptTypes(source);
     } catch {
-      // The user's program has tried to import this file, and has caught the error. It gets the same error on a worker.
+      // Skip an invalid file. The program caught the error when importing it, and will do the same on a worker.
     }
   }
   return stripped;
 }
 
-/** All archives share one hook, since each further hook would double the reads of other files. */
+/** All archives share one hook, because each further hook would double the reads of other files. */
 let known: StrippedSources | undefined;
 
-/** It lasts as long as the process. */
+/** The sources stay in use for the life of the process. */
 export function useStrippedSources(stripped: StrippedSources): void {
   if (known === undefined) registerLoadHook();
   known = { ...known, ...stripped };
@@ -41,8 +40,8 @@ function registerLoadHook(): void {
   registerHooks({
     load: (url, context, next) => {
       if (!/\.m?ts$/.test(url) || url.includes("/node_modules/")) return next(url, context);
-      // Without a format, Node may strip the types to find out which one it is.
-      // `next` writes the given one into `context`.
+      // Save the context, because `next` overwrites its format. A format is passed so that Node does not strip types to
+      // detect it.
       const original = { ...context, format: context.format };
       const source = known?.[toKey(decodeSource(next(url, { ...context, format: "module" }).source))];
       return source === undefined ? next(url, original) : { format: "module", source, shortCircuit: true };

@@ -1,19 +1,19 @@
 /**
- * Gives user code the arguments and the working folder of the submission while it makes a topology, even on a worker.
- * With the worker's own, a relative path in the arguments would name another file.
+ * Gives user code the arguments and the working folder of the submission while it builds a topology, so that relative
+ * paths in the arguments resolve the same way on a worker.
  */
 
 export interface SubmissionArguments {
   /** The module's path, which `process.argv` shows as the running program. */
   readonly path: string;
   readonly args: readonly string[];
-  /** An absolute path. Only the process believes that it works there; the folder need not exist. */
+  /** The absolute path that `process.cwd()` returns. The real directory is not changed, so this one need not exist. */
   readonly workingDirectory: string;
   /** True means a YAML topology whose arguments were applied at the submission. Default false. */
   readonly isResolved?: boolean;
 }
 
-/** Calls that overlap have the same arguments, since a process loads only one topology. */
+/** The number of active calls. They all have the same arguments, because a process loads only one topology. */
 let taken = 0;
 let leaveLast: (() => void) | null = null;
 

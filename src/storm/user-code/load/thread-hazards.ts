@@ -1,13 +1,13 @@
 /**
- * Finds what a module does differently in a further thread. Each thread has its own copy of a variable outside the
- * classes, where Storm has one static field for each worker. Some calls work only in the first thread.
- * This reads lines, not syntax: it finds the usual forms, and cannot find all.
+ * Detects code that behaves differently in an additional thread: module-level variables, which are per thread while
+ * Java's static fields are per worker, and calls that work only in the main thread. The scan is line-based, so it finds
+ * only the common forms.
  */
 import { basename } from "../../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 
 /**
- * A constant counts when it begins as an empty collection, or as an object with a zero or an empty collection in it.
+ * A `const` counts as mutable state if it starts as an empty collection, or an object with a zero or empty collection.
  */
 const empty = String.raw`(?:new (?:Weak)?(?:Map|Set)\b[^(\n]*\(\)|\[\]|\{\})`;
 const filled = String.raw`(\w+)(?::[^=\n]+)? = (?:${empty}|\{.*: (?:0\b(?!\.)|${empty}))`;
@@ -16,10 +16,7 @@ const variable = new RegExp(
   "m",
 );
 
-/**
- * Node refuses these in a further thread, or gives them another meaning there.
- * Source: class Worker in Node 24's documentation.
- */
+/** These calls fail or behave differently outside the main thread. Source: class Worker in Node 24's documentation. */
 const mainThreadCall = new RegExp(
   String.raw`^(?![ \t]*(?://|/?\*)).*?\b(${[
     String.raw`process\.(?:chdir|abort|execve|set(?:e?[ug]id|groups)|initgroups)\b`,
@@ -30,15 +27,12 @@ const mainThreadCall = new RegExp(
   "m",
 );
 
-/** Returns the first one in the user's own files, such as `counts (topology.ts:3)`. Returns null if none was found. */
+/** Returns the first module-level variable in the user's files, such as `counts (topology.ts:3)`, or null. */
 export function findModuleVariable(runtime: Runtime, files: readonly string[]): Promise<string | null> {
   return findInUserFiles(runtime, files, variable);
 }
 
-/**
- * Returns the first one in the user's own files, such as `process.chdir (topology.ts:3)`.
- * Returns null if none was found.
- */
+/** Returns the first main-thread-only call in the user's files, such as `process.chdir (topology.ts:3)`, or null. */
 export function findMainThreadCall(runtime: Runtime, files: readonly string[]): Promise<string | null> {
   return findInUserFiles(runtime, files, mainThreadCall);
 }

@@ -1,5 +1,5 @@
 /**
- * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits
+ * Imports a topology's module. It either exports a function that builds the topology, or it is a program that submits
  * it, like Storm's own drivers. A YAML file counts as a function.
  */
 
@@ -27,12 +27,12 @@ export interface OpenOptions {
   readonly given: SubmissionArguments;
   /** Gets every topology that the module submits, now or later in this process. */
   readonly receive: (submission: Submission, imports: ImportRecord) => Promise<void>;
-  /** Settles when no further submission is needed. The program may then stand still in the middle. */
+  /** Settles when no further submission is needed. The program may then be left suspended. */
   readonly enough: Promise<unknown>;
 }
 
 export interface UserModule {
-  /** Null means that the module is a program, and has submitted something. */
+  /** Null if the module is a program, and has submitted something. */
   readonly build: TopologyFunction | null;
   readonly imports: ImportRecord;
 }
@@ -138,7 +138,9 @@ function getTopologyFunction(path: string, module: ModuleExports): TopologyFunct
   });
 }
 
-/** A program that never names the submitter lacks a default export. One that does may still be reading its data. */
+/**
+ * If a program never mentions StormSubmitter, it is missing a default export. Otherwise it may just be slow to submit.
+ */
 async function mentionsSubmitter(runtime: Runtime, imports: ImportRecord): Promise<boolean> {
   for (const path of imports.files) {
     if (path.includes("/node_modules/")) continue;

@@ -14,8 +14,8 @@ export function isYaml(path: string): boolean {
 }
 
 /**
- * Throws the errors of `readFlux`, of the modules and of making the topology.
- * The file travels with its variables and includes filled in, since these belong to this machine.
+ * Throws the errors of `readFlux`, of the modules and of building the topology. The file is submitted with its
+ * variables and includes resolved, because they exist only on this machine.
  */
 export async function openYaml(
   runtime: Runtime,

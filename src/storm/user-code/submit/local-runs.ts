@@ -1,4 +1,4 @@
-/** Knows whether a program runs topologies in its own LocalClusters: then it need not submit anything. */
+/** Tracks whether a program runs topologies in its own LocalClusters, in which case it need not submit any. */
 
 let begun = 0;
 let active = 0;
@@ -22,12 +22,12 @@ export function hasLocalRun(): boolean {
   return begun > 0;
 }
 
-/** Resolves when there has been a run. */
+/** Resolves once a local run has started. */
 export function waitForLocalRun(): Promise<void> {
   return waitUntil(hasLocalRun);
 }
 
-/** Resolves when there has been a run and none is left. */
+/** Resolves once at least one local run has started and all have ended. */
 export function waitForLocalRunsEnd(): Promise<void> {
   return waitUntil(() => begun > 0 && active === 0);
 }

@@ -1,7 +1,7 @@
 /**
- * `StormSubmitter` works as in Storm: a program makes a topology and submits it.
- * `storm-lab submit` sends it to the cluster, `storm-lab local` runs it here, and a worker runs its own part of it.
- * A program that was started by itself calls `storm-lab submit`.
+ * `StormSubmitter` works as in Storm: a program builds a topology and submits it. `storm-lab submit` sends it to the
+ * cluster, `storm-lab local` runs it here, and a worker runs its own part of it. A program that was run directly with
+ * `node` calls `storm-lab submit`.
  */
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../../topology/index.ts";
 import { getSubmissionReceiver } from "./submission-receiver.ts";
@@ -17,9 +17,9 @@ import { submitAlone } from "./submit-alone.ts";
  */
 export const StormSubmitter = {
   /**
-   * Resolves when the cluster has taken the topology.
-   * On a worker it never resolves: the program stands still where it submits the running topology.
-   * Rejects with SL-TOPOLOGY-NAME, SL-CONF-VALUE, SL-PROGRAM-ALONE, SL-PROGRAM-SUBMIT, and the cluster's refusals.
+   * Submits a topology, and resolves when the cluster has accepted it. On a worker, the call for the running topology
+   * never resolves, which suspends the program. Rejects with SL-TOPOLOGY-NAME, SL-CONF-VALUE, SL-PROGRAM-ALONE,
+   * SL-PROGRAM-SUBMIT, and the cluster's refusals.
    */
   submitTopology(name: string, conf: ConfLike | null, topology: StormTopology): Promise<void> {
     return submit(name, conf, topology, false);

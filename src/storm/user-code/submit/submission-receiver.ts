@@ -1,7 +1,6 @@
 /**
- * Receives the topology that a program submits. When storm-lab has loaded the program,
- * to submit it or to run it locally or on a worker, storm-lab takes the topology.
- * When the program was started by itself, nobody does, and it submits the topology itself.
+ * Intercepts the topologies that a program submits when storm-lab has loaded it for a submission, a local run or a
+ * worker. A program that is run directly has no receiver, and submits the topology itself.
  */
 import type { ConfLike, StormTopology } from "../../topology/index.ts";
 
@@ -13,13 +12,13 @@ export interface Submission {
   readonly progressBar: boolean;
 }
 
-/** The program waits for the promise. One that never settles stops the program there. */
+/** The program awaits the returned promise, so a promise that never settles suspends it. */
 export type SubmissionReceiver = (submission: Submission) => Promise<void>;
 
 let receiver: SubmissionReceiver | null = null;
 let receivesLocalRuns = false;
 
-/** Stays in force as long as the process, since a late call must not really submit. */
+/** The receiver is never removed, so that a late call cannot submit to a real cluster. */
 export function receiveSubmissions(next: SubmissionReceiver): void {
   receiver = next;
 }

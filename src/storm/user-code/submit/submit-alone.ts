@@ -1,6 +1,6 @@
 /**
- * A program that was started by itself, with `node driver.ts`, submits through `storm-lab submit`.
- * That command runs the program once more, packs the code that it loads, and stops it at the same submission.
+ * A program that was run directly, with `node driver.ts`, submits through `storm-lab submit`. That command runs the
+ * program once more, packs the code that it loads, and stops it at the same submission.
  */
 import { defineError, exitCodes, quoteTypedArg, suggest } from "../../../platform/base/index.ts";
 import { createRealRuntime, getSelfCommand } from "../../../runtime/index.ts";
@@ -10,7 +10,7 @@ export const submissionVariable = "STORM_LAB_SUBMISSION";
 
 let submissions = 0;
 
-/** Resolves when the cluster has taken it. Throws SL-PROGRAM-ALONE and SL-PROGRAM-SUBMIT. */
+/** Resolves when the cluster has accepted the topology. Throws SL-PROGRAM-ALONE and SL-PROGRAM-SUBMIT. */
 export async function submitAlone(name: string): Promise<void> {
   const [, file, ...args] = process.argv;
   if (file === undefined) throw notInFileError(name);

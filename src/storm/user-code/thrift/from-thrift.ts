@@ -1,6 +1,5 @@
 /**
- * Reads a topology's description from Storm's Thrift.
- * That is what nimbus and workers know about a topology without its code.
+ * Reads a topology's description from Storm's Thrift. Nimbus and workers use it without loading the topology's code.
  */
 
 import type {
@@ -26,8 +25,8 @@ import { confFromJson } from "./json-conf.ts";
 import { isOurComponent } from "./to-thrift.ts";
 
 /**
- * Every bolt comes back as a rich bolt, since only the code knows which are basic.
- * Throws SL-TOPOLOGY-FOREIGN for a component or grouping that is a Java object.
+ * Every bolt comes back as a rich bolt, because only the code knows which are basic. Throws SL-TOPOLOGY-FOREIGN for a
+ * component or grouping that is a Java object.
  */
 export function topologyFromThrift(topology: StormTopology): TopologyDescription {
   const all = new Map<string, ComponentCommon>();
@@ -54,7 +53,7 @@ function toComponentSpec(
   all: ReadonlyMap<string, ComponentCommon>,
 ): ComponentSpec {
   const shell = toShellSpec(id, object);
-  // Ticks come whether a bolt names them as its input or not.
+  // Ignore a subscription to ticks, because they are delivered with or without one.
   const named = common.inputs.filter(([{ componentId }]) => componentId !== Constants.SYSTEM_COMPONENT_ID);
   const inputs = named.map(([{ componentId, streamId }, grouping]) => {
     const sourceFields = all.get(componentId)?.streams.get(streamId)?.output_fields ?? [];
@@ -81,7 +80,7 @@ function parseConf(id: string, { json_conf }: ComponentCommon): Conf {
     : confFromJson(json_conf, { en: `the conf of component "${id}"`, zh: `组件“${id}”的配置` });
 }
 
-/** Undefined means that the archive's module makes the component. */
+/** Returns undefined for a component that the archive's module creates. */
 function toShellSpec(id: string, object: ComponentObject): ComponentSpec["shell"] {
   if (object.serialized_java !== undefined)
     throw foreignComponentError(id, { en: "a serialised Java object", zh: "序列化的 Java 对象" });

@@ -4,10 +4,13 @@ import type { Grouping, JavaObject } from "../../../platform/wire/thrift/index.t
 import type { GroupingSpec } from "../../topology/index.ts";
 import { foreignGroupingError } from "../errors/code-errors.ts";
 
-/** Storm's class. Without arguments it uses the stream's first field; Apache Storm cannot be given any other key. */
+/**
+ * Storm's PartialKeyGrouping. Without arguments it uses the first field, and no other key can be passed to Apache
+ * Storm.
+ */
 const partialKeyClass = "org.apache.storm.grouping.PartialKeyGrouping";
 
-/** Stands for a user's own grouping, which the loaded code makes. The argument is the name of its class. */
+/** A placeholder class for a custom grouping, which the loaded code creates. Its argument is the real class name. */
 const customClass = "storm-lab.CustomStreamGrouping";
 
 export function isFirstField(fields: readonly string[], sourceFields: readonly string[]): boolean {

@@ -1,6 +1,6 @@
 /**
- * Writes a conf as JSON, as Storm carries it. A value that JSON would lose or change is refused,
- * since a worker would get another value.
+ * Writes a conf as JSON, as Storm carries it. A value that JSON would lose or change is refused, because a worker would
+ * get another value.
  */
 
 import {
@@ -14,7 +14,7 @@ import {
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Conf } from "../../topology/index.ts";
 
-/** `where`: a text such as `the topology's conf`. Throws SL-CONF-JSON. */
+/** `where` is a text such as `the topology's conf`. Throws SL-CONF-JSON. */
 export function confToJson(conf: Conf, where: Text): string {
   validateJsonConf(conf, where);
   return writeJson(conf);
@@ -40,7 +40,7 @@ export function confFromJson(text: string, where: Text): Conf {
 
 function check(value: unknown, path: string, where: Text, above: readonly unknown[]): void {
   if (value === null || ["string", "boolean", "bigint"].includes(typeof value)) return;
-  // JSON leaves out such a key, which means the same. In a list the value would become null.
+  // An undefined property is harmless, because JSON omits it. In a list, undefined would become null.
   if (value === undefined && !Array.isArray(above.at(-1))) return;
   if (typeof value === "number") {
     if (!Number.isFinite(value)) throw confJsonError(where, { en: `${path} is ${value}`, zh: `${path} 是 ${value}` });

@@ -14,24 +14,24 @@ import { groupingToThrift } from "./grouping.ts";
 import { confToJson } from "./json-conf.ts";
 
 /**
- * Each component is a ShellComponent. A process has its own command.
- * A component of user code has the command `storm-lab`, with arguments by which the archive's module makes it.
+ * Every component is written as a ShellComponent. Multilang components keep their command. TypeScript components use
+ * this command, with arguments that identify them in the archive's module.
  */
 const shellCommand = "storm-lab";
 const scriptPrefix = "component ";
 
 /**
- * For nodes without storm-lab, the program travels as a blob. It lies beside `resources`, where the process starts.
- * `program` is the blob's `localname`, `starter` a file in it.
+ * For nodes without storm-lab, the executable is shipped as a blob, which is placed next to `resources`, where the
+ * process starts. `program` is the blob's `localname`, `starter` a file in it.
  */
 export const bundledProgram = { program: "storm-lab", starter: "start", command: "../storm-lab/start" } as const;
 
 export interface ThriftOptions {
-  /** True means that storm-lab travels with the topology. */
+  /** True if storm-lab is shipped with the topology. */
   readonly isBundled?: boolean;
 }
 
-/** `entry`: the module in the archive, as the manifest names it. Throws SL-CONF-JSON. */
+/** `entry` is the module in the archive, as the manifest names it. Throws SL-CONF-JSON. */
 export function topologyToThrift(
   description: TopologyDescription,
   entry: string,

@@ -33,22 +33,22 @@ import type { LoadCode, PortHolder, StartWorkerOptions } from "./worker-options.
 
 /** A new worker waits this long for an assignment of its slot. */
 const unassignedMsMax = 10_000;
-/** When ZooKeeper has not answered within this time, the worker asks its supervisor. */
+/** When ZooKeeper has not responded within this time, the worker asks its supervisor. */
 const supervisorFallbackMs = 1_000;
-/** When the assignment has changed, a supervisor that answers has this long to end the worker. */
+/** After the assignment changes, the worker waits this long for a responsive supervisor to stop it. */
 const leavingMsMax = 2_000;
 /** A call of user code that lasts this long is reported as an error. */
 const hangSecs = 20;
-/** The file of such reports grows only while the supervisor is away. */
+/** The size limit of the hang report file, which grows only while the supervisor is down. */
 const hangBytesMax = 64 * 1024;
 
 export class ClusterWorker {
   /**
-   * Resolves when the worker has ended in good order: it was stopped, or has lost its slot.
-   * Rejects when it cannot go on: a component threw, the code cannot be loaded, or a port is taken.
+   * Resolves after a graceful shutdown, when the worker was stopped or lost its slot. Rejects on a fatal error: a
+   * component threw, the code cannot be loaded, or a port is in use.
    */
   readonly ended: Promise<void>;
-  /** The function for `startLoopWatchdog`. */
+  /** The callback for `startLoopWatchdog`. */
   readonly blocked = createHangDetector(
     hangSecs,
     (hang) => this.#reportHang(hang),
@@ -75,7 +75,7 @@ export class ClusterWorker {
   #code: LoadedCode | null = null;
   #active = false;
   #debugOptions: ReadonlyMap<string, DebugOptions> = new Map();
-  /** How long the worker may stay although its slot belongs to another topology, or to none. */
+  /** The timer that stops the worker after its slot has been reassigned or freed. */
   #leaving: Timer | null = null;
   readonly #loaded = Promise.withResolvers<void>();
   #hasPlacement = false;
@@ -94,7 +94,7 @@ export class ClusterWorker {
     this.#shutdown = new ShutdownTimeout(runtime, this.#paths.worker(slot.workerId));
     this.#state = openClusterState(runtime, {
       ...getZooKeeperSettings(conf),
-      // Unreadable data in ZooKeeper ends no worker: it goes on with what it has read before.
+      // If data in ZooKeeper is unreadable, the worker continues with the last value that it read.
       isStrict: true,
     });
     this.#scope.use(this.#state);
@@ -118,7 +118,7 @@ export class ClusterWorker {
   }
 
   async #run(): Promise<void> {
-    // The start is no task of the scope, since it waits for user code, which may never return.
+    // Startup runs outside the scope, because it awaits user code that may never return.
     this.#start().catch((error: unknown) => this.#onFatalError(error));
     try {
       await Promise.race([this.#end.promise, this.#scope.ended]);
@@ -135,8 +135,8 @@ export class ClusterWorker {
   }
 
   /**
-   * Ends the worker for an uncaught error.
-   * Call it directly from Node's handler, where it is still known whose code has thrown.
+   * Fails the worker with an uncaught error. Call it synchronously from Node's handler, so that the task is still
+   * known.
    */
   handleUncaught(thrown: unknown): void {
     const scope = getUserCodeScope();
@@ -176,7 +176,7 @@ export class ClusterWorker {
     this.#loaded.resolve();
   }
 
-  /** Loads the topology's structure, conf and code while ZooKeeper answers. */
+  /** Loads the topology's structure, conf and code, concurrently with connecting to ZooKeeper. */
   #load(): [Promise<TopologyFiles>, Promise<LoadedCode>] {
     const directory = this.#paths.stormDist(this.#slot.topologyId);
     const files = readTopologyFiles(this.#runtime, directory);
@@ -235,7 +235,7 @@ export class ClusterWorker {
     });
   }
 
-  /** Asks the supervisor for the worker's executors when ZooKeeper does not answer. */
+  /** Asks the supervisor for the worker's executors when ZooKeeper does not respond. */
   #scheduleFallback(): void {
     this.#scope.after(supervisorFallbackMs, () =>
       this.#useLocalAssignment().catch((error: unknown) => this.#fail(error)),
@@ -270,8 +270,8 @@ export class ClusterWorker {
   }
 
   /**
-   * Storm's worker ends itself at once here. With a running supervisor, storm-lab's worker waits to be ended,
-   * since the supervisor would otherwise restart it in vain.
+   * Handles a changed assignment. Storm's worker exits immediately. This worker waits for a running supervisor to stop
+   * it, because the supervisor would otherwise restart it needlessly.
    */
   #leave(assigned: readonly ExecutorRange[]): void {
     if (this.#leaving !== null) return;
@@ -306,7 +306,7 @@ export class ClusterWorker {
   #onComponentFailure(failure: ComponentFailure): void {
     const report = () => this.#worker?.report(failure) ?? Promise.resolve();
     const dataHost = this.#worker?.conf[topologyHostKey] == null ? readDataHost(failure.thrown) : null;
-    // A topology that moves to its data has no error to show.
+    // Do not report an error if the topology is being moved to the host that has its data.
     const reported =
       dataHost === null
         ? report()
@@ -316,7 +316,9 @@ export class ClusterWorker {
     void reported.then(() => this.#fail(componentError(failure)));
   }
 
-  /** The event loop is blocked, so ZooKeeper is out of reach. The supervisor takes the report from a file. */
+  /**
+   * Writes the report to a file for the supervisor, because ZooKeeper cannot be used while the event loop is blocked.
+   */
   #reportHang(hang: Hang): void {
     const { componentId } = hang;
     const error = this.#logHang(hang);
@@ -349,7 +351,7 @@ export class ClusterWorker {
     });
   }
 
-  /** Ends the worker for an error that is no component's, and reports it as an error of `__system`. */
+  /** Fails the worker with an error that no component caused, and reports it under `__system`. */
   async #onFatalError(thrown: unknown): Promise<void> {
     const error = thrown instanceof NetError ? await this.#portError(thrown) : thrown;
     const isWanted = !isStormLabError(error) || error.code !== "SL-WORKER-UNWANTED";
@@ -374,7 +376,7 @@ export class ClusterWorker {
     return workerPortError({ isTaken, port, holder, error });
   }
 
-  /** Closes in limited time: a user's `close` may never return, and the supervisor does not wait longer either. */
+  /** Closes with the same timeout as the supervisor's, because a user's `close` may never return. */
   async #close(): Promise<void> {
     const runtime = this.#runtime;
     const limitMs = this.#conf.getNumber("supervisor.worker.shutdown.sleep.secs") * 1000;

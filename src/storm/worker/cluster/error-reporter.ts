@@ -1,5 +1,6 @@
 /**
- * Reports the errors of a user's components: to the worker's log, with the user's lines, and to ZooKeeper for the UI.
+ * Reports the errors of a user's components: to the worker's log, with the user's stack frames, and to ZooKeeper for
+ * the UI.
  */
 import { failedInputHint, getErrorMessage, getFailedInput, isStormLabError } from "../../../platform/base/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
@@ -26,15 +27,12 @@ export interface ErrorReporterOptions {
   readonly mapUserPaths: (text: string) => string;
 }
 
-/** When the worker is about to end with the error, it waits this long for ZooKeeper. */
+/** How long the worker waits for ZooKeeper to store a fatal error. */
 const reportMsMax = 2000;
-/** An error may be its own cause. */
+/** Limits the chain of causes, which can be circular. */
 const causesMax = 5;
 
-/**
- * Returns a function that reports. It never rejects, and resolves when the error is in ZooKeeper, after two seconds,
- * or at once when the error is not meant for ZooKeeper.
- */
+/** Returns a function that reports an error. It never rejects, and waits at most two seconds for ZooKeeper. */
 export function createErrorReporter(
   options: ErrorReporterOptions,
 ): (failure: ComponentFailure, how: "reported" | "thrown") => Promise<void> {
@@ -48,13 +46,13 @@ export function createErrorReporter(
   };
 }
 
-/** An error that was thrown has stopped the task before it could change a result. */
+/** Only a reported error can be lasting, because a thrown error stops the task before it can affect a result. */
 function classify(thrown: unknown, how: "reported" | "thrown"): Pick<ErrorInfo, "kind"> {
   if (isStormLabError(thrown)) return how === "reported" && isLastingError(thrown) ? { kind: "lasting" } : {};
   return getFailedInput(thrown) === undefined ? {} : { kind: "batch" };
 }
 
-/** Never rejects; resolves when it is in ZooKeeper, or cannot be within two seconds. */
+/** Writes an error to ZooKeeper, waiting at most two seconds. Never rejects. */
 export async function writeError(
   { clock, log, timers }: Runtime,
   state: ClusterState,
@@ -69,19 +67,19 @@ export async function writeError(
   });
 }
 
-/** The UI shows the first line, and the last cause. The causes follow as in Java. */
+/** Formats an error followed by its causes, as Java does. The UI shows the first line and the last cause. */
 export function formatError(thrown: unknown): string {
   const text = formatWithCauses(thrown, 0);
   const input = getFailedInput(thrown);
   if (input === undefined) return text;
   const [first, ...others] = text.split("\n");
-  // An error of storm-lab has advice of its own.
+  // A storm-lab error already has its own hint.
   return [`${first} (${input.en})`, ...others, ...(isStormLabError(thrown) ? [] : [failedInputHint.en])].join("\n");
 }
 
 function formatWithCauses(thrown: unknown, depth: number): string {
   const frames = listUserFrames(thrown).map((frame) => `\n    ${frame}`);
-  // Only the conf helps against this error, and nothing else on a cluster shows the command that changes it.
+  // Include the hint, because the fix is a conf change and nothing else on a cluster shows the command for it.
   if (isStormLabError(thrown, "SL-MULTILANG-SILENT")) return `${thrown.message}: ${thrown.why}; ${thrown.hint}`;
   if (isStormLabError(thrown, "SL-MAP-FULL"))
     return `${thrown.message}: ${thrown.why}; ${thrown.hint}${frames.join("")}`;

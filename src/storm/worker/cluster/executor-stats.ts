@@ -17,12 +17,12 @@ export type Window = readonly [name: string, before: Snapshot | null];
 
 export interface StatsInput {
   readonly executors: readonly ExecutorRange[];
-  /** Ackers count nothing, so they appear as a bolt without streams. */
+  /** The current counters. Ackers have none, so they appear as a bolt without streams. */
   readonly now: Snapshot;
   readonly windows: readonly Window[];
   /** `topology.stats.sample.rate`. */
   readonly rate: number;
-  /** Returns the thread that runs a task. Default: none is told. */
+  /** Returns the thread that runs a task. By default no thread is reported. */
   readonly findThread?: (taskId: number) => ExecutorStats["thread"];
 }
 
@@ -50,7 +50,7 @@ function buildStats(range: ExecutorRange, { now, windows, rate, findThread }: St
   };
 }
 
-/** What an executor has counted within one window. */
+/** An executor's counts within one window. */
 interface View {
   readonly name: string;
   readonly outputs: readonly OutputCounters[];

@@ -1,6 +1,6 @@
 /**
- * Measures for how long a spout's tuples have only failed, and when the last one failed.
- * Storm's shortest window, ten minutes, would show that too late.
+ * Tracks how long a spout has had failures without any ack, and when the last one failed. Storm's shortest window, ten
+ * minutes, would show that too late.
  */
 import type { ExecutorInfo, ExecutorStats } from "../../../platform/wire/thrift/index.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Sends the worker's heartbeats every `worker.heartbeat.frequency.secs`. Each goes into a file for the supervisor and
- * into a call to it, or to nimbus while the supervisor does not answer. Source: Worker.doHeartBeat of Storm 2.8.
+ * Sends the worker's heartbeats every `worker.heartbeat.frequency.secs`. Each is written to a file and sent to the
+ * supervisor, or to nimbus while the supervisor is down. Source: Worker.doHeartBeat of Storm 2.8.
  */
 
 import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
@@ -19,15 +19,15 @@ export interface HeartbeatsOptions {
   readonly conf: StormConf;
   readonly paths: NodePaths;
   readonly slot: WorkerSlot;
-  /** The executors that the worker runs; none until it knows them. */
+  /** Returns the worker's executors, or an empty list until they are known. */
   readonly executors: () => readonly ExecutorRange[];
-  /** Called when the worker has to end: its heartbeat cannot be written, or it is not wanted any more. */
+  /** Called when the worker must exit, because its heartbeat cannot be written or its supervisor has abandoned it. */
   readonly failed: (error: unknown) => void;
-  /** Rejects when the worker has lost its place. */
+  /** Rejects if the worker is no longer registered with its supervisor. */
   readonly check: () => Promise<void>;
 }
 
-/** A supervisor on the same machine answers at once, or hangs. */
+/** A short timeout is enough, because a local supervisor either responds immediately or is hung. */
 const requestTimeoutMs = 2000;
 
 export class Heartbeats {
@@ -49,14 +49,14 @@ export class Heartbeats {
     this.#scope.defer(() => this.#supervisor?.close());
   }
 
-  /** True means that the supervisor took the last heartbeat. */
+  /** True if the supervisor accepted the last heartbeat. */
   get isSupervisorUp(): boolean {
     return this.#isSupervisorUp;
   }
 
   /**
-   * Asks the supervisor for the topology's assignment, when ZooKeeper does not answer.
-   * Returns null if the supervisor does not know it, or does not answer.
+   * Asks the supervisor for the topology's assignment, when ZooKeeper does not respond. Returns null if the supervisor
+   * does not know it, or does not respond.
    */
   async fetchLocalAssignment(): Promise<Assignment | null> {
     const { slot, runtime } = this.#options;
@@ -78,7 +78,7 @@ export class Heartbeats {
     this.#scope.every(everyMs, () => this.beat());
   }
 
-  /** Writes one heartbeat at a time, so a slow disk gets fewer. */
+  /** Sends a heartbeat. Writes never overlap, so a slow disk reduces their frequency. */
   beat(): void {
     if (this.#isWriting) return;
     this.#scope.spawn(async () => {
@@ -133,7 +133,7 @@ export class Heartbeats {
     }
   }
 
-  /** Storm logs this every second. Here it is logged once, each time that the supervisor stops answering. */
+  /** Logs once per supervisor outage, whereas Storm logs every second. */
   #logFailure(message: string, error: unknown): void {
     if (this.#isSupervisorUp) this.#options.runtime.log.warn(`${message}: ${getErrorMessage(error)}`);
   }

@@ -5,7 +5,7 @@
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { RotatingFile, Runtime, Timer } from "../../../runtime/index.ts";
 
-/** Readers look at the file once a second, so this is often enough. */
+/** The flush interval, which is short enough for readers that poll once a second. */
 const flushMs = 250;
 const waitingMax = 10_000;
 
@@ -16,13 +16,13 @@ export class LineFile {
   #waiting: string[] = [];
   #timer: Timer | null = null;
 
-  /** `open` is called when there is something to write. Null means that nothing is kept. */
+  /** `open` is called on the first write. If it returns null, the lines are discarded. */
   constructor(runtime: Runtime, open: () => RotatingFile | null) {
     this.#runtime = runtime;
     this.#open = open;
   }
 
-  /** Drops a line when too many are waiting. */
+  /** Queues a line, or drops it if the buffer is full. */
   add(line: string): void {
     if (this.#waiting.length < waitingMax) this.#waiting.push(line);
     this.#timer ??= this.#runtime.timers.after(flushMs, () => this.#flush());

@@ -1,13 +1,13 @@
 /**
- * Decides which lines a worker's log takes. `set_log_level` sets a level for a logger, possibly for a limited time.
- * A worker has the loggers `ROOT`, `worker` and `STDIO`; the last one gets what user code prints, at INFO.
- * Source: LogConfigManager of Storm 2.8. This code is pure.
+ * Manages a worker's log levels. `set_log_level` sets a level for a logger, possibly for a limited time. A worker has
+ * the loggers `ROOT`, `worker` and `STDIO`; the last one gets what user code prints, at INFO. Source: LogConfigManager
+ * of Storm 2.8. This code is pure.
  */
 
 import type { LogConfig } from "../../../platform/wire/thrift/index.ts";
 import type { LogLevel } from "../../../runtime/index.ts";
 
-/** Log4j's levels; the first logs the most. */
+/** Log4j's levels, from most to least verbose. */
 const levels = ["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"] as const;
 type Level = (typeof levels)[number];
 
@@ -17,7 +17,7 @@ const loggers = [rootLogger, "worker", "STDIO"] as const;
 interface Setting {
   readonly level: Level;
   readonly resetLevel: Level;
-  /** Milliseconds since 1970. Null means that the level stays. */
+  /** When the level expires, in epoch milliseconds, or null if it never does. */
   readonly untilMs: number | null;
 }
 
@@ -25,8 +25,8 @@ export class LogLevels {
   #settings = new Map<string, Setting>();
 
   /**
-   * Applies the whole `config`. Null means that there is none. Returns lines for the log:
-   * what changes, and which loggers do not exist.
+   * Applies the whole `config`, or null if there is none. Returns lines for the log: what changes, and which loggers do
+   * not exist.
    */
   apply(config: LogConfig | null, nowMs: number): string[] {
     const desired = new Map<string, Setting>();
@@ -54,7 +54,7 @@ export class LogLevels {
     return messages;
   }
 
-  /** Ends levels whose time is over. Returns lines for the log. */
+  /** Resets expired levels, and returns the lines to log. */
   expire(nowMs: number): string[] {
     const messages: string[] = [];
     for (const [logger, { untilMs, resetLevel }] of this.#settings) {

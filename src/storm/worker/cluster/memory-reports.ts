@@ -1,5 +1,6 @@
 /**
- * Tells of a worker's memory on a cluster: in its log, among the topology's errors, and in a file for its supervisor.
+ * Reports a worker's memory problems on a cluster: in its log, among the topology's errors, and in a file for its
+ * supervisor.
  */
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
@@ -12,7 +13,7 @@ export interface MemoryReportOptions extends Pick<MemoryWatchOptions, "limitMb" 
   readonly topologyName: string;
   /** The worker's own folder. */
   readonly home: string;
-  /** Adds an error of the worker to those of the topology. Never rejects. */
+  /** Adds a worker error to the topology's errors. Never rejects. */
   writeError(text: string): Promise<void>;
   onFull(error: StormLabError): void;
 }
@@ -25,7 +26,7 @@ export function reportMemory(options: MemoryReportOptions): Timer {
       const text = formatMemoryError(memoryLowError(problem, topologyName));
       runtime.log.warn(text);
       void options.writeError(text);
-      // If V8 ends the worker, its supervisor takes the state's name from here.
+      // Save the warning, so that the supervisor can name the largest state if V8 aborts the worker.
       runtime.fs
         .writeFile(`${home}/${memoryWarningFile}`, Buffer.from(JSON.stringify(problem)))
         .catch((error: unknown) => {

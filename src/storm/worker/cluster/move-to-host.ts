@@ -1,6 +1,5 @@
 /**
- * Asks nimbus to run a topology on the host that has its data.
- * It is the rebalance that a user could type (docs/design/state.md).
+ * Asks nimbus to run a topology on the host that has its data. It uses an ordinary rebalance (docs/design/state.md).
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -8,7 +7,7 @@ import { NimbusClient } from "../../client/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import { automaticHostKey, topologyHostKey } from "../../topology/index.ts";
 
-/** The worker cannot run meanwhile, and its successor tries again. */
+/** The timeout is short, because the worker cannot run while it waits, and its successor will retry. */
 const timeoutMs = 3000;
 
 /** Returns whether nimbus is moving the topology now, at this request or another. Never rejects. */

@@ -37,11 +37,9 @@ export function computePlacement(assignment: Assignment, own: Slot) {
   }
   for (const tasksHere of tasks.values()) tasksHere.sort((a, b) => a - b);
   return {
-    /** The name by which nimbus knows this worker's host. */
+    /** The host name of this worker's node in the assignment. */
     host: assignment.node_host.get(own.node) ?? own.node,
-    /**
-     * This worker's executors, in the order of their tasks. An empty value means that the slot is no longer assigned.
-     */
+    /** This worker's executors, sorted by task id. Empty if the slot is no longer assigned. */
     executors: executors.sort(([a], [b]) => a - b),
     /** The tasks of every worker, by the workers' numbers. */
     tasks,

@@ -1,6 +1,6 @@
 /**
- * Serves a worker's `/metrics`, as Storm's PrometheusStormReporter does.
- * The worker does nothing for it until somebody asks.
+ * Serves a worker's `/metrics`, as Storm's PrometheusStormReporter does. Metrics are computed only when they are
+ * scraped.
  */
 
 import { servePages } from "../../../network/http/index.ts";
@@ -26,10 +26,10 @@ const reporterClass = "org.apache.storm.metrics.prometheus.PrometheusStormReport
 const reportersKey = "topology.metrics.reporters";
 const offsetKey = "storm-lab.worker.metrics.port.offset";
 const stormsOffset = 1000;
-/** Latencies and capacity are those of at least this time. */
+/** The minimum period over which latencies and capacity are computed. */
 const recentMs = 10_000;
 
-/** Returns null if no metrics are wanted, or the port is taken. The worker goes on without them, as in Storm. */
+/** Returns null if no metrics are wanted, or the port is taken. The worker continues without them, as in Storm. */
 export async function serveMetrics(options: ReporterOptions): Promise<AsyncDisposable | null> {
   const { runtime, conf, topologyConf, slot, counters, registered } = options;
   const address = getListenAddress(options);
@@ -67,7 +67,7 @@ export async function serveMetrics(options: ReporterOptions): Promise<AsyncDispo
   }
 }
 
-/** Unlike in Storm, the default address is that of the node, so a cluster on loopback stays there. */
+/** Unlike in Storm, the default is the node's address, so that a loopback cluster is not exposed to the network. */
 function getListenAddress({ conf, topologyConf, slot }: ReporterOptions) {
   const reporters = topologyConf[reportersKey];
   const reporter = (Array.isArray(reporters) ? (reporters as Conf[]) : []).find(

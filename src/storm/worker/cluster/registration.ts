@@ -1,7 +1,6 @@
 /**
- * Registers a worker on its node's disk.
- * The supervisor makes the worker's folder before it starts the process, and removes it when it gives the worker up.
- * So a worker without its folder ends itself, even if it was started just before its supervisor died.
+ * Registers a worker on its node's disk. The supervisor creates the worker's folder before launching it, and deletes
+ * the folder to abandon it. A worker without a folder exits, even if its supervisor died just after the launch.
  */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
@@ -16,15 +15,15 @@ export interface WorkerSlot {
   readonly workerId: string;
 }
 
-/** Returns the node's name in its conf. Returns null if the machine's own name counts. */
+/** Returns `storm.local.hostname`, or null if the machine's host name is used. */
 export function getLocalHostname(conf: StormConf): string | null {
   const name = conf.get("storm.local.hostname");
   return typeof name === "string" ? name : null;
 }
 
 /**
- * Writes the process id into the worker's folder, and into `worker.pid` among the logs.
- * Resolves to a function that tells whether the folder still stands. Rejects with SL-WORKER-UNWANTED.
+ * Writes the process id into the worker's folder, and into `worker.pid` among the logs. Resolves to a function that
+ * checks that the folder still exists. Rejects with SL-WORKER-UNWANTED.
  */
 export async function register(
   { fs, processes }: Runtime,
@@ -46,7 +45,7 @@ export async function register(
   return async () => (await fs.stat(pidFile)) !== null;
 }
 
-/** Tells whoever reads the logs which worker they belong to. */
+/** Formats worker.yaml, which identifies the worker that a log folder belongs to. */
 function formatWorkerYaml({ topologyId, node, port, workerId }: WorkerSlot): string {
   const values = { "topology.id": topologyId, "supervisor.id": node, "worker.port": port, "worker-id": workerId };
   return Object.entries(values)

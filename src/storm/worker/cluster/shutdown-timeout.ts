@@ -1,6 +1,5 @@
 /**
- * Limits the time in which a worker ends. The time in which it saves large results does not count,
- * here or for its supervisor.
+ * Enforces a worker's shutdown timeout. Time spent saving large results is excluded, both here and in the supervisor.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
@@ -12,7 +11,7 @@ export class ShutdownTimeout {
   readonly #saved = Promise.withResolvers<void>();
   #savingSinceMs: number | null = null;
 
-  /** `home`: the worker's folder. */
+  /** `home` is the worker's folder. */
   constructor(runtime: Runtime, home: string) {
     this.#runtime = runtime;
     this.#path = `${home}/${savingFile}`;

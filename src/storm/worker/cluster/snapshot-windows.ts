@@ -22,8 +22,7 @@ export class SnapshotWindows<S> {
   readonly #windows: ReadonlyMap<number, Window>;
 
   constructor(options: { readonly startMs: number; readonly buckets: number }) {
-    // One more than the window has, so that the oldest lies before the window's beginning even right
-    // after a bucket has ended.
+    // Keep one extra, so that the oldest snapshot precedes the window's start even right after a bucket ends.
     this.#endsKept = options.buckets + 1;
     this.#windows = new Map(
       windowsSecs.map((secs) => {
@@ -38,14 +37,13 @@ export class SnapshotWindows<S> {
     return findMin([...this.#windows.values()].map(({ bucketMs }) => bucketMs));
   }
 
-  /** Takes the counters at this time on the monotonic clock. */
+  /** Records the counters at the monotonic time `nowMs`. */
   record(nowMs: number, snapshot: S): void {
     for (const window of this.#windows.values()) {
       const passed = Math.floor((nowMs - window.nextEndMs) / window.bucketMs) + 1;
       if (passed <= 0) continue;
       window.nextEndMs += passed * window.bucketMs;
-      // Buckets may pass without a call, for instance while the process was stopped.
-      // They end with the last snapshot before them.
+      // Fill any skipped buckets, for example after the process was paused, with the last earlier snapshot.
       for (let bucket = 0; bucket < Math.min(passed, this.#endsKept); bucket++) window.ends.push(this.#last);
       window.ends.splice(0, window.ends.length - this.#endsKept);
     }

@@ -11,9 +11,9 @@ import { formatAttributes, Spans, type SpansOptions } from "./spans.ts";
 
 const sendEveryMs = 1000;
 const requestTimeoutMs = 5000;
-/** Further spans are dropped. This holds some 8,000, four times the queue in OpenTelemetry's own exporters. */
+/** Spans beyond this limit are dropped. It holds about 8,000, four times the queue of OpenTelemetry's exporters. */
 const waitingBytesMax = 4 * 1024 * 1024;
-/** One step at a time would find the code of spans out of the processor's caches each time. */
+/** Steps are converted in batches, so that the conversion code stays in the CPU cache. */
 const batchSteps = 1024;
 const warnEveryMs = 60_000;
 
@@ -23,7 +23,7 @@ export class SpanExporter {
   readonly #spans: Spans;
   readonly #timer: Timer;
   #steps: TupleStep[] = [];
-  /** The spans, each after a comma. Texts would outlive the young heap, and the garbage collector would copy them. */
+  /** The pending spans, each preceded by a comma. A buffer avoids strings, which the garbage collector would copy. */
   readonly #waiting = Buffer.allocUnsafeSlow(waitingBytesMax);
   #waitingBytes = 0;
   #sending: Promise<void> | null = null;
@@ -51,7 +51,7 @@ export class SpanExporter {
     if (this.#steps.push(step) === batchSteps) this.#buildSpans();
   }
 
-  /** Sends what is left. */
+  /** Sends the remaining spans. */
   async close(): Promise<void> {
     this.#timer.cancel();
     this.#buildSpans();
@@ -64,7 +64,7 @@ export class SpanExporter {
     this.#steps = [];
   }
 
-  /** Never rejects. Spans that the collector does not take are dropped. */
+  /** Never rejects. Spans that the collector does not accept are dropped. */
   async #send(): Promise<void> {
     if (this.#waitingBytes === 0) return;
     const resource = `"resource":{${formatAttributes({ "service.name": this.#tracing.service })}}`;

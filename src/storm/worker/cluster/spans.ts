@@ -1,7 +1,7 @@
 /**
- * Turns the steps of followed tuples into spans of OpenTelemetry, in the JSON form of OTLP.
- * All ids derive from those of roots and edges, so the spans of several workers fit together.
- * Source of names and attributes: docs/Tracing.md of Storm 3.2. This code is pure.
+ * Turns the steps of traced tuples into OpenTelemetry spans, in the JSON form of OTLP. All ids derive from those of
+ * roots and edges, so the spans of several workers fit together. Source of names and attributes: docs/Tracing.md of
+ * Storm 3.2. This code is pure.
  */
 import { createHash } from "node:crypto";
 import { getComponent, type TopologyPlan } from "../../executor/index.ts";
@@ -11,15 +11,15 @@ export interface SpansOptions {
   readonly plan: TopologyPlan;
   readonly topology: { readonly id: string; readonly name: string };
   readonly worker: { readonly host: string; readonly port: number };
-  /** Gets the JSON of a span. Joining texts costs much less than `JSON.stringify` of objects. */
+  /** Receives a finished span as JSON, built by concatenation because that is much faster than `JSON.stringify`. */
   readonly ended: (span: string) => void;
 }
 
 type Step<Name> = TupleStep & { readonly step: Name };
 
-/** The code is STATUS_CODE_ERROR. */
+/** Status code 2 is OpenTelemetry's STATUS_CODE_ERROR. */
 const failure = ',"status":{"code":2}';
-/** Beyond this number, the oldest tuple is taken as one that is never acked. */
+/** Above this many open spans, the oldest tuple is assumed never to be acked. */
 const openMax = 2000;
 /** The W3C's Trace Context, version 00. */
 const traceparent = /\b00-([0-9a-f]{32})-([0-9a-f]{16})-[0-9a-f]{2}\b/;
@@ -49,7 +49,7 @@ export class Spans {
     else this.#onSettled(step);
   }
 
-  /** Ends the spans of tuples that were executed up to this time and never acked. They have no length. */
+  /** Ends the spans of tuples that were executed up to this time and never acked. Their duration is zero. */
   expire(untilMs: number): void {
     for (const step of this.#executed.values()) {
       if (step.timeMs > untilMs) return;
@@ -76,8 +76,8 @@ export class Spans {
   }
 
   /**
-   * The worker that executes a tuple does not know its anchors.
-   * So each emit of a bolt is a span, which joins the two executions.
+   * The worker that executes a tuple does not know its anchors, so each emit of a bolt is a span, which joins the two
+   * executions.
    */
   #onEmitted({ root, id, component, anchors: [first, ...others], timeMs }: Step<"emitted">): void {
     if (first === undefined) return;
@@ -138,12 +138,12 @@ function formatLinks(spans: readonly object[]): string {
   return `,"links":${JSON.stringify(spans)}`;
 }
 
-/** Returns another id for a further span of the same tuple or root. */
+/** Derives the id of an additional span for the same tuple or root. */
 function deriveSpanId(id: string, number: 1 | 2): string {
   return (Number.parseInt(id.charAt(0), 16) ^ number).toString(16) + id.slice(1);
 }
 
-/** Two small numbers become a text much faster than a large one. */
+/** Formats the time in two parts, because converting two small numbers to strings is much faster than one large one. */
 function formatNanoseconds(timeMs: number): string {
   const us = Math.round(timeMs * 1000);
   return `${Math.floor(us / 1e6) | 0}${`${(us % 1e6) | 0}`.padStart(6, "0")}000`;

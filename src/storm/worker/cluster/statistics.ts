@@ -23,7 +23,7 @@ export interface StatisticsOptions {
   readonly threads: () => readonly ThreadInfo[];
   /** The cores that the node has for this worker. */
   readonly cores: number;
-  /** Brings the counters of further threads up to date; never rejects. Null means that there are none. */
+  /** Refreshes the counters of the additional threads, or returns null if there are none. Never rejects. */
   readonly gather: () => Promise<void> | null;
   /** Called after each write; never rejects. */
   readonly written: () => Promise<void>;
@@ -51,7 +51,7 @@ export class Statistics {
     this.#scope.spawn(() => this.#writeUnlessBusy());
   }
 
-  /** A worker that ends in good order removes its statistics. */
+  /** Deletes the worker's statistics on a graceful shutdown. */
   async stop(): Promise<void> {
     await this.#scope.close();
     const { state, slot, runtime } = this.#options;
@@ -83,7 +83,7 @@ export class Statistics {
     ];
     const threads = this.#options.threads();
     const findThread = (taskId: number) => {
-      // Ackers run in the first thread.
+      // Ackers run in the main thread.
       const number = Math.max(
         0,
         threads.findIndex(({ tasks }) => tasks.includes(taskId)),

@@ -1,5 +1,5 @@
 /**
- * Turns what a worker's tasks have counted into metrics with the names and labels of Storm's PrometheusStormReporter.
+ * Turns the counters of a worker's tasks into metrics with the names and labels of Storm's PrometheusStormReporter.
  * Source: StormMetricsCollector and TaskMetrics of Storm 3.2. This code is pure.
  */
 
@@ -7,10 +7,10 @@ import type { Labels, MetricFamily } from "../../../network/metrics/index.ts";
 import type { Samples, TaskCounters, TaskMetrics } from "../../executor/index.ts";
 
 export interface Measurements {
-  /** `topology`, `host` and `port`. */
+  /** The labels `topology`, `host` and `port`. */
   readonly worker: Labels;
   readonly now: readonly TaskCounters[];
-  /** The counters some seconds ago. Latencies and capacity are those of the time since then. */
+  /** The counters from a few seconds ago. Latencies and capacity cover the period since then. */
   readonly before: readonly TaskCounters[];
   readonly elapsedMs: number;
   /** The counters and gauges that the user has registered. */
@@ -106,8 +106,8 @@ function computeRecentMeanMs(now: Samples, before: Samples | undefined): number 
 }
 
 /**
- * A counter `pages.ok` becomes `pages_total{scope="ok"}`. A name with other characters than Prometheus allows stays in
- * a label: `词数` becomes `custom_total{name="词数"}`. Names of Storm and of the process are left to these.
+ * A counter `pages.ok` becomes `pages_total{scope="ok"}`. A name with characters that Prometheus forbids is put in a
+ * label: `词数` becomes `custom_total{name="词数"}`. The names of Storm's and the process's metrics are reserved.
  */
 function buildUserPoints({ counters, gauges }: Measurements["registered"][number]): Point[] {
   const toPoints = (numbers: Readonly<Record<string, number>>, ending: string) =>

@@ -13,10 +13,10 @@ export interface TopologyFiles {
   readonly conf: Conf;
 }
 
-/** The largest size of an unpacked conf. */
+/** The maximum size of a decompressed conf. */
 const confBytesMax = 16 * 1024 * 1024;
 
-/** `directory`: the topology's folder in `stormdist`. Throws SL-WORKER-CODE. */
+/** `directory` is the topology's folder in `stormdist`. Throws SL-WORKER-CODE. */
 export async function readTopologyFiles(runtime: Runtime, directory: string): Promise<TopologyFiles> {
   try {
     const [code, conf] = await Promise.all([

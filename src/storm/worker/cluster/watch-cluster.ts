@@ -1,4 +1,4 @@
-/** Follows what a worker needs from ZooKeeper: its assignment, its topology's status, and requested log levels. */
+/** Watches a worker's assignment, its topology's status and the requested log levels in ZooKeeper. */
 
 import type { Assignment, LogConfig, StormBase } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -13,11 +13,9 @@ export interface WatchClusterOptions {
   readonly slot: WorkerSlot;
   /** Ends the watches. */
   readonly signal: AbortSignal;
-  /**
-   * Null means that there is no assignment. Each of these callbacks runs at every poll at least, even without a change.
-   */
+  /** Null if there is no assignment. Each of these callbacks runs at every poll at least, even without a change. */
   readonly assignment: (assignment: Assignment | null) => void;
-  /** Null means that the topology is gone. */
+  /** Null if the topology is gone. */
   readonly base: (base: StormBase | null) => void;
   readonly logConfig: (config: LogConfig | null) => void;
 }

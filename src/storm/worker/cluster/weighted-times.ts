@@ -1,7 +1,7 @@
 /**
- * Makes each mean time a mean over tuples, as in Storm. A fast task measures a smaller share of its tuples than a slow
- * one, so the plain mean of all samples would favour slow periods, and curves could not be derived from it.
- * This code is pure.
+ * Weights mean latencies by tuple count, as in Storm. A fast task measures a smaller share of its tuples than a slow
+ * one, so the plain mean of all samples would favour slow periods, and curves could not be derived from it. This code
+ * is pure.
  */
 import type { Samples, TaskCounters } from "../../executor/index.ts";
 
@@ -10,7 +10,7 @@ const noSamples: Samples = { count: 0, totalUs: 0 };
 export class WeightedTimes {
   readonly #last = new Map<string, { readonly sampled: Samples; readonly weighted: Samples }>();
 
-  /** Returns the counters with times for all tuples: new tuples get the mean of the new samples. */
+  /** Extrapolates the sampled times to all tuples, giving each new tuple the mean of the new samples. */
   apply(tasks: readonly TaskCounters[]): TaskCounters[] {
     return tasks.map((task) => {
       const weigh = (sampled: Samples, tuples: number, ...key: string[]) =>

@@ -1,13 +1,13 @@
 /**
- * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message.
- * What user code prints appears under the logger STDIO, in the thread of the executor that runs.
+ * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message. What user code prints appears
+ * under the logger STDIO, with the thread name of the running executor.
  */
 import type { LogLine, LogSink } from "../../../runtime/index.ts";
 import { LogLevels } from "./log-levels.ts";
 
 export interface WorkerLogOptions {
   readonly nowMs: () => number;
-  /** Takes a line without its end. */
+  /** Receives a line without a trailing newline. */
   readonly write: (text: string) => void;
 }
 
@@ -21,7 +21,7 @@ export class WorkerLog {
     this.#options = options;
   }
 
-  /** Takes the worker's own lines. The log of the worker's runtime must let every level through. */
+  /** Receives the worker's own log lines. The runtime's logger must not filter by level. */
   readonly sink: LogSink = (line) => {
     if (!this.levels.isEnabled("worker", line.level)) return;
     this.#options.write(formatStormLine(line, "worker", this.threadName() ?? "main"));
@@ -36,8 +36,8 @@ export class WorkerLog {
 }
 
 /**
- * Returns `2026-01-31 12:00:00.000 worker main [INFO] Worker has finished loading`, followed by the fields.
- * A message of several lines keeps them.
+ * Returns `2026-01-31 12:00:00.000 worker main [INFO] Worker has finished loading`, followed by the fields. Newlines in
+ * the message are preserved.
  */
 function formatStormLine({ timeMs, level, message, fields }: LogLine, logger: string, thread: string): string {
   const time = new Date(timeMs).toISOString().replace("T", " ").slice(0, 23);

@@ -14,13 +14,13 @@ export interface StartWorkerOptions {
   readonly slot: WorkerSlot;
   /** Default: imports the files that the supervisor has unpacked. */
   readonly loadCode?: LoadCode;
-  /** Gets log levels and threads. Default: none. */
+  /** The log that receives level changes and thread names. Default: none. */
   readonly log?: WorkerLog;
-  /** Opens the files of debugged tuples. Default: they are not written. */
+  /** Opens the files for debug events and tuple traces. By default they are not written. */
   readonly openFile?: typeof openRotatingFile;
-  /** True means that it tells its published values to the supervisor, on a free port of loopback. Default: false. */
+  /** If true, the worker serves its published values to the supervisor on a free loopback port. Default: false. */
   readonly servesResults?: boolean;
-  /** Which program listens there, in words; null: it cannot be found out. Default: nobody looks. */
+  /** Describes the program that is using a port, or returns null if unknown. By default no lookup is made. */
   readonly portHolder?: PortHolder;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Finds out whether a bolt computes. A task cannot move once it is prepared, since its memory would be lost.
- * So one executor begins and is timed, while the tuples for the bolt's other executors wait.
+ * Detects whether a bolt is CPU-bound. A prepared task cannot move to another thread without losing its state, so one
+ * executor is started and timed while the tuples for the bolt's other executors wait.
  */
 
 import { isStormLabError } from "../../../platform/base/index.ts";
@@ -11,11 +11,11 @@ import type { BoltExecutor } from "../../executor/index.ts";
 import type { TaskHook } from "../../topology/index.ts";
 import { isCpuBound, isLikelyCpuBound } from "./layout.ts";
 
-/** This many tuples that come and go are tried on the codec. */
+/** The number of input and output tuples that are checked for serializability. */
 const samplesMax = 256;
 
 export class BoltProfiler {
-  /** Resolves with true when the bolt computes. */
+  /** Resolves with true if the bolt is CPU-bound. */
   readonly verdict: Promise<boolean>;
   readonly #probe: BoltExecutor;
   readonly #clock: Clock;
@@ -24,7 +24,7 @@ export class BoltProfiler {
   readonly #resolve: (computes: boolean) => void;
   #listens = false;
 
-  /** `probe` is prepared. */
+  /** `probe` is the executor to time, and must already be prepared. */
   constructor(probe: BoltExecutor, clock: Clock) {
     const { promise, resolve } = Promise.withResolvers<boolean>();
     this.verdict = promise;
@@ -34,7 +34,7 @@ export class BoltProfiler {
     probe.timed = (limit) => this.#step(limit);
   }
 
-  /** Says why a tuple of the bolt cannot cross threads. Null means that those that were seen can. */
+  /** The reason why a sampled tuple cannot be sent between threads, or null if all can. */
   get refusal(): Text | null {
     const writer = new FrameWriter({ topology: 0, session: 0, sender: 0 });
     const header = { targetTask: 0, sourceTask: 0, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
@@ -47,7 +47,7 @@ export class BoltProfiler {
     }
   }
 
-  /** Ends the timing. A bolt that has not shown that it computes counts as light. */
+  /** Stops profiling. Without enough evidence, the bolt is considered not CPU-bound. */
   end(): void {
     this.#probe.timed = null;
     if (this.#listens) for (const { outputs, context } of this.#probe.tasks) outputs.setHooks(context.hooks);
@@ -75,7 +75,7 @@ export class BoltProfiler {
     return done > 0;
   }
 
-  /** A hook takes emits off their fast path, and V8 remembers that. So a light bolt never gets one. */
+  /** Adds an emit hook. Lightweight bolts never get one, because it permanently deoptimizes the emit path in V8. */
   #listen(): void {
     const listener: TaskHook = { emit: ({ values }) => this.#keep(values) };
     for (const { outputs, context } of this.#probe.tasks) outputs.setHooks([...context.hooks, listener]);

@@ -100,7 +100,7 @@ export function describeMainThreadCall(call: string): Text {
   };
 }
 
-/** `frame`: the line of the stack that has made the call. */
+/** `frame` is the stack frame that made the call. */
 export const lateMainThreadCallError = defineError({
   code: "SL-THREADS-CALL",
   meaning: {

@@ -1,6 +1,6 @@
 /**
- * A further thread of a worker. It loads the topology's code again, and runs its executors like a small worker whose
- * peers are the other threads. The first thread does everything else for it: other workers, logs, errors and ZooKeeper.
+ * Runs an additional thread of a worker. It reloads the topology's code, and acts as a small worker whose peers are the
+ * other threads. The main thread handles other workers, logs, errors and ZooKeeper on its behalf.
  */
 import { must, toErrorData } from "../../../platform/base/index.ts";
 import { Channel, type LogLevel, type Runtime, thrownToData } from "../../../runtime/index.ts";
@@ -21,13 +21,13 @@ import { Worker } from "../worker.ts";
 import { lateMainThreadCallError } from "./errors.ts";
 import type { FirstThread, FurtherThread, ThreadCode, ThreadResponse, ThreadSpec, ThreadState } from "./messages.ts";
 
-/** Default: imports the user's files. */
+/** Loads the topology's code in a thread. The default implementation imports the user's files. */
 export type LoadThreadCode = (
   runtime: Runtime,
   code: ThreadCode,
 ) => Promise<Omit<LoadedCode, "mapUserPaths"> & { readonly conf?: Conf }>;
 
-/** Nobody waits for a thread that has been in one call for this long. */
+/** A thread that has been in one call for this long is considered stuck, and is not waited for. */
 const stuckSecs = 1;
 
 export class ExecutorThread {
@@ -40,7 +40,7 @@ export class ExecutorThread {
   #state: ThreadState | null = null;
   #life: "new" | "open" | "running" | "over" = "new";
 
-  /** The first thread ends this one. */
+  /** The thread runs until the main thread stops it. */
   constructor(runtime: Runtime, load: LoadThreadCode = loadThreadCode) {
     const parent = must(runtime.processes.parentChannel(), "a channel to the first thread");
     this.#runtime = runtime;
@@ -49,20 +49,20 @@ export class ExecutorThread {
     this.#parent.listen(this.#createHandlers(), (thrown) => this.handleUncaught(thrown));
   }
 
-  /** The function for `startLoopWatchdog`. */
+  /** The callback for `startLoopWatchdog`. */
   readonly blocked = (secs: number): void => {
     this.#findStuck(secs);
     this.#findHang?.(secs);
   };
 
-  /** Passes on a line of the log, or one that user code has printed. */
+  /** Forwards a log line, or a line that user code printed, to the main thread. */
   forwardOutput(to: LogLevel | "stdout" | "stderr", line: string): void {
     this.#parent.notify.onOutput(this.#worker?.threadName ?? null, to, line);
   }
 
   /**
-   * Ends the worker for an error that nobody caught. Call it from Node's own event:
-   * only then it is known whose code ran.
+   * Fails the worker with an uncaught error. Call it synchronously from Node's handler, so that the task is still
+   * known.
    */
   handleUncaught(thrown: unknown): void {
     const scope = getUserCodeScope();
@@ -149,10 +149,7 @@ export class ExecutorThread {
     return { variable, call: await findMainThreadCall(runtime, files) };
   }
 
-  /**
-   * Node takes a handler of a signal in this thread, and never calls it.
-   * The executors can no longer go back to the first thread.
-   */
+  /** Warns about signal handlers, which Node ignores in this thread. It is too late to move the executors back. */
   #warnOfMainThreadCalls(): void {
     const reported = new Set<string>();
     this.#runtime.threads.watchMainThreadCalls((call, here) => {

@@ -1,26 +1,22 @@
-/** Decides which executors compute, and which thread runs which. This code is pure. */
+/** Decides which executors are CPU-bound, and assigns them to threads. This code is pure. */
 import { findMin } from "../../../platform/base/index.ts";
 
 /**
- * A tuple that crosses threads costs about a microsecond.
- * A call that prints a line, or runs for the first time, stays below this.
+ * The call duration above which a bolt may be CPU-bound. Printing a line or a first call takes less, and sending a
+ * tuple between threads costs about a microsecond.
  */
 const computingMsMin = 0.25;
-/**
- * A bolt computes once its calls have taken this long in all.
- * Each counts as the median, since a busy machine stretches some.
- */
+/** The total call time that proves a bolt CPU-bound. It is computed from the median, to ignore outliers under load. */
 const evidenceMs = 20;
-/** Fewer calls than this must take ten times as long, since they load and compile code. */
+/** With fewer calls than this, ten times as much time is required, because early calls load and compile code. */
 const callsMin = 4;
-/** When no time is left, `callsMin` calls of this length are enough. */
+/** When profiling ends, `callsMin` calls of this duration are enough to count as CPU-bound. */
 const likelyMs = 0.75;
-/** When no time is left, two calls of this length are enough. */
+/** When profiling ends, two calls of this duration are enough to count as CPU-bound. */
 const clearMs = 5;
 
 /**
- * `timesMs`: the durations of a bolt's first calls. `isLast`: no more will be timed.
- * Null means that they do not tell yet.
+ * Judges the durations of a bolt's first calls, or returns null if undecided. `isLast` means that profiling has ended.
  */
 export function isCpuBound(timesMs: readonly number[], isLast = false): boolean | null {
   const calls = timesMs.length;
@@ -30,15 +26,14 @@ export function isCpuBound(timesMs: readonly number[], isLast = false): boolean 
   return medianMs < computingMsMin && calls >= callsMin ? false : null;
 }
 
-/** Returns true if several calls have not shown that the bolt is light, or all are clearly long. */
+/** Returns true if several calls have not ruled out that the bolt is CPU-bound, or if all calls were clearly slow. */
 export function isLikelyCpuBound(timesMs: readonly number[]): boolean {
   return timesMs.length >= callsMin || timesMs.every((each) => each >= clearMs);
 }
 
 /**
- * Returns the executors of the threads 1, 2 …; the others stay in thread 0. `staying` of them have begun there.
- * Each further one goes to the thread that has the fewest, so the executors of a component,
- * which follow each other, are spread.
+ * Returns the executors for threads 1, 2 and so on. The rest stay in thread 0, which already runs `staying` executors.
+ * Each executor goes to the least loaded thread, which spreads the consecutive executors of a component.
  */
 export function assignToThreads<T>(executors: readonly T[], staying: number, threads: number): T[][] {
   const counts = Array.from({ length: threads }, (_, thread) => (thread === 0 ? staying : 0));

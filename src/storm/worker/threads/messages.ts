@@ -1,4 +1,4 @@
-/** The first thread of a worker and its further threads exchange these messages. Tuples go through rings instead. */
+/** The main thread of a worker and its additional threads exchange these messages. Tuples go through rings instead. */
 import type { ErrorData } from "../../../platform/base/index.ts";
 import type { StormTopology as ThriftTopology } from "../../../platform/wire/thrift/index.ts";
 import type { LogLevel, Thrown } from "../../../runtime/index.ts";
@@ -20,12 +20,12 @@ export interface ThreadSpec {
   readonly code: ThreadCode;
   readonly identity: Omit<WorkerIdentity, "transactional" | "losses">;
   readonly executors: readonly ExecutorRange[];
-  /** The tasks of each thread. Thread 0 stands for the other workers, too. */
+  /** The tasks of each thread. The tasks of other workers are reached through thread 0. */
   readonly assignment: TasksByWorker;
   readonly thread: number;
   readonly memory: RingMemory;
   readonly hangSecs: number;
-  /** True means that somebody takes what debugging shows. */
+  /** True if the debug output has a consumer. */
   readonly isWatched: boolean;
 }
 
@@ -47,15 +47,14 @@ export interface ThreadResponse {
   readonly progress: LocalProgress;
   readonly counters: readonly TaskCounters[];
   readonly report: WorkerReport;
-  /** How long the thread has worked on the values in the report. */
+  /** How long the thread took to read the values in the report. */
   readonly readMs: number;
   readonly facts: ThreadInfo;
 }
 
 export interface FurtherThread {
   /**
-   * `variable`: the first one that a module keeps outside its classes, with its place.
-   * `call`: the first that needs the first thread.
+   * Loads the code. Returns the first module-level `variable` and main-thread-only `call` found, with their locations.
    */
   load(order: ThreadSpec): Promise<{ readonly variable: string | null; readonly call: string | null }>;
   /** Resolves with false if a component has failed, or if the thread was stopped meanwhile. */
@@ -73,7 +72,7 @@ export interface FurtherThread {
 
 export interface FirstThread extends TransactionalState, LossStore {
   onStuck(isStuck: boolean): void;
-  /** `taskId` is null when no task is to blame. */
+  /** `taskId` is null if the error cannot be attributed to a task. */
   onFailure(taskId: number | null, thrown: Thrown): void;
   onReportedError(taskId: number, thrown: Thrown): void;
   onProblem(error: ErrorData): void;

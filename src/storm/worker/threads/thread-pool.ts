@@ -1,6 +1,4 @@
-/**
- * The further threads of a worker, as its first thread sees them: it starts them, hears them, asks them and ends them.
- */
+/** Starts, queries and stops the additional threads of a worker from its main thread. */
 import { fromErrorData, type StormLabError } from "../../../platform/base/index.ts";
 import {
   createNotifier,
@@ -26,18 +24,18 @@ export interface PoolOptions {
   readonly transactional: TransactionalState;
   readonly losses: LossStore;
   readonly sightings: DebugSink | undefined;
-  /** A thread's error that no task is to blame for comes with the thread's first task. */
+  /** An error that cannot be attributed to a task is reported with the thread's first task. */
   onFailure(taskId: number, thrown: unknown): void;
   onReportedError(taskId: number, thrown: unknown): void;
   onProblem(error: StormLabError): void;
   onHang(hang: Hang): void;
 }
 
-/** What is known of a thread before it starts. */
+/** Describes a thread that has not started yet. */
 export interface ThreadPlan {
   readonly order: ThreadSpec;
   readonly componentIds: readonly string[];
-  /** Stands in until the thread has answered. */
+  /** A placeholder until the thread's first response. */
   readonly response: ThreadResponse;
 }
 
@@ -49,11 +47,10 @@ interface Member extends ThreadChannel<FurtherThread, FirstThread> {
 }
 
 /**
- * A thread answers within milliseconds, unless it is in a long call.
- * The parent of a local worker process waits a little longer.
+ * A thread responds within milliseconds unless it is in a long call. This is below the timeout of a local run's parent.
  */
 const responseTimeoutMs = 4000;
-/** A thread that rests is only late because its results are large. */
+/** The timeout for an idle thread is longer, because it is slow only if its results are large. */
 const resultsMsMax = 60_000;
 /** A thread needs seconds to collect the garbage of a large heap. */
 const memoryMsMax = 15_000;
@@ -61,16 +58,16 @@ const memoryMsMax = 15_000;
 export class ThreadPool {
   /** Storm's name for the executor whose line is being written. */
   speaker: string | null = null;
-  /** The first variable that one of the user's modules keeps outside its classes. */
+  /** The first module-level variable found in the user's code. */
   variable: string | null = null;
-  /** The first call in the user's modules that works only in the first thread. */
+  /** The first call in the user's modules that works only in the main thread. */
   mainThreadCall: string | null = null;
   /** Sends an event to every thread. */
   readonly notifyAll = createNotifier<FurtherThread>(() => this.#members.map(({ thread }) => thread));
   readonly #options: PoolOptions;
   readonly #scope: Scope;
   readonly #members: readonly Member[];
-  /** The first failure calls these functions, since the other threads may then never answer. */
+  /** Called on the first failure to release waiting callers, because the other threads may never respond. */
   readonly #waiting = new Set<() => void>();
   #isFailed = false;
 
@@ -80,7 +77,7 @@ export class ThreadPool {
     this.#members = plans.map((plan) => this.#start(plan));
   }
 
-  /** The latest answer of each thread. */
+  /** The latest response of each thread. */
   get responses(): ThreadResponse[] {
     return this.#members.map(({ response }) => response);
   }
@@ -89,7 +86,7 @@ export class ThreadPool {
     return this.#members.filter(({ isStuck }) => !isStuck);
   }
 
-  /** Lets every thread load the topology. Resolves with false if one has failed, or if all were ended. */
+  /** Loads the topology in every thread. Resolves with false if a thread failed or the pool was stopped. */
   load(): Promise<boolean> {
     const loaded = this.#callEach(this.#members, async ({ channel, plan }) => {
       const { variable, call } = await channel.call.load(plan.order);
@@ -99,13 +96,13 @@ export class ThreadPool {
     return this.#waitUnlessFailed(loaded);
   }
 
-  /** Lets every thread open its components. Resolves like `load`. */
+  /** Opens the components in every thread. Resolves like `load`. */
   async open(): Promise<boolean> {
     const opened = this.#callEach(this.#members, ({ channel }) => channel.call.open());
     return (await this.#waitUnlessFailed(opened)) && (await opened).every(Boolean);
   }
 
-  /** Asks all threads for their progress. Returns false if some have not answered the previous question yet. */
+  /** Asks all threads for their progress. Returns false if some have not responded to the previous request yet. */
   requestProgress(): boolean {
     if (this.#members.some(({ owesProgress }) => owesProgress)) return false;
     void this.#callEach(this.#members, async (member) => {
@@ -118,8 +115,7 @@ export class ThreadPool {
   }
 
   /**
-   * A thread that does not answer keeps its earlier answer.
-   * `entriesMax` is null when the published values are not wanted.
+   * Collects reports. An unresponsive thread keeps its previous one. A null `entriesMax` omits the published values.
    */
   async gather(entriesMax: number | null): Promise<void> {
     const polled = this.#responsive;
@@ -142,7 +138,7 @@ export class ThreadPool {
     );
   }
 
-  /** Returns the memory of the threads that answer in time. */
+  /** Returns the memory of the threads that respond in time. */
   async gatherMemory(collectsGarbage: boolean): Promise<ThreadMemory[]> {
     const measured = new Map<Member, readonly ThreadMemory[]>();
     const answered = this.#callEach(this.#responsive, async (member) =>
@@ -152,7 +148,7 @@ export class ThreadPool {
     return this.#members.flatMap((member) => measured.get(member) ?? []);
   }
 
-  /** Lets the threads close their components, then ends them. Nobody waits for a thread that is stuck in a call. */
+  /** Closes the components and stops the threads, without waiting for a thread that is stuck in a call. */
   async stop(): Promise<void> {
     await this.#callEach(this.#members, async ({ channel, isStuck }) =>
       isStuck ? channel.notify.stop() : channel.call.stop(),
@@ -209,7 +205,7 @@ export class ThreadPool {
     };
   }
 
-  /** Never rejects: a call that fails is the failure of its thread. */
+  /** Never rejects. A failed call is reported as a failure of its thread. */
   #callEach(members: readonly Member[], call: (member: Member) => Promise<unknown>): Promise<unknown[]> {
     return Promise.all(
       members.map((member) => call(member).catch((thrown: unknown) => this.#fail(member.plan, null, thrown))),

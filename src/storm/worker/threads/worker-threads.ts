@@ -1,7 +1,7 @@
 /**
- * Gives executors of a worker to further threads, before they are prepared (docs/design/workers.md).
- * `storm-lab.worker.threads` spreads all of them. Without it, only bolts that compute are spread,
- * and a worker whose components are light keeps its one thread.
+ * Moves executors to additional threads before they are prepared (docs/design/workers.md). If
+ * `storm-lab.worker.threads` is set, all executors are distributed. Otherwise only CPU-bound bolts are, so a
+ * lightweight worker stays single-threaded.
  */
 
 import { findMin, getErrorMessage, pluralize, type StormLabError } from "../../../platform/base/index.ts";
@@ -34,38 +34,35 @@ export interface WorkerThreadsOptions extends WorkerOptions {
   readonly peers: Peers;
 }
 
-/**
- * Tuples wait 250 ms for the verdict on their bolt.
- * The time is counted in parts, so one pause of the process does not use it up.
- */
+/** Tuples wait up to 250 ms while their bolt is profiled. Time is counted in slices, so one pause cannot use it all. */
 const profileSliceMs = 50;
 const profileSlices = 5;
-/** A further thread has this long to load the code that the first one has loaded. */
+/** The timeout for an additional thread to load the topology's code. */
 const loadMsMax = 60_000;
-/** An executor that asks for this share of a core with `setCPULoad` computes, in percent. Storm's default is 10. */
+/** An executor that requests this percentage of a core with `setCPULoad` counts as CPU-bound. Storm's default is 10. */
 const computingPercent = 50;
 const threadsMax = 64;
 
 export class WorkerThreads {
-  /** Null means that no further thread runs executors. */
+  /** Null if no additional thread runs executors. */
   pool: ThreadPool | null = null;
   readonly #options: WorkerThreadsOptions;
   readonly #scope: Scope;
   readonly #configuredThreads: number | null;
-  /** The executors of each bolt that is on trial. All but the first are withheld. */
+  /** The executors of each bolt that is being profiled. All but the first are withheld. */
   #tried: BoltExecutor[][] = [];
-  /** The executors that compute, as the user says. They are withheld, too. */
+  /** The executors that the user has declared CPU-bound. They are withheld too. */
   #declared: BoltExecutor[] = [];
   /**
-   * The executors of Trident's Kafka sources that have several in this worker. They are withheld, and get threads
-   * without a trial, since their first calls tell nothing of a backlog (docs/design/workers.md).
+   * The executors of Trident Kafka sources with several executors in this worker. They get threads without profiling,
+   * because their first calls do not reveal a backlog (docs/design/workers.md).
    */
   #kafkaSources: BoltExecutor[] = [];
   #state: ThreadState = { started: false, active: false, debug: new Map() };
   #loading: ThreadPool | null = null;
   #opened = Promise.resolve(false);
   #endpoint: Endpoint | null = null;
-  /** The first call of a task that would not work in a further thread. Packages may make such calls, too. */
+  /** The first call of a task that would not work in an additional thread. Packages may make such calls, too. */
   #mainThreadCall: string | null = null;
   #unwatch: (() => void) | null = null;
   #isDeciding = false;
@@ -81,7 +78,7 @@ export class WorkerThreads {
   }
 
   /**
-   * Call it before the runner opens, which must wait for `released`. `done` resolves when the further threads have
+   * Call it before the runner opens, which must wait for `released`. `done` resolves when the additional threads have
    * opened their components. Both resolve with false after a failure. Returns null if there is nothing to wait for.
    */
   open(): { readonly released: Promise<boolean>; readonly done: Promise<boolean> } | null {
@@ -107,7 +104,7 @@ export class WorkerThreads {
     this.pool?.notifyAll.setState(this.#state);
   }
 
-  /** Adds the further threads to the first one's progress. A tuple between threads counts as sent and as received. */
+  /** Merges the progress of all threads. A tuple between threads counts as both sent and received. */
   mergeProgress(own: LocalProgress): LocalProgress {
     const stats = this.#endpoint?.stats();
     const all = [own, ...(this.pool?.responses.map(({ progress }) => progress) ?? [])];
@@ -137,7 +134,7 @@ export class WorkerThreads {
 
   #withhold(): void {
     const { runtime, runner, plan, topology } = this.#options;
-    // A component that is a process has its own core already.
+    // Subprocess components need no thread, because they already run in parallel.
     const shells = topology.description.components.flatMap(({ id, shell }) => (shell === undefined ? [] : [id]));
     const bolts = runner.executors
       .filter((each) => each instanceof BoltExecutor)
@@ -197,7 +194,7 @@ export class WorkerThreads {
   }
 
   async #admit(executors: readonly BoltExecutor[]): Promise<void> {
-    // The runner has told the listener whose error it was.
+    // The runner has already reported any error to the listener.
     for (const executor of executors) await this.#options.runner.admit(executor).catch(() => {});
   }
 
@@ -259,10 +256,7 @@ export class WorkerThreads {
     this.update({});
   }
 
-  /**
-   * The user's own number counts in spite of a variable.
-   * A number that storm-lab has chosen must not change what a program does.
-   */
+  /** An explicit thread count applies despite module-level variables. An automatic one must not change behaviour. */
   #canUseThreads(executors: readonly Executor[], trouble: Text | null, pool: ThreadPool): boolean {
     const { variable } = pool;
     const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);
@@ -271,7 +265,7 @@ export class WorkerThreads {
       const copied = variable === null ? null : describeCopiedVariable(variable);
       const why = trouble ?? (call === null ? copied : describeMainThreadCall(call));
       if (why === null) return true;
-      // Nobody has seen a Kafka source compute, so it causes no warning.
+      // Do not warn about Kafka sources, because they were never measured as CPU-bound.
       const computing = executors.filter((executor) => !this.#kafkaSources.some((source) => source === executor));
       if (computing.length > 0) reportProblem(threadsUnusedError(listComponentIds(computing), why));
       else this.#options.runtime.log.info(`Keeping ${listComponentIds(executors).join(", ")} in one thread: ${why.en}`);
