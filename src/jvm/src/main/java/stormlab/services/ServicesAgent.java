@@ -6,9 +6,11 @@ import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.F_SAME1;
+import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.IFNULL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
+import static org.objectweb.asm.Opcodes.ISTORE;
 import static org.objectweb.asm.Opcodes.POP;
 
 import java.io.IOException;
@@ -61,6 +63,7 @@ public final class ServicesAgent implements ClassFileTransformer {
         agent.closeAfterPoll();
         agent.watchConnections();
         agent.moveWebServers();
+        agent.letSpringReadStorm();
         MainInWorker.install(agent);
         if (Boolean.getBoolean("storm-lab.mysql.create")) {
             agent.createDatabases();
@@ -97,6 +100,17 @@ public final class ServicesAgent implements ClassFileTransformer {
         prepend("sun/nio/ch/ServerSocketChannelImpl", "bind\\(" + ADDRESS + "I", code -> {
             callHook(code, "bind", "(" + ADDRESS + ")" + ADDRESS, 1);
             code.visitVarInsn(ASTORE, 1);
+        });
+    }
+
+    /**
+     * Spring reads the class files of a bean's superclasses. Spring 5.1 would reject those of Storm, which are compiled
+     * for Java 17, so this sets the argument {@code checkClassVersion} of its reader to false.
+     */
+    private void letSpringReadStorm() {
+        prepend("org/springframework/asm/ClassReader", "<init>\\(\\[BIZ\\)", code -> {
+            code.visitInsn(ICONST_0);
+            code.visitVarInsn(ISTORE, 3);
         });
     }
 

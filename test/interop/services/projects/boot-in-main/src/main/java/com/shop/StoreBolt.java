@@ -6,7 +6,10 @@ import org.apache.storm.topology.BasicOutputCollector;
 import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseBasicBolt;
 import org.apache.storm.tuple.Tuple;
+import org.springframework.stereotype.Component;
 
+/** The annotation makes Spring 5.1 read the class file of Storm's superclass. */
+@Component
 public class StoreBolt extends BaseBasicBolt {
     private transient Words words;
 
