@@ -117,7 +117,9 @@ if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop", "windows"].i
 }
 
 startReaper();
-const tally = new Tally({ write, root, files: files.length, forbidSkips: values["forbid-skips"], notes: values.notes });
+// A kind that needs more than Node runs only on request, so its tests must not skip themselves.
+const forbidSkips = values["forbid-skips"] || values.kinds?.split(",").length === plan.enabledKinds.length;
+const tally = new Tally({ write, root, files: files.length, forbidSkips, notes: values.notes });
 const timeoutMs = timeouts.test + (Number(values.minutes ?? 0) + Number(values["extra-minutes"] ?? 0)) * 60_000;
 const required = jobs.filter((job) => !isOptional(job));
 const optional = orderRotation(jobs.filter(isOptional), durations, listChanges);
@@ -129,7 +131,7 @@ await runInParallel(appendRotation(required, optional), runAndReport, {
   // The time counts from the start of this process.
   withinMs: withinMs - performance.now(),
 });
-if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm run long\n`);
+if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm test -- --long\n`);
 if (unfinished.size > 0) write(`\nThere was no time for ${unfinished.size} files of the rotation.\n`);
 // A run that goes on after its time is up may have nothing left to do.
 const isIdle = done.size > 0 && jobs.length > 0 && unfinished.size === jobs.length;

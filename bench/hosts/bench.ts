@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- hosts [--baseline COMMIT] [--rounds N]` runs a word count with two workers on SSH hosts,
  * in turns with an earlier commit, and with two workers on one machine, with and without the proxy before ZeroMQ.
- * It needs what `npm run hosts` needs.
+ * It needs what `npm test -- --kinds hosts` needs.
  */
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

@@ -7,7 +7,7 @@ export const executable = join(repositoryRoot, "dist", "storm-lab");
 
 /** False: these tests run. Otherwise the reason why they do not. */
 export const binarySkipped: string | false =
-  process.env.STORM_LAB_BINARY === "1" ? false : "needs the executable: npm run binary";
+  process.env.STORM_LAB_BINARY === "1" ? false : "needs the executable: npm test -- --kinds binary";
 
 if (binarySkipped === false) process.env.STORM_LAB_PROGRAM = executable;
 

@@ -4,4 +4,4 @@
 export const hostsSkipped: string | false =
   process.env.STORM_LAB_HOSTS === "1"
     ? false
-    : "needs root, namespaces, openssh-server, systemd, docker.io and podman: npm run hosts, or set STORM_LAB_HOSTS=1";
+    : "needs root, namespaces, openssh-server, systemd, docker.io and podman: npm test -- --kinds hosts, or set STORM_LAB_HOSTS=1";

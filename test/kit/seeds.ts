@@ -1,6 +1,6 @@
 /**
- * Chooses the seeds that a simulation tries. `npm test` uses the first few. `npm run sim -- --seed N` repeats one,
- * `npm run sim -- --minutes M` tries new ones for this time, and `npm run soak -- NAME` uses a fixed, large number.
+ * Chooses the seeds of a simulation. `npm test` uses the first few; its option `--seed N` repeats one, and
+ * `--minutes M` tries new ones for that long. `npm run soak -- NAME` uses a fixed, large number.
  */
 
 export interface SeedChoice {

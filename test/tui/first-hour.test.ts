@@ -1,7 +1,7 @@
 /**
  * Plays a new user's first hour, from `npm start` to the end of lab 2, in two terminals.
  * The commands are read from the screen. What the lab leaves to the student is written below.
- * `STORM_LAB_TRANSCRIPT=1 npm run tui -- first-hour` also plays it in Chinese, and writes docs/first-hour.md and its
+ * With `STORM_LAB_TRANSCRIPT=1`, the test also plays it in Chinese, and writes docs/first-hour.md and its
  * translation again. Then run `npm run translated -- docs/first-hour.zh.md`.
  */
 import assert from "node:assert/strict";
@@ -49,13 +49,13 @@ const pageTexts = {
 [中文](first-hour.zh.md)
 
 This page shows two terminals, from \`npm start\` in a fresh checkout to the end of lab 2. A test
-(\`npm run tui -- first-hour\`) repeats these steps, and types only what the screen says.`,
+(\`npm test -- --kinds tui first-hour\`) repeats these steps, and types only what the screen says.`,
     zh: `# 第一个小时
 
 [English](first-hour.md)
 
 本页展示两个终端：从在新下载的源码里运行 \`npm start\`，直到实验 2 结束。一个测试
-（\`npm run tui -- first-hour\`）会重复这些步骤，而且只输入屏幕上提示的内容。`,
+（\`npm test -- --kinds tui first-hour\`）会重复这些步骤，而且只输入屏幕上提示的内容。`,
   },
   left: { en: "The terminal where the lab is", zh: "显示实验的终端" },
   right: { en: "The terminal for commands", zh: "输入命令的终端" },

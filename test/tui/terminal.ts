@@ -7,7 +7,7 @@ import { eventually, timeouts } from "../kit/index.ts";
 
 /** False: these tests run. Otherwise the reason why they do not. */
 export const tuiSkipped: string | false =
-  process.env.STORM_LAB_TUI === "1" ? false : "needs a pty: npm run tui, or set STORM_LAB_TUI=1";
+  process.env.STORM_LAB_TUI === "1" ? false : "needs a pty: npm test -- --kinds tui, or set STORM_LAB_TUI=1";
 
 const { Terminal } = createRequire(import.meta.url)("@xterm/headless") as { Terminal: typeof HeadlessTerminal };
 

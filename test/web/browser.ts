@@ -10,7 +10,7 @@ export type { Page };
 
 /** False: browser tests run. Otherwise the reason why they do not. */
 export const webSkipped: string | false =
-  process.env.STORM_LAB_WEB === "1" ? false : "needs Chromium: npm run web, or set STORM_LAB_WEB=1";
+  process.env.STORM_LAB_WEB === "1" ? false : "needs Chromium: npm test -- --kinds web, or set STORM_LAB_WEB=1";
 
 const quiet = ["gpu", "quic", "background-networking", "component-update", "sync"].map(
   (feature) => `--disable-${feature}`,

@@ -33,7 +33,7 @@ import { TestTerminal } from "../tui/terminal.ts";
 /** False: these tests run. Otherwise the reason why they do not. */
 export const windowsSkipped: string | false =
   process.env.STORM_LAB_WINDOWS !== "1" &&
-  "needs Debian on x64, patchelf and locales, and downloads Wine: npm run windows, or set STORM_LAB_WINDOWS=1";
+  "needs Debian on x64, patchelf and locales, and downloads Wine: npm test -- --kinds windows, or set STORM_LAB_WINDOWS=1";
 
 export interface Windows extends AsyncDisposable {
   /** The folder on this machine that is drive D:. The clone is `storm-lab` there. */

@@ -46,7 +46,7 @@ describe("the plan of a test run", () => {
     assert.deepEqual(listKinds([...plan({}).files, ...plan({ set: "gate" }).files]), listKinds(allFiles));
   });
 
-  it("divides the files that need only Node between npm test and npm run long", () => {
+  it("divides the files that need only Node between npm test and npm test -- --long", () => {
     const quick = plan({});
     const long = plan({ set: "long" });
     const needOnlyNode = allFiles.filter((file) =>
