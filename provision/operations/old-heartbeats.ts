@@ -18,5 +18,5 @@ export async function removeOldHeartbeats(
   const leader = await callAnyNimbus(context.runtime, layout, (calls) => calls.getLeader());
   if ((parseStormMajorFromName(leader?.version ?? "") ?? 0) < 3) return;
   const conf = await prepareClient(context, layout, onWarning);
-  await withClusterState(context, conf, timeoutMs, (state) => state.forgetOldBeats());
+  await withClusterState(context, conf, timeoutMs, (state) => state.deleteOldHeartbeats());
 }

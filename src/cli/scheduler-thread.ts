@@ -10,7 +10,7 @@ const printedMax = 100;
 
 const nimbus = connectToFirstThread<SchedulerListener, SchedulerThread>();
 const send = nimbus.notify.onResponse;
-const { path, question } = await new Promise<SchedulerRequest>((schedule) => nimbus.listen({ schedule }));
+const { path, input } = await new Promise<SchedulerRequest>((schedule) => nimbus.listen({ schedule }));
 let printed = 0;
 const { runtime } = guardThread({
   cpuSecsMax: 2,
@@ -26,7 +26,7 @@ async function call(): Promise<void> {
   const module = await importModule(runtime, path, [path]);
   const schedule = module.schedule ?? module.default;
   if (typeof schedule !== "function") return send({ fault: `${path} exports no function schedule` });
-  send({ answer: await schedule(question.supervisors, question.topologies) });
+  send({ output: await schedule(input.supervisors, input.topologies) });
 }
 
 function reportFailure(thrown: unknown): void {

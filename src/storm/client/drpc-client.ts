@@ -107,7 +107,7 @@ export class DRPCClient implements AsyncDisposable {
         );
       } catch (error) {
         if (isStormLabError(error, "SL-RPC-DEADLINE")) throw drpcTimeoutError(functionName, timeoutMs, error);
-        if (this.#isClosed || !isTheServers(error)) throw withFunction(functionName, error);
+        if (this.#isClosed || !isServerFailure(error)) throw withFunction(functionName, error);
         failures.push({ server: this.#servers[index]!, error });
         // Another call may have chosen the next server already.
         if (this.#current === index) this.#current = (index + 1) % this.#servers.length;
@@ -165,7 +165,7 @@ export function listDrpcServers(conf: StormConf): readonly DRPCServerAddress[] {
 }
 
 /** True if the error is specific to one server, so that another server is worth trying. */
-function isTheServers(error: unknown): boolean {
+function isServerFailure(error: unknown): boolean {
   if (isStormLabError(error, "SL-RPC-UNREACHABLE") || isStormLabError(error, "SL-RPC-LOST")) return true;
   return DRPCExecutionException.is(error) && error.value.type === "SERVER_SHUTDOWN";
 }

@@ -138,7 +138,7 @@ export class ClusterState implements AsyncDisposable {
   }
 
   /** Deletes the gzipped heartbeats of Storm 2 workers, which prevent Storm 3's nimbus from scheduling anything. */
-  async forgetOldBeats(): Promise<void> {
+  async deleteOldHeartbeats(): Promise<void> {
     for (const id of await this.#znodes.listChildren(this.#paths.base("workerbeats")))
       for (const name of await this.#znodes.listChildren(this.#paths.workerBeats(id))) {
         const path = `${this.#paths.workerBeats(id)}/${name}`;
@@ -209,7 +209,12 @@ export class ClusterState implements AsyncDisposable {
     return [...found.values()];
   }
 
-  getWorkerBeat(id: string, node: string, port: number, watch?: () => void): Promise<ClusterWorkerHeartbeat | null> {
+  getWorkerHeartbeat(
+    id: string,
+    node: string,
+    port: number,
+    watch?: () => void,
+  ): Promise<ClusterWorkerHeartbeat | null> {
     return this.#structs.get(ClusterWorkerHeartbeat, this.#paths.workerBeat(id, node, port), watch);
   }
 
@@ -341,11 +346,11 @@ export class ClusterState implements AsyncDisposable {
     return kept;
   }
 
-  setWorkerBeat(id: string, node: string, port: number, beat: ClusterWorkerHeartbeat): Promise<void> {
-    return this.#znodes.put(this.#paths.workerBeat(id, node, port), encodeValue(ClusterWorkerHeartbeat, beat));
+  setWorkerHeartbeat(id: string, node: string, port: number, heartbeat: ClusterWorkerHeartbeat): Promise<void> {
+    return this.#znodes.put(this.#paths.workerBeat(id, node, port), encodeValue(ClusterWorkerHeartbeat, heartbeat));
   }
 
-  removeWorkerBeat(id: string, node: string, port: number): Promise<void> {
+  removeWorkerHeartbeat(id: string, node: string, port: number): Promise<void> {
     return this.#znodes.deleteTree(this.#paths.workerBeat(id, node, port));
   }
 

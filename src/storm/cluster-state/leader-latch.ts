@@ -25,7 +25,7 @@ export interface LeaderLatchOptions {
 
 /** The queue is also polled at this interval, because a watch can be lost. */
 const pollMs = 5000;
-const troubleMs = 1000;
+const errorRetryMs = 1000;
 const nodeName = /^(?:_c_[0-9a-f-]{36}-)?latch-(\d{10})$/;
 
 export function joinLeaderLatch(
@@ -99,18 +99,18 @@ export class LeaderLatch {
   }
 
   async run(): Promise<void> {
-    let inTrouble = false;
+    let isFailing = false;
     while (!this.#closing.signal.aborted) {
       try {
         await this.#runCandidacy();
-        inTrouble = false;
+        isFailing = false;
       } catch (error) {
         if (isStormLabError(error, "SL-ZK-CLOSED")) break;
-        if (!inTrouble && !this.#closing.signal.aborted) {
+        if (!isFailing && !this.#closing.signal.aborted) {
           this.#runtime.log.warn(`Could not queue for the leader lock: ${getErrorMessage(error)}`);
         }
-        inTrouble = true;
-        await this.#pause(troubleMs);
+        isFailing = true;
+        await this.#pause(errorRetryMs);
       }
       const quitMs = this.#quitMs;
       this.#quitMs = 0;
@@ -130,12 +130,12 @@ export class LeaderLatch {
     const node = await this.#enqueue(session);
     try {
       while (!this.#closing.signal.aborted && this.#quitMs === 0) {
-        const line = sortCandidates((await session.getChildren(this.#options.path))?.children ?? []);
-        const position = line.indexOf(node);
+        const queue = sortCandidates((await session.getChildren(this.#options.path))?.children ?? []);
+        const position = queue.indexOf(node);
         if (position < 0) return;
         const woken = this.#waitForWakeUp(session);
         try {
-          const watched = await this.#watchBefore(session, line.slice(0, position + 1));
+          const watched = await this.#watchBefore(session, queue.slice(0, position + 1));
           if (watched === null) continue;
           if (watched === node) this.#lead(session, node);
           await woken;
@@ -153,11 +153,11 @@ export class LeaderLatch {
    * Watches the predecessor of the last candidate in the list. The leader watches its own node, in case someone deletes
    * it. Returns null if the queue has changed.
    */
-  async #watchBefore(session: ZooKeeperSession, line: readonly string[]): Promise<string | null> {
-    for (const [index, name] of [...line.slice(0, -1).reverse(), ...line.slice(-1)].entries()) {
+  async #watchBefore(session: ZooKeeperSession, queue: readonly string[]): Promise<string | null> {
+    for (const [index, name] of [...queue.slice(0, -1).reverse(), ...queue.slice(-1)].entries()) {
       const stat = await session.exists(this.#getPath(name), { watch: this.#watch });
       if (stat === null) return null;
-      if (isCandidate(stat) || index === line.length - 1) return name;
+      if (isCandidate(stat) || index === queue.length - 1) return name;
     }
     return null;
   }
@@ -184,8 +184,8 @@ export class LeaderLatch {
         return path.slice(path.lastIndexOf("/") + 1);
       } catch (error) {
         if (!isStormLabError(error, "SL-ZK-CONNECTION-LOSS")) throw error;
-        const line = (await session.getChildren(this.#options.path))?.children ?? [];
-        const done = line.find((name) => name.startsWith(prefix));
+        const queue = (await session.getChildren(this.#options.path))?.children ?? [];
+        const done = queue.find((name) => name.startsWith(prefix));
         if (done !== undefined) return done;
       }
     }

@@ -125,7 +125,7 @@ export class LeaderWrites {
   }
 
   /** Deletes the znodes that the topology's workers left behind. */
-  async removeRemains(id: string): Promise<void> {
+  async removeWorkerData(id: string): Promise<void> {
     await this.#znodes.deleteTree(this.#paths.workerBeats(id));
     await this.#znodes.deleteTree(this.#paths.topologyErrors(id));
     await this.#znodes.deleteTree(this.#paths.backpressure(id));

@@ -10,7 +10,7 @@ import { getParentPath, isSame, type Znodes } from "./znodes.ts";
 
 /** A write is retried if an older session expires concurrently or the response is lost. */
 const attemptsMax = 8;
-const troubleMs = 1000;
+const errorRetryMs = 1000;
 
 export class PersistentNodes {
   readonly #runtime: Runtime;
@@ -65,7 +65,7 @@ export class PersistentNode {
   readonly #scope: Scope;
   #timer: Timer | null = null;
   #writing: Promise<void> | null = null;
-  #inTrouble = false;
+  #isFailing = false;
 
   constructor(runtime: Runtime, keeping: PersistentNodeOptions) {
     this.#runtime = runtime;
@@ -110,13 +110,13 @@ export class PersistentNode {
     let nextMs = this.#keeping.everyMs;
     try {
       await this.#keeping.write();
-      this.#inTrouble = false;
+      this.#isFailing = false;
     } catch (error) {
-      nextMs = Math.min(nextMs, troubleMs);
-      if (!this.#inTrouble && !this.#scope.signal.aborted) {
+      nextMs = Math.min(nextMs, errorRetryMs);
+      if (!this.#isFailing && !this.#scope.signal.aborted) {
         this.#runtime.log.warn(`Could not write ${this.#keeping.path}: ${getErrorMessage(error)}`);
       }
-      this.#inTrouble = true;
+      this.#isFailing = true;
       throw error;
     } finally {
       this.#timer = this.#scope.after(nextMs, () => this.refreshSoon());

@@ -25,7 +25,7 @@ export interface ZnodeWatcher {
 }
 
 /** The delay before a failed read is retried. */
-const troubleMs = 1000;
+const errorRetryMs = 1000;
 
 export function watchZnodes<T>(runtime: Runtime, options: ZnodeWatcherOptions<T>): ZnodeWatcher {
   const watcher = new PollingWatcher(runtime, options);
@@ -42,7 +42,7 @@ class PollingWatcher<T> implements ZnodeWatcher {
   #timer: Timer | null = null;
   #reading = false;
   #again = false;
-  #inTrouble = false;
+  #isFailing = false;
 
   constructor(runtime: Runtime, options: ZnodeWatcherOptions<T>) {
     this.#runtime = runtime;
@@ -67,10 +67,10 @@ class PollingWatcher<T> implements ZnodeWatcher {
     try {
       const value = await this.#options.read(this.#watch);
       if (this.#scope.signal.aborted) return;
-      this.#inTrouble = false;
+      this.#isFailing = false;
       await this.#options.onValue(value);
     } catch (error) {
-      nextMs = Math.min(nextMs, troubleMs);
+      nextMs = Math.min(nextMs, errorRetryMs);
       this.#logFailure(error);
     } finally {
       this.#reading = false;
@@ -80,8 +80,8 @@ class PollingWatcher<T> implements ZnodeWatcher {
   }
 
   #logFailure(error: unknown): void {
-    if (this.#inTrouble || this.#scope.signal.aborted) return;
-    this.#inTrouble = true;
+    if (this.#isFailing || this.#scope.signal.aborted) return;
+    this.#isFailing = true;
     this.#runtime.log.warn(`Could not follow ${this.#options.name}: ${getErrorMessage(error)}`);
   }
 }

@@ -97,7 +97,7 @@ export interface CheckedConf {
 }
 
 /** Connection settings that storm-lab's clients do not support, even if the cluster does. */
-const ofConnections: ReadonlySet<string> = new Set([
+const connectionKeys: ReadonlySet<string> = new Set([
   "storm.thrift.transport",
   "nimbus.thrift.transport",
   "nimbus.thrift.client.use.tls",
@@ -115,19 +115,19 @@ export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(
 ): T {
   for (const [key, refusal] of Object.entries(checked.refusals)) {
     if (submitted !== undefined && knownKeys[key]?.isForSubmit) continue;
-    if (!(submitted?.isJava && (knownKeys[key]?.isForJava || isOfDaemons(key)))) throw refusal;
+    if (!(submitted?.isJava && (knownKeys[key]?.isForJava || isDaemonKey(key)))) throw refusal;
   }
   return checked;
 }
 
 /** Returns the keys of a Java topology's conf that storm-lab refuses in storm.yaml and Storm ignores in a topology. */
 export function findIgnoredKeys(conf: Conf): string[] {
-  const ofDaemons = Object.entries(conf).filter(([key]) => isOfDaemons(key) && !ofConnections.has(key));
+  const ofDaemons = Object.entries(conf).filter(([key]) => isDaemonKey(key) && !connectionKeys.has(key));
   return Object.keys(checkConf(Object.fromEntries(ofDaemons), () => "").refusals);
 }
 
 /** Only daemons read these keys, from their own storm.yaml. */
-function isOfDaemons(key: string): boolean {
+function isDaemonKey(key: string): boolean {
   return /^(nimbus|supervisor|ui|logviewer|drpc\.https?|multitenant|blacklist|resource\.aware)\./.test(key);
 }
 
@@ -156,7 +156,7 @@ export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
       throw badValueError(describeValue(locate(key), key, value), key, spec.rule.wants, spec.default);
     if (spec.honoured === "refused") {
       const refusal = refusedValueError(describeValue(locate(key), key, value), spec.why, spec.default);
-      if (ofConnections.has(key)) throw refusal;
+      if (connectionKeys.has(key)) throw refusal;
       refusals[key] = refusal;
     }
     if (spec.honoured === "no") ignored[key] = describeIgnored(locate(key), key, spec.why);

@@ -175,7 +175,7 @@ export class CoordinatedBolt extends WrappingBolt {
 
   /** Finishes the batch if all its tuples have arrived. `anchor` is the tuple that completed it. */
   private check(id: unknown, tracking: Tracking, anchor: Tuple): void | Promise<void> {
-    if (tracking.failed || tracking.finishing || !tracking.isThrough(this.sourceReports)) return undefined;
+    if (tracking.failed || tracking.finishing || !tracking.isComplete(this.sourceReports)) return undefined;
     tracking.finishing = true;
     const { bolt } = this;
     try {

@@ -37,7 +37,7 @@ export class Tracking {
   }
 
   /** `sourceReports` is the number of reports to wait for. It is 0 for the first bolt, where each tuple is a batch. */
-  isThrough(sourceReports: number): boolean {
+  isComplete(sourceReports: number): boolean {
     if (!this.idReceived) return false;
     return sourceReports === 0 || (this.reports === sourceReports && this.expected === this.received);
   }

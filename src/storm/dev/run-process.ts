@@ -28,7 +28,7 @@ interface Dev {
 }
 
 /** A process that does not respond within this time is assumed to be blocked by user code. */
-const answerMs = 2000;
+const responseTimeoutMs = 2000;
 /** The timeout for `close` and `cleanup`. The run applies its own, shorter timeouts. */
 const stopMs = 20_000;
 
@@ -80,7 +80,12 @@ export class RunProcess {
     const kill = () => this.#scope.close();
     // The call rejects if the process has exited, which counts as a response.
     const answered = Promise.allSettled([this.#channel.call.stop()]);
-    await withTimeout<unknown>(timers, stretchTimeout(timers, this.#isStarted ? answerMs : stopMs), answered, kill);
+    await withTimeout<unknown>(
+      timers,
+      stretchTimeout(timers, this.#isStarted ? responseTimeoutMs : stopMs),
+      answered,
+      kill,
+    );
     await withTimeout<unknown>(timers, stretchTimeout(timers, stopMs), this.exited, kill);
     await this.#scope.close();
   }

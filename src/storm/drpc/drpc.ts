@@ -65,7 +65,7 @@ export class DRPC {
     this.#scope = new Scope(runtime);
     this.#scope.defer(() => this.#timer?.cancel());
     // Start at a random id. Storm always starts at 1, so a late result from before a restart can match a new call.
-    this.#lastId = runtime.random.uint32() * idsOfALife;
+    this.#lastId = runtime.random.uint32() * idsPerRun;
   }
 
   get waitingCount(): number {
@@ -320,4 +320,4 @@ export class DRPC {
 }
 
 /** The spacing between the first ids of different server runs. It is small enough that ids remain safe integers. */
-const idsOfALife = 2 ** 20;
+const idsPerRun = 2 ** 20;

@@ -9,16 +9,16 @@ import type { Failure } from "./failures.ts";
 
 /** `metrics` serves `/metrics` on the same port. */
 export function createHttpHandler(drpc: DRPC, metrics: HttpHandler): HttpHandler {
-  return (request, answer) => {
-    if (request.target.split("?")[0] === "/metrics") return metrics(request, answer);
+  return (request, respond) => {
+    if (request.target.split("?")[0] === "/metrics") return metrics(request, respond);
     const call = parseCall(request);
     if ("status" in call) {
-      answer(call);
+      respond(call);
       return noop;
     }
     const outcome = {
-      onResult: (body: string) => answer({ status: 200, contentType: "text/plain;charset=utf-8", body }),
-      onFailure: (failure: Failure) => answer(toFailureResponse(failure)),
+      onResult: (body: string) => respond({ status: 200, contentType: "text/plain;charset=utf-8", body }),
+      onFailure: (failure: Failure) => respond(toFailureResponse(failure)),
     };
     const [traceparent] =
       /^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/.exec(request.headers.get("traceparent") ?? "") ?? [];

@@ -103,8 +103,8 @@ export class BoltTask {
     const { tracer } = this.outputs;
     if (tracer !== null && tuple.root !== null && (tuple.root.isMarked || tuple.more !== null))
       tracer.traceTuple("executed", tuple);
-    const answer = this.#rich !== null ? this.#rich.execute(tuple) : this.#executeBasic(tuple);
-    if (answer !== undefined && isPromise(answer)) this.#await(answer, tuple, stats);
+    const returned = this.#rich !== null ? this.#rich.execute(tuple) : this.#executeBasic(tuple);
+    if (returned !== undefined && isPromise(returned)) this.#await(returned, tuple, stats);
     else if (measured) this.#measure(tuple, stats);
   }
 

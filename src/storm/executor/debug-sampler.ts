@@ -24,7 +24,7 @@ export interface DebugSamplerOptions {
   readonly runtime: Pick<Runtime, "clock" | "random">;
   readonly plan: TopologyPlan;
   /** Null if the debug output has no consumer. */
-  readonly sightings: DebugSink | null;
+  readonly debugSink: DebugSink | null;
 }
 
 interface DebugTarget {
@@ -42,8 +42,8 @@ export class DebugSampler {
 
   /** `getPercent` returns a component's sampling percentage, which is the same in all workers. */
   sample(getPercent: (componentId: string) => number, executors: readonly DebugTarget[]): void {
-    const { runtime, plan, sightings } = this.#options;
-    if (sightings === null) return;
+    const { runtime, plan, debugSink } = this.#options;
+    if (debugSink === null) return;
     const spouts = [...plan.components.values()].filter(({ kind }) => kind === "spout");
     const tracedShare = readTracingConf(plan.conf)?.share ?? 0;
     if (tracedShare === 0 && !spouts.some(({ id }) => getPercent(id) > 0)) this.#tracer = null;
@@ -53,7 +53,7 @@ export class DebugSampler {
         random: runtime.random,
         plan,
         tracedShare,
-        onStep: sightings.step,
+        onStep: debugSink.step,
       });
     if (this.#tracer !== null)
       this.#tracer.includesValues = [...plan.components.keys()].some((id) => getPercent(id) > 0);

@@ -59,6 +59,6 @@ export function elapsedUsSince(environment: TaskEnvironment, startUs: number): n
  * An arrow function may return the value of its last call, such as the task ids of an `emit`.
  * Only a promise is waited for.
  */
-export function isPromise(answer: void | Promise<void>): answer is Promise<void> {
-  return answer !== undefined && typeof (answer as Partial<Promise<void>> | null)?.then === "function";
+export function isPromise(returned: void | Promise<void>): returned is Promise<void> {
+  return returned !== undefined && typeof (returned as Partial<Promise<void>> | null)?.then === "function";
 }

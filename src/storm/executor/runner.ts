@@ -51,7 +51,7 @@ export interface RunnerOptions {
   /** Every task that runs user code gets these hooks. */
   readonly hooks: readonly TaskHook[];
   /** Receives debug events and trace steps. If absent, none are reported. */
-  readonly sightings?: DebugSink;
+  readonly debugSink?: DebugSink;
 }
 
 /**
@@ -94,7 +94,7 @@ export class TaskRunner {
     this.#cleanups = new FailureCleanups(runtime.log);
     this.loop = new Loop(runtime.timers, () => this.#turns.take());
     this.#ids = new EdgeIds(runtime.random);
-    this.#debugging = new DebugSampler({ runtime, plan, sightings: options.sightings ?? null });
+    this.#debugging = new DebugSampler({ runtime, plan, debugSink: options.debugSink ?? null });
     this.#calls = new TaskCalls((failure) => this.#fail(failure), runtime.log);
     const findExecutor = (taskId: number) => this.#executorOfTask.get(taskId);
     const wiring = new Wiring({ plan, topology, ids: this.#ids, near: new Set(options.worker.tasks), findExecutor });
@@ -386,7 +386,7 @@ export class TaskRunner {
   }
 
   #makeSystemBolt(kind: "acker" | "event-logger"): Acker | EventLogger {
-    if (kind === "event-logger") return new EventLogger(this.#options.sightings?.event ?? (() => {}));
+    if (kind === "event-logger") return new EventLogger(this.#options.debugSink?.event ?? (() => {}));
     const acker = new Acker(() => Math.round(this.#turns.stepMs));
     this.#ackers.push(acker);
     return acker;

@@ -159,12 +159,13 @@ const topology = record<TopologyDef>(
 /** Rejects duplicate ids, whereas Flux silently uses the last definition. */
 function withIds<T extends BeanDef>(element: Shape<T>): Shape<readonly T[]> {
   const list = listOf(element);
-  return (value, spot) => {
-    const made = list(value, spot);
+  return (value, context) => {
+    const made = list(value, context);
     const ids = new Set<string>();
     for (const each of made ?? []) {
       const id = each?.id;
-      if (id !== undefined && ids.has(id)) spot.faults.push(describeDuplicateId(spot.locations.get(each, "id"), id));
+      if (id !== undefined && ids.has(id))
+        context.faults.push(describeDuplicateId(context.locations.get(each, "id"), id));
       ids.add(id);
     }
     return made;

@@ -9,7 +9,7 @@ import type { Problem } from "./flux-errors.ts";
 import type { Locate, SourceLocations } from "./source-locations.ts";
 
 /** The position and context of one value in a YAML file. */
-export interface Spot {
+export interface ValueContext {
   readonly path: YamlPath;
   readonly locate: Locate;
   /** See `YamlText`. It is needed because YAML 1.1 reads `id: n` as false. */
@@ -21,51 +21,51 @@ export interface Spot {
   readonly classNameHere: (className: string) => string;
 }
 
-export type Shape<T> = (value: unknown, spot: Spot) => T;
+export type Shape<T> = (value: unknown, context: ValueContext) => T;
 
-export const string: Shape<string> = (value, spot) =>
+export const string: Shape<string> = (value, context) =>
   typeof value === "string" || typeof value !== "object" || value instanceof Date
-    ? (spot.getRawText(spot.path) ?? String(value))
-    : wrong(spot, value, { en: "a string", zh: "文本" });
+    ? (context.getRawText(context.path) ?? String(value))
+    : wrong(context, value, { en: "a string", zh: "文本" });
 
-export const className: Shape<string> = (value, spot) => spot.classNameHere(string(value, spot));
+export const className: Shape<string> = (value, context) => context.classNameHere(string(value, context));
 
-export const integer: Shape<number> = (value, spot) => {
+export const integer: Shape<number> = (value, context) => {
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
-  return Number.isInteger(number) ? (number as number) : wrong(spot, value, { en: "a whole number", zh: "整数" });
+  return Number.isInteger(number) ? (number as number) : wrong(context, value, { en: "a whole number", zh: "整数" });
 };
 
-export const boolean: Shape<boolean> = (value, spot) => {
+export const boolean: Shape<boolean> = (value, context) => {
   const lowerCase = String(value).toLowerCase();
   if (["true", "yes", "on"].includes(lowerCase)) return true;
   if (["false", "no", "off"].includes(lowerCase)) return false;
-  return wrong(spot, value, { en: "true or false", zh: "true 或 false" });
+  return wrong(context, value, { en: "true or false", zh: "true 或 false" });
 };
 
 export const anything: Shape<NonNullable<unknown>> = (value) => value as NonNullable<unknown>;
 
-export const map: Shape<Readonly<Record<string, unknown>>> = (value, spot) => {
-  if (!isRecord(value)) return wrong(spot, value, { en: "keys with values", zh: "键值对" });
-  spot.locations.record(value, spot.locate, spot.path);
+export const map: Shape<Readonly<Record<string, unknown>>> = (value, context) => {
+  if (!isRecord(value)) return wrong(context, value, { en: "keys with values", zh: "键值对" });
+  context.locations.record(value, context.locate, context.path);
   return value;
 };
 
 export function oneOf<T extends string>(choices: readonly T[]): Shape<T> {
-  return (value, spot) => {
+  return (value, context) => {
     const known = choices.find((choice) => choice === value);
     if (known !== undefined) return known;
     const near = findNearest(String(value), choices, 2);
     const list = choices.join(", ");
     const meant = near === null ? { en: "", zh: "" } : { en: `; is ${near} meant?`, zh: `；是不是 ${near}？` };
-    return wrong(spot, value, { en: `one of ${list}${meant.en}`, zh: `${list} 之一${meant.zh}` });
+    return wrong(context, value, { en: `one of ${list}${meant.en}`, zh: `${list} 之一${meant.zh}` });
   };
 }
 
 export function listOf<T>(element: Shape<T>): Shape<readonly T[]> {
-  return (value, spot) => {
-    if (!Array.isArray(value)) return wrong(spot, value, { en: "a list", zh: "列表" });
-    const made = value.map((each, index) => element(each, { ...spot, path: [...spot.path, index] }));
-    spot.locations.record(made, spot.locate, spot.path);
+  return (value, context) => {
+    if (!Array.isArray(value)) return wrong(context, value, { en: "a list", zh: "列表" });
+    const made = value.map((each, index) => element(each, { ...context, path: [...context.path, index] }));
+    context.locations.record(made, context.locate, context.path);
     return made;
   };
 }
@@ -77,13 +77,14 @@ export function record<T extends object>(
   required: readonly (keyof T & string)[],
 ): Shape<T> {
   const known = Object.keys(shapes);
-  return (value, spot) => {
-    const { path, locations, locate, faults } = spot;
-    if (!isRecord(value)) return wrong(spot, value, { en: `${name.en}: keys with values`, zh: `${name.zh}：键值对` });
+  return (value, context) => {
+    const { path, locations, locate, faults } = context;
+    if (!isRecord(value))
+      return wrong(context, value, { en: `${name.en}: keys with values`, zh: `${name.zh}：键值对` });
     const made: Record<string, unknown> = {};
     locations.record(made, locate, path);
     for (const [key, each] of Object.entries(value)) {
-      const at: Spot = { ...spot, path: [...path, key] };
+      const at: ValueContext = { ...context, path: [...path, key] };
       if (!known.includes(key)) faults.push(unknownKey(at, key, name, known));
       else if (each !== null) made[key] = shapes[key as keyof T](each, at);
     }
@@ -103,8 +104,8 @@ export function record<T extends object>(
   };
 }
 
-function wrong(spot: Spot, value: unknown, wants: Text): never {
-  const { path, locate, faults } = spot;
+function wrong(context: ValueContext, value: unknown, wants: Text): never {
+  const { path, locate, faults } = context;
   const key = path.findLast((part) => typeof part === "string") ?? "";
   const is = shown(value);
   faults.push({
@@ -115,7 +116,7 @@ function wrong(spot: Spot, value: unknown, wants: Text): never {
   return undefined as never;
 }
 
-function unknownKey({ path, locate }: Spot, key: string, name: Text, known: readonly string[]): Problem {
+function unknownKey({ path, locate }: ValueContext, key: string, name: Text, known: readonly string[]): Problem {
   const near = nearestKey(key, known);
   const list = known.join(", ");
   return {

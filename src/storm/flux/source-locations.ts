@@ -5,21 +5,21 @@ import type { YamlPath } from "../conf/index.ts";
 export type Locate = (path: YamlPath) => string;
 
 export class SourceLocations {
-  readonly #spots = new WeakMap<object, { readonly locate: Locate; readonly path: YamlPath }>();
+  readonly #positions = new WeakMap<object, { readonly locate: Locate; readonly path: YamlPath }>();
 
   record(part: object, locate: Locate, path: YamlPath): void {
-    this.#spots.set(part, { locate, path });
+    this.#positions.set(part, { locate, path });
   }
 
   /** Gives `part` the location of `original`, from which it was derived. */
   recordAs(part: object, original: object): void {
-    const spot = this.#spots.get(original);
-    if (spot !== undefined) this.#spots.set(part, spot);
+    const position = this.#positions.get(original);
+    if (position !== undefined) this.#positions.set(part, position);
   }
 
   /** Returns the location of `part`, or of the value at `path` within it. */
   get(part: object, ...path: YamlPath): string {
-    const spot = this.#spots.get(part);
-    return spot === undefined ? "" : spot.locate([...spot.path, ...path]);
+    const position = this.#positions.get(part);
+    return position === undefined ? "" : position.locate([...position.path, ...path]);
   }
 }

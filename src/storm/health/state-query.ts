@@ -17,12 +17,12 @@ export async function queryTransactional<T>(
     connectionTimeoutMs: stretchTimeout(runtime.timers, queryTimeoutMs),
     skipsSlowServers: true,
   });
-  const answer = await awaitStateQuery(runtime, query(state));
+  const response = await awaitStateQuery(runtime, query(state));
   await state.close();
-  return answer;
+  return response;
 }
 
 /** Waits for a query in an existing session. Returns null if it fails or takes longer than 3 s. */
-export function awaitStateQuery<T>({ timers }: Runtime, answer: Promise<T>): Promise<T | null> {
-  return withTimeout<T | null>(timers, stretchTimeout(timers, queryTimeoutMs), answer, () => null).catch(() => null);
+export function awaitStateQuery<T>({ timers }: Runtime, response: Promise<T>): Promise<T | null> {
+  return withTimeout<T | null>(timers, stretchTimeout(timers, queryTimeoutMs), response, () => null).catch(() => null);
 }

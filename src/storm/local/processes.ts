@@ -106,7 +106,7 @@ export class ProcessesTopology {
   async report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): Promise<TopologyReport> {
     const { runtime, onError } = this.#options;
     const limitMs = results && this.#running.signal.aborted ? finalResultsMsMax : responseTimeoutMs;
-    const answers = await this.#group.callAll((call) =>
+    const responses = await this.#group.callAll((call) =>
       withTimeout<WorkerReport | null>(
         runtime.timers,
         stretchTimeout(runtime.timers, limitMs),
@@ -114,9 +114,9 @@ export class ProcessesTopology {
         () => null,
       ),
     );
-    const silent = answers.flatMap((answer, worker) => (answer === null ? [worker + 1] : []));
+    const silent = responses.flatMap((response, worker) => (response === null ? [worker + 1] : []));
     if (silent.length > 0) onError(workersTimeoutError(silent, stretchTimeout(runtime.timers, limitMs)));
-    const reports = answers.filter((answer) => answer !== null);
+    const reports = responses.filter((response) => response !== null);
     return mergeReports(reports, runtime.clock.monotonicMs() - this.#startedMs);
   }
 
@@ -177,9 +177,9 @@ export class ProcessesTopology {
     await this.#running.close();
   }
 
-  #markAbsent<T>(worker: number, answer: Promise<T>): Promise<T> {
+  #markAbsent<T>(worker: number, response: Promise<T>): Promise<T> {
     this.#absent.add(worker);
-    return answer.finally(() => this.#absent.delete(worker));
+    return response.finally(() => this.#absent.delete(worker));
   }
 
   /** Ignores calls that reject only because the topology has already ended. */

@@ -47,9 +47,9 @@ export class ShellBolt extends BaseRichBolt {
   private process: ShellProcess | null = null;
   private inputs!: PendingTuples;
   private lastId = 0;
-  private isBeating = false;
+  private isHeartbeatPending = false;
   /** True if another heartbeat must be sent after the pending one. */
-  private beatsAgain = false;
+  private needsHeartbeat = false;
   private heartbeatId = 0;
   /** A local run waits only for the pending tuples with a higher id. `unfinished` counts them. */
   private finishedId = 0;
@@ -167,15 +167,15 @@ export class ShellBolt extends BaseRichBolt {
   }
 
   private checkLiveness(): string {
-    if (!this.isBeating) this.sendHeartbeat();
+    if (!this.isHeartbeatPending) this.sendHeartbeat();
     return "a tuple";
   }
 
   /** Keeps at most one heartbeat outstanding, because more would only queue up behind the same tuples. */
   private sendHeartbeat(): void {
-    this.beatsAgain = this.isBeating;
-    if (this.isBeating) return;
-    this.isBeating = true;
+    this.needsHeartbeat = this.isHeartbeatPending;
+    if (this.isHeartbeatPending) return;
+    this.isHeartbeatPending = true;
     this.heartbeatId = ++this.lastId;
     this.process?.send({
       id: String(this.heartbeatId),
@@ -187,9 +187,9 @@ export class ShellBolt extends BaseRichBolt {
   }
 
   private onSync(): void {
-    this.isBeating = false;
+    this.isHeartbeatPending = false;
     if (this.heartbeatId === this.lastId) this.finishReadTuples();
-    if (this.beatsAgain) this.sendHeartbeat();
+    if (this.needsHeartbeat) this.sendHeartbeat();
     else this.inputs.hasRead();
   }
 

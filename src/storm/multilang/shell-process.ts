@@ -96,7 +96,7 @@ export class ShellProcess {
     const { clock, timers, log, fs, random } = context.runtime;
     this.#pids = context.pidDirectory ?? `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
     this.#lastReceivedMs = clock.monotonicMs();
-    this.#checkTimer = timers.every(checkIntervalMs, () => this.#checkLife());
+    this.#checkTimer = timers.every(checkIntervalMs, () => this.#checkLiveness());
     pipe.handle({ data: (bytes) => this.#onData(bytes), drain: () => this.#onDrain(), end: () => {}, close: () => {} });
     child.onOutput((_stream, line) => {
       this.#errorLine.add(line);
@@ -303,7 +303,7 @@ export class ShellProcess {
     this.#context.runtime.timers.soon(poll);
   }
 
-  #checkLife(): void {
+  #checkLiveness(): void {
     if (!this.#isGreeted) return;
     if (!this.#isRecorded && this.#context.pidDirectory !== null) this.#record(this.#pid);
     this.#isRecorded = true;

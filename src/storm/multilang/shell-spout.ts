@@ -121,7 +121,7 @@ export class ShellSpout extends BaseRichSpout {
     if (this.repliesTo.get(command) === false) return;
     // The inactivity timeout starts with the first outstanding command.
     if (this.unanswered++ === 0) this.process?.restartClock();
-    if (this.isToBeTried(command)) this.probe = command;
+    if (this.needsProbe(command)) this.probe = command;
     this.isProbeOld = false;
   }
 
@@ -130,13 +130,13 @@ export class ShellSpout extends BaseRichSpout {
    * hangs Apache Storm's worker. The first `activate` is therefore sent alone as a probe. If it gets no response within
    * a second, each other command is also probed once.
    */
-  private isToBeTried(command: Command): boolean {
+  private needsProbe(command: Command): boolean {
     if (command === "next" || this.repliesTo.has(command)) return false;
     return command === "activate" || this.repliesTo.get("activate") === false;
   }
 
-  private endProbe(answers: boolean): void {
-    this.repliesTo.set(this.probe as Command, answers);
+  private endProbe(responds: boolean): void {
+    this.repliesTo.set(this.probe as Command, responds);
     this.probe = null;
     const { held } = this;
     this.held = [];

@@ -66,7 +66,7 @@ export class Cleanup {
 
   async #clean(term: Term, id: string): Promise<void> {
     const { blobs, store, heartbeats } = this.#context;
-    await term.writes.removeRemains(id);
+    await term.writes.removeWorkerData(id);
     for (const key of Object.values(getTopologyBlobKeys(id))) {
       if (blobs.has(key)) await blobs.delete(key, term.writes);
       else await term.writes.removeBlob(key);

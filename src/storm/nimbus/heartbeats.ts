@@ -28,7 +28,7 @@ const executorsMax = 100_000;
 export class HeartbeatCache {
   readonly #clock: Clock;
   /** The last heartbeat of each executor, by topology. */
-  readonly #lastBeats = new Map<string, Map<string, LastHeartbeat>>();
+  readonly #lastHeartbeats = new Map<string, Map<string, LastHeartbeat>>();
   /** When this nimbus became the leader. Every executor is treated as having sent a heartbeat at that time. */
   #sinceMs = Number.NEGATIVE_INFINITY;
 
@@ -48,20 +48,20 @@ export class HeartbeatCache {
   }
 
   begin(): void {
-    this.#lastBeats.clear();
+    this.#lastHeartbeats.clear();
     this.#sinceMs = this.#clock.monotonicMs();
   }
 
   /** `node` is the supervisor that forwarded the heartbeat, or null if the worker sent it directly. */
   record({ storm_id, executors }: SupervisorWorkerHeartbeat, node: string | null): void {
-    const known = this.#lastBeats.get(storm_id);
-    if (known === undefined && this.#lastBeats.size >= topologiesMax) return;
-    const beats = known ?? new Map<string, LastHeartbeat>();
-    this.#lastBeats.set(storm_id, beats);
+    const known = this.#lastHeartbeats.get(storm_id);
+    if (known === undefined && this.#lastHeartbeats.size >= topologiesMax) return;
+    const heartbeats = known ?? new Map<string, LastHeartbeat>();
+    this.#lastHeartbeats.set(storm_id, heartbeats);
     const atMs = this.#clock.monotonicMs();
     for (const { task_start, task_end } of executors) {
       const name = formatExecutor([task_start, task_end]);
-      if (beats.has(name) || beats.size < executorsMax) beats.set(name, { atMs, node });
+      if (heartbeats.has(name) || heartbeats.size < executorsMax) heartbeats.set(name, { atMs, node });
     }
   }
 
@@ -76,7 +76,7 @@ export class HeartbeatCache {
     rules: LivenessRules,
     present: ReadonlyMap<string, unknown>,
   ): Executor[] {
-    const beats = this.#lastBeats.get(id);
+    const heartbeats = this.#lastHeartbeats.get(id);
     const nowSecs = Math.floor(this.#clock.nowMs() / 1000);
     const starts = new Map(
       assignment.executor_start_time_secs.map(([[first = 0, last = 0], secs]) => [formatExecutor([first, last]), secs]),
@@ -89,26 +89,26 @@ export class HeartbeatCache {
       const name = formatExecutor(executor);
       const startSecs = starts.get(name);
       if (startSecs === undefined) return false;
-      if (isStarting && startSecs < this.#start.secs && beats?.has(name) !== true) return true;
+      if (isStarting && startSecs < this.#start.secs && heartbeats?.has(name) !== true) return true;
       const node = nodes.get(name);
       if (nowSecs - startSecs < rules.launchSecs && node !== undefined && present.has(node)) return true;
-      return this.#clock.monotonicMs() - this.#getLastMs(beats?.get(name), node) < rules.timeoutSecs * 1000;
+      return this.#clock.monotonicMs() - this.#getLastMs(heartbeats?.get(name), node) < rules.timeoutSecs * 1000;
     });
   }
 
   /** Ignores heartbeats from a worker that still runs on the executor's previous node. */
-  #getLastMs(beat: LastHeartbeat | undefined, node: string | undefined): number {
-    const counts = beat !== undefined && (beat.node === null || beat.node === node);
-    return counts ? Math.max(beat.atMs, this.#sinceMs) : this.#sinceMs;
+  #getLastMs(heartbeat: LastHeartbeat | undefined, node: string | undefined): number {
+    const counts = heartbeat !== undefined && (heartbeat.node === null || heartbeat.node === node);
+    return counts ? Math.max(heartbeat.atMs, this.#sinceMs) : this.#sinceMs;
   }
 
   forget(id: string): void {
-    this.#lastBeats.delete(id);
+    this.#lastHeartbeats.delete(id);
   }
 
   /** The topologies that have sent heartbeats. */
   get topologies(): readonly string[] {
-    return [...this.#lastBeats.keys()];
+    return [...this.#lastHeartbeats.keys()];
   }
 }
 

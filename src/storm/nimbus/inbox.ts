@@ -33,7 +33,7 @@ export class Inbox {
       name: "upload",
       expiryMs,
       max: uploadsMax,
-      giveUp: async ({ file, path }) => {
+      release: async ({ file, path }) => {
         await file.close();
         await runtime.fs.remove(path);
       },

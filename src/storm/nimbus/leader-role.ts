@@ -37,7 +37,7 @@ export interface LeaderRoleOptions {
 }
 
 /** The retry delay after any error other than missing code. */
-const troubleMs = 1000;
+const errorRetryMs = 1000;
 
 export class LeaderRole {
   readonly #runtime: Runtime;
@@ -46,7 +46,7 @@ export class LeaderRole {
   readonly #queue = new SerialQueue();
   #latch: LeaderLatch | null = null;
   #current: { readonly term: Term; readonly leadership: Leadership } | null = null;
-  #isBack = false;
+  #hasWithdrawn = false;
 
   constructor(runtime: Runtime, state: ClusterState, options: LeaderRoleOptions) {
     this.#runtime = runtime;
@@ -88,14 +88,14 @@ export class LeaderRole {
   }
 
   /** True while this nimbus has withdrawn from the election because it lacks code. */
-  get isBack(): boolean {
-    return this.#isBack;
+  get hasWithdrawn(): boolean {
+    return this.#hasWithdrawn;
   }
 
   /** Call once this nimbus has the code of all topologies. */
   rejoinElection(): void {
-    if (!this.#isBack) return;
-    this.#isBack = false;
+    if (!this.#hasWithdrawn) return;
+    this.#hasWithdrawn = false;
     this.#runtime.log.info("All active topologies found locally now, queueing up for leader lock again.");
     this.#latch?.requeue();
   }
@@ -106,7 +106,7 @@ export class LeaderRole {
   }
 
   async #onLeadershipGained(leadership: Leadership): Promise<void> {
-    this.#isBack = false;
+    this.#hasWithdrawn = false;
     const { host, port } = this.#options.info;
     this.#runtime.log.info(`${host}:${port} gained leadership, checking whether it has all topologies' code`);
     const objection = await this.#findObjection();
@@ -117,7 +117,7 @@ export class LeaderRole {
     if (objection !== null) {
       this.#runtime.log.warn(`Giving up leadership: ${objection.why}`);
       this.#latch?.quitFor(objection.stepBackMs);
-      this.#isBack = true;
+      this.#hasWithdrawn = true;
       this.#options.ended();
       return;
     }
@@ -133,7 +133,7 @@ export class LeaderRole {
       const why = await this.#options.prepare();
       return why === null ? null : { why, stepBackMs: this.#options.stepBackMs };
     } catch (error) {
-      return { why: getErrorMessage(error), stepBackMs: troubleMs };
+      return { why: getErrorMessage(error), stepBackMs: errorRetryMs };
     }
   }
 

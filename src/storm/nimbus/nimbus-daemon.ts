@@ -157,7 +157,7 @@ export class NimbusDaemon {
    */
   async #rejoinElection(): Promise<void> {
     const { leader, blobs } = this.#context;
-    if (!leader.isBack) return;
+    if (!leader.hasWithdrawn) return;
     for (const key of await this.#listCodeKeys()) if (!(await blobs.loadIfPresent(key))) return;
     leader.rejoinElection();
   }

@@ -22,18 +22,18 @@ export interface Submission {
  * Storm's client sends these keys so that workers can authenticate to ZooKeeper. Here a worker gets its login from
  * its supervisor: the supervisor's own, or for Java the result of `deriveTopologyLogin`.
  */
-export const proofsOfWorkers = [
+export const workerAuthKeys = [
   "storm.zookeeper.superACL",
   "storm.zookeeper.topology.auth.scheme",
   "storm.zookeeper.topology.auth.payload",
 ];
 
 /** Keys that belong to the submitting machine, or that only nimbus sets. */
-const notTheTopologys = [
+const nonTopologyKeys = [
   "storm.local.hostname",
   "storm.workers.artifacts.dir",
   "topology.classpath.beginning",
-  ...proofsOfWorkers,
+  ...workerAuthKeys,
 ];
 
 /**
@@ -67,7 +67,7 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   const timeoutSecs = getConfNumber(merged, "topology.worker.timeout.secs", 0);
   const timeoutMaxSecs = getConfNumber(merged, "worker.max.timeout.secs", timeoutSecs);
   if (timeoutSecs > timeoutMaxSecs) normalized["topology.worker.timeout.secs"] = timeoutMaxSecs;
-  for (const key of notTheTopologys) delete normalized[key];
+  for (const key of nonTopologyKeys) delete normalized[key];
   return hasDebugger(normalized) ? { ...normalized, ...debuggerConf } : normalized;
 }
 

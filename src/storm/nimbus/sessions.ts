@@ -13,7 +13,7 @@ export interface SessionsOptions<T> {
   readonly expiryMs: number;
   readonly max: number;
   /** Releases the resources of a dropped session. */
-  readonly giveUp: (value: T) => Promise<void>;
+  readonly release: (value: T) => Promise<void>;
 }
 
 interface Session<T> {
@@ -84,7 +84,7 @@ export class Sessions<T> {
     this.end(id);
     if (session === undefined) return;
     try {
-      await session.queue.run(() => this.#options.giveUp(session.value));
+      await session.queue.run(() => this.#options.release(session.value));
     } catch (error) {
       this.#runtime.log.warn(`Could not give up a ${this.#options.name}: ${getErrorMessage(error)}`);
     }

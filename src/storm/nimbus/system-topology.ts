@@ -134,13 +134,13 @@ function createAcker(topologyConf: ConfObject, topology: StormTopology, timeoutS
       inputs.push([{ componentId, streamId }, byId]);
     }
   }
-  const answer = { ...stream("id", "time-delta-ms"), direct: true };
+  const response = { ...stream("id", "time-delta-ms"), direct: true };
   return createBuiltInBolt("org.apache.storm.daemon.Acker", {
     inputs,
     streams: new Map([
-      ["__ack_ack", answer],
-      ["__ack_fail", answer],
-      ["__ack_reset_timeout", answer],
+      ["__ack_ack", response],
+      ["__ack_fail", response],
+      ["__ack_reset_timeout", response],
     ]),
     parallelism_hint: count,
     json_conf: JSON.stringify({ "topology.tasks": count, "topology.tick.tuple.freq.secs": timeoutSecs }),

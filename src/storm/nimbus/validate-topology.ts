@@ -26,7 +26,7 @@ import {
 /** The maximum number of tasks per topology. A classroom needs far fewer, and nimbus can handle far more. */
 const tasksMax = 100_000;
 /** These names are reserved, because the supervisor uses them in the code and worker folders. */
-const namesOfNodes = [
+const reservedNames = [
   ...["stormjar.jar", "stormcode.ser", "stormconf.ser", "resources", "dependencies"],
   ...["pids", "heartbeats", "tmp", "port", "topology", "storm.yaml", "artifacts"],
 ];
@@ -77,7 +77,7 @@ export function validateTopology(topology: StormTopology, conf: ConfObject, clus
 
 /** Checks `topology.blobstore.map`. Throws InvalidTopologyException. */
 export function validateBlobs(conf: ConfObject, stored: { has(key: string): boolean }): void {
-  const taken = new Set(namesOfNodes);
+  const taken = new Set(reservedNames);
   for (const { key, name } of listMappedBlobs(conf)) {
     const blob = `The blob "${formatName(key)}" of topology.blobstore.map`;
     if (!stored.has(key))

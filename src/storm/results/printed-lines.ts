@@ -40,7 +40,7 @@ export class PrintedLines {
       const [shellPrefix = "", component = null] = shellLog.exec(line.slice(prefix.length)) ?? [];
       const [, first, last] = executor.exec(thread) ?? [];
       const tasks = first === undefined ? null : ([Number(first), Number(last)] as const);
-      const isPrinted = component !== null || isOfAuthor(logger, level, tasks !== null);
+      const isPrinted = component !== null || isUserOutput(logger, level, tasks !== null);
       const output = isPrinted ? this.#getOutput(component, tasks) : null;
       this.#open = output === null ? null : { output, time };
       text = line.slice(prefix.length + shellPrefix.length);
@@ -88,7 +88,7 @@ export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
 }
 
 /** True for user output. In storm-lab's workers, components share the worker's logger, whose errors are excluded. */
-function isOfAuthor(logger: string, level: string, isInTask: boolean): boolean {
+function isUserOutput(logger: string, level: string, isInTask: boolean): boolean {
   if (level === "INFO" && chattyLogger.test(logger)) return false;
   return logger === "worker" ? isInTask && level !== "ERROR" : !stormLogger.test(logger);
 }

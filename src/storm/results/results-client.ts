@@ -110,23 +110,23 @@ export class ResultsClient {
     const ask = (request: ResultsRequest) => this.#askWorkers(info, request);
     const entriesMax = wanted === "all" ? defaultEntriesMax : wanted;
     const storedRowsMax = wanted === "all" ? listedEntriesMax : wanted;
-    let [answers, ofServices] = await Promise.all([
+    let [responses, ofServices] = await Promise.all([
       ask({ entriesMax, states: { firstTasks: listFirstTasks(info.executors), rowsMax: storedRowsMax } }),
       this.#readServices(info.id, storedRowsMax),
     ]);
-    const ofStates = answers.flatMap(({ workers }) => workers.flatMap((worker) => worker.stored ?? []));
+    const ofStates = responses.flatMap(({ workers }) => workers.flatMap((worker) => worker.stored ?? []));
     const stored = [...ofStates, ...ofServices];
     if (wanted === "all") {
-      requireListable(info.name, answers);
-      answers = await completeValues(runtime, answers, (listing) => ask({ entriesMax, listing }));
+      requireListable(info.name, responses);
+      responses = await completeValues(runtime, responses, (listing) => ask({ entriesMax, listing }));
     }
-    const results = applyNames(this.#assemble(info, answers), await this.#names.fetch(info.id));
+    const results = applyNames(this.#assemble(info, responses), await this.#names.fetch(info.id));
     return stored.length === 0 ? results : { ...results, stored };
   }
 
-  #assemble(info: TopologyInfo, answers: readonly NodeResults[]): TopologyResults {
+  #assemble(info: TopologyInfo, responses: readonly NodeResults[]): TopologyResults {
     const nowMs = this.#options.runtime.clock.nowMs();
-    return assembleResults(info, answers, this.#engineWithoutResults ?? "storm-lab", nowMs);
+    return assembleResults(info, responses, this.#engineWithoutResults ?? "storm-lab", nowMs);
   }
 
   async #askWorkers(info: TopologyInfo, request: ResultsRequest): Promise<NodeResults[]> {
@@ -160,16 +160,16 @@ export class ResultsClient {
   }
 
   async #readFiles(info: TopologyInfo, request: ResultsRequest): Promise<NodeResults[]> {
-    const answers: NodeResults[] = [];
+    const responses: NodeResults[] = [];
     for (const slot of groupBySlot(info)) {
       const { host = "", port = 0 } = slot[0] ?? {};
       const logDir = (await this.#options.findLogDir?.(host)) ?? null;
       const executors = slot.map(({ executor_info }) => executor_info);
       if (logDir === null) continue;
       const worker = await this.#reader.read({ logDir, topologyId: info.id, port, executors }, request);
-      answers.push({ host, workers: [worker] });
+      responses.push({ host, workers: [worker] });
     }
-    return answers;
+    return responses;
   }
 }
 
@@ -216,13 +216,13 @@ function assembleResults(
   const workers = groupBySlot(info).map((executors) => {
     const { host = "", port = 0 } = executors[0] ?? {};
     const own = nodes.flatMap((node) => (node.host === host ? node.workers : []));
-    return { host, port, executors, answer: own.find((worker) => worker.port === port) };
+    return { host, port, executors, response: own.find((worker) => worker.port === port) };
   });
-  const found = workers.flatMap(({ answer }) => answer ?? []);
-  const isComplete = workers.every(({ answer }) => answer?.state === "running");
+  const found = workers.flatMap(({ response }) => response ?? []);
+  const isComplete = workers.every(({ response }) => response?.state === "running");
   const values = found.map((one) => Object.fromEntries(Object.entries(one.values).map(([name, own]) => [name, [own]])));
-  const printed = workers.flatMap(({ answer, executors }) =>
-    (answer?.printed ?? []).flatMap((output) => nameOutput(output, executors)),
+  const printed = workers.flatMap(({ response, executors }) =>
+    (response?.printed ?? []).flatMap((output) => nameOutput(output, executors)),
   );
   return {
     id: info.id,
@@ -236,9 +236,9 @@ function assembleResults(
     omitted: mergeOmissions(found),
     printed: joinOutputs(printed),
     ...mergeProgress(found, isComplete, info.losses),
-    workers: workers.map(({ host, port, answer }) => {
+    workers: workers.map(({ host, port, response }) => {
       // If the supervisor's response omits this worker, the supervisor has not read its assignment yet.
-      return { host, port, state: answer?.state ?? (reached.has(host) ? "starting" : "unreachable") };
+      return { host, port, state: response?.state ?? (reached.has(host) ? "starting" : "unreachable") };
     }),
     errors: [...info.errors].flatMap(([component, [newest]]) => {
       if (newest === undefined) return [];

@@ -82,15 +82,15 @@ function createReader(runtime: Runtime, query: WorkerQuery): Reader {
   return async ({ entriesMax, listing }) => {
     if (listing !== undefined) return readListing(listing);
     // Only Apache Storm's worker has this log.
-    const [metrics, answer, printed] = await Promise.all([
+    const [metrics, response, printed] = await Promise.all([
       runtime.fs.stat(`${log}.metrics`),
       fetchPublished(runtime, address, entriesMax),
       readPrinted(),
     ]);
     const common = { port, isJava: metrics !== null, printed };
-    if (typeof answer !== "string") return { ...common, ...answer, state: "running" };
+    if (typeof response !== "string") return { ...common, ...response, state: "running" };
     if (metrics !== null) return { ...common, ...(await readSaved()), state: "running" };
-    if (answer === "silent") return { ...common, ...(await readSaved()), state: "silent" };
+    if (response === "silent") return { ...common, ...(await readSaved()), state: "silent" };
     return { ...common, values: {}, omitted: {}, state: "starting" };
   };
 }

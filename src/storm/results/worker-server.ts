@@ -32,7 +32,7 @@ const host = "127.0.0.1";
 /** The worker listens on any free port, and writes the number to this file. */
 const portFile = "results.port";
 /** A worker that takes longer to respond is assumed to be blocked in user code. */
-const answerMsMax = 2000;
+const responseMsMax = 2000;
 /** The timeout for one chunk of a listing that is fetched directly from the worker. */
 const listingMsMax = 30_000;
 const partCharactersMax = 2_000_000;
@@ -56,7 +56,7 @@ export async function serveResults(
   const readMany = createReader(entryLimits[1]);
   await using stack = new AsyncDisposableStack();
   const listings = stack.use(new Listings(runtime, () => source.readWhole()));
-  const answer = async ({ entriesMax, listing }: ResultsRequest): Promise<string> => {
+  const respond = async ({ entriesMax, listing }: ResultsRequest): Promise<string> => {
     if (listing !== undefined) return JSON.stringify(await listings.readPart(listing));
     return entriesMax <= entryLimits[0] ? readFew() : readMany();
   };
@@ -68,7 +68,7 @@ export async function serveResults(
     handlers: {
       // Check that the request is for this worker: the port file outlives its worker, and the port can be reused.
       getPublished: (asked) =>
-        asked.id === topologyId && asked.port === port ? answer(parseRequest(asked.request)) : null,
+        asked.id === topologyId && asked.port === port ? respond(parseRequest(asked.request)) : null,
     },
   });
   stack.use(server);
@@ -86,7 +86,7 @@ export async function fetchPublished(
   address: WorkerAddress,
   entriesMax: number,
 ): Promise<PublishedValues | "absent" | "starting" | "silent"> {
-  return (await askWorker<PublishedValues>(runtime, address, { entriesMax }, answerMsMax)) ?? "starting";
+  return (await askWorker<PublishedValues>(runtime, address, { entriesMax }, responseMsMax)) ?? "starting";
 }
 
 /** Never rejects. Returns null if the worker has dropped the listing. */
@@ -94,7 +94,7 @@ export function fetchListingPart(
   runtime: Runtime,
   address: WorkerAddress,
   listing: ListingRequest,
-  timeoutMs = answerMsMax,
+  timeoutMs = responseMsMax,
 ): Promise<ListingPart | "absent" | "silent" | null> {
   return askWorker<ListingPart>(runtime, address, { entriesMax: 0, listing }, timeoutMs);
 }
@@ -124,7 +124,7 @@ async function askWorker<T>(
   try {
     const listening = Number(await readTextIfExists(runtime.fs, `${artifacts}/${portFile}`));
     if (listening === 0) return "absent";
-    const limits = { timeoutMs, connectTimeoutMs: answerMsMax };
+    const limits = { timeoutMs, connectTimeoutMs: responseMsMax };
     await using client = await connectThrift({ runtime, host, port: listening, service: WorkerService, ...limits });
     const json = await client.calls.getPublished({ id: topologyId, port, request: JSON.stringify(request) });
     return JSON.parse(json) as T | null;

@@ -19,7 +19,7 @@ import { saveSection } from "./task-sections.ts";
 const idlePollMs = 1000;
 const busyPollMs = 100;
 /** How long a task waits for ZooKeeper when its lease has expired. */
-const lastLookMs = 5000;
+const lastPollMs = 5000;
 
 /** The task's work on one request. */
 interface Session {
@@ -119,7 +119,7 @@ export class TaskAgent implements TaskSavepoints {
       return transactional.remove(this.#reportPath);
     }
     if (this.#session !== null && this.#session.id !== request?.id) await this.#endSession();
-    if (request !== null) await this.#answer(request, request.phase);
+    if (request !== null) await this.#respond(request, request.phase);
   }
 
   /** Polls once more, because a frozen worker may have missed renewals. If that fails, the lease counts as expired. */
@@ -127,12 +127,12 @@ export class TaskAgent implements TaskSavepoints {
     const { transactional, topologyId, runtime } = this.#context;
     if (runtime.clock.monotonicMs() - renewedAtMs <= leaseMs) return false;
     const reading = transactional.get(getRequestPath(topologyId)).catch(() => null);
-    const text = await withTimeout(runtime.timers, lastLookMs, reading, () => null);
+    const text = await withTimeout(runtime.timers, lastPollMs, reading, () => null);
     const request = text ? (JSON.parse(text) as SavepointRequest) : null;
     return request === null || (request.id === id && request.round === round);
   }
 
-  async #answer({ id, round }: SavepointRequest, phase: "pausing" | "writing"): Promise<void> {
+  async #respond({ id, round }: SavepointRequest, phase: "pausing" | "writing"): Promise<void> {
     const { transactional, runtime } = this.#context;
     const renewedAtMs = runtime.clock.monotonicMs();
     const nonce = this.#session?.nonce ?? runtime.random.uint32();

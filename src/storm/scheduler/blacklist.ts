@@ -102,7 +102,7 @@ export function nextBlacklist(rules: BlacklistRules, before: Blacklist, snapshot
     if (count >= rules.toleranceCount && !avoided.has(id)) avoided.set(id, rules.resumeRounds);
   const greylisted = selectToRelease(cluster, [...avoided.keys()].sort(), hostById);
   for (const id of greylisted) avoided.delete(id);
-  forgetTheGone(rules, known, window);
+  pruneMissing(rules, known, window);
   const hosts = new Set([...avoided.keys()].flatMap((id) => hostById.get(id) ?? []));
   return { known, window, avoided, hosts, greylisted };
 }
@@ -162,7 +162,7 @@ function selectToRelease(
 }
 
 /** Forgets supervisors and ports that were missing in every round of a full window. */
-function forgetTheGone(rules: BlacklistRules, known: Map<string, Ports>, window: Blacklist["window"]): void {
+function pruneMissing(rules: BlacklistRules, known: Map<string, Ports>, window: Blacklist["window"]): void {
   if (window.length < rules.windowRounds) return;
   const [oldest, ...others] = window;
   for (const [id, ports] of oldest ?? []) {

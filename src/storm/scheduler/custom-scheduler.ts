@@ -37,18 +37,18 @@ export type SchedulerOutput = Readonly<Record<string, readonly string[]>>;
 export async function scheduleByFunction(
   snapshot: ClusterSnapshot,
   minWorkerCpu: number,
-  ask: (question: SchedulerInput) => Promise<{ readonly answer: unknown } | { readonly fault: string }>,
+  ask: (input: SchedulerInput) => Promise<{ readonly output: unknown } | { readonly fault: string }>,
 ): Promise<Schedule & { readonly fault: string | null }> {
   const cluster = buildCluster(snapshot, minWorkerCpu);
-  const question = buildSchedulerInput(cluster);
-  const response = await ask(question);
-  const fault = "fault" in response ? response.fault : (findOutputProblem(question, response.answer)?.en ?? null);
+  const input = buildSchedulerInput(cluster);
+  const response = await ask(input);
+  const fault = "fault" in response ? response.fault : (findOutputProblem(input, response.output)?.en ?? null);
   // Fall back to the default scheduler, because dead workers still need new slots.
   if ("fault" in response || fault !== null) {
     scheduleByDefault(cluster, cluster.topologies);
     return { ...buildSchedule(cluster), fault };
   }
-  applyOutput(cluster, response.answer as SchedulerOutput);
+  applyOutput(cluster, response.output as SchedulerOutput);
   const lacks = cluster.topologies.flatMap((topology) => {
     const got = cluster.getWorkers(topology).length;
     const desired = topology.usefulWorkers;
@@ -62,8 +62,8 @@ export async function scheduleByFunction(
 }
 
 /** Returns why the output is invalid, or null if it is a `SchedulerOutput` that can be applied. */
-export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): Text | null {
-  if (typeof answer !== "object" || answer === null || Object.getPrototypeOf(answer) !== Object.prototype) {
+export function findOutputProblem({ supervisors, topologies }: SchedulerInput, output: unknown): Text | null {
+  if (typeof output !== "object" || output === null || Object.getPrototypeOf(output) !== Object.prototype) {
     const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';
     return {
       en: `schedule must return an object like ${example}`,
@@ -72,7 +72,7 @@ export function findOutputProblem({ supervisors, topologies }: SchedulerInput, a
   }
   const owners = new Map<string, string>();
   for (const { id, numWorkers, slots: now, closedSupervisors = [] } of topologies) {
-    const slots: unknown = Object.hasOwn(answer, id) ? (answer as SchedulerOutput)[id] : undefined;
+    const slots: unknown = Object.hasOwn(output, id) ? (output as SchedulerOutput)[id] : undefined;
     if (!Array.isArray(slots))
       return {
         en: `the result has no list of slots for ${id}`,
@@ -119,15 +119,15 @@ function buildSchedulerInput(cluster: Cluster): SchedulerInput {
 }
 
 /** A worker that keeps its slot keeps its executors, too, unless they must be redistributed to stay even. */
-function applyOutput(cluster: Cluster, answer: SchedulerOutput): void {
+function applyOutput(cluster: Cluster, output: SchedulerOutput): void {
   const known = new Map<string, Slot>();
   for (const { id: node, ports, workers } of cluster.nodes)
     for (const port of [...ports, ...workers.keys()]) known.set(formatSlot(cluster, { node, port }), { node, port });
   for (const topology of cluster.topologies)
     for (const { slot } of cluster.getWorkers(topology))
-      if (!answer[topology.id]?.includes(formatSlot(cluster, slot))) cluster.free(slot);
+      if (!output[topology.id]?.includes(formatSlot(cluster, slot))) cluster.free(slot);
   for (const topology of cluster.topologies) {
-    const slots = (answer[topology.id] ?? []).map((name) => must(known.get(name), `slot ${name}`));
+    const slots = (output[topology.id] ?? []).map((name) => must(known.get(name), `slot ${name}`));
     const workers = cluster.getWorkers(topology);
     if (workers.length === slots.length && cluster.listUnassigned(topology).length === 0) continue;
     for (const { slot } of findBadSlots(workers, topology.executors.length, slots.length)) cluster.free(slot);

@@ -73,10 +73,11 @@ function assignEvenly(cluster: Cluster, topology: PlannedTopology): void {
 /** Assigns the unassigned executors to the given free slots, round-robin. */
 export function assignRoundRobin(cluster: Cluster, topology: PlannedTopology, slots: readonly Slot[]): void {
   if (slots.length === 0) return;
-  const hands: PlannedExecutor[][] = slots.map(() => []);
-  for (const [turn, executor] of cluster.listUnassigned(topology).entries()) hands[turn % slots.length]?.push(executor);
+  const shares: PlannedExecutor[][] = slots.map(() => []);
+  for (const [turn, executor] of cluster.listUnassigned(topology).entries())
+    shares[turn % slots.length]?.push(executor);
   for (const [index, slot] of slots.entries()) {
-    const executors = hands[index] ?? [];
+    const executors = shares[index] ?? [];
     if (executors.length > 0) cluster.assign(slot, topology, executors);
   }
 }

@@ -14,15 +14,15 @@ export type Machines = ReadonlyMap<string, number>;
 
 /** Places all topologies. Returns a message for each topology that waits. */
 export function scheduleIsolated(cluster: Cluster, machines: Machines): ReadonlyMap<string, Text> {
-  const wishes = new Map<string, IsolationSpec>();
+  const specs = new Map<string, IsolationSpec>();
   for (const topology of cluster.topologies) {
     const count = machines.get(topology.details.name) ?? 0;
-    if (count > 0 && topology.executors.length > 0) wishes.set(topology.id, createIsolationSpec(topology, count));
+    if (count > 0 && topology.executors.length > 0) specs.set(topology.id, createIsolationSpec(topology, count));
   }
-  keepValidAssignments(cluster, wishes);
-  takeMachines(cluster, [...wishes.values()]);
-  const unmet = [...wishes.values()].filter(({ sizes }) => sizes.length > 0);
-  const others = cluster.topologies.filter(({ id }) => !wishes.has(id));
+  keepValidAssignments(cluster, specs);
+  takeMachines(cluster, [...specs.values()]);
+  const unmet = [...specs.values()].filter(({ sizes }) => sizes.length > 0);
+  const others = cluster.topologies.filter(({ id }) => !specs.has(id));
   if (unmet.length === 0) {
     scheduleByDefault(cluster, others);
     return new Map();
@@ -44,43 +44,43 @@ export function scheduleIsolated(cluster: Cluster, machines: Machines): Readonly
 type IsolationSpec = Readonly<ReturnType<typeof createIsolationSpec>>;
 
 function createIsolationSpec(topology: PlannedTopology, machines: number) {
-  const hands = splitRoundRobin(topology.executors, topology.usefulWorkers);
-  const sizes = splitRoundRobin(hands, Math.min(machines, hands.length)).map(({ length }) => length);
+  const shares = splitRoundRobin(topology.executors, topology.usefulWorkers);
+  const sizes = splitRoundRobin(shares, Math.min(machines, shares.length)).map(({ length }) => length);
   return {
     topology,
     machines,
     /** The number of workers on each machine, largest first. */
     sizes,
     /** The executors of each worker, by `toSignature`. */
-    workers: new Map(hands.map((hand) => [toSignature(hand), hand])),
+    workers: new Map(shares.map((share) => [toSignature(share), share])),
   };
 }
 
-function splitRoundRobin<T>(items: readonly T[], hands: number): T[][] {
-  return Array.from({ length: hands }, (_, hand) => items.filter((_item, index) => index % hands === hand));
+function splitRoundRobin<T>(items: readonly T[], shares: number): T[][] {
+  return Array.from({ length: shares }, (_, share) => items.filter((_item, index) => index % shares === share));
 }
 
 /** Reserves machines on which an isolated topology has the right workers. Frees its other workers. */
-function keepValidAssignments(cluster: Cluster, wishes: ReadonlyMap<string, IsolationSpec>): void {
+function keepValidAssignments(cluster: Cluster, specs: ReadonlyMap<string, IsolationSpec>): void {
   for (const [host, nodes] of groupNodesByHost(cluster)) {
     const workers = nodes.flatMap(listWorkers);
-    const wish = wishes.get(workers[0]?.topology.id ?? "");
-    const size = wish?.sizes.indexOf(workers.length) ?? -1;
+    const spec = specs.get(workers[0]?.topology.id ?? "");
+    const size = spec?.sizes.indexOf(workers.length) ?? -1;
     if (
-      wish !== undefined &&
+      spec !== undefined &&
       size >= 0 &&
-      workers.every((one) => one.topology === wish.topology && wish.workers.has(toSignature(one.executors)))
+      workers.every((one) => one.topology === spec.topology && spec.workers.has(toSignature(one.executors)))
     ) {
-      wish.sizes.splice(size, 1);
-      for (const { executors } of workers) wish.workers.delete(toSignature(executors));
+      spec.sizes.splice(size, 1);
+      for (const { executors } of workers) spec.workers.delete(toSignature(executors));
       cluster.closeHost(host);
     } else {
-      for (const { slot, topology } of workers) if (wishes.has(topology.id)) cluster.free(slot);
+      for (const { slot, topology } of workers) if (specs.has(topology.id)) cluster.free(slot);
     }
   }
 }
 
-function takeMachines(cluster: Cluster, wishes: readonly IsolationSpec[]): void {
+function takeMachines(cluster: Cluster, specs: readonly IsolationSpec[]): void {
   const hosts = [...groupNodesByHost(cluster)]
     .map(([host, nodes]) => ({
       host,
@@ -88,7 +88,7 @@ function takeMachines(cluster: Cluster, wishes: readonly IsolationSpec[]): void 
       slots: nodes.flatMap(({ id, ports }) => ports.map((port) => ({ node: id, port }))),
     }))
     .sort((a, b) => b.slots.length - a.slots.length);
-  for (const { topology, sizes, workers } of wishes) {
+  for (const { topology, sizes, workers } of specs) {
     for (const size of [...sizes]) {
       const [machine] = hosts;
       if (machine === undefined || machine.slots.length < size) break;

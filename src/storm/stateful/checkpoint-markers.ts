@@ -25,7 +25,7 @@ export class CheckpointMarkers {
   readonly #handle: CheckpointHandler | null;
   readonly #sourceTasks: number;
   /** For each action and checkpoint, the tasks whose markers have arrived. */
-  readonly #come = new Map<string, Set<number>>();
+  readonly #arrived = new Map<string, Set<number>>();
   #lastTxid = Number.NEGATIVE_INFINITY;
 
   /** Without a `handle`, markers are only forwarded. */
@@ -68,7 +68,7 @@ export class CheckpointMarkers {
   }
 
   #completeMarker(marker: Tuple, action: CheckpointAction, txid: number): void {
-    if (action === "ROLLBACK") this.#come.clear();
+    if (action === "ROLLBACK") this.#arrived.clear();
     this.#lastTxid = action === "ROLLBACK" ? txid - 1 : txid;
     this.#collector.emit(checkpointStreamId, marker, [txid, action]);
     this.#collector.ack(marker);
@@ -76,10 +76,10 @@ export class CheckpointMarkers {
 
   #isComplete(sourceTask: number, action: CheckpointAction, txid: number): boolean {
     const key = `${action} ${txid}`;
-    const tasks = this.#come.get(key) ?? new Set();
-    this.#come.set(key, tasks.add(sourceTask));
+    const tasks = this.#arrived.get(key) ?? new Set();
+    this.#arrived.set(key, tasks.add(sourceTask));
     if (tasks.size < this.#sourceTasks) return false;
-    this.#come.delete(key);
+    this.#arrived.delete(key);
     return true;
   }
 }

@@ -37,7 +37,7 @@ export class CodeStore {
   readonly #unpack: Unpack;
   readonly #tools: FileTools | undefined;
   readonly #present = new Set<string>();
-  readonly #coming = new Map<string, Promise<void>>();
+  readonly #downloads = new Map<string, Promise<void>>();
   /** How many times each topology's conf or code has changed on this node. A missing entry means 0. */
   readonly #generations = new Map<string, number>();
 
@@ -65,9 +65,9 @@ export class CodeStore {
     return this.#paths.stormDist(topologyId);
   }
 
-  getState(topologyId: string): "absent" | "coming" | "present" {
+  getState(topologyId: string): "absent" | "downloading" | "present" {
     if (this.#present.has(topologyId)) return "present";
-    return this.#coming.has(topologyId) ? "coming" : "absent";
+    return this.#downloads.has(topologyId) ? "downloading" : "absent";
   }
 
   /** A number that changes whenever the topology's code or conf changes on this node. */
@@ -111,11 +111,11 @@ export class CodeStore {
    * leaves nothing behind.
    */
   fetch(topologyId: string): Promise<void> {
-    const known = this.#coming.get(topologyId);
+    const known = this.#downloads.get(topologyId);
     if (known !== undefined) return known;
-    const coming = this.#fetch(topologyId).finally(() => this.#coming.delete(topologyId));
-    this.#coming.set(topologyId, coming);
-    return coming;
+    const downloads = this.#fetch(topologyId).finally(() => this.#downloads.delete(topologyId));
+    this.#downloads.set(topologyId, downloads);
+    return downloads;
   }
 
   async #fetch(topologyId: string): Promise<void> {

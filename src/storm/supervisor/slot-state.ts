@@ -36,13 +36,13 @@ export interface SlotFacts {
   /** The assignment that the slot should run, or null if it should be empty. */
   readonly desired: LocalAssignment | null;
   /** The download status of the desired topology's code. */
-  readonly code: "absent" | "coming" | "present";
+  readonly code: "absent" | "downloading" | "present";
   /** True if the slot's worker runs. */
   readonly alive: boolean;
   /** The age of the worker's newest heartbeat, or null if there is none yet. */
-  readonly beatAgeMs: number | null;
+  readonly heartbeatAgeMs: number | null;
   /** The heartbeat timeout, which the topology may override. */
-  readonly beatAgeMsMax: number;
+  readonly heartbeatAgeMsMax: number;
   /** True if the topology's conf or code has changed since the worker was launched. */
   readonly isStale: boolean;
   /** The earliest time of the next launch. */
@@ -134,7 +134,7 @@ function handleStart(worker: SlotWorker, facts: SlotFacts, times: SlotTimes): Sl
   const ended = findKillStep(worker, facts);
   if (ended !== null) return ended;
   if (facts.isStale) return startKill("KILL_AND_RELAUNCH", worker, facts, stale);
-  if (facts.beatAgeMs !== null) return { state: { name: "RUNNING", worker }, actions: [] };
+  if (facts.heartbeatAgeMs !== null) return { state: { name: "RUNNING", worker }, actions: [] };
   if (facts.nowMs - worker.sinceMs <= times.startTimeoutMs)
     return { state: { name: "WAITING_FOR_WORKER_START", worker }, actions: [] };
   const why = `it sent no heartbeat for ${times.startTimeoutMs / 1000} s after its start`;
@@ -145,8 +145,8 @@ function handleRunning(worker: SlotWorker, facts: SlotFacts): SlotStep {
   const ended = findKillStep(worker, facts);
   if (ended !== null) return ended;
   if (facts.isStale) return startKill("KILL_AND_RELAUNCH", worker, facts, stale);
-  const ageMs = facts.beatAgeMs ?? facts.nowMs - worker.sinceMs;
-  if (ageMs <= facts.beatAgeMsMax) return { state: { name: "RUNNING", worker }, actions: [] };
+  const ageMs = facts.heartbeatAgeMs ?? facts.nowMs - worker.sinceMs;
+  if (ageMs <= facts.heartbeatAgeMsMax) return { state: { name: "RUNNING", worker }, actions: [] };
   const why = `its last heartbeat is ${Math.round(ageMs / 1000)} s old`;
   return startKill("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
 }

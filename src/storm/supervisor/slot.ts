@@ -202,17 +202,19 @@ export class Slot {
     const { clock, code, files } = this.#context;
     const nowMs = clock.monotonicMs();
     const { worker, desired } = this;
-    const beat = worker === null ? null : await files.readHeartbeat(worker.workerId);
-    const beatAgeMs =
-      worker === null || beat === null ? null : await this.#computeBeatAge(worker.workerId, beat.time_secs, nowMs);
+    const heartbeat = worker === null ? null : await files.readHeartbeat(worker.workerId);
+    const heartbeatAgeMs =
+      worker === null || heartbeat === null
+        ? null
+        : await this.#computeHeartbeatAge(worker.workerId, heartbeat.time_secs, nowMs);
     return {
       nowMs,
       desired,
       code: desired === null ? "absent" : code.getState(desired.topology_id),
       alive: worker !== null && (await this.#isAlive(worker, nowMs)),
-      beatAgeMs,
+      heartbeatAgeMs,
       isStale: worker !== null && code.getGeneration(worker.assignment.topology_id) !== this.#generation,
-      beatAgeMsMax: worker === null ? 0 : await this.#readTimeoutMs(worker),
+      heartbeatAgeMsMax: worker === null ? 0 : await this.#readTimeoutMs(worker),
       notBeforeMs: desired?.topology_id === this.#failedTopology ? this.#notBeforeMs : 0,
     };
   }
@@ -231,7 +233,7 @@ export class Slot {
    * Measures from when the heartbeat was first seen, on the monotonic clock, so that a jump of the wall clock does not
    * kill healthy workers.
    */
-  async #computeBeatAge(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
+  async #computeHeartbeatAge(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
     const seen = this.#seen;
     if (seen?.workerId !== workerId || seen.timeSecs !== timeSecs) {
       this.#seen = { workerId, timeSecs, atMs: nowMs, cpuMs: null };

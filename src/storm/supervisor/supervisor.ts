@@ -99,7 +99,7 @@ class SupervisorDaemon {
   readonly #localState: LocalState;
   readonly #state: ClusterState;
   readonly #nimbus: NimbusClient;
-  readonly #beats: WorkerHeartbeats;
+  readonly #heartbeats: WorkerHeartbeats;
   readonly #code: CodeStore;
   readonly #files: WorkerFiles;
   readonly #health: NodeHealth;
@@ -133,7 +133,7 @@ class SupervisorDaemon {
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
     this.#files = new WorkerFiles(runtime, localDir);
     this.#javaLateTuples = new JavaLateTuples(runtime, this.#files);
-    this.#beats = scope.use(new WorkerHeartbeats(runtime, conf, this.#files));
+    this.#heartbeats = scope.use(new WorkerHeartbeats(runtime, conf, this.#files));
     this.#health = new NodeHealth(runtime, this.#settings, () => this.#onHealthChange());
   }
 
@@ -148,7 +148,7 @@ class SupervisorDaemon {
     const { monitorMs, workerHeartbeatMs, updateBlobMs } = this.#settings;
     const scope = this.#scope;
     scope.every(monitorMs, () => this.#monitor());
-    scope.every(workerHeartbeatMs, () => this.#beats.send(this.#id, this.#slots.values()));
+    scope.every(workerHeartbeatMs, () => this.#heartbeats.send(this.#id, this.#slots.values()));
     scope.every(healthCheckMs, () => this.#health.runScripts(scope.signal));
     scope.every(diskProbeMs, () => this.#health.probeDisk());
     scope.every(healthCheckMs, () => this.#findJava());
@@ -183,7 +183,8 @@ class SupervisorDaemon {
       workerTimeoutMs: stretchTimeout(timers, workerTimeoutMs),
       onError: (error) => this.#health.recordError(error),
       // Delete the last heartbeat of a killed worker, which would otherwise make it look alive.
-      ended: (topologyId, port) => this.#spawnWrite(() => this.#state.removeWorkerBeat(topologyId, this.#id, port)),
+      ended: (topologyId, port) =>
+        this.#spawnWrite(() => this.#state.removeWorkerHeartbeat(topologyId, this.#id, port)),
       reportError: (topologyId, port, report) => this.#reportError(topologyId, port, report),
     };
     for (const port of slotPorts) this.#slots.set(port, new Slot(port, context));
@@ -211,15 +212,15 @@ class SupervisorDaemon {
   }
 
   async #adopt(workerId: string, port: number, context: SlotContext): Promise<void> {
-    const beat = await this.#files.readHeartbeat(workerId);
+    const heartbeat = await this.#files.readHeartbeat(workerId);
     // A worker must still be stopped if its port is no longer a configured slot.
     const slot = this.#slots.get(port) ?? new Slot(port, context);
     this.#slots.set(port, slot);
     if (slot.worker !== null) return context.launcher.kill(workerId);
     // A worker that has not reached ZooKeeper yet does not know its executors.
-    const isKnown = beat !== null && beat.executors.length > 0;
+    const isKnown = heartbeat !== null && heartbeat.executors.length > 0;
     const assignment = isKnown
-      ? { topology_id: beat.topology_id, executors: beat.executors }
+      ? { topology_id: heartbeat.topology_id, executors: heartbeat.executors }
       : (slot.desired ?? { topology_id: "", executors: [] });
     slot.adopt(workerId, assignment);
   }

@@ -95,8 +95,10 @@ export class WorkerFiles {
     const state =
       this.#heartbeats.get(workerId) ?? new LocalState(this.#runtime, `${this.getHome(workerId)}/heartbeats`);
     this.#heartbeats.set(workerId, state);
-    const beat = await state.get(heartbeatKey, LSWorkerHeartbeat);
-    return beat === null ? null : { ...beat, executors: beat.executors.filter(({ task_start }) => task_start > 0) };
+    const heartbeat = await state.get(heartbeatKey, LSWorkerHeartbeat);
+    return heartbeat === null
+      ? null
+      : { ...heartbeat, executors: heartbeat.executors.filter(({ task_start }) => task_start > 0) };
   }
 
   /** Only a Java worker has a storm.yaml of its own. */

@@ -36,8 +36,11 @@ export class WorkerHeartbeats {
     this.#sending = true;
     try {
       // Read concurrently: on a busy machine, fifty sequential reads take longer than nimbus's heartbeat timeout.
-      const beats = await Promise.all(running.map(({ worker }) => this.#readBeat(worker)));
-      const heartbeats = { supervisor_id: supervisorId, worker_heartbeats: beats.filter((beat) => beat !== null) };
+      const found = await Promise.all(running.map(({ worker }) => this.#readHeartbeat(worker)));
+      const heartbeats = {
+        supervisor_id: supervisorId,
+        worker_heartbeats: found.filter((heartbeat) => heartbeat !== null),
+      };
       await this.#nimbus.calls.sendSupervisorWorkerHeartbeats({ heartbeats }, { timeoutMs: responseTimeoutMs });
     } catch (error) {
       this.#runtime.log.debug(`Could not send worker heartbeats to nimbus: ${getErrorMessage(error)}`);
@@ -47,15 +50,15 @@ export class WorkerHeartbeats {
     }
   }
 
-  async #readBeat(worker: SlotWorker | null): Promise<SupervisorWorkerHeartbeat | null> {
+  async #readHeartbeat(worker: SlotWorker | null): Promise<SupervisorWorkerHeartbeat | null> {
     if (worker === null) return null;
     const { topology_id, executors } = worker.assignment;
-    const beat = await this.#files.readHeartbeat(worker.workerId);
+    const heartbeat = await this.#files.readHeartbeat(worker.workerId);
     // Fall back to the assigned executors: a worker's first heartbeats list none, and user code may block later ones.
     return {
       storm_id: topology_id,
-      executors: beat === null || beat.executors.length === 0 ? executors : beat.executors,
-      time_secs: beat?.time_secs ?? Math.floor(this.#runtime.clock.nowMs() / 1000),
+      executors: heartbeat === null || heartbeat.executors.length === 0 ? executors : heartbeat.executors,
+      time_secs: heartbeat?.time_secs ?? Math.floor(this.#runtime.clock.nowMs() / 1000),
     };
   }
 }

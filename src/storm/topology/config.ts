@@ -265,7 +265,7 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
 };
 
 /** The keys that can be overridden per component. Source: Executor.normalizedComponentConf of Storm 2.8. */
-const countingForComponents: ReadonlySet<string> = new Set([
+const componentKeys: ReadonlySet<string> = new Set([
   "topology.debug",
   "topology.max.spout.pending",
   "topology.max.task.parallelism",
@@ -277,7 +277,7 @@ const countingForComponents: ReadonlySet<string> = new Set([
 
 /** True if the key can be overridden per component. This includes all user-defined keys and storm-lab's keys. */
 export function isComponentKey(key: string): boolean {
-  return !Object.hasOwn(topologyRules, key) || key.startsWith("storm-lab.") || countingForComponents.has(key);
+  return !Object.hasOwn(topologyRules, key) || key.startsWith("storm-lab.") || componentKeys.has(key);
 }
 
 /** Returns true if a bolt's conf gives it a window. */

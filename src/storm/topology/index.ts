@@ -114,7 +114,7 @@ export {
   type StreamSpec,
 } from "./streams.ts";
 export {
-  findAuthorsGrouping,
+  findUserGrouping,
   isProgram,
   listSubprocessStreams,
   restoreGroupings,

@@ -48,9 +48,7 @@ export function toSubprocessDescription(description: TopologyDescription): Topol
       (stream) => stream.componentId === spec.id || spec.inputs.some((input) => isSameStream(input, stream)),
     );
     const inputs = spec.inputs.map((input): InputSpec => {
-      return findAuthorsGrouping(own, spec.id, input) === undefined
-        ? input
-        : { ...input, grouping: { type: "direct" } };
+      return findUserGrouping(own, spec.id, input) === undefined ? input : { ...input, grouping: { type: "direct" } };
     });
     return own.length === 0 ? spec : { ...spec, inputs, conf: { ...spec.conf, [subprocessKeys.streams]: own } };
   });
@@ -64,13 +62,13 @@ export function restoreGroupings(spec: ComponentSpec): ComponentSpec {
   const own = listSubprocessStreams(spec.conf);
   const inputs = spec.inputs.map((input) => ({
     ...input,
-    grouping: findAuthorsGrouping(own, spec.id, input) ?? input.grouping,
+    grouping: findUserGrouping(own, spec.id, input) ?? input.grouping,
   }));
   return { ...spec, inputs, conf };
 }
 
 /** Returns the user's original grouping, or undefined if it was passed to Storm unchanged. */
-export function findAuthorsGrouping(
+export function findUserGrouping(
   streams: readonly SubprocessStream[],
   readerId: string,
   stream: StreamId,

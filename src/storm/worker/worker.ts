@@ -59,7 +59,7 @@ export interface WorkerOptions {
   /** Hooks that every task gets. Default: none. */
   readonly hooks?: readonly TaskHook[];
   /** Receives debug events and trace steps. By default they are discarded. */
-  readonly sightings?: DebugSink;
+  readonly debugSink?: DebugSink;
   /** Enables additional threads. By default all executors run in the current thread. */
   readonly threads?: ThreadOptions;
   /** The tasks of the whole worker. Set only in an additional thread, which treats the other threads as workers. */
@@ -149,7 +149,7 @@ export class Worker {
       ...(options.workerTasks === undefined ? {} : { threadTasks: tasks }),
       remote: this.#peers,
       hooks: options.hooks ?? [],
-      ...(options.sightings === undefined ? {} : { sightings: options.sightings }),
+      ...(options.debugSink === undefined ? {} : { debugSink: options.debugSink }),
       listener: {
         onFailure: (failure) => {
           this.#threads?.abandon();
@@ -263,7 +263,7 @@ export class Worker {
   /** Storm's thread name for the running executor, such as `split-executor[3, 4]`, or null outside user code. */
   get threadName(): string | null {
     const executing = this.runner.executing;
-    if (executing === null) return this.#threads?.pool?.speaker ?? null;
+    if (executing === null) return this.#threads?.pool?.executorName ?? null;
     const { componentId, tasks } = executing;
     return `${componentId}-executor[${tasks[0]}, ${tasks.at(-1)}]`;
   }

@@ -1,6 +1,6 @@
 /** Lists the groupings of a topology as its author has written them. This code is pure. */
 import { getComponentConf, getGroupingName, type StormTopology } from "../../platform/wire/thrift/index.ts";
-import { findAuthorsGrouping, isSystemId, listSubprocessStreams } from "../../storm/topology/index.ts";
+import { findUserGrouping, isSystemId, listSubprocessStreams } from "../../storm/topology/index.ts";
 import { groupingToThrift } from "../../storm/user-code/index.ts";
 
 export interface BoltInput {
@@ -19,7 +19,7 @@ export function listBoltInputs({ bolts }: StormTopology): BoltInput[] {
     const streams = listSubprocessStreams(getComponentConf({ common }));
     const inputs = common.inputs.filter(([{ componentId }]) => !isSystemId(componentId));
     return inputs.map(([from, seen]) => {
-      const written = findAuthorsGrouping(streams, bolt, from);
+      const written = findUserGrouping(streams, bolt, from);
       const grouping = written === undefined ? seen : groupingToThrift(written, []);
       const fields = grouping.fields ?? null;
       return { bolt, source: from.componentId, stream: from.streamId, grouping: getGroupingName(grouping), fields };

@@ -75,7 +75,7 @@ async function runCommand(args: readonly string[], cwd: string): Promise<string>
 /** Acks that the spout's executors have reported to ZooKeeper. */
 async function readReportedAcks(state: ClusterState, id: string, port: number): Promise<number> {
   const [supervisor = ""] = await state.listSupervisorIds();
-  const beat = await state.getWorkerBeat(id, supervisor, port);
+  const beat = await state.getWorkerHeartbeat(id, supervisor, port);
   let acked = 0;
   for (const [, { specific }] of beat?.executor_stats ?? []) {
     for (const count of specific.spout?.acked.get(":all-time")?.values() ?? []) acked += count;

@@ -36,7 +36,7 @@ type Download = (key: string, path: string) => Promise<void>;
 export function createNodeJava(runtime: Runtime, base: string, stormVersion = apacheStormVersion) {
   const storm = resolveSoftware(base, "apache-storm", stormVersion);
   /** These promises are shared, because several slots may need the same files concurrently. */
-  let coming: Promise<void> | null = null;
+  let downloading: Promise<void> | null = null;
   let writing: ReturnType<typeof writeSupport> | null = null;
   let rewriting: Promise<string | null> | null = null;
   const archiveOptions = createWorkerArchive(runtime, storm.home);
@@ -68,10 +68,10 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   };
   const resolvePrograms = async (download: Download, isTuned: boolean) => {
     const java = await find();
-    coming ??= get(download).finally(() => {
-      coming = null;
+    downloading ??= get(download).finally(() => {
+      downloading = null;
     });
-    await coming;
+    await downloading;
     const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
     const program = java === null ? "java" : `${java.home}/bin/java`;
     const toolchain = { runtime, labHome: base, java: program, stormHome: storm.home };

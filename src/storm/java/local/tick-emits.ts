@@ -12,7 +12,7 @@ export interface BoltOutline {
   readonly sources: readonly string[];
 }
 
-interface Look {
+interface Observation {
   readonly emitted: number;
   /** The counts of executed, acked and failed inputs, excluding ticks. */
   readonly inputs: string;
@@ -21,7 +21,7 @@ interface Look {
 
 export class TickEmits {
   readonly #idleMs: number;
-  readonly #looks = new Map<string, Look>();
+  readonly #observations = new Map<string, Observation>();
   readonly #emitting = new Set<string>();
 
   /** An emit at least `idleMs` after the last input of a bolt with ticks is attributed to a tick. */
@@ -46,10 +46,10 @@ export class TickEmits {
     if (metrics === undefined) return;
     const { emitted, executed, acked, failed } = metrics;
     const inputs = `${executed} ${acked} ${failed}`;
-    const before = this.#looks.get(id);
+    const before = this.#observations.get(id);
     const inputsMovedMs = inputs === before?.inputs ? before.inputsMovedMs : nowMs;
     if (emitted !== before?.emitted && nowMs - inputsMovedMs > this.#idleMs) this.#emitting.add(id);
-    this.#looks.set(id, { emitted, inputs, inputsMovedMs });
+    this.#observations.set(id, { emitted, inputs, inputsMovedMs });
   }
 }
 

@@ -70,7 +70,7 @@ export class ChildSpout implements ChildTask {
   }
 
   step(): boolean {
-    if (this.#task.awaiting) return this.#answerMeanwhile();
+    if (this.#task.awaiting) return this.#respondDuringNextTuple();
     if (this.#task.hasDeferred) this.#scope.runInAsyncScope(() => this.#task.reportDeferred({ calls: 0 }));
     if (this.#commands.size === 0) return false;
     const command = this.#takeCommand();
@@ -102,7 +102,7 @@ export class ChildSpout implements ChildTask {
    * Handles a command while `nextTuple` is in progress. A `next` is merged into the running call. A `deactivate` waits
    * for the call to finish, because Storm would not read a later emit.
    */
-  #answerMeanwhile(): boolean {
+  #respondDuringNextTuple(): boolean {
     const name = this.#commands.peek()?.command;
     if (this.#owesSync || (name !== "next" && name !== "ack" && name !== "fail")) return false;
     const command = this.#takeCommand();

@@ -12,7 +12,7 @@ import {
 } from "../../executor/index.ts";
 import {
   type ComponentKind,
-  findAuthorsGrouping,
+  findUserGrouping,
   type GroupingSpec,
   type InputSpec,
   isSystemId,
@@ -27,7 +27,7 @@ export function planFromHandshake({ conf: handshakeConf, context }: Handshake, k
   const componentOfTask = listTaskComponents(context);
   const restore = (readerId: string, input: InputSpec): InputSpec => ({
     ...input,
-    grouping: findAuthorsGrouping(listSubprocessStreams(conf), readerId, input) ?? input.grouping,
+    grouping: findUserGrouping(listSubprocessStreams(conf), readerId, input) ?? input.grouping,
   });
   const streams: StreamInfo[] = [];
   const components = new Map<string, PlannedComponent>();

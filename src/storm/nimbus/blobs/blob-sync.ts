@@ -21,7 +21,7 @@ export class BlobSync {
   #watcher: ZnodeWatcher | null = null;
   #running: Promise<void> = Promise.resolve();
   /** The last problem that was logged. */
-  #trouble: string | null = null;
+  #problem: string | null = null;
 
   /** `onRound` is called after each round, even if a blob is still missing, because that blob may be unused. */
   constructor(
@@ -64,8 +64,8 @@ export class BlobSync {
   async complete(keys: readonly string[]): Promise<Map<string, string>> {
     const missing = new Map<string, string>();
     for (const key of keys) {
-      const trouble = await this.#copyIfNewer(key, await this.#state.listBlobHolders(key));
-      if (trouble !== null && !this.#store.has(key)) missing.set(key, trouble);
+      const problem = await this.#copyIfNewer(key, await this.#state.listBlobHolders(key));
+      if (problem !== null && !this.#store.has(key)) missing.set(key, problem);
     }
     return missing;
   }
@@ -82,15 +82,15 @@ export class BlobSync {
       if (this.#watcher === null) return;
       if (!known.has(key)) await this.#store.drop(key);
     }
-    let trouble: string | null = null;
+    let problem: string | null = null;
     for (const [key, holders] of known) {
       if (this.#watcher === null) return;
       const why = await this.#copyIfNewer(key, holders);
-      if (why !== null) trouble ??= `Could not copy blob ${key}: ${why}`;
+      if (why !== null) problem ??= `Could not copy blob ${key}: ${why}`;
     }
-    if (trouble !== null && trouble !== this.#trouble) this.#runtime.log.warn(trouble);
-    this.#trouble = trouble;
-    if (trouble !== null) this.#runtime.timers.after(retryMs, () => this.#watcher?.refresh());
+    if (problem !== null && problem !== this.#problem) this.#runtime.log.warn(problem);
+    this.#problem = problem;
+    if (problem !== null) this.#runtime.timers.after(retryMs, () => this.#watcher?.refresh());
     await this.#onRound();
   }
 
@@ -99,16 +99,16 @@ export class BlobSync {
     const peers = BlobStore.findNewestPeers(holders, this.#nimbusId);
     const version = peers[0]?.version ?? 0;
     if (version <= this.#store.getHeldVersion(key)) return this.#keepOwn(key);
-    let trouble = "";
+    let problem = "";
     for (const { nimbusId } of peers) {
       try {
         await this.#copy(key, nimbusId, version);
         return null;
       } catch (error) {
-        trouble = getErrorMessage(error);
+        problem = getErrorMessage(error);
       }
     }
-    return trouble;
+    return problem;
   }
 
   async #keepOwn(key: string): Promise<string | null> {

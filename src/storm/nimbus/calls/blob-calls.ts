@@ -30,9 +30,9 @@ export class BlobService {
     const { runtime, settings } = context;
     this.#context = context;
     const shared = { expiryMs: settings.fileExpiryMs, max: sessionsMax };
-    this.#uploads = new Sessions(runtime, { ...shared, name: "blob upload", giveUp: ({ draft }) => draft.cancel() });
-    this.#downloads = new Sessions(runtime, { ...shared, name: "blob download", giveUp: (reader) => reader.close() });
-    this.#lists = new Sessions(runtime, { ...shared, name: "list of blobs", giveUp: async () => {} });
+    this.#uploads = new Sessions(runtime, { ...shared, name: "blob upload", release: ({ draft }) => draft.cancel() });
+    this.#downloads = new Sessions(runtime, { ...shared, name: "blob download", release: (reader) => reader.close() });
+    this.#lists = new Sessions(runtime, { ...shared, name: "list of blobs", release: async () => {} });
   }
 
   async stop(): Promise<void> {

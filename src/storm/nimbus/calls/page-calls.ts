@@ -54,7 +54,7 @@ async function buildTopologyPage(
   includeSys: boolean,
 ): Promise<TopologyPageInfo> {
   const { id, base, assignment, locations, components, topology } = view;
-  const numbers = aggregateTopologyStats(view.beats, window, includeSys);
+  const numbers = aggregateTopologyStats(view.heartbeats, window, includeSys);
   const { spouts, bolts } = await completeComponents(context, view, numbers, includeSys);
   return {
     id,
@@ -175,7 +175,7 @@ async function buildComponentPage(
     });
   }
   const kind = isSpout ? "SPOUT" : "BOLT";
-  const beats = view.beats.filter((beat) => beat.componentId === componentId);
+  const heartbeats = view.heartbeats.filter((heartbeat) => heartbeat.componentId === componentId);
   const executors = view.locations.filter((location) => location.componentId === componentId).length;
   const tasks = [...view.components.values()].filter((each) => each === componentId).length;
   const request = getComponentRequests(view.conf, topology).get(componentId);
@@ -184,7 +184,7 @@ async function buildComponentPage(
     component_type: kind,
     topology_id: id,
     topology_name: view.name,
-    ...aggregateComponentStats(beats, kind, window, includeSys),
+    ...aggregateComponentStats(heartbeats, kind, window, includeSys),
     // Executors without a heartbeat count, too.
     num_executors: executors,
     num_tasks: tasks,

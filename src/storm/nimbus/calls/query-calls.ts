@@ -120,8 +120,8 @@ async function buildTopologyInfo(
   view: TopologyView,
   choice: NumErrorsChoice,
 ): Promise<TopologyInfo> {
-  const { base, topology, locations, beats } = view;
-  const beatByExecutor = new Map(beats.map((beat) => [formatExecutor(beat.executor), beat]));
+  const { base, topology, locations, heartbeats } = view;
+  const heartbeatByExecutor = new Map(heartbeats.map((heartbeat) => [formatExecutor(heartbeat.executor), heartbeat]));
   const losses = choice === "NONE" ? [] : await context.state.listLosses(view.id);
   return {
     id: view.id,
@@ -129,14 +129,14 @@ async function buildTopologyInfo(
     uptime_secs: view.uptimeSecs,
     status: base.status,
     executors: locations.map(({ executor, componentId, host, port }) => {
-      const beat = beatByExecutor.get(formatExecutor(executor));
+      const heartbeat = heartbeatByExecutor.get(formatExecutor(executor));
       return {
         executor_info: { task_start: executor[0], task_end: executor[1] },
         component_id: componentId,
         host,
         port,
-        uptime_secs: beat?.uptimeSecs ?? 0,
-        ...optionalField("stats", beat?.stats),
+        uptime_secs: heartbeat?.uptimeSecs ?? 0,
+        ...optionalField("stats", heartbeat?.stats),
       };
     }),
     errors: await readErrors(context, view, choice),

@@ -31,9 +31,9 @@ export function createResultsCalls(context: NimbusContext, services: ClusterServ
     async getWorkerResults(args) {
       const assignment = await context.state.getAssignment(args.id);
       const nodes = [...(assignment?.node_host ?? [])];
-      const answers = await Promise.all(nodes.map(([node, host]) => askSupervisor(context, args, node, host)));
+      const responses = await Promise.all(nodes.map(([node, host]) => askSupervisor(context, args, node, host)));
       let bytes = 0;
-      return answers.flat().filter(({ json }) => {
+      return responses.flat().filter(({ json }) => {
         bytes += Buffer.byteLength(json);
         return bytes <= bytesMax;
       });

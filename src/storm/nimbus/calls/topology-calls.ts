@@ -11,7 +11,7 @@ import {
 import { checkConf, checkForOwnEngine } from "../../conf/index.ts";
 import { isSystemId } from "../../topology/index.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
-import { proofsOfWorkers } from "../normalize.ts";
+import { workerAuthKeys } from "../normalize.ts";
 import type { NimbusCalls } from "../readiness.ts";
 import { notAliveError, resolveTopologyId } from "../topology-names.ts";
 import type { StoredTopology } from "../topology-store.ts";
@@ -108,7 +108,7 @@ const notOverridden = [
   "topology.submitter.user",
   "storm.local.hostname",
   "storm.id",
-  ...proofsOfWorkers,
+  ...workerAuthKeys,
 ];
 
 async function setLogConfig(context: NimbusContext, id: string, config: LogConfig): Promise<void> {

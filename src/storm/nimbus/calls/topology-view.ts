@@ -10,10 +10,10 @@ import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
 import { computeTopologyResources, type TopologyResources } from "../resources.ts";
 import type { SchedulingFields } from "../scheduling/scheduling.ts";
 import {
-  type ExecutorBeat,
+  type ExecutorHeartbeat,
   type ExecutorLocation,
   listExecutorLocations,
-  readBeats,
+  readExecutorHeartbeats,
 } from "../stats/executor-heartbeats.ts";
 import { buildSystemTopology, mapTasksToComponents } from "../system-topology.ts";
 import { notAliveError } from "../topology-names.ts";
@@ -32,7 +32,7 @@ export interface TopologyView {
   readonly components: ReadonlyMap<number, string>;
   readonly assignment: Assignment | null;
   readonly locations: readonly ExecutorLocation[];
-  readonly beats: readonly ExecutorBeat[];
+  readonly heartbeats: readonly ExecutorHeartbeat[];
   readonly uptimeSecs: number;
   readonly schedStatus: SchedulingFields;
   readonly replication: number;
@@ -61,7 +61,7 @@ export async function readTopologyView(context: NimbusContext, id: string): Prom
     components,
     assignment,
     locations,
-    beats: await readBeats(state, id, locations),
+    heartbeats: await readExecutorHeartbeats(state, id, locations),
     uptimeSecs: nowSecs(context) - (base.launch_time_secs ?? nowSecs(context)),
     schedStatus: context.scheduling.getStatus(id),
     replication: await countReplicas(context, id),

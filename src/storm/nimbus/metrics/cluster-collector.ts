@@ -8,7 +8,7 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { StormBase, SupervisorInfo, TopologyStatus } from "../../../platform/wire/thrift/index.ts";
 import { withTimeout } from "../../../runtime/index.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
-import { listExecutorLocations, readBeats } from "../stats/executor-heartbeats.ts";
+import { listExecutorLocations, readExecutorHeartbeats } from "../stats/executor-heartbeats.ts";
 import { mapTasksToComponents } from "../system-topology.ts";
 import { readTopologyBases } from "../topology-names.ts";
 import { buildTopologyFamilies, type MeasuredTopology } from "./topology-families.ts";
@@ -77,7 +77,7 @@ export class ClusterCollector {
     if (stored === null) return null;
     const components = mapTasksToComponents({ ...conf.values, ...stored.conf }, stored.topology);
     const locations = listExecutorLocations(assignment, components);
-    return { name, locations, beats: await readBeats(state, id, locations) };
+    return { name, locations, heartbeats: await readExecutorHeartbeats(state, id, locations) };
   }
 }
 

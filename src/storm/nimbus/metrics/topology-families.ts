@@ -4,14 +4,14 @@
  */
 import { counter, gauge, type Labels, type MetricFamily } from "../../../network/metrics/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import { type ExecutorBeat, type ExecutorLocation, formatSlotName } from "../stats/executor-heartbeats.ts";
+import { type ExecutorHeartbeat, type ExecutorLocation, formatSlotName } from "../stats/executor-heartbeats.ts";
 import { average, computeCapacity } from "../stats/sums.ts";
 import { addCounted, createEmptyTotals, getWindowTotals, type Totals } from "../stats/totals.ts";
 
 export interface MeasuredTopology {
   readonly name: string;
   readonly locations: readonly ExecutorLocation[];
-  readonly beats: readonly ExecutorBeat[];
+  readonly heartbeats: readonly ExecutorHeartbeat[];
 }
 
 interface MeasuredComponent {
@@ -91,9 +91,9 @@ function countWorkers({ locations }: MeasuredTopology): number {
   return new Set(locations.map(({ node, port }) => formatSlotName(node, port))).size;
 }
 
-function measure({ name, beats }: MeasuredTopology): MeasuredComponent[] {
+function measure({ name, heartbeats }: MeasuredTopology): MeasuredComponent[] {
   const found = new Map<string, MeasuredComponent>();
-  for (const { componentId, host, port, uptimeSecs, stats } of beats) {
+  for (const { componentId, host, port, uptimeSecs, stats } of heartbeats) {
     if (isSystemId(componentId)) continue;
     const labels = { topology: name, component: componentId, worker: `${host}:${port}` };
     const key = JSON.stringify([componentId, labels.worker]);

@@ -18,7 +18,7 @@ import {
 
 export interface SchedulerRequest {
   readonly path: string;
-  readonly question: SchedulerInput;
+  readonly input: SchedulerInput;
 }
 
 export interface SchedulerThread {
@@ -31,7 +31,7 @@ export interface SchedulerListener {
   onResponse(response: SchedulerResponse): void;
 }
 
-type SchedulerResponse = { readonly answer: unknown } | { readonly fault: string };
+type SchedulerResponse = { readonly output: unknown } | { readonly fault: string };
 
 const heapMbMax = 128;
 /** Catches code that awaits forever. The thread itself reports an infinite loop sooner, even with 5% of a core. */
@@ -57,8 +57,8 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
    * If the custom scheduler fails, falls back to the default scheduler and puts the reason in each topology's status.
    */
   async schedule(snapshot: ClusterSnapshot): Promise<Schedule> {
-    const { assignments, status, fault } = await scheduleByFunction(snapshot, this.#minWorkerCpu, (question) =>
-      this.#query(question),
+    const { assignments, status, fault } = await scheduleByFunction(snapshot, this.#minWorkerCpu, (input) =>
+      this.#query(input),
     );
     const failed = fault === null ? null : fillText(schedulerFailureText, { reason: fault }).en;
     if (failed !== this.#fault) {
@@ -74,19 +74,21 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
   }
 
   /** Reuses the last response if neither the cluster nor the file has changed, which is true in most rounds. */
-  async #query(question: SchedulerInput): Promise<SchedulerResponse> {
+  async #query(input: SchedulerInput): Promise<SchedulerResponse> {
     const { fs, clock } = this.#runtime;
     // An unreadable file is reported below, and must not stop nimbus.
     const code = await readTextIfExists(fs, this.name).catch(() => null);
     if (code === null) return { fault: `${this.name} cannot be read` };
-    const requestKey = JSON.stringify([code, question]);
+    const requestKey = JSON.stringify([code, input]);
     if (this.#last?.requestKey === requestKey && clock.monotonicMs() < this.#last.untilMs) return this.#last.response;
-    const came = await this.#call(question).catch(
+    const received = await this.#call(input).catch(
       (error: unknown): SchedulerResponse => ({ fault: getErrorMessage(error) }),
     );
     // Omit the folder from the message, because the file may be a copy of the user's.
     const response =
-      "fault" in came ? { fault: came.fault.replaceAll(`${dirname(this.name)}/`, "").slice(0, faultLengthMax) } : came;
+      "fault" in received
+        ? { fault: received.fault.replaceAll(`${dirname(this.name)}/`, "").slice(0, faultLengthMax) }
+        : received;
     this.#last = {
       requestKey,
       response,
@@ -95,7 +97,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     return response;
   }
 
-  async #call(question: SchedulerInput): Promise<SchedulerResponse> {
+  async #call(input: SchedulerInput): Promise<SchedulerResponse> {
     const { timers, log } = this.#runtime;
     const file = basename(this.name);
     await using scope = new Scope(this.#runtime);
@@ -110,7 +112,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
         fault: `${file} ${isOutOfMemory ? `needs more than ${heapMbMax} MB` : "ends without a result"}`,
       }),
     );
-    channel.notify.schedule({ path: this.name, question });
+    channel.notify.schedule({ path: this.name, input });
     const onTimeout = (): SchedulerResponse => ({
       fault: `${file} returns no result within ${responseTimeoutMs / 1000} s`,
     });

@@ -13,7 +13,7 @@ import type {
   SpoutStats,
 } from "../../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import type { ExecutorBeat } from "./executor-heartbeats.ts";
+import type { ExecutorHeartbeat } from "./executor-heartbeats.ts";
 import { computeCapacity, formatInputName, windows } from "./sums.ts";
 import {
   addCounted,
@@ -31,7 +31,7 @@ export type ComponentPageStats = Required<
 
 /** Aggregates the heartbeats of one component's executors. */
 export function aggregateComponentStats(
-  beats: readonly ExecutorBeat[],
+  heartbeats: readonly ExecutorHeartbeat[],
   kind: "SPOUT" | "BOLT",
   window: string,
   includeSys: boolean,
@@ -39,30 +39,34 @@ export function aggregateComponentStats(
   const aggregate = kind === "SPOUT" ? toSpoutAggregate : toBoltAggregate;
   const aggregateWindow = (each: string): ComponentAggregateStats => {
     const sum = createEmptyTotals();
-    for (const { stats } of beats) addCounted(sum, getWindowTotals(stats, each, includeSys));
+    for (const { stats } of heartbeats) addCounted(sum, getWindowTotals(stats, each, includeSys));
     return aggregate(sum);
   };
   const outputs = new Sums();
   const inputs = new Sums<GlobalStreamId>();
-  for (const { stats } of beats) {
+  for (const { stats } of heartbeats) {
     addOutputs(outputs, stats, window, includeSys);
     if (stats.specific.bolt !== undefined) addInputs(inputs, stats.specific.bolt, window);
     if (stats.specific.spout !== undefined) addAcks(outputs, stats.specific.spout, window);
   }
   return {
-    num_executors: beats.length,
-    num_tasks: beats.reduce((sum, { executor }) => sum + executor[1] - executor[0] + 1, 0),
+    num_executors: heartbeats.length,
+    num_tasks: heartbeats.reduce((sum, { executor }) => sum + executor[1] - executor[0] + 1, 0),
     window_to_stats: new Map(windows.map((each) => [each, aggregateWindow(each)])),
     sid_to_output_stats: new Map(outputs.entries().map(([stream, counted]) => [stream, aggregate(counted)])),
-    exec_stats: beats.map((beat) => aggregateExecutorStats(beat, window, includeSys)),
+    exec_stats: heartbeats.map((heartbeat) => aggregateExecutorStats(heartbeat, window, includeSys)),
     ...(kind === "BOLT"
       ? { gsid_to_input_stats: inputs.entries().map(([input, counted]) => [input, toBoltAggregate(counted)] as const) }
       : {}),
   };
 }
 
-function aggregateExecutorStats(beat: ExecutorBeat, window: string, includeSys: boolean): ExecutorAggregateStats {
-  const { executor, componentId, host, port, uptimeSecs, stats } = beat;
+function aggregateExecutorStats(
+  heartbeat: ExecutorHeartbeat,
+  window: string,
+  includeSys: boolean,
+): ExecutorAggregateStats {
+  const { executor, componentId, host, port, uptimeSecs, stats } = heartbeat;
   const counted = createEmptyTotals();
   addCounted(counted, getWindowTotals(stats, window, includeSys));
   const { bolt } = stats.specific;

@@ -18,7 +18,7 @@ export interface ExecutorLocation {
   readonly port: number;
 }
 
-export interface ExecutorBeat extends ExecutorLocation {
+export interface ExecutorHeartbeat extends ExecutorLocation {
   readonly uptimeSecs: number;
   readonly stats: ExecutorStats;
 }
@@ -49,23 +49,25 @@ export function formatSlotName(node: string, port: number): string {
  * Reads the heartbeat of each executor from its assigned worker, ignoring stale workers regardless of their clocks.
  * Executors without a heartbeat are omitted.
  */
-export async function readBeats(
+export async function readExecutorHeartbeats(
   state: ClusterState,
   id: string,
   locations: readonly ExecutorLocation[],
-): Promise<ExecutorBeat[]> {
+): Promise<ExecutorHeartbeat[]> {
   const bySlot = new Map(locations.map((location) => [formatSlotName(location.node, location.port), location]));
-  const beats = new Map<string, ClusterWorkerHeartbeat | null>();
+  const heartbeats = new Map<string, ClusterWorkerHeartbeat | null>();
   await Promise.all(
     [...bySlot].map(async ([slot, { node, port }]) => {
-      beats.set(slot, await state.getWorkerBeat(id, node, port));
+      heartbeats.set(slot, await state.getWorkerHeartbeat(id, node, port));
     }),
   );
   return locations.flatMap((location) => {
-    const beat = beats.get(formatSlotName(location.node, location.port));
-    const found = beat?.executor_stats.find(
+    const heartbeat = heartbeats.get(formatSlotName(location.node, location.port));
+    const found = heartbeat?.executor_stats.find(
       ([{ task_start, task_end }]) => task_start === location.executor[0] && task_end === location.executor[1],
     );
-    return beat == null || found === undefined ? [] : [{ ...location, uptimeSecs: beat.uptime_secs, stats: found[1] }];
+    return heartbeat == null || found === undefined
+      ? []
+      : [{ ...location, uptimeSecs: heartbeat.uptime_secs, stats: found[1] }];
   });
 }

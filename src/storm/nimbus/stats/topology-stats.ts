@@ -5,7 +5,7 @@
 
 import type { TopologyStats } from "../../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import type { ExecutorBeat } from "./executor-heartbeats.ts";
+import type { ExecutorHeartbeat } from "./executor-heartbeats.ts";
 import { average, computeCapacity, windows } from "./sums.ts";
 import {
   addCounted,
@@ -18,13 +18,13 @@ import {
 
 /** If `includeSys` is true, system components and streams are counted too. */
 export function aggregateTopologyStats(
-  beats: readonly Omit<ExecutorBeat, "node" | "host" | "port">[],
+  heartbeats: readonly Omit<ExecutorHeartbeat, "node" | "host" | "port">[],
   window: string,
   includeSys: boolean,
 ) {
   const spouts = new Map<string, Totals>();
   const bolts = new Map<string, Totals>();
-  const seen = beats.filter(({ componentId }) => includeSys || !isSystemId(componentId));
+  const seen = heartbeats.filter(({ componentId }) => includeSys || !isSystemId(componentId));
   for (const { componentId, executor, uptimeSecs, stats } of seen) {
     const { bolt } = stats.specific;
     const component = getOrCreateTotals(bolt === undefined ? spouts : bolts, componentId);
@@ -40,9 +40,12 @@ export function aggregateTopologyStats(
   };
 }
 
-function aggregateAllWindows(beats: readonly Pick<ExecutorBeat, "stats">[], includeSys: boolean): TopologyStats {
+function aggregateAllWindows(
+  heartbeats: readonly Pick<ExecutorHeartbeat, "stats">[],
+  includeSys: boolean,
+): TopologyStats {
   const sums = new Map(windows.map((window) => [window, createEmptyTotals()]));
-  for (const { stats } of beats) {
+  for (const { stats } of heartbeats) {
     for (const [window, sum] of sums) {
       const { emitted = 0, transferred = 0, ...ofTrees } = getWindowTotals(stats, window, includeSys);
       addCounted(sum, { emitted, transferred, ...(stats.specific.spout === undefined ? {} : ofTrees) });

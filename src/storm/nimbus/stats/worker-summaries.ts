@@ -7,7 +7,9 @@ import { type ExecutorLocation, formatSlotName, getPort } from "./executor-heart
 
 /** If `node` is given, lists only the workers of that supervisor. */
 export function listWorkerSummaries(topology: TopologyView, includeSys: boolean, node?: string): WorkerSummary[] {
-  const uptimes = new Map(topology.beats.map((beat) => [formatSlotName(beat.node, beat.port), beat.uptimeSecs]));
+  const uptimes = new Map(
+    topology.heartbeats.map((heartbeat) => [formatSlotName(heartbeat.node, heartbeat.port), heartbeat.uptimeSecs]),
+  );
   const bySlot = Map.groupBy(
     topology.locations.filter((location) => node === undefined || location.node === node),
     (location) => formatSlotName(location.node, location.port),

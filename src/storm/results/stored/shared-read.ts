@@ -12,7 +12,7 @@ const slowPause = { factor: 10, maxMs: 60_000 } as const;
 /** Limits on one read's scan time, which is `timeShareMax` of the time since the previous read. */
 const scanMs = { min: timeShareMax * pauseMs.max, max: 1000 } as const;
 /** Half the time that nimbus waits for a supervisor. */
-const answerMsMax = 2000;
+const responseMsMax = 2000;
 const late = { en: "it has not answered yet", zh: "它还没有应答" };
 
 export type Reading = Omit<StoredResult, "source" | "scan">;
@@ -55,7 +55,7 @@ export function shareRead(
     return last;
   };
   const start = () => {
-    running ??= withTimeout(timers, answerMsMax, refresh(), () => ({ ...last, problem: last.problem ?? late }));
+    running ??= withTimeout(timers, responseMsMax, refresh(), () => ({ ...last, problem: last.problem ?? late }));
     return running;
   };
   const continueAfter = async (reading: StoredResult, stopped: AbortSignal) => {

@@ -108,7 +108,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   }
 
   /** Discards all windows and fails their tuples, so that they are replayed. */
-  async startAnew(): Promise<void> {
+  async resetWindows(): Promise<void> {
     await this.waitUntilIdle();
     const tuples = [...this.windows.items, ...(this.eventTime?.items ?? [])];
     this.begin();

@@ -20,7 +20,7 @@ export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & State
 
   /** A rollback discards the windows' changes to the state, so their tuples must be replayed. */
   async preRollback(): Promise<void> {
-    await this.startAnew();
+    await this.resetWindows();
     await this.bolt.preRollback();
   }
 }

@@ -204,7 +204,7 @@ export class Windows<T> {
     } else {
       this.#dropBefore((this.#slideMs === null ? nowMs : this.#endMs) - this.#lengthMs);
     }
-    if (this.#first > frontMax && 2 * this.#first > this.#items.length) this.#closeUp();
+    if (this.#first > frontMax && 2 * this.#first > this.#items.length) this.#compact();
   }
 
   /** Drops the window's items up to this time. */
@@ -224,7 +224,7 @@ export class Windows<T> {
   }
 
   /** Compacts into new lists, because a `LongWindow` may still refer to the old ones. */
-  #closeUp(): void {
+  #compact(): void {
     const gone = this.#first;
     this.#items = this.#items.slice(gone);
     this.#times = this.#times.slice(gone);

@@ -41,33 +41,34 @@ export class Senders {
   recordFrame(header: FrameHeader): Arrival {
     const { sender: peer, session, connection, sequence, kind } = header;
     const carries = kind === "tuples" ? 1 : 0;
-    const lives = this.#incarnations.get(peer);
-    if (lives === undefined) {
+    const incarnations = this.#incarnations.get(peer);
+    if (incarnations === undefined) {
       // Do not count earlier frames as lost, because the receiver itself may have restarted.
       this.#incarnations.set(peer, [{ session, connection, nextSequence: sequence + carries }]);
       this.#events.onPeerUp(peer);
       return "next";
     }
-    const life = lives.find((known) => known.session === session) ?? this.#begin(peer, lives, session, connection);
-    if (connection !== life.connection) {
-      if (!isAfter(connection, life.connection)) return "late";
-      life.connection = connection;
-      life.nextSequence = 0;
+    const incarnation =
+      incarnations.find((known) => known.session === session) ?? this.#begin(peer, incarnations, session, connection);
+    if (connection !== incarnation.connection) {
+      if (!isAfter(connection, incarnation.connection)) return "late";
+      incarnation.connection = connection;
+      incarnation.nextSequence = 0;
     }
-    const missing = (sequence - life.nextSequence) | 0;
+    const missing = (sequence - incarnation.nextSequence) | 0;
     if (missing < 0) return kind === "tuples" ? "late" : "next";
     if (missing > 0) this.#events.onFramesLost(peer, missing);
-    life.nextSequence = (sequence + carries) >>> 0;
+    incarnation.nextSequence = (sequence + carries) >>> 0;
     return "next";
   }
 
-  #begin(peer: number, lives: Incarnation[], session: number, connection: number): Incarnation {
-    const life = { session, connection, nextSequence: 0 };
-    lives.push(life);
-    if (lives.length > incarnationsMax) lives.shift();
+  #begin(peer: number, incarnations: Incarnation[], session: number, connection: number): Incarnation {
+    const incarnation = { session, connection, nextSequence: 0 };
+    incarnations.push(incarnation);
+    if (incarnations.length > incarnationsMax) incarnations.shift();
     this.#events.onRestart(peer);
     this.#events.onPeerUp(peer);
-    return life;
+    return incarnation;
   }
 }
 

@@ -113,7 +113,7 @@ export class RingLinks {
     const ring = this.#incoming[from] as Ring;
     while (this.#onFrame !== null && !this.#isPaused) {
       const frame = ring.read();
-      if (ring.takeWish()) this.#wake(from);
+      if (ring.takeWriterWaiting()) this.#wake(from);
       if (frame === null) return;
       this.#onFrame(frame);
     }

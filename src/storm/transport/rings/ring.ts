@@ -35,7 +35,7 @@ export class Ring {
 
   /**
    * Writes as much of a non-empty frame as fits, starting at `from`, and returns the new offset. If the frame is
-   * incomplete, the reader's `takeWish` returns true once it has freed space.
+   * incomplete, the reader's `takeWriterWaiting` returns true once it has freed space.
    */
   write(frame: Uint8Array, from: number): number {
     const cells = this.#cells;
@@ -87,7 +87,7 @@ export class Ring {
   }
 
   /** The reader calls it after reading. Returns true if the writer waits for room, and must be woken. */
-  takeWish(): boolean {
+  takeWriterWaiting(): boolean {
     return Atomics.exchange(this.#cells, writerWaitingCell, 0) === 1;
   }
 }

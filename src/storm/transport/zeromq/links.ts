@@ -52,10 +52,10 @@ export function createZeromqLinks(): Links {
       }
     },
     push: (address) => new ZeromqPushLink(address),
-    reply: async (address, answer, maxBytes) => {
+    reply: async (address, handler, maxBytes) => {
       const { Router: RouterSocket } = await loadLibrary();
       const socket = new RouterSocket({ receiveHighWaterMark: queuedRequestsMax, maxMessageSize: maxBytes, linger: 0 });
-      const link = new ZeromqReplyLink(socket, answer);
+      const link = new ZeromqReplyLink(socket, handler);
       try {
         await link.bind(requireTcp(address));
         return link;
@@ -219,9 +219,9 @@ class ZeromqReplyLink implements ReplyLink {
   readonly #handler: RequestHandler;
   #address = "";
 
-  constructor(socket: Router, answer: RequestHandler) {
+  constructor(socket: Router, handler: RequestHandler) {
     this.#socket = socket;
-    this.#handler = answer;
+    this.#handler = handler;
   }
 
   get address(): string {
@@ -243,10 +243,10 @@ class ZeromqReplyLink implements ReplyLink {
     const socket = this.#socket;
     try {
       for (;;) {
-        const [clientId, delimiter, question, ...more] = await socket.receive();
-        if (clientId === undefined || delimiter?.length !== 0 || question === undefined || more.length > 0) continue;
-        const answer = await this.#handler(question, loopbackAddress);
-        await socket.send([clientId, delimiter, answer]);
+        const [clientId, delimiter, request, ...more] = await socket.receive();
+        if (clientId === undefined || delimiter?.length !== 0 || request === undefined || more.length > 0) continue;
+        const response = await this.#handler(request, loopbackAddress);
+        await socket.send([clientId, delimiter, response]);
       }
     } catch (thrown) {
       if (!socket.closed) throw thrown;
@@ -266,7 +266,7 @@ class ZeromqRequestLink implements RequestLink {
     this.#maxBytes = maxBytes;
   }
 
-  async call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
+  async call(request: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
     const { Request: RequestSocket } = await loadLibrary();
     if (this.#closed) return null;
     this.#socket ??= new RequestSocket({ ...sending, maxMessageSize: this.#maxBytes });
@@ -274,9 +274,9 @@ class ZeromqRequestLink implements RequestLink {
     socket.receiveTimeout = Math.ceil(timeoutMs);
     try {
       if (socket.lastEndpoint === null) socket.connect(this.#address);
-      await socket.send(question);
-      const [answer] = await socket.receive();
-      return answer ?? null;
+      await socket.send(request);
+      const [response] = await socket.receive();
+      return response ?? null;
     } catch (thrown) {
       socket.close();
       if (this.#socket === socket) this.#socket = null;

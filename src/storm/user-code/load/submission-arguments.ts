@@ -39,18 +39,18 @@ export function useArguments({ path, args, workingDirectory }: SubmissionArgumen
 /** Gives the process these arguments while `work` runs, and until its promise settles. */
 export function withArguments<T>(given: SubmissionArguments, work: () => T | Promise<T>): T | Promise<T> {
   const leave = useArguments(given);
-  let answer: T | Promise<T>;
+  let result: T | Promise<T>;
   try {
-    answer = work();
+    result = work();
   } catch (thrown) {
     leave();
     throw thrown;
   }
-  if (isPromise(answer)) return Promise.resolve(answer).finally(leave);
+  if (isPromise(result)) return Promise.resolve(result).finally(leave);
   leave();
-  return answer;
+  return result;
 }
 
-export function isPromise<T>(answer: T | Promise<T>): answer is Promise<T> {
-  return typeof (answer as Partial<Promise<T>> | null | undefined)?.then === "function";
+export function isPromise<T>(result: T | Promise<T>): result is Promise<T> {
+  return typeof (result as Partial<Promise<T>> | null | undefined)?.then === "function";
 }

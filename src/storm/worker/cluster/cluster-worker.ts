@@ -70,7 +70,7 @@ export class ClusterWorker {
   readonly #end = Promise.withResolvers<void>();
   readonly #firstPlacement = Promise.withResolvers<Placement>();
   #executors: readonly ExecutorRange[] = [];
-  #stands: (() => Promise<boolean>) | null = null;
+  #isRegistered: (() => Promise<boolean>) | null = null;
   #worker: AssignedWorker | null = null;
   #code: LoadedCode | null = null;
   #active = false;
@@ -154,7 +154,7 @@ export class ClusterWorker {
     const { log } = this.#runtime;
     const { signal } = this.#scope;
     log.info(`Launching worker for ${topologyId} on ${node}:${port} with id ${workerId}`);
-    this.#stands = await register(this.#runtime, this.#paths, this.#slot);
+    this.#isRegistered = await register(this.#runtime, this.#paths, this.#slot);
     signal.throwIfAborted();
     const { monotonicMs } = this.#runtime.clock;
     const startMs = monotonicMs();
@@ -186,7 +186,7 @@ export class ClusterWorker {
   #makeWorker(placement: Placement, files: TopologyFiles, code: LoadedCode): AssignedWorker {
     this.#executors = placement.executors;
     this.#code = code;
-    this.#heartbeats.beat();
+    this.#heartbeats.send();
     const worker = new AssignedWorker({
       runtime: this.#runtime,
       conf: this.#conf,
@@ -300,7 +300,7 @@ export class ClusterWorker {
   }
 
   async #checkRegistration(): Promise<void> {
-    if (this.#stands !== null && !(await this.#stands())) throw unwantedWorkerError(this.#slot);
+    if (this.#isRegistered !== null && !(await this.#isRegistered())) throw unwantedWorkerError(this.#slot);
   }
 
   #onComponentFailure(failure: ComponentFailure): void {

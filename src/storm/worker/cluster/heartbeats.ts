@@ -75,11 +75,11 @@ export class Heartbeats {
     await this.#write();
     const everyMs = conf.getNumber("worker.heartbeat.frequency.secs") * 1000;
     this.#report();
-    this.#scope.every(everyMs, () => this.beat());
+    this.#scope.every(everyMs, () => this.send());
   }
 
   /** Sends a heartbeat. Writes never overlap, so a slow disk reduces their frequency. */
-  beat(): void {
+  send(): void {
     if (this.#isWriting) return;
     this.#scope.spawn(async () => {
       this.#isWriting = true;

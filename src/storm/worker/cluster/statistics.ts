@@ -55,7 +55,7 @@ export class Statistics {
   async stop(): Promise<void> {
     await this.#scope.close();
     const { state, slot, runtime } = this.#options;
-    await state.removeWorkerBeat(slot.topologyId, slot.node, slot.port).catch((error: unknown) => {
+    await state.removeWorkerHeartbeat(slot.topologyId, slot.node, slot.port).catch((error: unknown) => {
       runtime.log.debug(`Could not remove the worker's heartbeat: ${getErrorMessage(error)}`);
     });
   }
@@ -91,7 +91,7 @@ export class Statistics {
       return { number, busy_percent: Math.round(100 * (threads[number]?.busy ?? 0)), cores: this.#options.cores };
     };
     const stats = buildExecutorStats({ executors, now, windows, rate, findThread: findThread });
-    await state.setWorkerBeat(slot.topologyId, slot.node, slot.port, {
+    await state.setWorkerHeartbeat(slot.topologyId, slot.node, slot.port, {
       storm_id: slot.topologyId,
       executor_stats: this.#failing.mark(stats, runtime.clock.monotonicMs()),
       time_secs: Math.floor(runtime.clock.nowMs() / 1000),

@@ -19,7 +19,7 @@ import {
 import { createHangDetector } from "../hangs.ts";
 import { Worker } from "../worker.ts";
 import { lateMainThreadCallError } from "./errors.ts";
-import type { FirstThread, FurtherThread, ThreadCode, ThreadResponse, ThreadSpec, ThreadState } from "./messages.ts";
+import type { AdditionalThread, FirstThread, ThreadCode, ThreadResponse, ThreadSpec, ThreadState } from "./messages.ts";
 
 /** Loads the topology's code in a thread. The default implementation imports the user's files. */
 export type LoadThreadCode = (
@@ -33,12 +33,12 @@ const stuckSecs = 1;
 export class ExecutorThread {
   readonly #runtime: Runtime;
   readonly #load: LoadThreadCode;
-  readonly #parent: Channel<FirstThread, FurtherThread>;
+  readonly #parent: Channel<FirstThread, AdditionalThread>;
   readonly #findStuck = createHangDetector(stuckSecs, () => this.#onStuck());
   #findHang: ((blockedSecs: number) => void) | null = null;
   #worker: Worker | null = null;
   #state: ThreadState | null = null;
-  #life: "new" | "open" | "running" | "over" = "new";
+  #phase: "new" | "open" | "running" | "over" = "new";
 
   /** The thread runs until the main thread stops it. */
   constructor(runtime: Runtime, load: LoadThreadCode = loadThreadCode) {
@@ -71,13 +71,13 @@ export class ExecutorThread {
     this.#parent.notify.onFailure(taskId, thrownToData(thrown));
   }
 
-  #createHandlers(): FurtherThread {
+  #createHandlers(): AdditionalThread {
     const getWorker = () => must(this.#worker, "a thread that has loaded its code");
     return {
       load: (order) => this.#make(order),
       open: async () => {
-        if (!(await getWorker().open()) || this.#life === "over") return false;
-        this.#life = "open";
+        if (!(await getWorker().open()) || this.#phase === "over") return false;
+        this.#phase = "open";
         this.#applyState(getWorker());
         return true;
       },
@@ -92,7 +92,7 @@ export class ExecutorThread {
       sendLastTicks: (depth) => getWorker().sendLastTicks(depth),
       abandon: () => getWorker().abandon(),
       stop: async () => {
-        this.#life = "over";
+        this.#phase = "over";
         await getWorker().stop();
         getWorker().abandon();
       },
@@ -118,7 +118,7 @@ export class ExecutorThread {
     memory,
     hangSecs,
     isWatched,
-  }: ThreadSpec): ReturnType<FurtherThread["load"]> {
+  }: ThreadSpec): ReturnType<AdditionalThread["load"]> {
     const runtime = this.#runtime;
     const { notify, call } = this.#parent;
     const { topology, conf = {}, files = [] } = await runInModuleScope(() => this.#load(runtime, code));
@@ -138,7 +138,7 @@ export class ExecutorThread {
         onReportedError: ({ taskId, thrown }) => notify.onReportedError(taskId, thrownToData(thrown)),
         onProblem: (error) => notify.onProblem(toErrorData(error)),
       },
-      ...(isWatched ? { sightings: { event: notify.onDebugEvent, step: notify.onDebugStep } } : {}),
+      ...(isWatched ? { debugSink: { event: notify.onDebugEvent, step: notify.onDebugStep } } : {}),
     });
     this.#worker = worker;
     this.#findHang = createHangDetector(hangSecs, notify.onHang, () => worker.conf["storm-lab.executor.hang.secs"]);
@@ -161,17 +161,17 @@ export class ExecutorThread {
 
   #applyState(worker: Worker): void {
     const state = this.#state;
-    if (state === null || this.#life === "new" || this.#life === "over") return;
+    if (state === null || this.#phase === "new" || this.#phase === "over") return;
     worker.setDebug((componentId) => state.debug.get(componentId) ?? 0);
-    if (this.#life === "running") worker.setActive(state.active);
+    if (this.#phase === "running") worker.setActive(state.active);
     else if (state.started) {
-      this.#life = "running";
+      this.#phase = "running";
       worker.start(state.active);
     }
   }
 
   #getProgress(worker: Worker) {
-    return this.#life === "running" ? worker.localProgress : { ...worker.localProgress, quiet: false, resting: false };
+    return this.#phase === "running" ? worker.localProgress : { ...worker.localProgress, quiet: false, resting: false };
   }
 
   #onStuck(): void {

@@ -37,11 +37,11 @@ export function isLikelyCpuBound(timesMs: readonly number[]): boolean {
  */
 export function assignToThreads<T>(executors: readonly T[], staying: number, threads: number): T[][] {
   const counts = Array.from({ length: threads }, (_, thread) => (thread === 0 ? staying : 0));
-  const dealt = counts.map((): T[] => []);
+  const executorsByThread = counts.map((): T[] => []);
   for (const executor of executors) {
     const thread = counts.indexOf(findMin(counts));
     counts[thread] = (counts[thread] as number) + 1;
-    dealt[thread]?.push(executor);
+    executorsByThread[thread]?.push(executor);
   }
-  return dealt.slice(1).filter((each) => each.length > 0);
+  return executorsByThread.slice(1).filter((each) => each.length > 0);
 }

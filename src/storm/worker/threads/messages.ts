@@ -52,7 +52,7 @@ export interface ThreadResponse {
   readonly facts: ThreadInfo;
 }
 
-export interface FurtherThread {
+export interface AdditionalThread {
   /**
    * Loads the code. Returns the first module-level `variable` and main-thread-only `call` found, with their locations.
    */
@@ -77,8 +77,8 @@ export interface FirstThread extends TransactionalState, LossStore {
   onReportedError(taskId: number, thrown: Thrown): void;
   onProblem(error: ErrorData): void;
   onHang(hang: Hang): void;
-  /** `speaker`: Storm's name for the executor whose code ran. */
-  onOutput(speaker: string | null, to: LogLevel | "stdout" | "stderr", line: string): void;
+  /** `executorName`: Storm's name for the executor whose code ran. */
+  onOutput(executorName: string | null, to: LogLevel | "stdout" | "stderr", line: string): void;
   onDebugEvent(line: string): void;
   onDebugStep(step: TupleStep): void;
 }

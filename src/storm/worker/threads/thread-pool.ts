@@ -16,14 +16,14 @@ import type { LossStore, TransactionalState } from "../../topology/index.ts";
 import type { Hang } from "../hangs.ts";
 import type { ThreadMemory } from "../memory-watch.ts";
 import { threadEndedError, threadTimeoutError } from "./errors.ts";
-import type { FirstThread, FurtherThread, ThreadResponse, ThreadSpec } from "./messages.ts";
+import type { AdditionalThread, FirstThread, ThreadResponse, ThreadSpec } from "./messages.ts";
 
 export interface PoolOptions {
   readonly runtime: Runtime;
   readonly heapMbMax: number;
   readonly transactional: TransactionalState;
   readonly losses: LossStore;
-  readonly sightings: DebugSink | undefined;
+  readonly debugSink: DebugSink | undefined;
   /** An error that cannot be attributed to a task is reported with the thread's first task. */
   onFailure(taskId: number, thrown: unknown): void;
   onReportedError(taskId: number, thrown: unknown): void;
@@ -39,7 +39,7 @@ export interface ThreadPlan {
   readonly response: ThreadResponse;
 }
 
-interface Member extends ThreadChannel<FurtherThread, FirstThread> {
+interface Member extends ThreadChannel<AdditionalThread, FirstThread> {
   readonly plan: ThreadPlan;
   response: ThreadResponse;
   owesProgress: boolean;
@@ -57,13 +57,13 @@ const memoryMsMax = 15_000;
 
 export class ThreadPool {
   /** Storm's name for the executor whose line is being written. */
-  speaker: string | null = null;
+  executorName: string | null = null;
   /** The first module-level variable found in the user's code. */
   variable: string | null = null;
   /** The first call in the user's modules that works only in the main thread. */
   mainThreadCall: string | null = null;
   /** Sends an event to every thread. */
-  readonly notifyAll = createNotifier<FurtherThread>(() => this.#members.map(({ thread }) => thread));
+  readonly notifyAll = createNotifier<AdditionalThread>(() => this.#members.map(({ thread }) => thread));
   readonly #options: PoolOptions;
   readonly #scope: Scope;
   readonly #members: readonly Member[];
@@ -167,7 +167,7 @@ export class ThreadPool {
       member.isStuck = isStuck;
     });
     const name = `executors-${plan.order.thread}`;
-    const started = startThread<FurtherThread, FirstThread>(runtime, this.#scope, {
+    const started = startThread<AdditionalThread, FirstThread>(runtime, this.#scope, {
       name,
       heapMbMax,
       handlers,
@@ -180,21 +180,21 @@ export class ThreadPool {
 
   #createHandlers(plan: ThreadPlan, onStuck: FirstThread["onStuck"]): FirstThread {
     const options = this.#options;
-    const { runtime, transactional, losses, sightings } = options;
+    const { runtime, transactional, losses, debugSink } = options;
     return {
       onStuck,
       onFailure: (taskId, thrown) => this.#fail(plan, taskId, thrownFromData(thrown)),
       onReportedError: (taskId, thrown) => options.onReportedError(taskId, thrownFromData(thrown)),
       onProblem: (error) => options.onProblem(fromErrorData(error)),
       onHang: (hang) => options.onHang(hang),
-      onOutput: (speaker, to, line) => {
-        this.speaker = speaker;
+      onOutput: (executorName, to, line) => {
+        this.executorName = executorName;
         if (to === "stdout" || to === "stderr") runtime.threads.print(to, line);
         else runtime.log.write(to, line);
-        this.speaker = null;
+        this.executorName = null;
       },
-      onDebugEvent: (line) => sightings?.event(line),
-      onDebugStep: (step) => sightings?.step(step),
+      onDebugEvent: (line) => debugSink?.event(line),
+      onDebugStep: (step) => debugSink?.step(step),
       get: (path) => transactional.get(path),
       set: (path, text) => transactional.set(path, text),
       replace: (path, before, after) => transactional.replace(path, before, after),

@@ -87,9 +87,13 @@ export class WorkerThreads {
       if (threads.cores > 1) this.#withhold();
       return null;
     }
-    const dealt = assignToThreads<Executor>(runner.executors, 0, Math.min(this.#configuredThreads, threadsMax));
-    if (dealt.length === 0) return null;
-    const released = this.#spread(dealt).then(() => !this.#scope.signal.aborted);
+    const executorsByThread = assignToThreads<Executor>(
+      runner.executors,
+      0,
+      Math.min(this.#configuredThreads, threadsMax),
+    );
+    if (executorsByThread.length === 0) return null;
+    const released = this.#spread(executorsByThread).then(() => !this.#scope.signal.aborted);
     return { released, done: released.then(() => this.#opened) };
   }
 
@@ -185,11 +189,11 @@ export class WorkerThreads {
     const computing = (await Promise.all(judged)).filter((executors) => executors.length > 0);
     limit.cancel();
     const movable = [...computing.flat(), ...this.#declared, ...this.#kafkaSources];
-    const dealt = assignToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
-    await this.#admit(movable.filter((executor) => !dealt.flat().includes(executor)));
-    if (dealt.length > 0 && !this.#scope.signal.aborted) await this.#spread(dealt);
+    const executorsByThread = assignToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
+    await this.#admit(movable.filter((executor) => !executorsByThread.flat().includes(executor)));
+    if (executorsByThread.length > 0 && !this.#scope.signal.aborted) await this.#spread(executorsByThread);
     this.#unwatch?.();
-    if (this.pool === null) await this.#admit(dealt.flat());
+    if (this.pool === null) await this.#admit(executorsByThread.flat());
     this.#isDeciding = false;
   }
 
@@ -199,11 +203,11 @@ export class WorkerThreads {
   }
 
   /** Leaves `pool` null if the threads cannot be used. */
-  async #spread(dealt: readonly (readonly Executor[])[]): Promise<void> {
-    const { runtime, runner, peers, plan, listener, identity, sightings, threads } = this.#options;
-    const plans = this.#createPlans(dealt);
+  async #spread(executorsByThread: readonly (readonly Executor[])[]): Promise<void> {
+    const { runtime, runner, peers, plan, listener, identity, debugSink, threads } = this.#options;
+    const plans = this.#createPlans(executorsByThread);
     const { memory, assignment } = (plans[0] as ThreadPlan).order;
-    let trouble = {
+    let problem = {
       en: `a thread has not loaded the topology within ${loadMsMax / 1000} s`,
       zh: `一个线程在 ${loadMsMax / 1000} 秒内没有加载完 topology`,
     };
@@ -213,11 +217,11 @@ export class WorkerThreads {
         heapMbMax: plan.conf["storm-lab.worker.thread.memory.max.mb"] as number,
         transactional: identity.transactional,
         losses: identity.losses,
-        sightings,
+        debugSink,
         onFailure: (taskId, thrown) => {
           if (this.pool === pool || this.#configuredThreads !== null) this.#fail(taskId, thrown);
           else
-            trouble = {
+            problem = {
               en: `a further thread cannot load the topology: ${getErrorMessage(thrown)}`,
               zh: `额外的线程无法加载 topology：${getErrorMessage(thrown)}`,
             };
@@ -238,7 +242,7 @@ export class WorkerThreads {
       pool.load(),
       () => false,
     );
-    if (this.#scope.signal.aborted || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool)) {
+    if (this.#scope.signal.aborted || !this.#canUseThreads(executorsByThread.flat(), isLoaded ? null : problem, pool)) {
       pool.kill();
       return endpoint.close(0);
     }
@@ -248,22 +252,22 @@ export class WorkerThreads {
     inner.endpoint = endpoint;
     for (const { order } of plans) endpoint.connect(order.thread, formatRingAddress(order.thread));
     peers.bridge(inner);
-    for (const executor of dealt.flat()) runner.release(executor);
+    for (const executor of executorsByThread.flat()) runner.release(executor);
     runtime.log.debug(
-      `Running ${listComponentIds(dealt.flat()).join(", ")} in ${pluralize(dealt.length, "further thread")}`,
+      `Running ${listComponentIds(executorsByThread.flat()).join(", ")} in ${pluralize(executorsByThread.length, "further thread")}`,
     );
     this.#opened = pool.open();
     this.update({});
   }
 
   /** An explicit thread count applies despite module-level variables. An automatic one must not change behaviour. */
-  #canUseThreads(executors: readonly Executor[], trouble: Text | null, pool: ThreadPool): boolean {
+  #canUseThreads(executors: readonly Executor[], problem: Text | null, pool: ThreadPool): boolean {
     const { variable } = pool;
     const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);
     if (this.#configuredThreads === null) {
       const call = pool.mainThreadCall ?? this.#mainThreadCall;
       const copied = variable === null ? null : describeCopiedVariable(variable);
-      const why = trouble ?? (call === null ? copied : describeMainThreadCall(call));
+      const why = problem ?? (call === null ? copied : describeMainThreadCall(call));
       if (why === null) return true;
       // Do not warn about Kafka sources, because they were never measured as CPU-bound.
       const computing = executors.filter((executor) => !this.#kafkaSources.some((source) => source === executor));
@@ -271,15 +275,15 @@ export class WorkerThreads {
       else this.#options.runtime.log.info(`Keeping ${listComponentIds(executors).join(", ")} in one thread: ${why.en}`);
       return false;
     }
-    if (trouble !== null) this.#fail(executors[0]?.taskIds[0] ?? 0, new Error(trouble.en));
+    if (problem !== null) this.#fail(executors[0]?.taskIds[0] ?? 0, new Error(problem.en));
     else if (variable !== null) reportProblem(moduleVariableError(variable));
-    return trouble === null;
+    return problem === null;
   }
 
-  #createPlans(dealt: readonly (readonly Executor[])[]): ThreadPlan[] {
-    const { plan, runner, threads, sightings } = this.#options;
+  #createPlans(executorsByThread: readonly (readonly Executor[])[]): ThreadPlan[] {
+    const { plan, runner, threads, debugSink } = this.#options;
     const { transactional: _, losses: _losses, ...identity } = this.#options.identity;
-    const tasksByThread = dealt.map((executors) => executors.flatMap(({ taskIds }) => taskIds));
+    const tasksByThread = executorsByThread.map((executors) => executors.flatMap(({ taskIds }) => taskIds));
     const given = new Set(tasksByThread.flat());
     const others = plan.componentOfTask.map((_, index) => index + 1).filter((taskId) => !given.has(taskId));
     const common = {
@@ -288,13 +292,13 @@ export class WorkerThreads {
       identity,
       executors: plan.executors.map(({ tasks }): ExecutorRange => [tasks[0] as number, tasks.at(-1) as number]),
       assignment: new Map([others, ...tasksByThread].entries()),
-      memory: createRingMemory(dealt.length + 1),
-      isWatched: sightings !== undefined,
+      memory: createRingMemory(executorsByThread.length + 1),
+      isWatched: debugSink !== undefined,
     };
     const counters = runner.counters();
     return tasksByThread.map((tasks, index) => ({
       order: { ...common, thread: index + 1 },
-      componentIds: listComponentIds(dealt[index] ?? []),
+      componentIds: listComponentIds(executorsByThread[index] ?? []),
       response: {
         progress: {
           quiet: false,

@@ -48,7 +48,7 @@ export class AckScene implements Scene<AckView, AckEvent> {
         ...{ topologyId: "one-sentence-1-0", topologyName: "one-sentence" },
         transport: this.#wrapTransport(hub.createTransport({ worker }), runtime),
         listener: { onFailure: throwFailure, onReportedError: throwFailure, onProblem: throwFailure },
-        sightings: {
+        debugSink: {
           event: () => {},
           step: (step) => {
             this.#steps = [...this.#steps, step];

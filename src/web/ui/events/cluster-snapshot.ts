@@ -111,7 +111,7 @@ async function readLiveWorkers(
   const beating = new Map<string, WorkerSnapshot>();
   await Promise.all(
     [...slots].map(async ([key, { node, address }]) => {
-      const heartbeat = await state.getWorkerBeat(id, node, address.port, cacheOnly);
+      const heartbeat = await state.getWorkerHeartbeat(id, node, address.port, cacheOnly);
       if (heartbeat === null) return;
       const { time_secs, uptime_secs: uptimeSecs, executor_stats: executors } = heartbeat;
       beating.set(key, { ...address, executors: executors.length, startedSecs: time_secs - uptimeSecs, uptimeSecs });

@@ -136,12 +136,12 @@ describe("the cluster state in ZooKeeper", () => {
     assert.deepEqual((await fixture.finish(state.getCredentials(id)))?.creds, new Map([["a", "b"]]));
     assert.deepEqual(await fixture.finish(state.listProfileRequests(id)), [request]);
     const beat = { storm_id: id, executor_stats: [], time_secs: 5, uptime_secs: 3 };
-    await fixture.finish(state.setWorkerBeat(id, "s1", 6700, beat));
+    await fixture.finish(state.setWorkerHeartbeat(id, "s1", 6700, beat));
     assert.deepEqual(await fixture.listChildren(`/storm/workerbeats/${id}`), ["s1-6700"]);
-    assert.deepEqual(await fixture.finish(state.getWorkerBeat(id, "s1", 6700)), beat);
+    assert.deepEqual(await fixture.finish(state.getWorkerHeartbeat(id, "s1", 6700)), beat);
     assert.deepEqual([...(await fixture.finish(state.listIdsWithData()))], [id]);
     await fixture.finish(writes.removeStorm(id));
-    await fixture.finish(writes.removeRemains(id));
+    await fixture.finish(writes.removeWorkerData(id));
     for (const folder of [
       "storms",
       "assignments",

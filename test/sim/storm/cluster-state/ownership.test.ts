@@ -64,7 +64,7 @@ describe("cluster state with ACLs", () => {
     await fixture.assertRefused(stranger.delete("/storm/storms/wc-1"), "delete");
     await fixture.assertRefused(stranger.getData("/storm/credentials/wc-1"), "credentials are for daemons");
     await fixture.finish(writes.removeStorm("wc-1"));
-    await fixture.finish(writes.removeRemains("wc-1"));
+    await fixture.finish(writes.removeWorkerData("wc-1"));
   });
 
   it("lets a Java topology write only its own znodes and the Trident state of its spouts", async () => {
@@ -138,6 +138,6 @@ describe("cluster state with ACLs", () => {
     await fixture.finish(worker.reportError("wc-1", "split", { error: "of an older worker", error_time_secs: 1 }));
     assert.equal((await fixture.finish(state.listErrors("wc-1", "split"))).length, 1);
     await fixture.finish(writes.removeStorm("wc-1"));
-    await fixture.finish(writes.removeRemains("wc-1"));
+    await fixture.finish(writes.removeWorkerData("wc-1"));
   });
 });

@@ -74,7 +74,7 @@ async function startWithStats(seed: number) {
   // Tasks: __acker 1, count 2 and 3, sentences 4, split 5 and 6.
   const sendHeartbeat = (times: number) =>
     fixture.finish(
-      fixture.state.setWorkerBeat(id, slot.node, workerPort, {
+      fixture.state.setWorkerHeartbeat(id, slot.node, workerPort, {
         storm_id: id,
         executor_stats: [
           [{ task_start: 1, task_end: 1 }, createBoltStats(10 * times, 1)],

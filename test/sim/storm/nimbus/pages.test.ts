@@ -79,9 +79,9 @@ async function startWithStats(seed: number) {
   const [[, slot] = [[], { node: "", port: new Set<number>() }]] =
     (await fixture.finish(fixture.state.getAssignment(id)))?.executor_node_port ?? [];
   const port = [...slot.port][0] ?? 0;
-  await fixture.finish(fixture.state.setWorkerBeat(id, slot.node, port, beat));
+  await fixture.finish(fixture.state.setWorkerHeartbeat(id, slot.node, port, beat));
   await fixture.finish(
-    fixture.state.setWorkerBeat(id, "long-gone", 6700, {
+    fixture.state.setWorkerHeartbeat(id, "long-gone", 6700, {
       ...beat,
       executor_stats: [[{ task_start: 2, task_end: 2 }, createBoltStats(9e9, 1)]],
     }),

@@ -25,9 +25,9 @@ const plantedBugs = [
   {
     name: "keep their windows when their state is rolled back",
     plant: () => {
-      const { startAnew } = WindowedBoltExecutor.prototype;
-      WindowedBoltExecutor.prototype.startAnew = async () => {};
-      return () => Object.assign(WindowedBoltExecutor.prototype, { startAnew });
+      const { resetWindows } = WindowedBoltExecutor.prototype;
+      WindowedBoltExecutor.prototype.resetWindows = async () => {};
+      return () => Object.assign(WindowedBoltExecutor.prototype, { resetWindows });
     },
   },
   {

@@ -123,12 +123,18 @@ describe("a supervisor", () => {
     const [first] = fixture.listWorkers();
     const [node = ""] = await fixture.finish(fixture.state.listSupervisorIds(), "its id");
     const lastBeat = { storm_id: "wc-1-1", executor_stats: [], time_secs: 1, uptime_secs: 1 };
-    await fixture.finish(fixture.state.setWorkerBeat("wc-1-1", node, 6700, lastBeat), "the worker has told of itself");
+    await fixture.finish(
+      fixture.state.setWorkerHeartbeat("wc-1-1", node, 6700, lastBeat),
+      "the worker has told of itself",
+    );
     fixture.world.kill(first?.process.pid ?? 0);
     await fixture.world.until(() => fixture.listWorkers().some(({ process }) => process !== first?.process), {
       what: "another worker",
     });
-    assert.equal(await fixture.finish(fixture.state.getWorkerBeat("wc-1-1", node, 6700), "what is left of it"), null);
+    assert.equal(
+      await fixture.finish(fixture.state.getWorkerHeartbeat("wc-1-1", node, 6700), "what is left of it"),
+      null,
+    );
     const [second] = fixture.listWorkers();
     fixture.world.pause(second?.process.pid ?? 0);
     await fixture.world.until(() => second?.process.alive === false, { what: "the frozen one is killed" });

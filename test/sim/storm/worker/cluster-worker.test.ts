@@ -257,7 +257,7 @@ describe("a worker of a cluster", () => {
     const worker = await fixture.start(1, 6700);
     await fixture.until(() => new Set(record.acks).size === 300, "every sentence is acked");
     await fixture.world.run({ forMs: 4000 });
-    const beat = await fixture.finish(fixture.nimbus.state.getWorkerBeat(topologyId, "s1", 6700));
+    const beat = await fixture.finish(fixture.nimbus.state.getWorkerHeartbeat(topologyId, "s1", 6700));
     const findStats = (first: number) => beat?.executor_stats.find(([{ task_start }]) => task_start === first)?.[1];
     assert.equal(findStats(4)?.emitted.get(":all-time")?.get("default"), 300);
     assert.equal(findStats(4)?.specific.spout?.acked.get("600")?.get("default"), 300);
@@ -268,7 +268,7 @@ describe("a worker of a cluster", () => {
     assert.ok((beat?.uptime_secs ?? 0) >= 2);
     await fixture.finish(worker.running.stop());
     assert.equal(worker.outcome, "ended");
-    assert.equal(await fixture.finish(fixture.nimbus.state.getWorkerBeat(topologyId, "s1", 6700)), null);
+    assert.equal(await fixture.finish(fixture.nimbus.state.getWorkerHeartbeat(topologyId, "s1", 6700)), null);
   });
 
   it("gets its assignment from its supervisor while ZooKeeper is down, and runs when it is back", async () => {

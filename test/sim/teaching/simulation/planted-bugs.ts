@@ -63,7 +63,7 @@ function withoutCleaning(
 ): Method<ClusterState, "createLeaderWrites"> {
   return function (leadership) {
     const doNothing = () => Promise.resolve();
-    return Object.assign(inner.call(this, leadership), { removeRemains: doNothing, removeBlob: doNothing });
+    return Object.assign(inner.call(this, leadership), { removeWorkerData: doNothing, removeBlob: doNothing });
   };
 }
 

@@ -43,7 +43,7 @@ async function createFixture() {
 }
 
 function sendHeartbeat(state: ClusterState, startedSecs: number): Promise<void> {
-  return state.setWorkerBeat(id, "s1", 6700, {
+  return state.setWorkerHeartbeat(id, "s1", 6700, {
     storm_id: id,
     executor_stats: [],
     time_secs: startedSecs + 5,

@@ -42,8 +42,11 @@ describe("the data of Apache Storm 3", () => {
       await client.create("/storm/workerbeats/w/s-3", ofStorm3);
       await client.create("/storm/storms/by-hand", Buffer.from("x"));
       await client.create("/storm/storms/newer", ofStorm3);
-      await state.forgetOldBeats();
-      assert.deepEqual([await state.getWorkerBeat("w", "s", 2), await state.getWorkerBeat("w", "s", 3)], [null, beat]);
+      await state.deleteOldHeartbeats();
+      assert.deepEqual(
+        [await state.getWorkerHeartbeat("w", "s", 2), await state.getWorkerHeartbeat("w", "s", 3)],
+        [null, beat],
+      );
       const found = (await findUnreadableNodes(client, "/storm")).map(({ path, isOfStorm }) => [path, isOfStorm]);
       assert.deepEqual(found, [
         ["/storm/storms/by-hand", undefined],

@@ -9,7 +9,7 @@ import {
 } from "../../../../src/platform/wire/thrift/index.ts";
 import type { TopologyView } from "../../../../src/storm/nimbus/calls/topology-view.ts";
 import { aggregateComponentStats } from "../../../../src/storm/nimbus/stats/component-stats.ts";
-import type { ExecutorBeat } from "../../../../src/storm/nimbus/stats/executor-heartbeats.ts";
+import type { ExecutorHeartbeat } from "../../../../src/storm/nimbus/stats/executor-heartbeats.ts";
 import { windows } from "../../../../src/storm/nimbus/stats/sums.ts";
 import { aggregateTopologyStats } from "../../../../src/storm/nimbus/stats/topology-stats.ts";
 import { listWorkerSummaries } from "../../../../src/storm/nimbus/stats/worker-summaries.ts";
@@ -69,7 +69,7 @@ const boltStats = fc.record({
   }),
 });
 
-function createBeat(componentId: string, task: number, stats: unknown, uptimeSecs = 1000): ExecutorBeat {
+function createBeat(componentId: string, task: number, stats: unknown, uptimeSecs = 1000): ExecutorHeartbeat {
   return {
     executor: [task, task + 1],
     componentId,
@@ -166,7 +166,7 @@ describe("a topology's statistics", () => {
         },
         uptimeSecs,
       );
-    const getCapacity = (...beats: ExecutorBeat[]) =>
+    const getCapacity = (...beats: ExecutorHeartbeat[]) =>
       aggregateTopologyStats(beats, "86400", false).bolts.get("b")?.specific_stats?.bolt?.capacity;
     assert.equal(getCapacity(createBusyBeat(600_000, 0.5, 5000)), 0.5);
     assert.equal(getCapacity(createBusyBeat(1000, 10, 20), createBusyBeat(1000, 10, 10)), 1);

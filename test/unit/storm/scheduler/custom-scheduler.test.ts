@@ -13,8 +13,8 @@ const fresh: ClusterSnapshot = {
   topologies: [topology("t", 3, [2, 4]), topology("u", 1, [1])],
   assignments: noAssignments,
 };
-const scheduleWith = (snapshot: ClusterSnapshot, answer: unknown) =>
-  scheduleByFunction(snapshot, 0, async () => ({ answer }));
+const scheduleWith = (snapshot: ClusterSnapshot, output: unknown) =>
+  scheduleByFunction(snapshot, 0, async () => ({ output }));
 const two = { t: ["host-b:6701", "host-a:6700"], u: ["host-b:6700"] };
 
 describe("a user's scheduler", () => {
@@ -37,9 +37,9 @@ describe("a user's scheduler", () => {
     const running = applySchedule(fresh, await scheduleWith(fresh, two));
     const hurt = { ...running, supervisors: [supervisor("b", 3)], deadExecutors: new Map([["u", [[1, 1] as const]]]) };
     let received: SchedulerInput | undefined;
-    const { fault } = await scheduleByFunction(hurt, 0, async (question) => {
-      received = question;
-      return { answer: { t: question.topologies[0]?.slots, u: ["host-b:6702"] } };
+    const { fault } = await scheduleByFunction(hurt, 0, async (input) => {
+      received = input;
+      return { output: { t: input.topologies[0]?.slots, u: ["host-b:6702"] } };
     });
     assert.equal(fault, null);
     assert.deepEqual(received, {
@@ -57,7 +57,7 @@ describe("a user's scheduler", () => {
       topologies: [topology("t", 3, [2, 4]), topology("u", 1, [1], { closedNodes: new Set(["b"]) })],
     };
     const usual = formatSchedule(createScheduler({}).schedule(java));
-    for (const [answer, expected] of [
+    for (const [output, expected] of [
       [undefined, /^schedule must return an object/],
       [new Map(), /^schedule must return an object/],
       [{ t: [] }, /^the result has no list of slots for u$/],
@@ -67,7 +67,7 @@ describe("a user's scheduler", () => {
       [{ t: ["host-a:6700"], u: ["host-a:6700"] }, /^slot host-a:6700 is given twice, to t and to u$/],
       [{ t: [], u: ["host-a:6700", "host-a:6701"] }, /^u gets 2 slots, but its numWorkers is 1$/],
     ] as const) {
-      const schedule = await scheduleWith(java, answer);
+      const schedule = await scheduleWith(java, output);
       assert.match(schedule.fault ?? "", expected);
       assert.equal(formatSchedule(schedule), usual);
     }

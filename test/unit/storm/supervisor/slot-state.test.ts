@@ -26,8 +26,8 @@ const nothing: SlotFacts = {
   desired: null,
   code: "absent",
   alive: false,
-  beatAgeMs: null,
-  beatAgeMsMax: 30_000,
+  heartbeatAgeMs: null,
+  heartbeatAgeMsMax: 30_000,
   isStale: false,
   notBeforeMs: 0,
 };
@@ -62,7 +62,7 @@ describe("a slot", () => {
     [
       "does not start a second download while one runs",
       localizing,
-      { desired: wc, code: "coming" },
+      { desired: wc, code: "downloading" },
       "WAITING_FOR_BLOB_LOCALIZATION",
     ],
     [
@@ -82,7 +82,7 @@ describe("a slot", () => {
     [
       "becomes RUNNING at the worker's first heartbeat",
       starting,
-      { desired: wc, alive: true, beatAgeMs: 0 },
+      { desired: wc, alive: true, heartbeatAgeMs: 0 },
       "RUNNING",
     ],
     [
@@ -101,33 +101,38 @@ describe("a slot", () => {
     [
       "stays RUNNING while the heartbeat is within its timeout",
       running,
-      { desired: wc, alive: true, beatAgeMs: 29_999 },
+      { desired: wc, alive: true, heartbeatAgeMs: 29_999 },
       "RUNNING",
     ],
     [
       "terminates a worker whose heartbeat has timed out",
       running,
-      { desired: wc, alive: true, beatAgeMs: 30_001 },
+      { desired: wc, alive: true, heartbeatAgeMs: 30_001 },
       "KILL_AND_RELAUNCH, terminate",
     ],
     [
       "keeps a worker whose topology has a longer heartbeat timeout",
       running,
-      { desired: wc, alive: true, beatAgeMs: 59_999, beatAgeMsMax: 60_000 },
+      { desired: wc, alive: true, heartbeatAgeMs: 59_999, heartbeatAgeMsMax: 60_000 },
       "RUNNING",
     ],
     [
       "relaunches a running worker whose conf has changed",
       running,
-      { desired: wc, alive: true, beatAgeMs: 0, isStale: true },
+      { desired: wc, alive: true, heartbeatAgeMs: 0, isStale: true },
       "KILL_AND_RELAUNCH, terminate",
     ],
     ["cleans up a running worker that died", running, { desired: wc }, "EMPTY, bury"],
-    ["terminates a worker whose assignment was removed", running, { alive: true, beatAgeMs: 0 }, "KILL, terminate"],
+    [
+      "terminates a worker whose assignment was removed",
+      running,
+      { alive: true, heartbeatAgeMs: 0 },
+      "KILL, terminate",
+    ],
     [
       "terminates a worker whose assigned executors have changed",
       running,
-      { desired: other, alive: true, beatAgeMs: 0 },
+      { desired: other, alive: true, heartbeatAgeMs: 0 },
       "KILL, terminate",
     ],
     ["does not force-kill a worker during the grace period", killing, { alive: true, nowMs: 3999 }, "KILL"],
@@ -153,10 +158,10 @@ describe("a slot", () => {
 describe("for any sequence of events, a slot", () => {
   const arbitraryFacts = fc.record({
     desired: fc.constantFrom(null, wc, other, assignment("rank-2-2", [1, 4])),
-    code: fc.constantFrom("absent", "coming", "present"),
+    code: fc.constantFrom("absent", "downloading", "present"),
     alive: fc.boolean(),
-    beatAgeMs: fc.option(fc.nat(60_000)),
-    beatAgeMsMax: fc.constantFrom(30_000, 50_000),
+    heartbeatAgeMs: fc.option(fc.nat(60_000)),
+    heartbeatAgeMsMax: fc.constantFrom(30_000, 50_000),
     isStale: fc.boolean(),
     laterMs: fc.nat(40_000),
     notBeforeMs: fc.nat(10_000),
@@ -210,8 +215,8 @@ describe("for any sequence of events, a slot", () => {
             desired,
             code: "present" as const,
             alive: "worker" in state && !dies,
-            beatAgeMs: 0,
-            beatAgeMsMax: 30_000,
+            heartbeatAgeMs: 0,
+            heartbeatAgeMsMax: 30_000,
             isStale: false,
             notBeforeMs: 0,
           };

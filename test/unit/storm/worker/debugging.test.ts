@@ -82,7 +82,7 @@ async function run(conf: Record<string, unknown>, getPercent: (componentId: stri
           onReportedError: ({ thrown }) => assert.fail(String(thrown)),
           onProblem: (error) => assert.fail(error),
         },
-        sightings: { event: (line) => events.push(line), step: (step) => steps.push({ worker, step }) },
+        debugSink: { event: (line) => events.push(line), step: (step) => steps.push({ worker, step }) },
       }),
   );
   const addresses = await world.finish(Promise.all(workers.map((worker) => worker.listen())), { what: "both listen" });
