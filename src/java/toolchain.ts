@@ -15,6 +15,6 @@ export { localAddress, stormRewrites } from "./rewriter/storm-rewrites.ts";
 export { findStormJars, installStorm, resolveStorm } from "./storm-home.ts";
 export { writeAgentJar } from "./support/agent-jar.ts";
 export { compileSupportJar } from "./support/compile-support.ts";
-export { loadWithStandIns, writeStandInJar } from "./support/stand-in-classes.ts";
+export { loadWithStandIns, writeStandInJar, writeSupportJar } from "./support/stand-in-classes.ts";
 export { cacheClassesForChecks, loadSupportClasses, type Toolchain } from "./support/support-classes.ts";
 export { findSupportSources, type SupportJar, supportJars } from "./support/support-sources.ts";

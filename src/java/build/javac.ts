@@ -51,7 +51,7 @@ export async function compile(
   }
   const archiveOptions = {
     javaHome: java.home,
-    prefix: `${labHome}/java/javac`,
+    prefix: `${labHome}/java/local/javac`,
     classPath: [],
     requiredClass: generatorClass,
     isDetached: true,

@@ -24,14 +24,18 @@ export function writeStandInJar(toolchain: Toolchain, jar: "local-mode" | "submi
   return writeSupportJar(toolchain, jar, () => loadWithStandIns(toolchain, jar));
 }
 
-/** Returns the path of a jar that stays. `load` is called only if it is missing. */
+/**
+ * Returns the path of a cached jar. `load` is called only if it is missing.
+ * `suffix` distinguishes several jars that are made from the same sources.
+ */
 export async function writeSupportJar(
   toolchain: Toolchain,
   jar: SupportJar,
   load = () => loadSupportClasses(toolchain, jar),
+  suffix = "",
 ): Promise<string> {
   const { fs, random } = toolchain.runtime;
-  const file = `${toolchain.labHome}/java/local/${(await findSupportSources(fs, jar)).id}.jar`;
+  const file = `${toolchain.labHome}/java/local/${(await findSupportSources(fs, jar)).id}${suffix}.jar`;
   if ((await fs.stat(file)) !== null) return file;
   const { zip } = await import("../../platform/base/zip.ts");
   await fs.makeDirectory(dirname(file));

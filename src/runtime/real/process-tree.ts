@@ -1,5 +1,5 @@
 /** Finds the processes that descend from one. Source: proc(5) and ps(1). */
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { runPs } from "./bsd-process-info.ts";
 import { platform } from "./platform.ts";
 
@@ -8,10 +8,37 @@ import { platform } from "./platform.ts";
  * An orphan has another parent, and is not found.
  */
 export function listProcessTree(pid: number): number[] {
-  const children = Map.groupBy(listParents(), ([, parent]) => parent);
+  const listChildren = hasChildrenFiles() ? readChildren : scanAllProcesses();
   const tree = new Set([pid]);
-  for (const each of tree) for (const [child] of children.get(each) ?? []) tree.add(child);
+  for (const each of tree) for (const child of listChildren(each)) tree.add(child);
   return [...tree];
+}
+
+/** Linux has these files if it was built with CONFIG_PROC_CHILDREN. */
+function hasChildrenFiles(): boolean {
+  return platform === "linux" && existsSync(`/proc/self/task/${process.pid}/children`);
+}
+
+/** Each thread lists only the children that it has started itself. */
+function readChildren(pid: number): number[] {
+  const threads = readUnlessEnded(() => readdirSync(`/proc/${pid}/task`));
+  return threads.flatMap((thread) =>
+    readUnlessEnded(() => readFileSync(`/proc/${pid}/task/${thread}/children`, "utf8").match(/\d+/g) ?? []).map(Number),
+  );
+}
+
+function readUnlessEnded<T>(read: () => T[]): T[] {
+  try {
+    return read();
+  } catch {
+    // The process or thread has ended meanwhile.
+    return [];
+  }
+}
+
+function scanAllProcesses(): (pid: number) => number[] {
+  const byParent = Map.groupBy(listParents(), ([, parent]) => parent);
+  return (pid) => (byParent.get(pid) ?? []).map(([child]) => child);
 }
 
 function listParents(): (readonly [pid: number, parent: number])[] {
@@ -22,12 +49,9 @@ function listParents(): (readonly [pid: number, parent: number])[] {
   }
   return readdirSync("/proc").flatMap((name) => {
     if (!/^\d+$/.test(name)) return [];
-    try {
+    return readUnlessEnded(() => {
       const stat = readFileSync(`/proc/${name}/stat`, "latin1");
       return [[Number(name), Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[1])] as const];
-    } catch {
-      // The process has exited in the meantime.
-      return [];
-    }
+    });
   });
 }

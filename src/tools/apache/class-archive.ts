@@ -118,8 +118,10 @@ export async function finishClassArchive(
     const archive = await findArchivePath(fs, options);
     // A JVM that still runs, or was killed, leaves an incomplete last line.
     const wholeLines = loaded.slice(0, loaded.lastIndexOf("\n") + 1);
+    // A line with a source names a class from another class loader, such as the user's. It must not be archived.
+    const classes = wholeLines.replaceAll(/^.* source: .*\r?\n/gm, "");
     if (archive !== null && loaded.includes(requiredClass) && (await isDumpDue(runtime, archive)))
-      await dump(runtime, options, archive, wholeLines);
+      await dump(runtime, options, archive, classes);
     await fs.remove(listFile);
   } catch (error) {
     logFailure(runtime, error);
@@ -132,14 +134,16 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
   await fs.writeFile(`${work}/list`, Buffer.from(classes));
   const java = `${options.javaHome}/bin/java`;
   const args = ["-Xshare:dump", `-XX:SharedClassListFile=${work}/list`, ...listDumpOptions(options, archive)];
+  // The sandbox of `grade` ends all processes together with its command.
+  const isDetached = options.isDetached && processes.environment.STORM_LAB_AWAIT_ARCHIVES !== "1";
   const child = await processes.spawn({
     ...(systemFeatures.hasPosixTools ? { program: "nice", args: [java, ...args] } : { program: java, args }),
     // Avoid the user's folders, because Windows cannot delete the working directory of a running process.
     cwd: options.javaHome,
-    detached: options.isDetached,
+    detached: isDetached,
     output: { stdout: `${work}/log`, stderr: `${work}/log` },
   });
-  if (options.isDetached) return;
+  if (isDetached) return;
   await child.exited;
   if (!(await publishDump(runtime, options, archive))) throw new Error(`see ${work}/log`);
 }

@@ -72,9 +72,10 @@ export async function gradeSubmissions(
   const takesJava = isJava(homework, solution) || (await hasJavaAnswer(fs, homework, options.submissions, submissions));
   if (takesJava) await callbacks.installStorm();
   const sandbox = { labHome, takesJava, secretFolders: [homework.folder, options.submissions, output] };
-  const launcher = options.sandbox
+  const plain = createPlainLauncher(runtime, sandbox);
+  const { trusted, untrusted } = options.sandbox
     ? await openSandbox(runtime, sandbox, signal)
-    : createPlainLauncher(runtime, sandbox);
+    : { trusted: plain, untrusted: plain };
   const folder = await GradeFolder.open(fs, output, lab.id);
   // Points and texts are not part of it, so a teacher can change them and get new tables at once.
   const { topology, mainClass, result, seeds, checks } = homework;
@@ -88,7 +89,7 @@ export async function gradeSubmissions(
     hashFiles(inputs),
     hashFiles(solution),
   ];
-  const checkOptions = { launcher, limits, language, signal };
+  const checkOptions = { launcher: untrusted, limits, language, signal };
   const context = {
     runtime,
     homework,
@@ -117,7 +118,14 @@ export async function gradeSubmissions(
     }
   };
   try {
-    const expected = waiting.length === 0 ? new Map() : await solveHidden(context, solution, callbacks.onSolution);
+    const expected =
+      waiting.length === 0
+        ? new Map()
+        : await solveHidden(
+            { ...context, checkOptions: { ...checkOptions, launcher: trusted } },
+            solution,
+            callbacks.onSolution,
+          );
     await settleAll(Array.from({ length: options.jobs }, () => gradeWaiting(expected)));
     // The jobs may have taken the processor from each other, so these get a second try, one at a time.
     waiting.push(...submissions.filter((each) => judgements.get(each)?.failure?.kind === "unfinished"));

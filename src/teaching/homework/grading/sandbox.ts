@@ -32,6 +32,13 @@ export interface SandboxOptions {
   readonly secretFolders: readonly string[];
 }
 
+export interface Launchers {
+  /** For the teacher's own code, which fills the cache of Java's class archives. */
+  readonly trusted: Launcher;
+  /** For submissions, which can only read that cache. */
+  readonly untrusted: Launcher;
+}
+
 /** Everything that a submission writes stays in this much memory. Storm's jars are not copied. */
 const diskMb = 512;
 /** /etc also holds passwords of services, so only what programs need to start is visible. */
@@ -48,12 +55,15 @@ const systemPaths = [
 ];
 const systemPath = "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin";
 const sandboxHome = "/tmp/home";
+/** `check` keeps class archives and storm-lab's own jars here, but none of the user's code. */
+const sandboxCache = `${sandboxHome}/.storm-lab/java/local`;
 /** The variables that programs need to start, and that hold no secret. */
-const keptVariables = /^(PATH|PATHEXT|SYSTEMROOT|SYSTEMDRIVE|WINDIR|COMSPEC|LANG|LC_\w+|TZ|JAVA_HOME|STORM_HOME)$/;
+const keptVariables =
+  /^(PATH|PATHEXT|SYSTEMROOT|SYSTEMDRIVE|WINDIR|COMSPEC|LANG|LC_\w+|TZ|JAVA_HOME|STORM_HOME|STORM_LAB_TIMEOUT_FACTOR)$/;
 const probeLimits = { timeoutSecs: 60, memoryMb: 1024 };
 
 /** Tries the sandbox once. Throws SL-GRADE-SANDBOX if this machine has none. */
-export async function openSandbox(runtime: Runtime, options: SandboxOptions, signal: AbortSignal): Promise<Launcher> {
+export async function openSandbox(runtime: Runtime, options: SandboxOptions, signal: AbortSignal): Promise<Launchers> {
   if (platform !== "linux")
     throw noSandboxError({ en: "storm-lab has a sandbox only on Linux", zh: "storm-lab 只在 Linux 上有沙箱" });
   const { command = getSelfCommand() } = options;
@@ -66,31 +76,34 @@ export async function openSandbox(runtime: Runtime, options: SandboxOptions, sig
     ...(javaHome === null ? {} : { JAVA_HOME: javaHome }),
     HOME: sandboxHome,
   };
-  const launcher: Launcher = async (folder, args) => {
-    await runtime.fs.makeDirectory(join(folder, "root"));
-    // A session of its own keeps its signals from this process. The kernel ends all its processes when this one dies.
-    const wrappers = [
-      "setpriv",
-      "--pdeathsig",
-      "KILL",
-      "unshare",
-      "--map-root-user",
-      "--mount",
-      "--net",
-      "--ipc",
-      "--pid",
-      "--kill-child",
-    ];
-    const script = buildScript(folder, mounts);
-    return {
-      program: "setsid",
-      args: [...wrappers, "sh", "-c", script, "sh", ...command, ...args],
-      env,
-      inheritsEnv: false,
+  const createLauncher =
+    (isTrusted: boolean): Launcher =>
+    async (folder, args) => {
+      await runtime.fs.makeDirectory(join(folder, "root"));
+      // A session of its own keeps its signals from this process. The kernel ends all its processes when this one dies.
+      const wrappers = [
+        "setpriv",
+        "--pdeathsig",
+        "KILL",
+        "unshare",
+        "--map-root-user",
+        "--mount",
+        "--net",
+        "--ipc",
+        "--pid",
+        "--kill-child",
+      ];
+      const cache = options.takesJava ? await listCacheMounts(runtime, options.labHome, isTrusted) : [];
+      const script = buildScript(folder, { ...mounts, visible: [...mounts.visible, ...cache] });
+      return {
+        program: "setsid",
+        args: [...wrappers, "sh", "-c", script, "sh", ...command, ...args],
+        env: isTrusted ? { ...env, STORM_LAB_AWAIT_ARCHIVES: "1" } : env,
+        inheritsEnv: false,
+      };
     };
-  };
-  await probe(runtime, launcher, signal);
-  return launcher;
+  await probe(runtime, createLauncher(false), signal);
+  return { trusted: createLauncher(true), untrusted: createLauncher(false) };
 }
 
 /** Without a sandbox, a submission still has its own folder and home, and none of the teacher's variables. */
@@ -126,11 +139,37 @@ export function describeIsolation(isSandboxed: boolean): Text {
   };
 }
 
+/** Makes the path `from` of this machine visible at `to` in the sandbox. */
+interface Mount {
+  readonly from: string;
+  readonly to: string;
+  readonly isFolder: boolean;
+  /** Default: false. */
+  readonly isWritable?: boolean;
+}
+
 interface Mounts {
-  /** They can be read at `to`, and not be changed. */
-  readonly visible: readonly { readonly from: string; readonly to: string; readonly isFolder: boolean }[];
+  readonly visible: readonly Mount[];
   /** An empty folder lies over each. */
   readonly covered: readonly string[];
+}
+
+/**
+ * A class archive contains the paths of its jars, so it must be built inside a sandbox. A submission gets only the
+ * finished files, each one read-only. Whatever it writes beside them disappears with its sandbox.
+ */
+async function listCacheMounts({ fs }: Runtime, labHome: string, isTrusted: boolean): Promise<Mount[]> {
+  const cache = join(labHome, "java", "sandbox");
+  await fs.makeDirectory(cache);
+  if (isTrusted) return [{ from: cache, to: sandboxCache, isFolder: true, isWritable: true }];
+  const folder = (await fs.realPath(cache)) ?? cache;
+  const mounts: Mount[] = [];
+  for (const name of (await fs.list(folder)).filter((each) => /\.(jsa|jar)$/.test(each))) {
+    const from = join(folder, name);
+    // Mounting a link would expose its target.
+    if ((await fs.realPath(from)) === from) mounts.push({ from, to: join(sandboxCache, name), isFolder: false });
+  }
+  return mounts;
 }
 
 async function listMounts(
@@ -155,7 +194,7 @@ async function listMounts(
   if (unpacked !== null)
     wanted.push({ from: unpacked, to: join(sandboxHome, ".cache", executableFormat.cacheFolder, basename(unpacked)) });
   const isBelow = (path: string, folder: string) => `${path}/`.startsWith(`${folder}/`);
-  const visible: Mounts["visible"][number][] = [];
+  const visible: Mount[] = [];
   for (const { from, to } of wanted) {
     const kind = (await fs.stat(from))?.kind;
     if (kind !== undefined && !visible.some((each) => isBelow(to, each.to)))
@@ -192,10 +231,10 @@ function buildScript(folder: string, { visible, covered }: Mounts): string {
     `mount -t tmpfs -o size=${diskMb}m,nr_inodes=50k,mode=755,nosuid sandbox root`,
     "cd root",
     `mkdir -p dev/shm etc proc old .${sandboxHome} ${visible.map(({ to, isFolder }) => inRoot(isFolder ? to : dirname(to))).join(" ")}`,
-    ...visible.flatMap(({ from, to, isFolder }) => [
+    ...visible.flatMap(({ from, to, isFolder, isWritable = false }) => [
       ...(isFolder ? [] : [`: > ${inRoot(to)}`]),
       `mount --rbind ${quoteShellArg(from)} ${inRoot(to)}`,
-      `mount -o remount,bind,ro ${inRoot(to)}`,
+      ...(isWritable ? [] : [`mount -o remount,bind,ro ${inRoot(to)}`]),
     ]),
     ...covered.map((path) => `if [ -d ${inRoot(path)} ]; then mount -t tmpfs -o ro empty ${inRoot(path)}; fi`),
     'for name in null zero random urandom; do : > "dev/$name"; mount --bind "/dev/$name" "dev/$name"; done',

@@ -7,7 +7,7 @@ import {
   type RunFolder,
   type UnmetNeed,
 } from "../../../java/index.ts";
-import { loadWithStandIns, openLocalArchive, type Toolchain } from "../../../java/toolchain.ts";
+import { loadWithStandIns, openLocalArchive, type Toolchain, writeSupportJar } from "../../../java/toolchain.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { zipFiles } from "../../../storm/user-code/index.ts";
@@ -48,6 +48,8 @@ const standbyCount = 2;
 const killMsMax = 3000;
 /** The default heap size of Storm's workers. */
 const workerHeap = "-Xmx768m";
+/** Capture.java loads this class once `main` has submitted a topology. */
+const capturedClass = "stormlab/channel/TopologyText";
 
 /** LogAppender.java needs messages at level INFO. */
 const logging = `<configuration>
@@ -81,24 +83,18 @@ export class WorkerPool implements AsyncDisposable {
   }
 
   /** Starts the user's `main`. */
-  startCapture(): Promise<JavaProcess> {
-    const { folder, program, jars } = this.#options;
+  async startCapture(): Promise<JavaProcess> {
+    const { runtime, labHome, folder, program, jars, sharedJars } = this.#options;
     const { home, linked, run } = program;
-    const classPath = [
-      this.#agent.capture,
-      ...listStormJars(home, "lib"),
-      this.#agent.worker,
-      ...this.#options.sharedJars,
-      ...linked.front,
-      ...jars,
-    ];
-    // StormSubmitter needs some jar to upload. The upload is discarded.
-    const flags = [`-Dstorm.jar=${this.#agent.capture}`];
+    const archived = [this.#agent.capture, ...listStormJars(home, "lib"), this.#agent.worker];
+    const archive = await openLocalArchive(runtime, labHome, program.java, archived, capturedClass);
+    // StormSubmitter uploads this file, and the upload is discarded.
+    const flags = [`-Dstorm.jar=${this.#agent.capture}`, ...archive.flags];
     return this.#start(
       flags,
-      classPath,
+      [...archived, ...sharedJars, ...linked.front, ...jars],
       ["stormlab.check.Capture", folder, run.mainClass, ...run.args],
-      async () => {},
+      archive.finish,
     );
   }
 
@@ -145,19 +141,18 @@ export class WorkerPool implements AsyncDisposable {
   async #startWorker({ jars, jvmOptions, isTrident }: WorkerCode, kind: ProcessKind): Promise<JavaProcess> {
     const { runtime, labHome, folder, program } = this.#options;
     const own = `${folder}/worker-${this.#started++}`;
-    const storm = listStormJars(program.home, "lib");
-    // The class archive is valid only for a class path that starts with Storm's jars.
+    const archived = [...listStormJars(program.home, "lib"), this.#agent.worker];
+    // The archive fits only a class path that begins with Storm's jars.
     const archive = isTrident
       ? null
-      : await this.#serialize(() => openLocalArchive(runtime, labHome, program.java, storm));
+      : await this.#serialize(() => openLocalArchive(runtime, labHome, program.java, archived));
     const flags = [workerHeap, ...(archive?.flags ?? []), ...jvmOptions];
     const finish = () => this.#serialize(async () => archive?.finish());
     return this.#start(
       flags,
       [
         ...(isTrident ? [this.#agent.trident] : []),
-        ...storm,
-        this.#agent.worker,
+        ...archived,
         ...this.#options.sharedJars,
         ...(kind === "new" ? jars : []),
       ],
@@ -211,17 +206,18 @@ interface AgentJars {
 
 async function writeAgent(toolchain: Toolchain, folder: string): Promise<AgentJars> {
   const { fs } = toolchain.runtime;
-  const classes = await loadWithStandIns(toolchain, "check-agent");
-  const write = async (file: string, prefix: string) => {
-    await fs.writeFile(file, await zipFiles(new Map([...classes].filter(([path]) => path.startsWith(prefix)))));
-    return file;
+  // A class archive is valid only for jars whose paths and dates stay the same, so these jars are cached.
+  const write = (name: string, prefix: string) => {
+    const load = async () =>
+      new Map([...(await loadWithStandIns(toolchain, "check-agent"))].filter(([path]) => path.startsWith(prefix)));
+    return writeSupportJar(toolchain, "check-agent", load, `-${name}`);
   };
   const manifest = "Premain-Class: stormlab.check.FileAgent\nCan-Retransform-Classes: true\n";
   await fs.writeFile(`${folder}/files.jar`, await zipFiles(new Map([["META-INF/MANIFEST.MF", Buffer.from(manifest)]])));
   return {
     files: `${folder}/files.jar`,
-    capture: await write(`${folder}/capture.jar`, "org/"),
-    trident: await write(`${folder}/trident.jar`, "org/apache/storm/trident/"),
-    worker: await write(`${folder}/worker.jar`, "stormlab/"),
+    capture: await write("capture", "org/"),
+    trident: await write("trident", "org/apache/storm/trident/"),
+    worker: await write("worker", "stormlab/"),
   };
 }

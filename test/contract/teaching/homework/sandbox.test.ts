@@ -89,7 +89,7 @@ async function tryAccess(isSandboxed: boolean): Promise<Record<string, boolean>>
     net.connect(${listener.port}, "127.0.0.1").on("connect", () => end(true)).on("error", () => end(false));`;
   try {
     const launcher = isSandboxed
-      ? await openSandbox(runtime, options, new AbortController().signal)
+      ? (await openSandbox(runtime, options, new AbortController().signal)).untrusted
       : createPlainLauncher(runtime, options);
     const { stdout, stderr } = await runLimited(
       runtime,
