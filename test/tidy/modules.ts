@@ -381,7 +381,7 @@ export const modules: readonly Module[] = [
       "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc", "local",
       "java", "tools", "checker", "trident", "connectors", "zookeeper", "services", "wire", "client",
     ],
-    entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
+    entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts", "final-values.ts"],
   },
   {
     path: "src/teaching/homework",

@@ -71,6 +71,21 @@ export const checkCommand = defineCommand({
       },
     },
     {
+      flags: "--key <fields>",
+      type: integer(0, 100),
+      summary: {
+        en: "with --result BOLT: the first <fields> fields of a tuple are its key, and only the last tuple for each key counts",
+        zh: "与 --result BOLT 一起用：tuple 的前几个字段是 key，每个 key 只比较最后一个 tuple",
+      },
+    },
+    {
+      flags: "--no-kills",
+      summary: {
+        en: "kill no worker; only lose, delay and fail tuples",
+        zh: "不杀掉 worker，只让 tuple 丢失、迟到和失败",
+      },
+    },
+    {
       flags: "--call <call>",
       repeatable: true,
       summary: {

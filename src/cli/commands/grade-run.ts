@@ -14,6 +14,8 @@ import {
   getSummary,
   gradeSubmissions,
   groupByCause,
+  identicalHeading,
+  listIdenticalGroups,
   type Status,
 } from "../../teaching/homework/grading/index.ts";
 import type { CommandContext } from "../command.ts";
@@ -30,6 +32,7 @@ const messages = {
   start: { en: "{all|submission}, {inputs} hidden {noun}.", zh: "共 {all} 份作业，{inputs} 份隐藏输入。" },
   known: { en: " {known} have their grade from an earlier run.", zh: "其中 {known} 份沿用上次的成绩。" },
   solution: { en: "running the reference solution on {input}", zh: "正在用 {input} 运行参考答案" },
+  remaining: { en: "about {minutes|minute} left", zh: "大约还要 {minutes} 分钟" },
   kept: {
     en: "You had changed grades.csv. Your version is now {file}",
     zh: "你改过 grades.csv，你的版本现在是 {file}",
@@ -39,8 +42,8 @@ const messages = {
     zh: "状态为 unfinished 的作业还没有得分。请关闭其他程序，再运行同一条命令。",
   },
   review: {
-    en: "You decide the points of those with the status review or unreadable. Their cells in the table are empty.",
-    zh: "状态为 review 或 unreadable 的作业由你决定得分。表格里它们的格子是空的。",
+    en: "You decide the points of those with the status review or unreadable. Unknown points are empty cells in the table.",
+    zh: "状态为 review 或 unreadable 的作业由你决定得分。无法确定的得分在表格里是空的。",
   },
   causes: { en: "Why points are missing:", zh: "没有得满分的原因：" },
   unlisted: {
@@ -65,6 +68,7 @@ export async function runGrade(
   const t = createTranslator(messages, language);
   const runtime = context.openRuntime({ name: "grade", level: "warn" });
   const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
+  let shownMinutes = 0;
   const result = await gradeSubmissions(
     runtime,
     {
@@ -93,7 +97,8 @@ export async function runGrade(
         );
       },
       onSolution: (input) => printText(context, `${context.stdout.style("dim", t("solution", { input }))}\n`),
-      onGrade: (lab, grade, { done, all }) => {
+      onWarning: (warning) => warn(context, warning[language]),
+      onGrade: (lab, grade, { done, all, remainingMs }) => {
         const { total, max } = getPoints(lab, grade);
         const status = getStatus(grade);
         const position = `${String(done).padStart(String(all).length)}/${all}`;
@@ -107,6 +112,10 @@ export async function runGrade(
           ? truncateLine(line, context.stdout.columns - position.length - 5)
           : line;
         printText(context, `${position} ${renderMark(context, status)} ${shown}\n`);
+        const minutes = Math.ceil(remainingMs / 60_000);
+        if (minutes > 0 && minutes !== shownMinutes)
+          printText(context, `${context.stdout.style("dim", t("remaining", { minutes }))}\n`);
+        shownMinutes = minutes;
       },
     },
   );
@@ -127,11 +136,13 @@ function printGrades(
   const unlisted = grades
     .filter(({ rosterEntry }) => rosterEntry === null)
     .map(({ student }) => escapeControls(student));
+  const identical = listIdenticalGroups(grades).map((names) => `  ${escapeControls(names)}`);
   const statuses = new Set(grades.map(getStatus));
   const files = { csv: join(to, "grades.csv"), html: join(to, "index.html"), students: join(to, "students") };
   const counts = [...Map.groupBy(grades, getStatus)].map(([status, { length }]) => `${length} ${status}`).join(", ");
   const lines = [
     ...(causes.length === 0 ? [] : ["", t("causes"), ...causeLines]),
+    ...(identical.length === 0 ? [] : ["", identicalHeading[context.globals.language], ...identical]),
     ...["", counts, t("files", files)],
     ...(keptTable === null ? [] : [t("kept", { file: keptTable })]),
     ...(statuses.has("review") || statuses.has("unreadable") ? [t("review")] : []),
@@ -143,7 +154,16 @@ function printGrades(
     const { total: points, max: maxPoints } = getPoints(homework, grade);
     const checks = (grade.judgement?.checks ?? []).map(({ run: _run, ...check }) => check);
     const { number, name } = grade.rosterEntry ?? {};
-    return { student: grade.student, number, name, status: getStatus(grade), points, maxPoints, checks };
+    return {
+      student: grade.student,
+      number,
+      name,
+      status: getStatus(grade),
+      points,
+      maxPoints,
+      checks,
+      sameAs: grade.sameAs,
+    };
   });
   printResult(
     context,

@@ -11,6 +11,7 @@ import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processe
 
 /** The part of a `CheckReport` that homework is judged by. */
 export interface JudgedReport extends Pick<CheckReport, "notes"> {
+  readonly compared: readonly Pick<CheckReport["compared"][number], "key" | "dependsOn">[];
   readonly outcome: Pick<CheckReport["outcome"], "published" | "tuples" | "fields" | "initial">;
   readonly properties: readonly (Omit<CheckReport["properties"][number], "findings"> & {
     readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & {
@@ -66,6 +67,9 @@ const run = z.object({
 const values = z.record(z.string(), z.json());
 const reportSchema: z.ZodType<JudgedReport> = z.object({
   notes: z.array(text),
+  compared: z.array(
+    z.object({ key: z.int().min(0).exactOptional(), dependsOn: z.enum(["order", "time"]).exactOptional() }),
+  ),
   outcome: z.object({
     published: values,
     tuples: z.record(z.string(), z.array(z.array(z.json()))),
@@ -93,11 +97,24 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
     const sentence = { en: "The check ended without a report.", zh: "检查结束了，但没有给出报告。" };
     return { kind: "error", sentence, output: stderr.map(shorten) };
   }
+  if (error.code === "SL-JAR-ARTIFACTS") return describeMissingLibrary(stderr);
   const what = shorten(`${error.code} ${error.message}`);
   const why = shorten(error.why);
   const rest = [...error.hints.map((hint) => hint.text), ...error.trace].map(shorten);
   const kind = toFailureKind(error.code);
   return { kind, sentence: { en: `${what}: ${why}`, zh: `${what}：${why}` }, output: [what, why, ...rest] };
+}
+
+/** Maven cannot download anything in the sandbox. The compiler's messages show what the code needs. */
+function describeMissingLibrary(stderr: readonly string[]): Failure {
+  const output = stderr.filter((each) => /^[^{]*\.java:\d+: error: /.test(each)).map(shorten);
+  const packages = new Set(output.flatMap((each) => /package (\S+) does not exist/.exec(each)?.[1] ?? []));
+  const names = [...packages].join(", ") || (output[0] ?? "pom.xml");
+  const sentence = {
+    en: `The code needs a library that cannot be downloaded here (${names}): put its jar into a folder lib beside pom.xml.`,
+    zh: `代码需要一个在这里无法下载的库（${names}）：请把它的 jar 放进 pom.xml 旁边的 lib 文件夹。`,
+  };
+  return { kind: "files", sentence, output };
 }
 
 function toFailureKind(code: string): Failure["kind"] {

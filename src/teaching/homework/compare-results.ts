@@ -2,11 +2,28 @@
 import { escapeControls, pluralize, truncateText } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isObject, type ResultObject, type ResultValue } from "../../storm/results/values.ts";
+import { findFinalTuples, removeRoundingErrors } from "../topology-check/final-values.ts";
 import type { JudgedReport } from "./check-output.ts";
+import type { Homework } from "./homework-file.ts";
 
 /** Sums of fractions depend on their order in the last digits. */
 const relativeTolerance = 1e-9;
 const valueLengthMax = 80;
+
+/**
+ * Returns the part of the outcome that the lab grades, or undefined if it is missing. With a key, that is the last
+ * tuple for each key, and numbers that differ from `expected` only by a rounding error are replaced by the expected ones.
+ */
+export function findLabResult(
+  outcome: JudgedReport["outcome"],
+  { result, key }: Pick<Homework, "result" | "key">,
+  expected: ResultValue = [],
+): ResultValue | undefined {
+  if (typeof key !== "number" || !Object.hasOwn(outcome.tuples, result)) return findResult(outcome, result);
+  const right = findFinalTuples(Array.isArray(expected) ? expected.filter(Array.isArray) : [], key);
+  const finals = findFinalTuples(outcome.tuples[result] ?? [], key);
+  return [...finals].map(([id, tuple]) => [...removeRoundingErrors(tuple, right.get(id))]);
+}
 
 /**
  * `name` is a published name, the id of a last bolt, `bolt.field`, or a field alone, in this order.

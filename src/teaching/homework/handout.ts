@@ -33,9 +33,14 @@ export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promis
   const { fs } = runtime;
   const files = new Map(await readFolder(fs, folder, (path) => handedOut.test(path)));
   const homework = await readHomework(fs, folder);
-  if (homework !== null)
-    for (const [input, result] of await loadExpected(runtime, homework, await readInputs(fs, homework, "inputs")))
-      files.set(getExpectedPath(input), Buffer.from(formatResult(result)));
+  if (homework !== null) {
+    const solved = await loadExpected(runtime, homework, await readInputs(fs, homework, "inputs"));
+    for (const [input, result] of solved.expected) files.set(getExpectedPath(input), Buffer.from(formatResult(result)));
+    // Students have no solution from which the key could be inferred.
+    const { key } = solved.homework;
+    if (key !== homework.key)
+      files.set("lab.yaml", Buffer.from(`${new TextDecoder().decode(files.get("lab.yaml"))}\nkey: ${key}\n`));
+  }
   const { zip } = await import("../../platform/base/zip.ts");
   const { title } = await readMainText(fs, folder);
   return {

@@ -8,7 +8,7 @@ import { parseYaml } from "../../storm/conf/index.ts";
 import { type FileTree, readFolder } from "./file-tree.ts";
 
 /** From the weakest to the strongest. */
-const checkNames = ["result", "at-least-once", "exactly-once"] as const;
+const checkNames = ["result", "replay", "at-least-once", "exactly-once"] as const;
 export type CheckName = (typeof checkNames)[number];
 
 /** The task "your topology, on this input, gives this result, with this guarantee". */
@@ -23,6 +23,11 @@ export interface Homework {
   readonly mainClass: string | null;
   /** A name that the topology publishes, or the id of a last bolt. */
   readonly result: string;
+  /**
+   * The number of leading fields that form the key of the result's tuples. Only the last tuple for each key counts.
+   * "none" means that every tuple counts. Null means that lab.yaml leaves it open, and the solution decides.
+   */
+  readonly key: number | "none" | null;
   /**
    * The number of runs with seeded faults for each input, beyond the decisive ones.
    * Null means the default for the topology's language.
@@ -47,6 +52,7 @@ const homeworkShape = {
     .regex(/^[\w$]+(\.[\w$]+)*$/)
     .optional(),
   result: z.string().min(1),
+  key: z.union([z.int().min(0).max(100), z.literal("none")]).optional(),
   seeds: z.int().min(0).max(100_000).optional(),
   checks: z
     .partialRecord(z.enum(checkNames), z.number().nonnegative())
@@ -59,6 +65,10 @@ const expectedValues: Readonly<Record<string, Text>> = {
   topology: { en: "a file in the student's folder, such as topology.ts", zh: "学生文件夹里的文件，比如 topology.ts" },
   class: { en: "a Java class, such as org.example.Main", zh: "Java 类名，比如 org.example.Main" },
   result: { en: "a published name, or the id of a last bolt", zh: "发布的名字，或最后一个 bolt 的 id" },
+  key: {
+    en: "the number of leading fields that form the key, such as 1, or none",
+    zh: "构成 key 的前几个字段的个数（比如 1），或 none",
+  },
   seeds: { en: "a whole number, 0 to 100000", zh: "0 到 100000 的整数" },
   checks: {
     en: `the points for one or more of ${checkNames.join(", ")}`,
@@ -85,10 +95,24 @@ export async function readHomework(fs: FileSystem, folder: string): Promise<Home
     );
     throw definitionError(`${path}:${yaml.locate([key]).line}`, describeKey(key));
   }
-  const { id, minutes, topology = null, class: mainClass = null, result, seeds = null, checks } = parsed.data;
+  const {
+    id,
+    minutes,
+    topology = null,
+    class: mainClass = null,
+    result,
+    key = null,
+    seeds = null,
+    checks,
+  } = parsed.data;
   if (topology === null && mainClass === null) throw definitionError(path, describeKey("topology"));
+  if (checks.replay !== undefined && (checks["at-least-once"] ?? checks["exactly-once"]) !== undefined)
+    throw definitionError(`${path}:${yaml.locate(["checks", "replay"]).line}`, {
+      en: "at-least-once and exactly-once include the check replay, so a lab cannot have both; remove one",
+      zh: "at-least-once 和 exactly-once 已经包含了 replay 这项检查，不能同时使用；请去掉一项",
+    });
   const listed = checkNames.flatMap((name) => (checks[name] === undefined ? [] : [{ name, points: checks[name] }]));
-  return { folder, id, minutes, topology, mainClass, result, seeds, checks: listed };
+  return { folder, id, minutes, topology, mainClass, result, key, seeds, checks: listed };
 }
 
 /** Returns the wrong edits of the solution for each check. Throws SL-LAB-DEFINITION. */

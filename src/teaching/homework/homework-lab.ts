@@ -33,7 +33,8 @@ import {
   type Judgement,
   judgeTopology,
 } from "./judge.ts";
-import { createInputChecker, runSolution } from "./run-check.ts";
+import { createInputChecker, listLabOptions, runSolution, type SolutionRun } from "./run-check.ts";
+import { findSolutionWarning } from "./solution-warning.ts";
 import { findTopologyArgs } from "./topology-args.ts";
 
 /** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
@@ -94,10 +95,10 @@ export async function loadExpected(
   homework: Homework,
   inputs: FileTree,
   {
-    createChecker = (files: FileTree) => createInputChecker(runtime, homework, files, inputs, ownCode),
+    createChecker = (task: Homework, files: FileTree) => createInputChecker(runtime, task, files, inputs, ownCode),
     isHidden = false,
   } = {},
-): Promise<Map<string, ResultValue>> {
+): Promise<SolutionRun> {
   const written = new Map<string, ResultValue>();
   for (const input of isHidden ? [] : inputs.keys()) {
     const path = join(homework.folder, getExpectedPath(input));
@@ -109,16 +110,19 @@ export async function loadExpected(
     }
   }
   const missing = [...inputs.keys()].filter((input) => !written.has(input));
-  if (missing.length === 0) return written;
-  const { expected } = await runSolution(homework, missing, createChecker(await readSolution(runtime.fs, homework)));
-  return new Map([...written, ...expected]);
+  if (missing.length === 0) return { homework, expected: written, reports: new Map() };
+  const solution = await readSolution(runtime.fs, homework);
+  const solved = await runSolution(homework, missing, (task) => createChecker(task, solution));
+  return { ...solved, expected: new Map([...written, ...solved.expected]) };
 }
 
 export function getExpectedPath(input: string): string {
   return `expected/${input}.json`;
 }
 
-type Judge = (context: FolderCheckContext) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
+type Judge = (
+  context: FolderCheckContext,
+) => Promise<{ readonly judgement: Judgement; readonly files: FileTree; readonly solved: SolutionRun }>;
 
 /**
  * Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input.
@@ -127,9 +131,9 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
   const reports = new Map<string, Awaited<ReturnType<CheckInput>>>();
   return async ({ runtime, folder }) => {
     const inputs = await readInputs(runtime.fs, homework, kind);
-    const createChecker = (files: FileTree): CheckInput => {
-      const hash = hashFiles(files);
-      const checkInput = createInputChecker(runtime, homework, files, inputs, ownCode);
+    const createChecker = (task: Homework, files: FileTree): CheckInput => {
+      const hash = `${task.key} ${hashFiles(files)}`;
+      const checkInput = createInputChecker(runtime, task, files, inputs, ownCode);
       return async (input) => {
         const report = reports.get(`${hash} ${input}`) ?? (await checkInput(input));
         if (!isUnfinished(report)) reports.set(`${hash} ${input}`, report);
@@ -137,8 +141,12 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
       };
     };
     const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path));
-    const expected = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
-    return { judgement: await judgeTopology(homework, expected, createChecker(files)), files };
+    const solved = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
+    return {
+      judgement: await judgeTopology(solved.homework, solved.expected, createChecker(solved.homework, files)),
+      files,
+      solved,
+    };
   };
 }
 
@@ -161,13 +169,13 @@ function createCheck(
         seen: describeErrorAndCause(judged),
         where: judged.hint,
       };
-    const { judgement, files } = judged;
+    const { judgement, files, solved } = judged;
     // A step includes those before it, so that nobody finishes the lab with a wrong result.
     const results = judgement.checks.slice(0, index + 1);
     const result = results.find(({ cause }) => cause === "wrong-result") ?? (results[index] as CheckResult);
     const { name, verdict, input, run } = result;
     const program = findTopologyArgs(homework, files);
-    const options = ["--result", homework.result, ...(name === "exactly-once" ? ["--expect", name] : [])];
+    const options = listLabOptions({ ...solved.homework, checks: homework.checks.slice(0, index + 1) });
     const where =
       program === null || input === null
         ? context.folder
@@ -176,7 +184,16 @@ function createCheck(
       return { met: false, isUnfinished: true, expected, seen: judgement.failure.sentence, where };
     const diagram = run === null ? {} : { diagram: { en: draw(run, name, "en"), zh: draw(run, name, "zh") } };
     const isUndecided = verdict === "unknown" && judgement.failure === null;
-    return { met: verdict === "holds", isUndecided, expected, seen: describeCheck(result), where, ...diagram };
+    const warning = findSolutionWarning(homework, solved);
+    return {
+      met: verdict === "holds",
+      isUndecided,
+      expected,
+      seen: describeCheck(result),
+      where,
+      ...diagram,
+      ...(warning === null ? {} : { warning }),
+    };
   };
 }
 

@@ -10,10 +10,12 @@ import {
   describeDifference,
   describeMissingResult,
   findInitialResult,
+  findLabResult,
   findResult,
   isEmptyResult,
 } from "./compare-results.ts";
 import type { CheckName, Homework } from "./homework-file.ts";
+import { explainIgnoredInput } from "./input-dependence.ts";
 
 export interface Judgement {
   /** Why the topology did not run to its end on some input. */
@@ -28,7 +30,7 @@ export interface CheckResult {
   readonly verdict: CheckReport["verdict"];
   /** The part of the inputs on which it holds, from 0 to 1. Null means that it is not known for some input. */
   readonly share: number | null;
-  /** `wrong-result`, `no-result`, or a cause of `check`. Null means that there is no report that shows a mistake. */
+  /** `wrong-result`, `no-result`, `input-ignored`, or a cause from `check`. Null if no report shows a mistake. */
   readonly cause: string | null;
   /** The input that the sentence is about. Null means all of them. */
   readonly input: string | null;
@@ -40,9 +42,19 @@ export interface CheckResult {
 /** Runs `storm-lab check` on the input with this name. */
 export type CheckInput = (input: string) => Promise<JudgedReport | Failure>;
 
-/** A result that only one task for each component gives is not right. */
+/** Further runs without faults, which show whether a wrong result depends on the input at all. */
+export interface InputProbe {
+  /** The name of an input that is not graded. Null means that there is none. */
+  readonly spareInput: string | null;
+  readonly checkInput: CheckInput;
+}
+
+type Task = Pick<Homework, "result" | "key" | "checks">;
+
+/** Even `result` needs the parallel runs: it is not enough to be right with one task per component. */
 const neededProperties: Readonly<Record<CheckName, readonly PropertyName[]>> = {
   result: ["same-in-parallel"],
+  replay: ["same-in-parallel", "acked-or-failed", "nothing-lost"],
   "at-least-once": ["same-in-parallel", "acked-or-failed", "nothing-lost"],
   "exactly-once": ["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"],
 };
@@ -50,6 +62,7 @@ const neededProperties: Readonly<Record<CheckName, readonly PropertyName[]>> = {
 /** What each check asks for. */
 export const checkTitles: Readonly<Record<CheckName, Text>> = {
   result: { en: "the right result, also in parallel", zh: "结果正确，并行时也一样" },
+  replay: { en: "every lost tuple is replayed", zh: "丢失的 tuple 都会重发" },
   "at-least-once": { en: "a fault loses nothing", zh: "出故障也不丢数据" },
   "exactly-once": { en: "after a fault nothing is lost or counts twice", zh: "出故障后不丢数据，也不重复计算" },
 };
@@ -68,9 +81,10 @@ interface CheckedInput {
  * result is always complete before its first tuple: no fault can harm such a result, so the teacher must decide.
  */
 export async function judgeTopology(
-  homework: Pick<Homework, "result" | "checks">,
+  homework: Task,
   expected: ReadonlyMap<string, ResultValue>,
   checkInput: CheckInput,
+  probe: InputProbe | null = null,
 ): Promise<Judgement> {
   const inputs: CheckedInput[] = [];
   for (const [input, right] of expected) inputs.push({ input, right, report: await checkInput(input) });
@@ -101,12 +115,49 @@ export async function judgeTopology(
   const failures = inputs.flatMap(({ report }) => ("kind" in report ? [report] : []));
   // A limit comes first, since the teacher can raise it.
   const failure = failures.find(isUnfinished) ?? failures.find(({ kind }) => kind !== "error") ?? failures[0] ?? null;
-  return { failure, checks };
+  const isEarned = ({ name, share }: CheckResult) => name !== "result" && share !== null && share > 0;
+  const ignored = checks.some(isEarned) ? await findIgnoredInput(homework, inputs, probe) : null;
+  if (ignored === null) return { failure, checks };
+  if ("kind" in ignored) return toUndecidedJudgement(homework, ignored);
+  const withheld = {
+    verdict: "unknown",
+    share: 0,
+    cause: "input-ignored",
+    input: null,
+    sentence: ignored,
+    run: null,
+  } as const;
+  return { failure, checks: checks.map((check) => (isEarned(check) ? { ...check, ...withheld } : check)) };
 }
 
-/** Returns the judgement of files that cannot be read. It has no points, not even 0. */
-export function toUnreadableJudgement({ checks }: Pick<Homework, "checks">, sentence: Text): Judgement {
-  const failure: Failure = { kind: "files", sentence, output: [] };
+/** Returns the explanation for a topology that ignores its input, or the failure of a run that did not finish. */
+async function findIgnoredInput(
+  homework: Task,
+  inputs: readonly CheckedInput[],
+  probe: InputProbe | null,
+): Promise<Text | Failure | null> {
+  const observations = inputs.flatMap(({ input, right, report }) => {
+    const actual = "kind" in report ? undefined : findLabResult(report.outcome, homework, right);
+    return actual === undefined ? [] : [{ input, right, actual }];
+  });
+  const failures: Failure[] = [];
+  const sentence = await explainIgnoredInput(
+    observations,
+    probe && {
+      spareInput: probe.spareInput,
+      run: async (input, expected) => {
+        const report = await probe.checkInput(input);
+        if (!("kind" in report)) return findLabResult(report.outcome, homework, expected);
+        failures.push(report);
+        return undefined;
+      },
+    },
+  );
+  return sentence ?? failures.find(isUnfinished) ?? null;
+}
+
+/** Returns the judgement of a submission that could not be read or checked. It has no points, not even 0. */
+export function toUndecidedJudgement({ checks }: Pick<Homework, "checks">, failure: Failure): Judgement {
   return { failure, checks: checks.map(({ name }) => ({ name, share: null, input: null, ...toProblem(failure) })) };
 }
 
@@ -116,20 +167,18 @@ export function describeCheck({ input, sentence }: CheckResult): Text {
 }
 
 /** A guarantee is judged against the student's own result, unless the lab has no other points for the right one. */
-function judgeInput(
-  { result, checks }: Pick<Homework, "result" | "checks">,
-  check: CheckName,
-  { right, report }: CheckedInput,
-): Problem | null {
+function judgeInput({ result, key, checks }: Task, check: CheckName, { right, report }: CheckedInput): Problem | null {
   if ("kind" in report) return toProblem(report);
   const fail = (cause: string, sentence: Text): Problem => ({ verdict: "fails", cause, sentence, run: null });
-  const actual = findResult(report.outcome, result);
+  const actual = findLabResult(report.outcome, { result, key }, right);
   if (actual === undefined) return fail("no-result", describeMissingResult(report.outcome, result));
   // A tuple that nobody acks comes again without end. That costs the guarantee, and not the result, too.
   const excusesReplays = check === "result" && checks.length > 1 && hasEndedAtMissingAck(report);
-  const difference = excusesReplays
-    ? describeDifference(result, omitRepeats(right), omitRepeats(actual))
-    : describeDifference(result, right, actual);
+  const difference =
+    (excusesReplays
+      ? describeDifference(result, omitRepeats(right), omitRepeats(actual))
+      : describeDifference(result, right, actual)) ??
+    (typeof key === "number" ? describeSlowInput(report, result) : null);
   // A topology that does nothing loses nothing.
   if (difference !== null && isEmptyResult(actual)) return fail("no-result", difference);
   if (difference !== null && (check === "result" || checks[0]?.name !== "result"))
@@ -137,6 +186,15 @@ function judgeInput(
   const problem = check === "result" && hasEndedAtMissingAck(report) ? null : findProblem(report, check);
   // With a wrong result, a guarantee counts only if it is shown. The teacher need not decide on an untouched starter.
   return difference !== null && problem?.verdict === "unknown" ? fail("wrong-result", difference) : problem;
+}
+
+/** A bolt that resets its totals on each tick is right only as long as the whole input fits between two ticks. */
+function describeSlowInput({ compared }: JudgedReport, name: string): Text | null {
+  if (!compared.some(({ dependsOn }) => dependsOn === "time")) return null;
+  return {
+    en: `The final values at "${name}" depend on timing: they change when the same input arrives more slowly.`,
+    zh: `"${name}" 的最终值取决于时间：同样的输入来得慢一些，它们就变了。`,
+  };
 }
 
 function toProblem({ kind, sentence }: Failure): Problem {

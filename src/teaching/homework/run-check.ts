@@ -5,7 +5,7 @@ import type { Language, Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import { type Failure, isUnfinished, type JudgedReport, parseCheckOutput } from "./check-output.ts";
-import { describeMissingResult, findResult } from "./compare-results.ts";
+import { describeMissingResult, findLabResult } from "./compare-results.ts";
 import { type FileTree, writeFolder } from "./file-tree.ts";
 import type { Homework } from "./homework-file.ts";
 import type { CheckInput } from "./judge.ts";
@@ -61,16 +61,19 @@ export function createInputChecker(
     if (program === null) return { kind: "files", sentence: describeMissingProgram(homework), output: [] };
     const kind = program[0] === homework.topology ? "typescript" : "java";
     const limits = { ...defaultLimits[kind], ...options.limits };
-    const needsFaults = homework.checks.some(({ name }) => name !== "result");
-    // Seed 0 has no faults.
-    const faults = needsFaults ? ["--seeds", String(homework.seeds ?? defaultSeeds[kind])] : ["--seed", "0"];
     await using folder = await createTemporaryFolder(runtime, "storm-lab-homework-");
     await writeFolder(runtime.fs, files, join(folder.path, "submission"));
     await writeFolder(runtime.fs, new Map([...inputs].filter(([name]) => name === input)), join(folder.path, "input"));
     const args = [
-      ...["check", "--yes", `--result=${homework.result}`, ...faults, "--output", "json", "--no-color"],
-      // Only a mistake that decides the verdict gets its shortest run.
-      ...(homework.checks.some(({ name }) => name === "exactly-once") ? ["--expect", "exactly-once"] : []),
+      ...[
+        "check",
+        "--yes",
+        ...listLabOptions(homework),
+        ...listSeedOptions(homework, kind),
+        "--output",
+        "json",
+        "--no-color",
+      ],
       ...getTupleLimit(inputs.get(input)),
       ...(language === undefined ? [] : ["--lang", language]),
       ...[...program, `../input/${input}`],
@@ -85,35 +88,72 @@ export function createInputChecker(
   };
 }
 
+/** Returns the options that make `storm-lab check` compare and try what the lab asks for. */
+export function listLabOptions({ result, key, checks }: Homework): string[] {
+  const strongest = checks.at(-1)?.name;
+  return [
+    ...["--result", result],
+    ...(typeof key === "number" ? ["--key", String(key)] : []),
+    ...(strongest === "replay" ? ["--no-kills"] : []),
+    // `check` finds the shortest run only for mistakes that break the expected guarantee.
+    ...(strongest === "exactly-once" ? ["--expect", strongest] : []),
+  ];
+}
+
+/** Returns the same lab without its checks, for runs that only need the result. */
+export function omitFaults(homework: Homework): Homework {
+  return { ...homework, checks: [] };
+}
+
+function listSeedOptions({ checks, seeds }: Homework, kind: keyof typeof defaultSeeds): string[] {
+  const strongest = checks.at(-1)?.name ?? "result";
+  // Seed 0 has no faults.
+  if (strongest === "result") return ["--seed", "0"];
+  // The decisive faults already lose tuples on every stream. Random faults mainly add kills.
+  return ["--seeds", String(seeds ?? (strongest === "replay" ? 0 : defaultSeeds[kind]))];
+}
+
 /** Returns the option that lets the spout read the whole input. */
 function getTupleLimit(input: Uint8Array = new Uint8Array()): string[] {
   const tuples = Math.min(100_000, tuplesPerLine * input.filter((byte) => byte === 0x0a).length);
   return ["--tuples", String(Math.max(tuples, usualTuples))];
 }
 
-/** Returns the solution's report and result for each input. Throws SL-GRADE-SOLUTION and SL-CHECK-UNFINISHED. */
+export interface SolutionRun {
+  /** The lab, with the key that the solution has shown if lab.yaml has none. */
+  readonly homework: Homework;
+  readonly expected: ReadonlyMap<string, ResultValue>;
+  readonly reports: ReadonlyMap<string, JudgedReport>;
+}
+
+/**
+ * Runs the solution on each input. If lab.yaml has no key and the solution emits running totals, their final values are
+ * the expected result. Throws SL-GRADE-SOLUTION and SL-CHECK-UNFINISHED.
+ */
 export async function runSolution(
   homework: Homework,
-  inputs: Iterable<string>,
-  checkInput: CheckInput,
-): Promise<{ readonly expected: Map<string, ResultValue>; readonly checkInput: CheckInput }> {
+  inputs: readonly string[],
+  createChecker: (homework: Homework) => CheckInput,
+): Promise<SolutionRun> {
   const expected = new Map<string, ResultValue>();
   const reports = new Map<string, JudgedReport>();
   for (const input of inputs) {
-    const report = await checkInput(input);
+    const report = await createChecker(homework)(input);
     if (isUnfinished(report))
       throw (await import("../topology-check/index.ts")).unfinishedError({
         en: `the lab's own solution took too long on ${input}`,
         zh: `实验自己的答案在 ${input} 上用时太长`,
       });
     if ("kind" in report) throw solutionError(homework, input, report.sentence);
-    const result = findResult(report.outcome, homework.result);
+    const key = report.compared[0]?.key;
+    if (homework.key === null && key !== undefined) return runSolution({ ...homework, key }, inputs, createChecker);
+    const result = findLabResult(report.outcome, homework);
     if (result === undefined)
       throw solutionError(homework, input, describeMissingResult(report.outcome, homework.result));
     expected.set(input, result);
     reports.set(input, report);
   }
-  return { expected, checkInput: async (input) => reports.get(input) ?? checkInput(input) };
+  return { homework, expected, reports };
 }
 
 export const solutionError = defineError({

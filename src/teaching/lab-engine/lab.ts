@@ -151,6 +151,8 @@ export interface Evidence {
   readonly broken?: string;
   /** The checker's diagram of the failing run. */
   readonly diagram?: Text;
+  /** A weakness of the lab itself. Only `lab verify` shows it. */
+  readonly warning?: Text;
 }
 
 export interface Proof {

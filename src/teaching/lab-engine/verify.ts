@@ -22,6 +22,8 @@ export interface StageReport {
   readonly seen: string;
   /** True means that the check cannot tell whether this answer is right. */
   readonly isUndecided: boolean;
+  /** A weakness of the lab that does not fail the stage. */
+  readonly warning?: Evidence["warning"];
 }
 
 export interface ProofContext extends ActionContext {
@@ -154,8 +156,8 @@ async function runStage(
     return isExpected(evidence) || metPolls > metPollsMax;
   });
   const ok = isExpected(evidence);
-  const { seen, isUndecided = false } = evidence;
-  onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: seen.en, isUndecided });
+  const { seen, isUndecided = false, warning } = evidence;
+  onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: seen.en, isUndecided, ...(warning && { warning }) });
   return ok;
 }
 

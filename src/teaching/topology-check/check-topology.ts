@@ -37,6 +37,8 @@ export async function checkTopology(file: string, options: CheckTopologyOptions 
     signal: true,
     expect: true,
     result: true,
+    key: true,
+    kills: true,
     conf: true,
     calls: true,
     seeds: true,

@@ -22,6 +22,13 @@ export interface CheckOptions {
    * inferred.
    */
   readonly result?: string | undefined;
+  /**
+   * For running totals: the number of leading fields that form the key of the tuples that reach the bolt `result`.
+   * Only the last tuple for each key is compared. Default: check infers how to compare the tuples.
+   */
+  readonly key?: number | undefined;
+  /** False means that no worker is killed: tuples are only lost, delayed or failed. Default: true. */
+  readonly kills?: boolean | undefined;
   /** Overrides keys of the topology's conf. Default: none. */
   readonly conf?: Conf | undefined;
   /** The calls that a DRPC topology gets. Default: none. */
@@ -85,11 +92,12 @@ export async function runCheck(runner: Runner, options: CheckOptions, context: C
     engine: runner.engine,
     ...session.findings.judge(session.expected),
     compared: listCompared(baseline?.views ?? []),
-    outcome: reference.toOutcome(),
+    outcome: reference.toOutcome(options.key === undefined ? undefined : options.result),
     notes: [
       // Remove duplicates, because several runs may add the same note.
       ...new Map(session.notes.map((note) => [note.en, note])).values(),
       ...listViewNotes(baseline),
+      ...(options.kills === false ? [texts.noteNoKills] : []),
       ...(runner.topology.notes ?? []),
       ...(reference.record.topics ?? []).map(texts.noteTopic),
       ...(outside.length > 0 ? [texts.noteOutside(outside)] : []),

@@ -130,6 +130,10 @@ export function listKillableSpouts({ nodes, record, scenario }: RunSummary): str
   );
 }
 
+export function killsWorker({ kind }: Fault): boolean {
+  return kind === "kill" || kind === "rebalance" || kind === "kill-at-rest";
+}
+
 function listWorkingBolts(reference: RunSummary): string[] {
   return reference.nodes.filter(({ id }) => reference.get(id).executed.length > 0).map(({ id }) => id);
 }

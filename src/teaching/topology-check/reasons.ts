@@ -280,3 +280,8 @@ export function noteUnobservedRedis(): Text {
     zh: "到 6379 端口的连接已重定向到私有的 Redis。check 只能观察 Jedis 的写入，所以无法判断这个 Redis 里的结果。",
   };
 }
+
+export const noteNoKills: Text = {
+  en: "No worker was killed (--no-kills), so the verdict covers only lost, late and failed tuples.",
+  zh: "没有杀掉任何 worker（--no-kills），所以结论只涉及丢失、迟到和失败的 tuple。",
+};

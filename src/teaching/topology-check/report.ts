@@ -71,6 +71,10 @@ export interface ComparedResult {
   readonly kind: "published" | "stored" | "file" | "fields" | "tuples" | "printed" | "answers";
   /** The name of the value, the database, the file or the field. For the other kinds it is the bolt's id. */
   readonly name: string;
+  /** Present if only the final values of running totals were compared: the number of leading fields in their key. */
+  readonly key?: number;
+  /** Present if the result changes without any fault when the input is reversed (`order`) or slowed down (`time`). */
+  readonly dependsOn?: "order" | "time";
 }
 
 /** The verdict on a property or guarantee. `unknown` means that the check was inconclusive. */
@@ -114,7 +118,10 @@ export interface Finding {
 export interface Outcome {
   /** The merged value of each published name, as `local --output json` prints it. */
   readonly published: Readonly<Record<string, ResultValue>>;
-  /** The values of the tuples that reached each terminal bolt (a bolt without subscribers), in order. */
+  /**
+   * The values of the tuples that have reached each last bolt, in order. A last bolt is one to which nobody subscribes.
+   * With the option `key`, the bolt that `result` names is included, too.
+   */
   readonly tuples: Readonly<Record<string, readonly (readonly ResultValue[])[]>>;
   /** The maps of numbers in the fields of each terminal bolt, by `bolt.field`. */
   readonly fields: Readonly<Record<string, ResultValue>>;

@@ -1,7 +1,7 @@
 /** Builds a check's scenarios, with either targeted or random faults. */
 import { SeededRandom } from "../../runtime/index.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
-import { listKillableSpouts, type PlannedFaults } from "./fault-plans.ts";
+import { killsWorker, listMortalSpouts, type PlannedFaults } from "./fault-plans.ts";
 import { listSpouts } from "./graph.ts";
 import type { ComponentNode, Fault, Scenario, TopologyGraph } from "./runner.ts";
 
@@ -30,7 +30,7 @@ export function placeTasks(
  * Uses one task per component, so that step numbers match the reference run. A killed component gets its own worker.
  */
 export function toScenario(graph: TopologyGraph, reference: RunSummary, plan: PlannedFaults, seed: number): Scenario {
-  const dying = plan.faults.find(({ kind }) => kind === "kill" || kind === "rebalance" || kind === "kill-at-rest");
+  const dying = plan.faults.find(killsWorker);
   const placement = placeTasks(
     graph,
     () => 1,

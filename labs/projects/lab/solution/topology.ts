@@ -1,4 +1,4 @@
-/** Finds the large orders in a file. The first argument is its path. */
+/** Adds up each customer's orders in a file. The first argument is its path. */
 import { readFileSync } from "node:fs";
 import {
   BaseBasicBolt,
@@ -42,28 +42,45 @@ class OrderSpout extends BaseRichSpout {
   }
 }
 
-/** Passes on the orders of 100 or more. */
-class FilterBolt extends BaseBasicBolt {
+/** Splits a line into its fields. */
+class ParseBolt extends BaseBasicBolt {
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
     const [order, customer, amount] = tuple.getString(0).split(",");
-    if (Number(amount) >= 100) collector.emit([order, customer, Number(amount)]);
+    collector.emit([order, customer, Number(amount)]);
   }
   override declareOutputFields(declarer: OutputFieldsDeclarer) {
     return declarer.declare(["order", "customer", "amount"]);
   }
 }
 
-/** The tuples that reach this bolt are the result. */
-class AlertBolt extends BaseBasicBolt {
+/** Emits each customer's total so far. */
+class SumBolt extends BaseBasicBolt {
+  private readonly totals = new Map<string, number>();
+
+  override execute(tuple: Tuple, collector: BasicOutputCollector): void {
+    const customer = tuple.getStringByField("customer");
+    const amount = Number(tuple.getValueByField("amount"));
+    const total = (this.totals.get(customer) ?? 0) + amount;
+    this.totals.set(customer, total);
+    collector.emit([customer, total]);
+  }
+  override declareOutputFields(declarer: OutputFieldsDeclarer) {
+    return declarer.declare(["customer", "total"]);
+  }
+}
+
+/** The last tuple that reaches this bolt for each customer is the result. */
+class ReportBolt extends BaseBasicBolt {
   override execute(tuple: Tuple): void {
-    console.log("large order", tuple.getString(0));
+    console.log(...tuple.getValues());
   }
 }
 
 export default ([file = "inputs/monday.txt"]: readonly string[]): TopologyDefinition => {
   const builder = new TopologyBuilder();
   builder.setSpout("orders", new OrderSpout(file));
-  builder.setBolt("filter", new FilterBolt(), 2).shuffleGrouping("orders");
-  builder.setBolt("alerts", new AlertBolt()).shuffleGrouping("filter");
-  return { name: "large-orders", topology: builder.createTopology() };
+  builder.setBolt("parse", new ParseBolt(), 2).shuffleGrouping("orders");
+  builder.setBolt("sum", new SumBolt(), 2).fieldsGrouping("parse", ["customer"]);
+  builder.setBolt("report", new ReportBolt()).globalGrouping("sum");
+  return { name: "order-totals", topology: builder.createTopology() };
 };

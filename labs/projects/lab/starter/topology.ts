@@ -1,4 +1,4 @@
-/** Finds the large orders in a file. The first argument is its path. */
+/** Adds up each customer's orders in a file. The first argument is its path. */
 import { readFileSync } from "node:fs";
 import {
   BaseBasicBolt,
@@ -39,8 +39,8 @@ class OrderSpout extends BaseRichSpout {
   }
 }
 
-/** Should pass on only the large orders. */
-class FilterBolt extends BaseBasicBolt {
+/** Splits a line into its fields. */
+class ParseBolt extends BaseBasicBolt {
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
     const [order, customer, amount] = tuple.getString(0).split(",");
     collector.emit([order, customer, Number(amount)]);
@@ -50,17 +50,30 @@ class FilterBolt extends BaseBasicBolt {
   }
 }
 
-/** The tuples that reach this bolt are the result. */
-class AlertBolt extends BaseBasicBolt {
+/** Should emit each customer's total so far. */
+class SumBolt extends BaseBasicBolt {
+  override execute(tuple: Tuple, collector: BasicOutputCollector): void {
+    const customer = tuple.getStringByField("customer");
+    const amount = Number(tuple.getValueByField("amount"));
+    collector.emit([customer, amount]);
+  }
+  override declareOutputFields(declarer: OutputFieldsDeclarer) {
+    return declarer.declare(["customer", "total"]);
+  }
+}
+
+/** The last tuple that reaches this bolt for each customer is the result. */
+class ReportBolt extends BaseBasicBolt {
   override execute(tuple: Tuple): void {
-    console.log("large order", tuple.getString(0));
+    console.log(...tuple.getValues());
   }
 }
 
 export default ([file = "inputs/monday.txt"]: readonly string[]): TopologyDefinition => {
   const builder = new TopologyBuilder();
   builder.setSpout("orders", new OrderSpout(file));
-  builder.setBolt("filter", new FilterBolt(), 2).shuffleGrouping("orders");
-  builder.setBolt("alerts", new AlertBolt()).shuffleGrouping("filter");
-  return { name: "large-orders", topology: builder.createTopology() };
+  builder.setBolt("parse", new ParseBolt(), 2).shuffleGrouping("orders");
+  builder.setBolt("sum", new SumBolt(), 2).shuffleGrouping("parse");
+  builder.setBolt("report", new ReportBolt()).globalGrouping("sum");
+  return { name: "order-totals", topology: builder.createTopology() };
 };

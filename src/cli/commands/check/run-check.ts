@@ -95,7 +95,12 @@ async function check(
   { file, isJava, settings }: { file: string; isJava: boolean; settings: ProgramSettings },
   checkContext: FileCheckContext,
 ): Promise<CheckReport> {
-  const { expect, result, seeds, exhaustive, seed, tuples } = options;
+  const { expect, result, key, kills, seeds, exhaustive, seed, tuples } = options;
+  if (key !== undefined && result === undefined)
+    throw badOptionError("--key", String(key), {
+      en: "a number, together with --result BOLT",
+      zh: "一个数，并且同时给出 --result BOLT",
+    });
   const source = { file, args: rest };
   const lines = options.calls === undefined ? [] : await readLines(runtime, "--calls", options.calls);
   const calls = parseCalls([...options.call, ...lines]);
@@ -104,6 +109,8 @@ async function check(
   const checkOptions = {
     expect,
     result,
+    key,
+    kills,
     calls,
     seeds,
     exhaustive,
@@ -150,6 +157,8 @@ function formatCommand({ args, rest, options }: Input, settings: ProgramSettings
   const repeated = [
     ...(options.expect === "at-least-once" ? [] : ["--expect", options.expect]),
     ...(options.result === undefined ? [] : ["--result", options.result]),
+    ...(options.key === undefined ? [] : ["--key", `${options.key}`]),
+    ...(options.kills ? [] : ["--no-kills"]),
     ...options.call.flatMap((call) => ["--call", call]),
     ...(options.calls === undefined ? [] : ["--calls", options.calls]),
     ...options.topic.flatMap((topic) => ["--topic", topic]),

@@ -53,6 +53,8 @@ export async function runVerify(
     onManualAction: (what) =>
       printLabResult(labContext, `→ ${what[context.globals.language]}\n`, { type: "lab-hands", what }),
   });
+  for (const text of new Set(stages.flatMap(({ warning }) => warning?.[context.globals.language] ?? [])))
+    warn(context, text);
   const failed = stages.filter(({ ok }) => !ok);
   if (failed.length > 0) return exitCodes.labNotMet;
   printLabResult(labContext, `${labContext.t("verified", { count: stages.length })}\n`, {

@@ -4,13 +4,27 @@ import { type Catalogue, createTranslator, type Language, type Text } from "../.
 import { renderSvg } from "../../checker/index.ts";
 import type { Homework } from "../homework-file.ts";
 import { checkTitles, describeCheck } from "../judge.ts";
-import { type Grade, getName, getPoints, getStatus, getSummary, groupByCause, type Status } from "./grade.ts";
+import {
+  type Grade,
+  getName,
+  getPoints,
+  getStatus,
+  getSummary,
+  groupByCause,
+  listIdenticalGroups,
+  type Status,
+} from "./grade.ts";
 
 export interface PageContext {
   readonly homework: Pick<Homework, "checks">;
   readonly title: string;
   readonly language: Language;
 }
+
+export const identicalHeading: Text = {
+  en: "These students made identical changes to the starter. This costs no points; in a short task it may be a coincidence:",
+  zh: "这些学生对起始文件做了完全相同的修改。这不扣分；题目很短时也可能是巧合：",
+};
 
 const messages = {
   student: { en: "student", zh: "学生" },
@@ -64,10 +78,19 @@ const statusClasses: Partial<Record<Status, string>> = {
  * The byte order mark lets Excel read Chinese names.
  */
 export function renderCsv({ homework, language }: PageContext, grades: readonly Grade[]): string {
+  const hasIdentical = listIdenticalGroups(grades).length > 0;
   const rows = grades.map((grade) => {
     const { earned, total, max } = getPoints(homework, grade);
     const points = [total ?? "", max, ...earned.map((each) => each ?? "")];
-    return [...listNumberCell(grade), getName(grade), getStatus(grade), ...points, getSummary(grade)[language]];
+    const sameAs = hasIdentical ? [(grade.sameAs ?? []).join("; ")] : [];
+    return [
+      ...listNumberCell(grade),
+      getName(grade),
+      getStatus(grade),
+      ...points,
+      getSummary(grade)[language],
+      ...sameAs,
+    ];
   });
   const head = [
     ...(hasRoster(grades) ? ["number"] : []),
@@ -77,6 +100,7 @@ export function renderCsv({ homework, language }: PageContext, grades: readonly 
     "max_points",
     ...homework.checks.map(({ name }) => name),
     "reason",
+    ...(hasIdentical ? ["same_changes_as"] : []),
   ];
   return `\ufeff${formatCsv([head, ...rows])}`;
 }
@@ -109,6 +133,7 @@ export function renderTablePage(context: PageContext, grades: readonly Grade[], 
   const causes = groupByCause(grades).map(({ cause, students }) =>
     renderRow("td", [escapeMarkup(cause), students.length, escapeMarkup(students.join(", "))]),
   );
+  const identical = listIdenticalGroups(grades).map((names) => `<li>${escapeMarkup(names)}</li>`);
   const count = grades.filter(({ isMissing }) => isMissing !== true).length;
   const head = [
     ...(hasRoster(grades) ? [t("number")] : []),
@@ -124,6 +149,7 @@ export function renderTablePage(context: PageContext, grades: readonly Grade[], 
       ? []
       : ["<table>", renderRow("th", [t("cause"), t("students"), ""]), ...causes, "</table>"]),
     ...["<table>", renderRow("th", head), ...rows, "</table>"],
+    ...(identical.length === 0 ? [] : [`<p>${identicalHeading[language]}</p>`, "<ul>", ...identical, "</ul>"]),
     `<p>${escapeMarkup(isolation[language])}</p>`,
   ]);
 }

@@ -1,19 +1,29 @@
 /** Grades all submissions of a folder. Whatever one of them does, it costs only its own row. */
-import { escapeControls, exitCodes, isStormLabError, settleAll } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes, isStormLabError, must, settleAll } from "../../../platform/base/index.ts";
+import { join } from "../../../platform/base/paths.ts";
 import type { Language, Text } from "../../../platform/i18n/index.ts";
 import { type FileSystem, FsError, type Runtime, toShortageError } from "../../../runtime/index.ts";
-import type { ResultValue } from "../../../storm/results/values.ts";
 import { type Lab, readLabTexts } from "../../lab-engine/index.ts";
 import { describeErrorAndCause } from "../check-output.ts";
-import { type FileTree, hashFiles } from "../file-tree.ts";
+import { type FileTree, hashFiles, readFolder } from "../file-tree.ts";
 import { definitionError, type Homework, readHomework, readInputs, readSolution } from "../homework-file.ts";
-import { type Judgement, judgeTopology, toUnreadableJudgement } from "../judge.ts";
+import { type Judgement, judgeTopology, toUndecidedJudgement } from "../judge.ts";
 import type { Limits } from "../limited-run.ts";
-import { type CheckOptions, createInputChecker, runSolution, solutionError } from "../run-check.ts";
+import {
+  type CheckOptions,
+  createInputChecker,
+  type Launcher,
+  omitFaults,
+  runSolution,
+  type SolutionRun,
+  solutionError,
+} from "../run-check.ts";
+import { findSolutionWarning } from "../solution-warning.ts";
 import { findTopologyArgs } from "../topology-args.ts";
 import { gradeFolderError } from "./errors.ts";
-import type { Grade } from "./grade.ts";
+import { estimateRemainingMs, type Grade, getName } from "./grade.ts";
 import { GradeFolder } from "./grade-folder.ts";
+import { groupIdentical, hashChanges } from "./identical-changes.ts";
 import { applyRoster, type ListedSubmission, parseRoster, rosterError } from "./roster.ts";
 import { createPlainLauncher, describeIsolation, openSandbox } from "./sandbox.ts";
 import type { Submission } from "./submission-names.ts";
@@ -46,7 +56,16 @@ export interface GradeCallbacks {
   /** Gets Apache Storm, which a sandbox cannot download. Called if the lab takes Java. */
   installStorm(): Promise<void>;
   onSolution(input: string): void;
-  onGrade(homework: Homework, grade: Grade, progress: { readonly done: number; readonly all: number }): void;
+  /** Reports a weakness of the lab that may give a correct program a wrong mark. */
+  onWarning(warning: Text): void;
+  onGrade(homework: Homework, grade: Grade, progress: GradeProgress): void;
+}
+
+export interface GradeProgress {
+  readonly done: number;
+  readonly all: number;
+  /** An estimate, based on the submissions that this run has graded so far. */
+  readonly remainingMs: number;
 }
 
 export interface GradeResult {
@@ -69,7 +88,8 @@ export async function gradeSubmissions(
   const solution = await readSolution(fs, homework);
   const rows = await listRows(runtime, options, homework);
   const submissions = rows.filter(({ parts }) => parts.length > 0);
-  const takesJava = isJava(homework, solution) || (await hasJavaAnswer(fs, homework, options.submissions, submissions));
+  const { hasJava, identical } = await surveySubmissions(fs, homework, options.submissions, submissions);
+  const takesJava = hasJava || isJava(homework, solution);
   if (takesJava) await callbacks.installStorm();
   const sandbox = { labHome, takesJava, secretFolders: [homework.folder, options.submissions, output] };
   const plain = createPlainLauncher(runtime, sandbox);
@@ -78,22 +98,15 @@ export async function gradeSubmissions(
     : { trusted: plain, untrusted: plain };
   const folder = await GradeFolder.open(fs, output, lab.id);
   // Points and texts are not part of it, so a teacher can change them and get new tables at once.
-  const { topology, mainClass, result, seeds, checks } = homework;
-  const task = [
-    options.version,
-    topology,
-    mainClass,
-    result,
-    seeds,
-    checks.map(({ name }) => name),
-    hashFiles(inputs),
-    hashFiles(solution),
-  ];
+  const { topology, mainClass, result, key, seeds, checks } = homework;
+  const definition = [topology, mainClass, result, key, seeds, checks.map(({ name }) => name)];
+  const task = [options.version, definition, hashFiles(inputs), hashFiles(solution)];
   const checkOptions = { launcher: untrusted, limits, language, signal };
   const context = {
     runtime,
     homework,
     inputs,
+    spareInputs: await readSpareInputs(fs, homework, inputs),
     folder,
     submissions: options.submissions,
     checkOptions,
@@ -106,35 +119,27 @@ export async function gradeSubmissions(
   }
   callbacks.onStart({ all: submissions.length, known: judgements.size, inputs: inputs.size });
   const waiting = submissions.filter((submission) => !judgements.has(submission));
-  const gradeWaiting = async (expected: ReadonlyMap<string, ResultValue>): Promise<void> => {
-    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-      const judgement = (await gradeOne(context, next, expected)) as Judgement;
-      judgements.set(next, judgement);
-      callbacks.onGrade(
-        homework,
-        { student: next.student, judgement },
-        { done: judgements.size, all: submissions.length },
-      );
-    }
-  };
+  const gradeAll = (queue: readonly Submission[], solved: SolutionRun, jobs: number) =>
+    gradeQueue(context, { queue, solved, jobs }, (submission, judgement, remainingMs) => {
+      judgements.set(submission, judgement);
+      const progress = { done: judgements.size, all: submissions.length, remainingMs };
+      callbacks.onGrade(homework, { student: submission.student, judgement }, progress);
+    });
   try {
-    const expected =
-      waiting.length === 0
-        ? new Map()
-        : await solveHidden(
-            { ...context, checkOptions: { ...checkOptions, launcher: trusted } },
-            solution,
-            callbacks.onSolution,
-          );
-    await settleAll(Array.from({ length: options.jobs }, () => gradeWaiting(expected)));
-    // The jobs may have taken the processor from each other, so these get a second try, one at a time.
-    waiting.push(...submissions.filter((each) => judgements.get(each)?.failure?.kind === "unfinished"));
-    await gradeWaiting(expected);
+    if (waiting.length > 0) {
+      const solved = await solveHidden(context, solution, trusted, callbacks);
+      if (hasJava && !isJava(homework, solution)) await fillJavaCache(context, trusted);
+      await gradeAll(waiting, solved, options.jobs);
+      // Parallel jobs compete for the processor, so unfinished submissions get a second try, one at a time.
+      const unfinished = waiting.filter((each) => judgements.get(each)?.failure?.kind === "unfinished");
+      await gradeAll(unfinished, solved, 1);
+    }
   } catch (error) {
     if (!signal.aborted) throw error;
   }
   const grades = rows.map((row) => ({
     ...row,
+    sameAs: (identical.find((group) => group.includes(row)) ?? []).filter((each) => each !== row).map(getName),
     isMissing: row.parts.length === 0,
     judgement: judgements.get(row) ?? null,
   }));
@@ -147,6 +152,8 @@ interface GradeContext {
   readonly runtime: Runtime;
   readonly homework: Homework;
   readonly inputs: FileTree;
+  /** The visible inputs that differ from all hidden ones. */
+  readonly spareInputs: FileTree;
   readonly folder: GradeFolder;
   readonly submissions: string;
   readonly checkOptions: CheckOptions;
@@ -161,38 +168,84 @@ interface GradeContext {
 async function solveHidden(
   { runtime, homework, inputs, checkOptions }: GradeContext,
   solution: FileTree,
-  onSolution: (input: string) => void,
-): Promise<ReadonlyMap<string, ResultValue>> {
-  const checkSolution = createInputChecker(runtime, homework, solution, inputs, checkOptions);
-  const { expected, checkInput } = await runSolution(homework, inputs.keys(), (input) => {
+  launcher: Launcher,
+  { onSolution, onWarning }: GradeCallbacks,
+): Promise<SolutionRun> {
+  const solved = await runSolution(homework, [...inputs.keys()], (task) => (input) => {
     onSolution(input);
-    return checkSolution(input);
+    return createInputChecker(runtime, task, solution, inputs, { ...checkOptions, launcher })(input);
   });
-  const failed = (await judgeTopology(homework, expected, checkInput)).checks.find(
-    ({ verdict }) => verdict !== "holds",
-  );
+  const warning = findSolutionWarning(homework, solved);
+  if (warning !== null) onWarning(warning);
+  const getReport = async (input: string) => must(solved.reports.get(input), "the solution's report");
+  const { checks } = await judgeTopology(solved.homework, solved.expected, getReport);
+  const failed = checks.find(({ verdict }) => verdict !== "holds");
   if (failed !== undefined) throw solutionError(homework, failed.input ?? "", failed.sentence);
-  return expected;
+  return solved;
 }
 
-/** Without `expected` it only looks for a saved judgement, and returns null if there is none. */
+/** A solution in TypeScript builds no class archives, so the lab's Java starter runs once to build them. */
+async function fillJavaCache(
+  { runtime, homework, inputs, checkOptions }: GradeContext,
+  launcher: Launcher,
+): Promise<void> {
+  const starter = await readFolder(runtime.fs, join(homework.folder, "java/starter"));
+  const [input = ""] = inputs.keys();
+  await createInputChecker(runtime, omitFaults(homework), starter, inputs, { ...checkOptions, launcher })(input);
+}
+
+async function readSpareInputs(fs: FileSystem, homework: Homework, hidden: FileTree): Promise<FileTree> {
+  const visible = [...(await readInputs(fs, homework, "inputs"))];
+  const spare = visible.filter(([, bytes]) => [...hidden.values()].every((each) => Buffer.compare(each, bytes) !== 0));
+  // A hidden input may have the same file name.
+  return new Map(spare.map(([name, bytes]) => [`inputs/${name}`, bytes]));
+}
+
+/** Grades the submissions of `queue`, `jobs` at a time. */
+async function gradeQueue(
+  context: GradeContext,
+  { queue, solved, jobs }: { queue: readonly Submission[]; solved: SolutionRun; jobs: number },
+  onJudged: (submission: Submission, judgement: Judgement, remainingMs: number) => void,
+): Promise<void> {
+  const { clock } = context.runtime;
+  const waiting = [...queue];
+  const durationsMs: number[] = [];
+  const work = async (): Promise<void> => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const startMs = clock.monotonicMs();
+      const judgement = must(await gradeOne(context, next, solved), "a judgement");
+      durationsMs.push(clock.monotonicMs() - startMs);
+      onJudged(next, judgement, estimateRemainingMs(durationsMs, queue.length, jobs));
+    }
+  };
+  await settleAll(Array.from({ length: jobs }, work));
+}
+
+/** Without `solved`, it only looks for a saved judgement, and returns null if there is none. */
 async function gradeOne(
-  { runtime, homework, inputs, folder, submissions, checkOptions, task }: GradeContext,
+  { runtime, homework, inputs, spareInputs, folder, submissions, checkOptions, task }: GradeContext,
   submission: Submission,
-  expected: ReadonlyMap<string, ResultValue> | null,
+  solved: SolutionRun | null,
 ): Promise<Judgement | null> {
   let files: FileTree;
   try {
     files = await readSubmission(runtime.fs, homework, submissions, submission);
   } catch (error) {
-    return expected === null ? null : toUnreadable(homework, error);
+    return solved === null ? null : toUnreadable(homework, error);
   }
   const key = JSON.stringify([task, submission.student, hashFiles(files)]);
   // Other limits give a new chance only to those who have met a limit.
   const limitedKey = JSON.stringify([key, checkOptions.limits]);
-  if (expected === null) return (await folder.load(key)) ?? folder.load(limitedKey);
-  const checkInput = createInputChecker(runtime, homework, files, inputs, checkOptions);
-  const judgement = await judgeTopology(homework, expected, checkInput).catch((error) => toUnreadable(homework, error));
+  if (solved === null) return (await folder.load(key)) ?? folder.load(limitedKey);
+  const checkInput = createInputChecker(runtime, solved.homework, files, inputs, checkOptions);
+  const allInputs = new Map([...inputs, ...spareInputs]);
+  const probe = {
+    spareInput: [...spareInputs.keys()][0] ?? null,
+    checkInput: createInputChecker(runtime, omitFaults(solved.homework), files, allInputs, checkOptions),
+  };
+  const judgement = await judgeTopology(solved.homework, solved.expected, checkInput, probe).catch((error) =>
+    toUnreadable(homework, error),
+  );
   const kind = judgement.failure?.kind;
   // The teacher may install what is missing, or close other programs, and try again.
   if (kind !== "files" && kind !== "unfinished")
@@ -205,7 +258,7 @@ async function gradeOne(
  * A full disk is not its fault, and is thrown.
  */
 function toUnreadable(homework: Homework, error: unknown): Judgement {
-  const fail = (sentence: Text) => toUnreadableJudgement(homework, sentence);
+  const fail = (sentence: Text) => toUndecidedJudgement(homework, { kind: "files", sentence, output: [] });
   if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeErrorAndCause(error));
   if (!(error instanceof FsError) || toShortageError(error) !== null) throw error;
   const message = escapeControls(error.message);
@@ -251,20 +304,27 @@ async function requireSubmissions(
   });
 }
 
-/** A lab may take both languages. A class that answers in TypeScript then needs neither Java nor Storm's jars. */
-async function hasJavaAnswer(
+/**
+ * Finds the groups of submissions with identical changes, and whether any submission is in Java.
+ * A class that answers only in TypeScript needs neither Java nor Storm's jars.
+ */
+async function surveySubmissions(
   fs: FileSystem,
   homework: Homework,
   folder: string,
   submissions: readonly Submission[],
-): Promise<boolean> {
-  if (homework.mainClass === null) return false;
+): Promise<{ readonly hasJava: boolean; readonly identical: Submission[][] }> {
+  const starter = await readFolder(fs, homework.folder, (path) => /^(java$|(java\/)?starter(\/|$))/.test(path));
+  const fingerprints = new Map<Submission, string | null>();
+  let hasJava = false;
   for (const submission of submissions) {
     // Best effort: the submission's own row says why it cannot be read.
     const files = await readSubmission(fs, homework, folder, submission).catch(() => null);
-    if (files !== null && isJava(homework, files)) return true;
+    if (files === null) continue;
+    hasJava ||= isJava(homework, files);
+    fingerprints.set(submission, hashChanges(starter, files));
   }
-  return false;
+  return { hasJava, identical: groupIdentical(fingerprints) };
 }
 
 function isJava(homework: Homework, files: FileTree): boolean {

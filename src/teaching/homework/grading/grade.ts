@@ -12,6 +12,8 @@ export interface Grade {
   readonly rosterEntry?: RosterEntry | null;
   /** True means that a student of the roster has no submission. */
   readonly isMissing?: boolean;
+  /** The names of the other students who made exactly the same changes to the starter. This costs no points. */
+  readonly sameAs?: readonly string[];
   /** Null means that it is not graded yet. */
   readonly judgement: Judgement | null;
 }
@@ -37,14 +39,14 @@ export function getStatus({ judgement, isMissing }: Grade): Status {
   if (kind === "files") return "unreadable";
   if (kind === "unfinished") return kind;
   const shares = judgement.checks.map(({ share }) => share);
-  if (shares.includes(null)) return "review";
+  if (judgement.checks.some(({ verdict }) => verdict === "unknown")) return "review";
   if (kind !== undefined) return kind === "time" ? "timeout" : kind;
   if (shares.every((share) => share === 1)) return "passed";
   return shares.every((share) => share === 0) ? "failed" : "partial";
 }
 
 /** Returns the name that tables show. */
-export function getName({ student, rosterEntry }: Grade): string {
+export function getName({ student, rosterEntry }: Pick<Grade, "student" | "rosterEntry">): string {
   return rosterEntry?.name || student;
 }
 
@@ -81,4 +83,16 @@ export function getSummary({ judgement }: Grade): Text {
   const find = (wanted: CheckResult["verdict"]) => judgement?.checks.find(({ verdict }) => verdict === wanted);
   const first = find("unknown") ?? find("fails");
   return first === undefined ? { en: "", zh: "" } : describeCheck(first);
+}
+
+/** Returns the names of each group of students with identical changes, as one line per group. */
+export function listIdenticalGroups(grades: readonly Grade[]): string[] {
+  const groups = grades.map((grade) => [getName(grade), ...(grade.sameAs ?? [])].sort());
+  return [...new Set(groups.filter(({ length }) => length > 1).map((names) => names.join(", ")))];
+}
+
+/** `durationsMs` has one entry for each graded submission out of `count`. `jobs` of them run at a time. */
+export function estimateRemainingMs(durationsMs: readonly number[], count: number, jobs: number): number {
+  const meanMs = durationsMs.reduce((sum, each) => sum + each, 0) / durationsMs.length;
+  return meanMs * Math.ceil((count - durationsMs.length) / jobs);
 }

@@ -2,6 +2,7 @@
  * Marks the submissions for a lab: runs each in a sandbox on hidden inputs, and writes a table and a
  * page for each student.
  */
-export { getPoints, getStatus, getSummary, groupByCause, type Status } from "./grade.ts";
+export { getPoints, getStatus, getSummary, groupByCause, listIdenticalGroups, type Status } from "./grade.ts";
+export { identicalHeading } from "./grade-pages.ts";
 export { type GradeResult, gradeSubmissions } from "./grade-submissions.ts";
 export { describeIsolation } from "./sandbox.ts";

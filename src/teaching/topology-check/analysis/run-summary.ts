@@ -133,8 +133,8 @@ export class RunSummary {
     return this.#tasks.get(task)?.worker ?? 0;
   }
 
-  /** The outcome for a report. */
-  toOutcome(): Outcome {
+  /** The outcome for a report. It has the tuples of `resultBolt` even if that is not a last bolt. */
+  toOutcome(resultBolt?: string): Outcome {
     const lastBolts = listLastBolts(this.nodes).map(({ id }) => id);
     const toLists = (values: Snapshot["published"], prefix = "") =>
       Object.fromEntries(Object.entries(values).map(([name, value]) => [prefix + name, [value]]));
@@ -153,7 +153,9 @@ export class RunSummary {
     return {
       ...merge(({ finals }) => [...finals.values()]),
       initial: merge(({ snapshots }) => snapshots.slice(0, 1)),
-      tuples: Object.fromEntries(lastBolts.map((id) => [id, this.get(id).executed])),
+      tuples: Object.fromEntries(
+        ids.filter((id) => id === resultBolt || lastBolts.includes(id)).map((id) => [id, this.get(id).executed]),
+      ),
       printed: Object.fromEntries(ids.map((id) => [id, listPrinted(id)])),
       stored: { ...this.record.stored, ...Object.fromEntries(files) },
     };

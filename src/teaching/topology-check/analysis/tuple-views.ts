@@ -1,4 +1,5 @@
-/** The views of the tuples that reach a terminal bolt. */
+/** The views of the tuples that reach a last bolt. This code is pure. */
+import { findFinalTuples, removeRoundingErrors } from "../final-values.ts";
 import { createClockMask } from "./clock-mask.ts";
 import { areEqual, countItems, type Entries, formatValue, round, setEntry, type Values } from "./entries.ts";
 import { areRunningTotals, isKeyColumn, maskVolatileText } from "./guesses.ts";
@@ -14,17 +15,54 @@ export function listTupleViews(reference: RunSummary, component: string, variati
   // Ignore fields that vary randomly, such as timestamps. Fields that vary only with input order are results.
   const isStable = findStableColumns(source.list(reference), source.list(variations.chance));
   const partial = createView(source, "tuples", (tuples) => countItems(keepColumns(tuples, isStable)));
+  const key = inferKey(source.list(reference));
   return [
     ...(areTotals
-      ? [{ ...createView(source, "totals", (all) => readSeries(all, findGreatest)), trend: 1 as const }]
+      ? [{ ...createView(source, "totals", (all) => readSeries(all, findGreatest)), trend: 1 as const, key }]
       : []),
     createView(source, "tuples", countItems),
-    ...(changes ? [createView(source, "latest", (all) => readSeries(all, (numbers) => numbers.at(-1) ?? 0))] : []),
+    ...(changes
+      ? [{ ...createView(source, "latest", (all) => readSeries(all, (numbers) => numbers.at(-1) ?? 0)), key }]
+      : []),
     ...(isStable.includes(true) && isStable.includes(false) ? [{ ...partial, isPartial: true }] : []),
   ];
 }
 
-/** Sums the output of tumbling windows, because the total is independent of timing. Omits random columns. */
+/**
+ * The view for `--key`: the values of the last tuple for each key. If several tasks of the bolt end with different
+ * values for a key, the outdated one counts, so the verdict does not depend on which task was faster.
+ */
+export function createFinalView(reference: RunSummary, component: string, key: number): View {
+  const expected = findFinalTuples(reference.get(component).executed, key);
+  const read = (run: RunSummary) => {
+    const executions = run.record.events
+      .filter((event) => event.kind === "execute")
+      .filter(({ task }) => run.getComponent(task) === component);
+    const finals = [...Map.groupBy(executions, ({ task }) => task).values()].flatMap((own) => [
+      ...findFinalTuples(
+        own.map(({ values }) => values),
+        key,
+      ),
+    ]);
+    const entries: Entries = new Map();
+    for (const [id, candidates] of Map.groupBy(finals, ([each]) => each)) {
+      const right = expected.get(id) ?? [];
+      const tuples = candidates.map(([, each]) => removeRoundingErrors(each, right));
+      const tuple = tuples.find((each) => formatValue(each) !== formatValue(right)) ?? right;
+      const path = tuple.map((value, column) => (column < key ? formatKeyField(value) : "…"));
+      if (tuple.length <= key) setEntry(entries, path, 1);
+      for (const [at, value] of tuple.slice(key).entries())
+        setEntry(entries, path.with(key + at, "?"), typeof value === "number" ? round(value) : formatValue(value));
+    }
+    return entries;
+  };
+  return { component, kind: "latest", name: component, trend: 0, key, read };
+}
+
+/**
+ * Counts and sums of tumbling windows add up to the same at any speed.
+ * The view leaves out the columns that depend on chance.
+ */
 export function createSumView(reference: RunSummary, component: string, variations: Variations): View {
   const source = createSource(reference, component, variations);
   const isStable = findStableColumns(source.list(reference), source.list(variations.chance));
@@ -84,6 +122,17 @@ function createView(
   return { component, kind, name: component, trend: 0, read: (run) => read(list(run)) };
 }
 
+/** Returns the number of key fields if the tuples consist of a key followed by numbers. */
+function inferKey([tuple = []]: readonly Values[]): number | undefined {
+  const isKey = tuple.map((_, column) => isKeyColumn(tuple, column));
+  const length = isKey.indexOf(false);
+  return length < 0 || isKey.includes(true, length) ? undefined : length;
+}
+
+function formatKeyField(value: Values[number]): string {
+  return typeof value === "string" ? value : formatValue(value);
+}
+
 function findGreatest(numbers: readonly number[]): number {
   return numbers.reduce((a, b) => Math.max(a, b));
 }
@@ -98,10 +147,7 @@ function readSeries(tuples: readonly Values[], summarize: (numbers: readonly num
 function groupNumbers(tuples: readonly Values[]): { path: string[]; numbers: number[] }[] {
   const series = new Map<string, { path: string[]; numbers: number[] }>();
   for (const values of tuples) {
-    const keys = values.map((value, column) => {
-      if (!isKeyColumn(values, column)) return "…";
-      return typeof value === "string" ? value : formatValue(value);
-    });
+    const keys = values.map((value, column) => (isKeyColumn(values, column) ? formatKeyField(value) : "…"));
     for (const [column, value] of values.entries()) {
       if (isKeyColumn(values, column)) continue;
       const path = keys.with(column, "?");

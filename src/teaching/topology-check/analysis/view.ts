@@ -30,6 +30,8 @@ export interface View {
     | "answers";
   /** The name of the published value, the database, the file or the field. */
   readonly name: string;
+  /** Only for the final values of running totals: the number of leading fields that form their key. */
+  readonly key?: number | undefined;
   /** True means that the view leaves out the fields of tuples that change from run to run. */
   readonly isPartial?: boolean;
   /** The keys and columns in which times of day and random values are not compared. */
@@ -99,12 +101,18 @@ export function listResultViews(views: readonly ComparedView[]): ComparedView[] 
 /** Lists the compared results for the report. */
 export function listCompared(views: readonly ComparedView[]): ComparedResult[] {
   const seen = listResultViews(views).filter((view) => view.showsControl);
-  const all = seen.flatMap((view): ComparedResult[] => {
-    const { component, kind, name } = view;
-    if (isState(view)) return [{ component, kind: "stored", name }];
-    if (kind === "published" || kind === "stored" || kind === "fields" || kind === "answers" || kind === "file")
-      return [{ component, kind, name }];
-    return [{ component, kind: readsTuples(view) ? "tuples" : "printed", name: component }];
-  });
-  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
+  const all = seen.map((view) => ({
+    ...nameResult(view),
+    ...(view.key === undefined ? {} : { key: view.key }),
+    ...(view.instability === "order" || view.instability === "time" ? { dependsOn: view.instability } : {}),
+  }));
+  return [...new Map(all.map((each) => [JSON.stringify([each.component, each.kind, each.name]), each])).values()];
+}
+
+function nameResult(view: View): ComparedResult {
+  const { component, kind, name } = view;
+  if (isState(view)) return { component, kind: "stored", name };
+  if (kind === "published" || kind === "stored" || kind === "fields" || kind === "answers" || kind === "file")
+    return { component, kind, name };
+  return { component, kind: readsTuples(view) ? "tuples" : "printed", name: component };
 }

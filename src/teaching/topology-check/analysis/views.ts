@@ -15,7 +15,7 @@ import { isMetric, namesTask } from "./guesses.ts";
 import { listLineViews, listPrintedTotalViews, mayPrintOwnId, printsEachTuple } from "./line-views.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { listStoredViews, listStores } from "./stored-views.ts";
-import { createSumView, listOutputViews, listTupleViews } from "./tuple-views.ts";
+import { createFinalView, createSumView, listOutputViews, listTupleViews } from "./tuple-views.ts";
 import { createSnapshotView, listFieldViews, listPublishedViews, mergeTasks } from "./value-views.ts";
 import { type ComparedView, isState, showsControl, type Variations, type View, type ViewDifference } from "./view.ts";
 
@@ -23,14 +23,18 @@ export interface ViewOptions {
   readonly isTransactional: boolean;
   /** The name of the result. Default: it is inferred. */
   readonly result?: string | undefined;
-  /** The runs with part of the input withheld. Views that change in them are preferred. Default: none. */
+  /** See `CheckOptions`. */
+  readonly key?: number | undefined;
+  /** The runs that lack a part of the input. A view that shows this comes before all others. Default: none. */
   readonly controls?: readonly RunSummary[];
 }
 
 /** Returns no view if the topology has no such result. */
 export function chooseViews(reference: RunSummary, variations: Variations, options: ViewOptions): ComparedView[] {
   const chooser = new ViewChooser(reference, variations, options);
-  return options.result === undefined ? chooser.infer(options.isTransactional) : chooser.find(options.result);
+  return options.result === undefined
+    ? chooser.infer(options.isTransactional)
+    : chooser.find(options.result, options.key);
 }
 
 /** Returns the same views, with expected values from a different reference run. */
@@ -111,8 +115,9 @@ class ViewChooser {
     this.#lastBolts = listLastBolts(reference.nodes).map(({ id }) => id);
   }
 
-  find(name: string): ComparedView[] {
+  find(name: string, key: number | undefined): ComparedView[] {
     const reference = this.#reference;
+    if (key !== undefined && this.#bolts.includes(name)) return [this.#compare(createFinalView(reference, name, key))];
     const published = this.#bolts
       .flatMap((id) => listPublishedViews(reference, id))
       .filter((view) => view.name === name);

@@ -49,6 +49,8 @@ export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClo
   readonly messageTimeoutMs: number;
   /** True means that an earlier run has shown that the spouts emit without a pause. */
   readonly hasSteadySpouts: boolean;
+  /** See `IdleRun`. */
+  readonly awaitsFinalValues?: boolean;
   /** Only for Trident. */
   readonly batches?: TridentBatches | undefined;
   /** Returns a JVM that is waiting for its `StartCommand`. */
@@ -197,6 +199,7 @@ export class JavaRun {
         isDisturbed: isDisturbed(this.#scenario),
         isSlow: this.#scenario.input === "slow",
         readsClock: this.#options.readsClock,
+        awaitsFinalValues: this.#options.awaitsFinalValues === true,
         waitedMs: this.#getWaitedMs(),
         silentMs: nowMs - this.#spoutActiveMs,
         idleMs: nowMs - activeMs,
@@ -373,6 +376,10 @@ export class JavaRun {
       onPut: (key, text) => this.#put(key, text),
       onStruck: (fault) => {
         this.#faults[fault] = null;
+        // A later tick or timer may send the lost value again.
+        if (this.#options.awaitsFinalValues !== true) return;
+        this.#sent = this.#sent.filter((command) => command !== "tick");
+        this.#commandMs = this.#now();
       },
       onDying: (cause) => this.#handleDeath(worker, cause),
       onStatus: (status) => {

@@ -64,6 +64,8 @@ export interface JavaRunnerOptions extends JarOptions, RecorderOptions, ServerOp
   readonly conf?: Conf | undefined;
   /** The input of a DRPC topology. Default: none. */
   readonly calls?: readonly DrpcCall[] | undefined;
+  /** See `CheckOptions`. */
+  readonly key?: number | undefined;
 }
 
 /** The timeout for the program's `main` to submit its topology. */
@@ -128,7 +130,13 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
     for (const server of servers.byName.values()) await server.save();
     const recorder = new TopicRecorder(runtime, options);
     const partitions = await readSpoutTopics(runtime, recorder, topology.components);
-    const input = { calls, partitions, topics: recorder.summaries, servers };
+    const input = {
+      calls,
+      partitions,
+      topics: recorder.summaries,
+      servers,
+      awaitsFinalValues: options.key !== undefined,
+    };
     return {
       ...(await createRunner(context, pool, poolOptions, code, topology, input)),
       [Symbol.asyncDispose]: () => scope.close(),
@@ -140,6 +148,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
 interface RunInput extends Pick<StartCommand, "calls" | "partitions"> {
   readonly topics: readonly TopicSummary[];
   readonly servers: PrivateServers;
+  readonly awaitsFinalValues: boolean;
 }
 
 async function createRunner(
@@ -148,7 +157,7 @@ async function createRunner(
   { runtime, program, folder, hasOverlay, jars: allJars }: PoolOptions,
   code: ProgramCode,
   { name, components, conf }: CapturedTopology,
-  { calls, partitions, topics, servers }: RunInput,
+  { calls, partitions, topics, servers, awaitsFinalValues }: RunInput,
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
   const reached = listReached(code, { components, conf }, servers);
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
@@ -187,7 +196,7 @@ async function createRunner(
     const batches = isTrident ? input.begin(scenario, traits.readsClock && !hasSteadySpouts) : undefined;
     const run = new JavaRun(
       {
-        ...{ runtime, name, spouts, flow, calls, partitions, batches, hasSteadySpouts, ...traits },
+        ...{ runtime, name, spouts, flow, calls, partitions, batches, hasSteadySpouts, awaitsFinalValues, ...traits },
         overlay: files.overlay.folder,
         ownClasses: code.ownClassNames,
         messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),

@@ -18,6 +18,8 @@ export interface IdleRun {
   readonly hasSteadySpouts: boolean;
   /** False if the code never reads the clock. */
   readonly readsClock: boolean;
+  /** True means that only the last value for each key counts, so a bolt may send it late. Default: false. */
+  readonly awaitsFinalValues?: boolean;
   /** The time since the last event of a spout. */
   readonly silentMs: number;
   /** The time since the last event of a spout, start of a worker, or command. */
@@ -48,6 +50,8 @@ const settleMs = 3000;
 /** The maximum wait for a checkpoint. One starts every second, even if a long window needs a timeout of hours. */
 const checkpointsMsMax = 30_000;
 const slowPauseMs = 600;
+/** A bolt may send its totals only on every fifth tick, or every 5 s by its own clock or timer. */
+const finalValues = { ticks: 5, waitMs: 6000 } as const;
 
 export function chooseNextStep(run: IdleRun): NextStep {
   const { tasks, sent, waitedMs } = run;
@@ -69,7 +73,7 @@ export function chooseNextStep(run: IdleRun): NextStep {
   if (spouts.some(({ held }) => held > 0)) return "release";
   // Each tick may move results one bolt further.
   const ticks = sent.slice(sent.findLastIndex(movesWindows) + 1).filter((command) => command === "tick");
-  if (ticks.length < bolts.filter(({ hasTicks }) => hasTicks).length) return "tick";
+  if (ticks.length < countTicks(run, bolts)) return "tick";
   const isPending = spouts.some(({ pending }) => pending > 0);
   const hasCheckpoints = !hasBatches && tasks.some(({ isInternal }) => isInternal);
   const mayAck = bolts.some(
@@ -78,10 +82,19 @@ export function chooseNextStep(run: IdleRun): NextStep {
   const mayAct = bolts.some(({ hasThreads }) => hasThreads) && run.idleMs < threadsMs.idle;
   const early = spouts.some(({ isAtPause }) => isAtPause) ? chooseAtPause(run, isPending) : chooseForWindows(run);
   if (early !== null) return (mayAck || mayAct) && waitedMs < settleMs ? "wait" : early;
+  const hasOwnClock = bolts.some(({ hasThreads, hasTicks }) => hasThreads || (hasTicks && run.readsClock));
+  if (!isPending && run.awaitsFinalValues === true && hasOwnClock)
+    return waitedMs < finalValues.waitMs ? "wait" : "complete";
   if (!isPending) return mayAct && waitedMs < threadsMs.max ? "wait" : "complete";
   const hasTimers = bolts.some(({ pending, hasTicks, hasThreads }) => pending > 0 && (hasTicks || hasThreads));
   if (mayAck && waitedMs < (hasTimers ? run.messageTimeoutMs : checkpointWaitMs)) return "wait";
   return run.isDisturbed ? "expire" : "stop";
+}
+
+/** Returns how many ticks the bolts get after the last tuple of a spout. */
+function countTicks({ awaitsFinalValues }: IdleRun, bolts: readonly TaskStatus[]): number {
+  const ticking = bolts.filter(({ hasTicks }) => hasTicks).map(({ component }) => component);
+  return awaitsFinalValues === true ? finalValues.ticks * new Set(ticking).size : ticking.length;
 }
 
 function getSilenceMs(run: IdleRun, spout: TaskStatus): number {

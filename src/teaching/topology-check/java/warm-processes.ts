@@ -1,5 +1,6 @@
 /** Decides which runs of a check can reuse (warm) JVMs, and which waits it can skip. See docs/design/check.md. */
 import type { ProgramCode } from "../../../java/index.ts";
+import { isStormLabError } from "../../../platform/base/index.ts";
 import type { RunRecord } from "../runner.ts";
 import type { ProcessKind } from "./worker-pool.ts";
 
@@ -42,7 +43,11 @@ export class ProcessChoice {
 
   async run(signal: AbortSignal, runIn: (kind: ProcessKind) => Promise<RunRecord>): Promise<RunRecord> {
     if (this.#kind === "new") return runIn("new");
-    const warm = await runIn("warm").catch(() => null);
+    const warm = await runIn("warm").catch((error: unknown) => {
+      // An endless loop has nothing to do with the class loader.
+      if (isStormLabError(error, "SL-CHECK-STOPPED")) throw error;
+      return null;
+    });
     signal.throwIfAborted();
     if (warm !== null && this.#isConfirmed(warm)) return warm;
     const record = await runIn("new");

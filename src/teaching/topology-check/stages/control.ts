@@ -20,8 +20,8 @@ export async function runControl(
   reference: RunSummary,
   variations: Variations,
 ): Promise<ComparedView[] | null> {
-  const { result } = session.options;
-  const options = { isTransactional: session.topology.isTransactional, result };
+  const { result, key } = session.options;
+  const options = { isTransactional: session.topology.isTransactional, result, key };
   const first = chooseViews(reference, variations, options);
   const hasInput = ({ component }: ComparedView) => reference.get(component).steps > 0;
   let open = listResultViews(first).filter((view) => view.instability !== "chance" && hasInput(view));

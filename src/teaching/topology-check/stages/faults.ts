@@ -10,6 +10,7 @@ import { describeDifference, describeDropped, describeLoss } from "../analysis/s
 import { type ComparedView, readsTuples } from "../analysis/view.ts";
 import { listDifferences } from "../analysis/views.ts";
 import {
+  killsWorker,
   listEveryFault,
   listKillsOfChangedStates,
   listOtherMoments,
@@ -22,7 +23,7 @@ import { followsWindow, isWindowed } from "../graph.ts";
 import { getRunCounts } from "../limits.ts";
 import * as texts from "../reasons.ts";
 import type { Cause } from "../report.ts";
-import type { ComponentNode, Scenario } from "../runner.ts";
+import type { ComponentNode, Fault, Scenario } from "../runner.ts";
 import { createSeededScenario, firstFaultSeed, toScenario } from "../scenarios.ts";
 import { judgeWithoutFaults } from "./parallel.ts";
 import type { CheckSession } from "./session.ts";
@@ -66,8 +67,11 @@ class FaultStage {
     const { options, topology, engine, findings } = session;
     const { reference, views } = this.#baseline;
     const counts = getRunCounts(engine);
-    const decisive = planDecisiveFaults(this.#baseline, counts.pauses);
-    const single = options.exhaustive === true ? listEveryFault(this.#baseline) : null;
+    const { kills = true } = options;
+    const isAllowed = (fault: Fault) => kills || !killsWorker(fault);
+    const keepAllowed = (plans: readonly PlannedFaults[]) => plans.filter(({ faults }) => faults.every(isAllowed));
+    const decisive = keepAllowed(planDecisiveFaults(this.#baseline, counts.pauses));
+    const single = options.exhaustive === true ? keepAllowed(listEveryFault(this.#baseline)) : null;
     const planned = [...decisive, ...(single ?? [])];
     const unstable = views.filter(({ instability }) => instability === "order" || instability === "time");
     const total = planned.length + (single === null ? (options.seeds ?? counts.seeds) : 0);
@@ -79,13 +83,14 @@ class FaultStage {
       const plan = planned[seed - firstFaultSeed];
       // Random faults can no longer change any verdict.
       if (plan === undefined && findings.hasFailed("nothing-lost") && findings.hasFailed("nothing-twice")) break;
-      await this.#try(
-        plan === undefined ? createSeededScenario(topology, reference, countTasks, seed) : this.#toScenario(plan, seed),
-      );
+      const scenario =
+        plan === undefined ? createSeededScenario(topology, reference, countTasks, seed) : this.#toScenario(plan, seed);
+      await this.#try({ ...scenario, faults: scenario.faults.filter(isAllowed) });
       if (seed === firstFaultSeed) for (const view of unstable) await this.#tryOvertakenReplays(view, seed);
       if (seed === firstFaultSeed + decisive.length - 1) {
-        await this.#tryUntilLoss(listKillsOfChangedStates(reference, counts.followUps), seed);
+        await this.#tryUntilLoss(keepAllowed(listKillsOfChangedStates(reference, counts.followUps)), seed);
         await this.#tryLateReplays(seed);
+        if (!kills) continue;
         await tryWindowMemory(session, this.#baseline, seed);
         await trySharedStates(session, this.#baseline, this.#parallel, seed);
       }

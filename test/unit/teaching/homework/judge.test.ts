@@ -41,6 +41,7 @@ function printReport(sum: ResultValue, verdicts: string, words = "words", initia
   return JSON.stringify({
     topology: "t",
     notes: [],
+    compared: [],
     outcome: { published: { sum }, tuples: {}, fields: {}, initial: { published: { sum: initialSum }, fields: {} } },
     properties,
   });
@@ -51,7 +52,7 @@ async function grade(outputs: readonly string[], student = "anna", right: Result
   const expected = new Map(outputs.map((_, index) => [String(index), right]));
   const check = async (input: string) =>
     parseCheckOutput({ exceeded: null, stdout: [outputs[Number(input)] ?? ""], stderr: [] }, limits);
-  return { student, judgement: await judgeTopology({ result: "sum", checks }, expected, check) };
+  return { student, judgement: await judgeTopology({ result: "sum", key: null, checks }, expected, check) };
 }
 
 const getRow = async (...outputs: string[]) => renderCsv(context, [await grade(outputs)]).split("\r\n")[1];
@@ -60,7 +61,11 @@ describe("a grade", () => {
   it("has no points, not even 0, if the check of one input did not finish", async () => {
     const check = async (input: string) =>
       parseCheckOutput({ exceeded: input === "a" ? "time" : "unfinished", stdout: [], stderr: [] }, limits);
-    const judgement = await judgeTopology({ result: "sum", checks }, new Map(Object.entries({ a: 7, b: 7 })), check);
+    const judgement = await judgeTopology(
+      { result: "sum", key: null, checks },
+      new Map(Object.entries({ a: 7, b: 7 })),
+      check,
+    );
     assert.match(renderCsv(context, [{ student: "anna", judgement }]), /\nanna,unfinished,,/);
   });
 

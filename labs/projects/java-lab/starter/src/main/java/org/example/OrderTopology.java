@@ -5,13 +5,14 @@ import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.topology.TopologyBuilder;
 
-/** Finds the large orders in a file. The first argument is its path. */
+/** Adds up each customer's orders in a file. The first argument is its path. */
 public class OrderTopology {
   public static void main(String[] args) throws Exception {
     TopologyBuilder builder = new TopologyBuilder();
     builder.setSpout("orders", new OrderSpout(args.length > 0 ? args[0] : "inputs/monday.txt"));
-    builder.setBolt("filter", new FilterBolt(), 2).shuffleGrouping("orders");
-    builder.setBolt("alerts", new AlertBolt()).shuffleGrouping("filter");
+    builder.setBolt("parse", new ParseBolt(), 2).shuffleGrouping("orders");
+    builder.setBolt("sum", new SumBolt(), 2).shuffleGrouping("parse");
+    builder.setBolt("report", new ReportBolt()).globalGrouping("sum");
 
     Config conf = new Config();
     // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
@@ -19,9 +20,9 @@ public class OrderTopology {
     if (System.getProperty("storm.jar") == null) {
       // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
       conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
-      new LocalCluster().submitTopology("large-orders", conf, builder.createTopology());
+      new LocalCluster().submitTopology("order-totals", conf, builder.createTopology());
     } else {
-      StormSubmitter.submitTopology("large-orders", conf, builder.createTopology());
+      StormSubmitter.submitTopology("order-totals", conf, builder.createTopology());
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.example;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.storm.topology.BasicOutputCollector;
 import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseBasicBolt;
@@ -7,17 +9,19 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 
-/** Should pass on only the large orders. */
-public class FilterBolt extends BaseBasicBolt {
+/** Emits each customer's total so far. */
+public class SumBolt extends BaseBasicBolt {
+  private final Map<String, Integer> totals = new HashMap<>();
+
   @Override
   public void execute(Tuple tuple, BasicOutputCollector collector) {
-    String[] cells = tuple.getString(0).split(",");
-    int amount = Integer.parseInt(cells[2]);
-    collector.emit(new Values(cells[0], cells[1], amount));
+    String customer = tuple.getStringByField("customer");
+    int amount = tuple.getIntegerByField("amount");
+    collector.emit(new Values(customer, totals.merge(customer, amount, Integer::sum)));
   }
 
   @Override
   public void declareOutputFields(OutputFieldsDeclarer declarer) {
-    declarer.declare(new Fields("order", "customer", "amount"));
+    declarer.declare(new Fields("customer", "total"));
   }
 }

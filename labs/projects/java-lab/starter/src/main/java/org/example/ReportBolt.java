@@ -5,11 +5,11 @@ import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseBasicBolt;
 import org.apache.storm.tuple.Tuple;
 
-/** The tuples that reach this bolt are the result. */
-public class AlertBolt extends BaseBasicBolt {
+/** The last tuple that reaches this bolt for each customer is the result. */
+public class ReportBolt extends BaseBasicBolt {
   @Override
   public void execute(Tuple tuple, BasicOutputCollector collector) {
-    System.out.println("large order " + tuple.getString(0));
+    System.out.println(tuple.getValues());
   }
 
   @Override

@@ -7,13 +7,13 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 
-/** Passes on the orders of 100 or more. */
-public class FilterBolt extends BaseBasicBolt {
+/** Splits a line into its fields. */
+public class ParseBolt extends BaseBasicBolt {
   @Override
   public void execute(Tuple tuple, BasicOutputCollector collector) {
     String[] cells = tuple.getString(0).split(",");
     int amount = Integer.parseInt(cells[2]);
-    if (amount >= 100) collector.emit(new Values(cells[0], cells[1], amount));
+    collector.emit(new Values(cells[0], cells[1], amount));
   }
 
   @Override

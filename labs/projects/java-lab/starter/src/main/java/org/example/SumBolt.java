@@ -1,0 +1,23 @@
+package org.example;
+
+import org.apache.storm.topology.BasicOutputCollector;
+import org.apache.storm.topology.OutputFieldsDeclarer;
+import org.apache.storm.topology.base.BaseBasicBolt;
+import org.apache.storm.tuple.Fields;
+import org.apache.storm.tuple.Tuple;
+import org.apache.storm.tuple.Values;
+
+/** Should emit each customer's total so far. */
+public class SumBolt extends BaseBasicBolt {
+  @Override
+  public void execute(Tuple tuple, BasicOutputCollector collector) {
+    String customer = tuple.getStringByField("customer");
+    int amount = tuple.getIntegerByField("amount");
+    collector.emit(new Values(customer, amount));
+  }
+
+  @Override
+  public void declareOutputFields(OutputFieldsDeclarer declarer) {
+    declarer.declare(new Fields("customer", "total"));
+  }
+}
