@@ -22,7 +22,7 @@ import {
 } from "../runner.ts";
 import { workerLateError } from "./errors.ts";
 import { type JavaProcess, sendCommand } from "./java-process.ts";
-import { explainLateRun, hasClosedOrHangs, refuseEndlessLoop } from "./long-calls.ts";
+import { explainLateRun, hasClosedOrHangs, refuseEndlessLoop, refuseSpinningSpout } from "./long-calls.ts";
 import type {
   CheckListener,
   Command,
@@ -205,6 +205,7 @@ export class JavaRun {
         idleMs: nowMs - activeMs,
       });
       if (step === "unfinished") return step;
+      if (step === "complete" && this.#isEmptyReference()) refuseSpinningSpout(tasks);
       if (step === "wait") wasIdle = true;
       else if (step === "rest") this.#endPause();
       else if (step !== "complete") this.#send(step, tasks);
@@ -273,6 +274,10 @@ export class JavaRun {
 
   #findTask({ component, taskIndex }: Omit<MessageRef, "index">): RunRecord["tasks"][number] | undefined {
     return this.#tasks.find((task) => task.component === component && task.index === taskIndex);
+  }
+
+  #isEmptyReference(): boolean {
+    return this.#scenario.seed === referenceSeed && !this.#events.some(({ kind }) => kind === "emit");
   }
 
   #isExhausted(): boolean {

@@ -6,16 +6,26 @@ import type { TaskStatus } from "./messages.ts";
 
 /** The CPU time limit for one call of `execute`. */
 const executeCpuMsMax = 20_000;
-/** A call that is blocked for this long is reported as the reason why the run timed out. */
+/** Other calls get more, since `open` and `prepare` may load large files. */
+const otherCpuMsMax = 60_000;
+/** A call that still waits after this time explains why its run has not ended. */
 const waitingMsMax = 100_000;
 /** The time that a task's `cleanup` or `close` may spend blocked or computing. */
 const closeMsMax = 15_000;
 
-/** Throws SL-CHECK-STOPPED if a bolt is in an infinite loop. */
+/** Throws SL-CHECK-STOPPED if a call is in an endless loop. A spout may loop in `nextTuple` to wait for input. */
 export function refuseEndlessLoop(tasks: readonly TaskStatus[]): void {
-  for (const { component, isSpout, longCall } of tasks)
-    if (!isSpout && longCall?.isWorking === true && longCall.cpuMs >= executeCpuMsMax)
+  for (const { component, isSpout, longCall } of tasks) {
+    if (longCall == null || (isSpout && longCall.isWorking)) continue;
+    if (longCall.cpuMs >= (longCall.isWorking ? executeCpuMsMax : otherCpuMsMax))
       throw longCallError(component, longCall, "busy");
+  }
+}
+
+/** Call it for a run that ends without any tuple. Throws SL-CHECK-STOPPED if a spout is still busy in `nextTuple`. */
+export function refuseSpinningSpout(tasks: readonly TaskStatus[]): void {
+  for (const { component, isBlocked, longCall } of tasks)
+    if (isBlocked && longCall?.isWaiting === false) throw longCallError(component, longCall, "busy");
 }
 
 /** Returns the error for a run that has reached its time limit: SL-CHECK-STOPPED or SL-CHECK-UNFINISHED. */

@@ -4,6 +4,7 @@ import {
   explainLateRun,
   hasClosedOrHangs,
   refuseEndlessLoop,
+  refuseSpinningSpout,
 } from "../../../../src/teaching/topology-check/java/long-calls.ts";
 import type { LongCall, TaskStatus } from "../../../../src/teaching/topology-check/java/messages.ts";
 
@@ -25,6 +26,14 @@ describe("a long call in Java", () => {
     refuseEndlessLoop([task]);
     assert.equal(explainLateRun([task]).code, "SL-CHECK-UNFINISHED");
     assert.equal(hasClosedOrHangs(task), false);
+  });
+
+  it("is named if it loops in prepare, or in the nextTuple of a spout that emits nothing", () => {
+    refuseEndlessLoop([createTask({ isWorking: false, cpuMs: 30_000 })]);
+    assert.throws(() => refuseEndlessLoop([createTask({ isWorking: false, cpuMs: 60_000 })]), /Sum\.java:7/);
+    const spout = { isSpout: true, isBlocked: true };
+    refuseSpinningSpout([{ ...createTask({ isWaiting: true }), ...spout }]);
+    assert.throws(() => refuseSpinningSpout([{ ...createTask({}), ...spout }]), /Sum\.java:7/);
   });
 
   it("is named if it computes or waits", () => {
