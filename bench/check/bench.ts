@@ -53,7 +53,7 @@ async function measure(row: Row): Promise<void> {
   const folder = directory.join(row.name);
   await mkdir(folder);
   await using resources = new AsyncDisposableStack();
-  await row.prepare(folder, (...args) => run("now", folder, args), resources);
+  await row.prepare(folder, (...args) => run(row.preparedBy ?? "now", folder, args), resources);
   for (const build of builds) await warmUp(build, folder, row.warmUp ?? row.args);
   const times: Record<Build, Times[]> = { before: [], now: [] };
   const results = new Set<string>();

@@ -1,5 +1,5 @@
 /** The commands that `npm run bench -- check` measures, with their files. */
-import { appendFile, cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { appendFile, cp, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import type { CheckReport } from "../../src/index.ts";
@@ -20,6 +20,8 @@ export interface Row {
   readonly warmUp?: readonly string[];
   /** The row is measured only beside this commit. Default: beside any. */
   readonly before?: string;
+  /** The build that runs the commands of `prepare`. Default: "now". */
+  readonly preparedBy?: "before" | "now";
   /** The greatest ratios that count as good. */
   readonly goals: Partial<Times>;
   prepare(
@@ -58,8 +60,10 @@ export function listRows(submissions: number): Row[] {
     {
       name: "java-grade",
       args: ["grade", "lab", "submissions"],
-      warmUp: [...check, "--seed", "0", "submissions/student-1", "org.example.OrderTopology", "orders.txt"],
-      goals: { processor: 0.25 },
+      warmUp: ["grade", "lab", "unreadable"],
+      // Both builds can grade the earlier template, so they do the same work.
+      preparedBy: "before",
+      goals: { processor: 0.5 },
       prepare: async (folder, stormLab) => {
         await stormLab("new", "lab", "lab", "--in", "java");
         await writeSubmissions(folder, submissions);
@@ -117,12 +121,12 @@ async function writeWordCount(folder: string): Promise<void> {
 
 /** Each is a right solution with a comment of its own, so that no cache serves two of them. */
 async function writeSubmissions(folder: string, count: number): Promise<void> {
-  const [input = ""] = await readdir(join(folder, "lab", "inputs"));
-  await cp(join(folder, "lab", "inputs", input), join(folder, "orders.txt"));
+  // Grading this folder runs only the lab's solution.
+  await mkdir(join(folder, "unreadable", "empty"), { recursive: true });
   for (let student = 1; student <= count; student++) {
     const own = join(folder, "submissions", `student-${student}`);
     for (const part of ["starter", "solution"]) await cp(join(folder, "lab", part), own, { recursive: true });
-    await appendFile(join(own, "src", "main", "java", "org", "example", "FilterBolt.java"), `// ${student}\n`);
+    await appendFile(join(own, "src", "main", "java", "org", "example", "OrderSpout.java"), `// ${student}\n`);
   }
 }
 

@@ -36,9 +36,20 @@ describe("homework", () => {
     await cp(folder.join("orders"), folder.join("chance"), { recursive: true });
     await writeFile(
       folder.join("chance/solution/topology.ts"),
-      (await read("orders/solution/topology.ts")).replace(">= 100", ">= 100 && Math.random() < 0.5"),
+      (await read("orders/solution/topology.ts")).replace("+ amount", "+ amount * Math.random()"),
     );
     assert.match(await runAs("teacher", ["lab", "verify", "chance"], 8), /cannot tell whether your own solution/);
+  });
+
+  it("warns about running totals without a key, and gives students the inferred key", async () => {
+    await cp(folder.join("orders"), folder.join("keyless"), { recursive: true });
+    const yaml = (await read("orders/lab.yaml")).replace("key: 1\n", "").replace("id: orders", "id: keyless");
+    await writeFile(folder.join("keyless/lab.yaml"), yaml);
+    assert.match(await runAs("author", ["lab", "verify", "keyless"]), /depend\s+on\s+timing.*"key:\s+1"/s);
+    await runAs("author", ["lab", "export", "keyless"]);
+    await runAs("chen", ["lab", "start", "keyless.zip", "--folder", "chen"]);
+    await cp(folder.join("orders/solution/topology.ts"), folder.join("chen/topology.ts"));
+    await runAs("chen", ["lab", "check"]);
   });
 
   it("may have its checks in code, as docs/labs.md shows it", async () => {
@@ -73,26 +84,26 @@ describe("homework", () => {
     assert.match(await read("anna/.types/storm-lab/index.d.ts"), /\bTopologyBuilder\b/);
     assert.match(await read("anna/tsconfig.json"), /\.types/);
     assert.doesNotMatch(await runAs("anna", ["lab", "reset", "lab"]), /before-reset/);
-    assert.match(await runAs("anna", ["lab", "check"], 8), /is\s+one\s+too\s+many/);
+    assert.match(await runAs("anna", ["lab", "check"], 8), /but\s+\["emil",319\]\s+is\s+right/);
     assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /without a solution/);
     await cp(folder.join("orders/solution/topology.ts"), folder.join("anna/topology.ts"));
     await runAs("anna", ["lab", "next"]);
     const board = JSON.parse(await runAs("teacher", ["class", "board", "-o", "json"]));
-    assert.deepEqual([board.lab, board.students[0].step], ["orders", "at-least-once"]);
+    assert.deepEqual([board.lab, board.students[0].step], ["orders", "replay"]);
   });
 
   it("is graded on hidden inputs; a broken submission costs its own row, and an interruption nothing", async () => {
     const solution = await read("orders/solution/topology.ts");
     const submissions = {
-      // A counter for debugging starts again after a kill, and is no part of the result.
+      // A counter for debugging is not part of the result.
       "a-right": solution.replace(
-        "class FilterBolt extends BaseBasicBolt {\n  override execute(tuple: Tuple, collector: BasicOutputCollector): void {",
-        `class FilterBolt extends BaseBasicBolt {
+        "class ParseBolt extends BaseBasicBolt {\n  override execute(tuple: Tuple, collector: BasicOutputCollector): void {",
+        `class ParseBolt extends BaseBasicBolt {
           cents = 0;
           prepare(_conf, context) { context.publish("seen", () => this.cents); }
           execute(tuple, collector) { this.cents += tuple.getString(0).length;`,
       ),
-      "b-visible-only": solution.replace(">= 100", "> 100"),
+      "b-visible-only": solution.replace("+ amount", "+ Math.min(amount, 300)"),
       "c-no-replay": solution.replace("this.waiting.push(index);", ""),
       "d-syntax": `${solution}\n}`,
       "e-memory": `const kept = [];\nfor (;;) kept.push(Buffer.alloc(1e8, 1));\n${solution}`,
@@ -125,8 +136,8 @@ describe("homework", () => {
       rows.map((row) => row.split(",").slice(0, 3).join(" ")),
       [
         "a-right passed 10",
-        "b-visible-only partial 6",
-        "c-no-replay partial 4",
+        "b-visible-only partial 4",
+        "c-no-replay partial 6",
         "d-syntax error 0",
         "e-memory memory 0",
         "f-damaged unreadable ",

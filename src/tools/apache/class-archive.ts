@@ -135,10 +135,11 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
   const java = `${options.javaHome}/bin/java`;
   const args = ["-Xshare:dump", `-XX:SharedClassListFile=${work}/list`, ...listDumpOptions(options, archive)];
   // The sandbox of `grade` ends all processes together with its command.
-  const isDetached = options.isDetached && processes.environment.STORM_LAB_AWAIT_ARCHIVES !== "1";
+  const isAwaited = processes.environment.STORM_LAB_AWAIT_ARCHIVES === "1";
+  const isDetached = options.isDetached && !isAwaited;
   const child = await processes.spawn({
-    ...(systemFeatures.hasPosixTools ? { program: "nice", args: [java, ...args] } : { program: java, args }),
-    // Avoid the user's folders, because Windows cannot delete the working directory of a running process.
+    ...(systemFeatures.hasPosixTools && !isAwaited ? { program: "nice", args: [java, ...args] } : { program: java, args }),
+    // Windows cannot remove the folder in which a process runs, so that must be none of the user's.
     cwd: options.javaHome,
     detached: isDetached,
     output: { stdout: `${work}/log`, stderr: `${work}/log` },

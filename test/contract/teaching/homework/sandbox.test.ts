@@ -110,6 +110,20 @@ describe("a submission", () => {
     assert.deepEqual(listAllowed(await tryAccess(true)), ["readInput", "writeOwn"]);
   });
 
+  it("reads the class archives of the solution's run, but cannot change or add one", { skip }, async () => {
+    await using teacher = await createTemporaryDirectory();
+    for (const name of ["run/submission", "run/input"]) await mkdir(teacher.join(name), { recursive: true });
+    const options = { command: ["/bin/bash"], labHome: teacher.path, takesJava: true, secretFolders: [] };
+    const launchers = await openSandbox(runtime, options, new AbortController().signal);
+    const run = async (kind: keyof typeof launchers, script: string) => {
+      const args = ["-c", `cd ~/.storm-lab/java/local || exit; ${script}`];
+      return (await runLimited(runtime, await launchers[kind](teacher.join("run"), args, limits), limits)).stdout;
+    };
+    await run("trusted", "echo teacher > a.jsa; echo unfinished > list");
+    await run("untrusted", "echo student > a.jsa; rm -f a.jsa; echo student > b.jsa");
+    assert.deepEqual(await run("untrusted", "cat *"), ["teacher"]);
+  });
+
   it("without the sandbox lacks only the teacher's variables, as docs/class.md says", async () => {
     const access = await tryAccess(false);
     assert.deepEqual(
