@@ -25,7 +25,7 @@ import { openLabCatalog } from "./lab/open-catalog.ts";
 import { printResult, printText, renderStatusMark, warn } from "./texts.ts";
 import { version } from "./version.ts";
 
-/** The default limit of a submission in Java. */
+/** The default memory limit of a Java submission. */
 const jobMb = 4096;
 
 const messages = {
@@ -34,24 +34,24 @@ const messages = {
   solution: { en: "running the reference solution on {input}", zh: "正在用 {input} 运行参考答案" },
   remaining: { en: "about {minutes|minute} left", zh: "大约还要 {minutes} 分钟" },
   kept: {
-    en: "You had changed grades.csv. Your version is now {file}",
+    en: "You have edited grades.csv. Your version is now {file}",
     zh: "你改过 grades.csv，你的版本现在是 {file}",
   },
   unchecked: {
-    en: "Those with the status unfinished have no points yet. Close other programs, and run the same command again.",
+    en: "Submissions with the status unfinished have no points yet. Close other programs, and run the same command again.",
     zh: "状态为 unfinished 的作业还没有得分。请关闭其他程序，再运行同一条命令。",
   },
   review: {
-    en: "You decide the points of those with the status review or unreadable. Unknown points are empty cells in the table.",
+    en: "You decide the points of submissions with the status review or unreadable. Unknown points are empty cells in the table.",
     zh: "状态为 review 或 unreadable 的作业由你决定得分。无法确定的得分在表格里是空的。",
   },
   causes: { en: "Why points are missing:", zh: "没有得满分的原因：" },
   unlisted: {
-    en: "These fit no single line of the roster: {names}. Put the student's number and name into the name of each.",
+    en: "These submissions do not match exactly one student in the roster: {names}. Put the student's number and name into each file name.",
     zh: "这些作业无法对应到名单里的某一个人：{names}。请在文件名里写上正确的学号和姓名。",
   },
   unfinished: {
-    en: "The same command goes on with the pending ones.",
+    en: "Run the same command again to grade the pending submissions.",
     zh: "再运行同一条命令，会继续批改尚未评分（pending）的作业。",
   },
   files: {

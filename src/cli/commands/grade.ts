@@ -6,14 +6,14 @@ import { integer } from "./option-values.ts";
 export const gradeCommand = defineCommand({
   name: "grade",
   summary: {
-    en: "mark the students' topologies for a lab, and write a table and a page for each",
+    en: "mark the students' topologies for a lab, and write a table and a page per student",
     zh: "为一个实验批改学生的 topology，生成成绩表和每人一页的报告",
   },
   description: {
     en:
-      "It runs storm-lab check on each submission, with the inputs of the lab's folder hidden. The lab's solution gives the right " +
-      "results. On Linux a submission runs in a sandbox, without your files and the network. After an interruption, the same " +
-      "command goes on. `storm-lab docs class` is the page for teachers.",
+      "It runs storm-lab check on each submission, with the lab's hidden inputs. The lab's solution gives the expected " +
+      "results. On Linux a submission runs in a sandbox, with no access to your files or the network. After an interruption, the same " +
+      "command resumes. `storm-lab docs class` is the page for teachers.",
     zh:
       "它用实验的 hidden 文件夹里的输入，对每份作业运行 storm-lab check。正确结果由实验的答案得出。" +
       "在 Linux 上，作业在沙箱里运行，碰不到你的文件和网络。中断后再运行同一条命令即可继续。storm-lab docs class 是写给老师的说明。",
@@ -23,7 +23,7 @@ export const gradeCommand = defineCommand({
     ["grade my-lab submissions --roster class.csv", { en: "with student numbers", zh: "带上学号" }],
     [
       "grade my-lab submissions --timeout 600",
-      { en: "more time for those who have run out of it", zh: "给超时的作业更多时间" },
+      { en: "more time for submissions that timed out", zh: "给超时的作业更多时间" },
     ],
   ],
   args: [
@@ -46,7 +46,7 @@ export const gradeCommand = defineCommand({
     {
       flags: "--roster <file>",
       summary: {
-        en: "a class list as CSV, with numbers and names; the table then has one row for each",
+        en: "a class list as CSV, with numbers and names; the table then has one row per student",
         zh: "CSV 格式的学生名单，有学号和姓名；成绩表里每人一行",
       },
     },
@@ -54,7 +54,7 @@ export const gradeCommand = defineCommand({
       flags: "--timeout <seconds>",
       type: integer(1, 86_400),
       summary: {
-        en: "the processor time for one input; default: 120, and 600 for Java",
+        en: "the processor time limit for one input; default: 120, and 600 for Java",
         zh: "每份输入的 CPU 时间限制；默认 120，Java 为 600",
       },
     },
@@ -62,7 +62,7 @@ export const gradeCommand = defineCommand({
       flags: "--memory <mb>",
       type: integer(64),
       summary: {
-        en: "the memory of one submission; default: 2048, and 4096 for Java",
+        en: "the memory limit for one submission; default: 2048, and 4096 for Java",
         zh: "每份作业的内存限制；默认 2048，Java 为 4096",
       },
     },
@@ -77,7 +77,7 @@ export const gradeCommand = defineCommand({
     {
       flags: "--no-sandbox",
       summary: {
-        en: "run submissions with your own rights, where the system has no sandbox",
+        en: "run submissions with your own permissions, if the system has no sandbox",
         zh: "系统没有沙箱时，以你自己的权限运行作业",
       },
     },

@@ -1,7 +1,4 @@
-/**
- * Reads what `storm-lab check --output json` has printed.
- * The student's code has run in that process, so nothing is trusted.
- */
+/** Parses the output of `storm-lab check --output json`. It is untrusted, since student code ran in that process. */
 import * as z from "zod";
 import { escapeControls, findErrorJson, type StormLabError, truncateText } from "../../platform/base/index.ts";
 import { localize, type Text } from "../../platform/i18n/index.ts";
@@ -32,13 +29,10 @@ export interface Failure {
   readonly output: readonly string[];
 }
 
-/**
- * These errors say nothing about the student's code: its main class is not found, or this machine lacks
- * a library or a Java.
- */
+/** These errors are no reason to give 0 points: the main class was not found, or a library or Java is missing. */
 const notStartedCodes = /^SL-(JAR|JAR-CLASS|JAR-JAVA|JAR-ARTIFACTS|JAVA-SUPPORT|MAVEN-FILE|APACHE-[A-Z]+)$/;
 const lineLengthMax = 600;
-/** A longer run is not drawn. */
+/** Maximum rows in the diagram of a failing run. A longer diagram is dropped. */
 const rowsMax = 1000;
 
 const line = z.string().transform(shorten);
@@ -122,7 +116,7 @@ function toFailureKind(code: string): Failure["kind"] {
   return notStartedCodes.test(code) ? "files" : "error";
 }
 
-/** Returns true if the check did not finish. Such a result is never kept. */
+/** Returns true if the check did not finish. Such a result is never cached. */
 export function isUnfinished(report: JudgedReport | Failure | null): boolean {
   return report !== null && "kind" in report && report.kind === "unfinished";
 }
@@ -148,15 +142,15 @@ function parseReport(stdout: readonly string[]): JudgedReport | null {
 function describeLimit(limit: ExceededLimit, { timeoutSecs, memoryMb }: Limits): Text {
   return {
     time: {
-      en: `The check did not end in ${timeoutSecs} s of processor time. Look for a loop without an end.`,
+      en: `The check did not end in ${timeoutSecs} s of processor time. Look for an endless loop.`,
       zh: `检查用了 ${timeoutSecs} 秒 CPU 时间仍没有结束。找找有没有死循环。`,
     },
     unfinished: {
-      en: "The check did not finish in time. This machine may be too busy; this is no verdict on the code.",
+      en: "The check did not finish in time. This machine may be too busy; this does not mean that the code is wrong.",
       zh: "检查没有按时完成。本机可能太忙；这不代表代码有错。",
     },
     memory: {
-      en: `The code took more than ${memoryMb} MB of memory. Look for a loop that adds or prints without end.`,
+      en: `The code took more than ${memoryMb} MB of memory. Look for an endless loop that stores or prints data.`,
       zh: `代码用了超过 ${memoryMb} MB 内存。找找哪个循环在不停地添加或打印。`,
     },
     output: { en: `The code printed more than ${outputMbMax} MB.`, zh: `代码打印了超过 ${outputMbMax} MB。` },

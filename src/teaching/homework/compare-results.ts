@@ -1,4 +1,4 @@
-/** Finds a lab's result in an outcome, and says how it differs from the right one. This code is pure. */
+/** Extracts a lab's result from an outcome, and describes how it differs from the expected one. This code is pure. */
 import { escapeControls, pluralize, truncateText } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isObject, type ResultObject, type ResultValue } from "../../storm/results/values.ts";
@@ -6,7 +6,7 @@ import { findFinalTuples, removeRoundingErrors } from "../topology-check/final-v
 import type { JudgedReport } from "./check-output.ts";
 import type { Homework } from "./homework-file.ts";
 
-/** Sums of fractions depend on their order in the last digits. */
+/** The last digits of a floating-point sum depend on the order of the additions. */
 const relativeTolerance = 1e-9;
 const valueLengthMax = 80;
 
@@ -38,17 +38,17 @@ export function findResult(
   return (source === undefined ? findField() : source[name]) as ResultValue | undefined;
 }
 
-/** Returns the result as it was before the bolts had a tuple. Returns undefined if there was none. */
+/** Returns the result as it was before the bolts received any tuple, or undefined if there was none. */
 export function findInitialResult(outcome: JudgedReport["outcome"], name: string): ResultValue | undefined {
   return findResult({ ...outcome, ...outcome.initial, tuples: {} }, name);
 }
 
-/** True for what a topology may have without any tuple: nothing but zeros, empty texts and the like. */
+/** Returns true if the value contains only zeros, empty strings and empty collections. */
 export function isEmptyResult(value: ResultValue): boolean {
   return typeof value === "object" && value !== null ? Object.values(value).every(isEmptyResult) : !value;
 }
 
-/** Says which results the topology has in place of `name`. */
+/** Explains that the result `name` is missing, and lists the results that the topology does have. */
 export function describeMissingResult({ published, tuples, fields }: JudgedReport["outcome"], name: string): Text {
   const names = show([published, tuples, fields].flatMap(Object.keys));
   return {
@@ -58,15 +58,15 @@ export function describeMissingResult({ published, tuples, fields }: JudgedRepor
 }
 
 /**
- * Names the first wrong value beside the right one, or returns null.
- * Tasks run side by side, so the order of a result's list does not count. That of a list inside it does.
+ * Describes the first wrong value and the expected one, or returns null if the results are equal. The order of a top-
+ * level list is ignored, since tasks run concurrently. The order of nested lists matters.
  */
 export function describeDifference(name: string, expected: ResultValue, actual: ResultValue): Text | null {
   if (Array.isArray(expected) && Array.isArray(actual)) return compareLists(name, expected, actual);
   return compareValues(name, expected, actual);
 }
 
-/** Goes into maps and long lists, since a value that is cut for the sentence might not show its difference. */
+/** Recurses into maps and long lists, since truncating a large value in the message could hide the difference. */
 function compareValues(path: string, expected: ResultValue, actual: ResultValue): Text | null {
   if (isEqual(expected, actual)) return null;
   if (isObject(expected) && isObject(actual)) return compareMaps(path, expected, actual);
@@ -126,10 +126,7 @@ function compareLists(name: string, expected: readonly ResultValue[], actual: re
   return { en: `${sizes.en} ${show(wrong)} is one too many.`, zh: `${sizes.zh}多了 ${show(wrong)}。` };
 }
 
-/**
- * Returns the candidate whose JSON has the longest beginning in common with that of `item`, since a tuple's key
- * usually comes first.
- */
+/** Returns the candidate whose JSON shares the longest prefix with `item`, since a tuple's key usually comes first. */
 function findMostSimilar(item: ResultValue, candidates: readonly ResultValue[]): ResultValue | undefined {
   const text = JSON.stringify(item);
   const scored = candidates.map((candidate) => {

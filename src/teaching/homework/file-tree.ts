@@ -1,7 +1,4 @@
-/**
- * Reads other people's files into memory, from a folder or an archive, within limits.
- * No path and no link leads out of them.
- */
+/** Reads untrusted files from a folder or an archive into memory, with size limits. Paths and links cannot escape. */
 
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
@@ -15,7 +12,7 @@ import type { FileSystem } from "../../runtime/index.ts";
 /** Contents by their relative path, with slashes. */
 export type FileTree = ReadonlyMap<string, Uint8Array>;
 
-/** A jar with its libraries fits. */
+/** Large enough for a jar with its libraries. */
 const mbMax = 64;
 const bytesMax = mbMax * 1024 * 1024;
 const entriesMax = 10_000;
@@ -23,7 +20,7 @@ const entriesMax = 10_000;
 const ignored = /(^|\/)(\.[^/]*|__MACOSX|Thumbs\.db)(\/|$)/;
 
 /**
- * Returns the files below `folder` whose path `accepts`. It is asked for folders, too. Links are left out.
+ * Returns the files below `folder`, without links. `accepts` filters both files and folders by their relative path.
  * Throws SL-LAB-FILES.
  */
 export async function readFolder(
@@ -56,7 +53,7 @@ export async function readLimitedFile(fs: FileSystem, path: string): Promise<Uin
   return fs.readFile(path);
 }
 
-/** `name` is for errors. Archives that share `count` share the limits. Throws SL-LAB-FILES. */
+/** `name` appears in error messages. Archives that share `count` share the size limits. Throws SL-LAB-FILES. */
 export function readZip(archive: Uint8Array, name: string, count = createCounter(name)): FileTree {
   const files = new Map<string, Uint8Array>();
   try {
@@ -104,7 +101,7 @@ export async function writeFolder(fs: FileSystem, files: FileTree, folder: strin
   }
 }
 
-/** Returns the files whose path begins with `prefix`, without it. */
+/** Returns the files whose path begins with `prefix`, with that prefix removed. */
 export function selectSubtree(files: FileTree, prefix: string): FileTree {
   return new Map(
     [...files].flatMap(([path, bytes]) => (path.startsWith(prefix) ? [[path.slice(prefix.length), bytes]] : [])),
@@ -133,7 +130,7 @@ export const filesError = defineError({
   }),
 });
 
-/** The result counts one file with its bytes. It throws SL-LAB-FILES when all files together pass a limit. */
+/** Returns a function to call with each file's size. It throws SL-LAB-FILES once the totals exceed a limit. */
 export function createCounter(name: string): (size: number) => void {
   let entries = 0;
   let bytes = 0;

@@ -13,19 +13,16 @@ export interface Handout {
   readonly title: string;
   /** The paths of its files. */
   readonly paths: readonly string[];
-  /** It has one folder, with the lab's id as its name. The same lab always gives the same bytes. */
+  /** The zip contains one folder, named after the lab's id. The same lab always produces the same bytes. */
   readonly zip: Uint8Array;
 }
 
-/**
- * Only these names leave the teacher's machine. A list of secret ones would miss a copy of the solution,
- * or last year's grades.
- */
+/** The allow list of files for students. A deny list would miss a copy of the solution, or last year's grades. */
 const handedOut = /^(lab\.(yaml|ts)|(en|zh)\.md|java|(starter|java\/starter|inputs|checks)(\/.*)?)$/;
 
 /**
- * It runs the solution to get the right results of `inputs/`.
- * Throws SL-LAB-DEFINITION, SL-LAB-FILES and SL-GRADE-SOLUTION.
+ * Packs the students' copy, and runs the solution to add the expected results for `inputs/`. Throws SL-LAB-DEFINITION,
+ * SL-LAB-FILES and SL-GRADE-SOLUTION.
  */
 export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promise<Handout> {
   if (folder === undefined)
@@ -51,20 +48,20 @@ export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promis
 }
 
 /**
- * Unpacks a handout below `home`, and returns the lab's folder. Each version has its own. `name` is for errors.
- * Throws SL-LAB-FILES.
+ * Unpacks a handout below `home`, and returns its folder. Each version of a lab gets a separate folder. `name` appears
+ * in error messages. Throws SL-LAB-FILES.
  */
 export async function unpackHandout({ fs }: Runtime, zip: Uint8Array, name: string, home: string): Promise<string> {
   const all = readZip(zip, name);
   const [id = ""] = ([...all.keys()].find((path) => /^[^/]+\/lab\.(yaml|ts)$/.test(path)) ?? "").split("/");
   if (!idPattern.test(id))
-    throw filesError(name, { en: "storm-lab lab export has not written it", zh: "它不是 storm-lab lab export 生成的" });
+    throw filesError(name, { en: "it was not created by storm-lab lab export", zh: "它不是 storm-lab lab export 生成的" });
   const folder = join(home, "received", `${id}-${createHash("sha256").update(zip).digest("hex").slice(0, 16)}`);
   await writeFolder(fs, selectSubtree(all, `${id}/`), folder);
   return folder;
 }
 
-/** Students read it, so each entry of a list has one line. */
+/** Formats a list with one entry per line, since students read the file. */
 function formatResult(result: ResultValue): string {
   if (!Array.isArray(result)) return `${JSON.stringify(result, null, 2)}\n`;
   return `[\n${result.map((item) => `  ${JSON.stringify(item)}`).join(",\n")}\n]\n`;

@@ -17,9 +17,9 @@ export interface Homework {
   readonly folder: string;
   readonly id: string;
   readonly minutes: number;
-  /** The student's topology file. Null means that only Java is taken. */
+  /** The student's topology file. Null means that only Java is accepted. */
   readonly topology: string | null;
-  /** The Java class with `main`. Null means that Java is not taken. */
+  /** The Java class with `main`. Null means that Java is not accepted. */
   readonly mainClass: string | null;
   /** A name that the topology publishes, or the id of a last bolt. */
   readonly result: string;
@@ -37,7 +37,7 @@ export interface Homework {
   readonly checks: readonly { readonly name: CheckName; readonly points: number }[];
 }
 
-/** An id is also a folder's name and a command's argument. A letter comes first, so that it is not a lab's number. */
+/** An id is also used as a folder name and an argument. It starts with a letter to distinguish it from a lab number. */
 export const idPattern = /^[a-z][a-z0-9-]{0,39}$/;
 
 const homeworkShape = {
@@ -60,7 +60,7 @@ const homeworkShape = {
 };
 
 const expectedValues: Readonly<Record<string, Text>> = {
-  id: { en: "small letters, digits and -, with a letter first", zh: "小写字母、数字和 -，以字母开头" },
+  id: { en: "lowercase letters, digits and -, starting with a letter", zh: "小写字母、数字和 -，以字母开头" },
   minutes: { en: "a whole number above 0", zh: "大于 0 的整数" },
   topology: { en: "a file in the student's folder, such as topology.ts", zh: "学生文件夹里的文件，比如 topology.ts" },
   class: { en: "a Java class, such as org.example.Main", zh: "Java 类名，比如 org.example.Main" },
@@ -88,7 +88,7 @@ export async function readHomework(fs: FileSystem, folder: string): Promise<Home
   if (yaml === null) return null;
   const parsed = z.strictObject(homeworkShape).safeParse(yaml.value ?? {});
   if (!parsed.success) {
-    // A misspelled key also makes its right form missing.
+    // A misspelled key causes two issues, an unknown key and a missing one. The unknown key is more helpful.
     const unknown = parsed.error.issues.find((issue) => issue.code === "unrecognized_keys" && issue.path.length === 0);
     const key = String(
       (unknown?.code === "unrecognized_keys" ? unknown.keys : parsed.error.issues[0]?.path)?.[0] ?? "id",
@@ -115,7 +115,7 @@ export async function readHomework(fs: FileSystem, folder: string): Promise<Home
   return { folder, id, minutes, topology, mainClass, result, key, seeds, checks: listed };
 }
 
-/** Returns the wrong edits of the solution for each check. Throws SL-LAB-DEFINITION. */
+/** Returns the deliberate mistakes that each check must detect, as edits of the solution. Throws SL-LAB-DEFINITION. */
 export async function readMistakes(fs: FileSystem, folder: string): Promise<z.infer<typeof mistakesSchema>> {
   const path = join(folder, "mistakes.yaml");
   const yaml = await readYaml(fs, path);
@@ -141,15 +141,12 @@ export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "in
   });
 }
 
-/**
- * Returns the starter's files, with those of the solution in their place.
- * Throws SL-LAB-DEFINITION if there is no solution.
- */
+/** Returns the starter's files, overlaid with the solution's. Throws SL-LAB-DEFINITION if there is no solution. */
 export async function readSolution(fs: FileSystem, { folder }: Homework): Promise<FileTree> {
   const solution = await readFolder(fs, join(folder, "solution"));
   if (solution.size > 0) return new Map([...(await readFolder(fs, join(folder, "starter"))), ...solution]);
   throw definitionError(join(folder, "solution"), {
-    en: "this folder needs your solution, since that gives the right results; the students' copy of a lab has none",
+    en: "this folder needs your solution, which produces the expected results; the students' copy of a lab has none",
     zh: "这个文件夹里要有你的答案，正确结果由它得出；学生拿到的实验里没有答案",
   });
 }

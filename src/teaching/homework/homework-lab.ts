@@ -37,13 +37,13 @@ import { createInputChecker, listLabOptions, runSolution, type SolutionRun } fro
 import { findSolutionWarning } from "./solution-warning.ts";
 import { findTopologyArgs } from "./topology-args.ts";
 
-/** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
+/** storm-lab or Maven generates these folders, so they are not part of the student's work. */
 const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
 /** A check that fails because of the lab itself proves nothing about the starter. */
 const studentsFault = /^(?!the lab)/;
-/** `check` itself finds a call that does not return. This limit must not stop a right answer on a slow laptop. */
+/** A generous limit for slow laptops. `check` detects an endless loop by itself. */
 const ownCode = { limits: { timeoutSecs: 900 } };
-/** A terminal shows the end of a longer run. */
+/** Maximum rows of a diagram in the terminal. Only the end of a longer one is shown. */
 const rowsMax = 40;
 
 /** `headings` are the ids of the steps in the lab's text. Throws SL-LAB-DEFINITION. */
@@ -87,8 +87,8 @@ async function loadMistakes(fs: FileSystem, folder: string): Promise<Mistakes> {
 }
 
 /**
- * Returns the right result of each input: that in `expected/`, or else the solution's.
- * Throws SL-LAB-DEFINITION and SL-GRADE-SOLUTION.
+ * Returns the expected result for each input, from `expected/` or else by running the solution. Throws SL-LAB-
+ * DEFINITION and SL-GRADE-SOLUTION.
  */
 export async function loadExpected(
   runtime: Runtime,
@@ -124,9 +124,7 @@ type Judge = (
   context: FolderCheckContext,
 ) => Promise<{ readonly judgement: Judgement; readonly files: FileTree; readonly solved: SolutionRun }>;
 
-/**
- * Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input.
- */
+/** A lab polls its check every two seconds, so reports are cached by files and input, and shared between the steps. */
 function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
   const reports = new Map<string, Awaited<ReturnType<CheckInput>>>();
   return async ({ runtime, folder }) => {

@@ -1,6 +1,6 @@
 /**
- * Labs as folders anywhere: loads them, keeps a list of them, and packs them for students.
- * `grading/` marks their submissions.
+ * Loads labs from teachers' folders, keeps a catalog of them, and packs them for students. `grading/` marks the
+ * submissions.
  */
 export { readLimitedFile } from "./file-tree.ts";
 export { packHandout, unpackHandout } from "./handout.ts";

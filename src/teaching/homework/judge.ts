@@ -18,7 +18,7 @@ import type { CheckName, Homework } from "./homework-file.ts";
 import { explainIgnoredInput } from "./input-dependence.ts";
 
 export interface Judgement {
-  /** Why the topology did not run to its end on some input. */
+  /** Why the topology failed to finish on some input. Null if it finished on all. */
   readonly failure: Failure | null;
   /** One for each check of the lab. */
   readonly checks: readonly CheckResult[];
@@ -28,7 +28,7 @@ export interface CheckResult {
   readonly name: CheckName;
   /** A check holds only if it holds on every input. */
   readonly verdict: CheckReport["verdict"];
-  /** The part of the inputs on which it holds, from 0 to 1. Null means that it is not known for some input. */
+  /** The fraction of the inputs on which the check holds, from 0 to 1. Null if that is unknown for some input. */
   readonly share: number | null;
   /** `wrong-result`, `no-result`, `input-ignored`, or a cause from `check`. Null if no report shows a mistake. */
   readonly cause: string | null;
@@ -77,8 +77,8 @@ interface CheckedInput {
 }
 
 /**
- * `expected` has the right result of each input. Each input is judged by itself. No check holds for a topology whose
- * result is always complete before its first tuple: no fault can harm such a result, so the teacher must decide.
+ * Judges each input separately against its result in `expected`. The teacher must review a topology that ignores its
+ * input, or whose result is always complete before the first tuple, since no fault can affect such a result.
  */
 export async function judgeTopology(
   homework: Task,
@@ -113,7 +113,7 @@ export async function judgeTopology(
     };
   });
   const failures = inputs.flatMap(({ report }) => ("kind" in report ? [report] : []));
-  // A limit comes first, since the teacher can raise it.
+  // An exceeded limit is reported before an error, since the teacher can raise the limit.
   const failure = failures.find(isUnfinished) ?? failures.find(({ kind }) => kind !== "error") ?? failures[0] ?? null;
   const isEarned = ({ name, share }: CheckResult) => name !== "result" && share !== null && share > 0;
   const ignored = checks.some(isEarned) ? await findIgnoredInput(homework, inputs, probe) : null;
@@ -161,30 +161,33 @@ export function toUndecidedJudgement({ checks }: Pick<Homework, "checks">, failu
   return { failure, checks: checks.map(({ name }) => ({ name, share: null, input: null, ...toProblem(failure) })) };
 }
 
-/** Returns the sentence after the name of its input. */
+/** Returns the check's explanation, prefixed with the name of the input. */
 export function describeCheck({ input, sentence }: CheckResult): Text {
   return input === null ? sentence : { en: `${input}: ${sentence.en}`, zh: `${input}：${sentence.zh}` };
 }
 
-/** A guarantee is judged against the student's own result, unless the lab has no other points for the right one. */
+/**
+ * A guarantee is judged against the student's own result. In a lab without the check `result`, it also requires the
+ * expected result.
+ */
 function judgeInput({ result, key, checks }: Task, check: CheckName, { right, report }: CheckedInput): Problem | null {
   if ("kind" in report) return toProblem(report);
   const fail = (cause: string, sentence: Text): Problem => ({ verdict: "fails", cause, sentence, run: null });
   const actual = findLabResult(report.outcome, { result, key }, right);
   if (actual === undefined) return fail("no-result", describeMissingResult(report.outcome, result));
-  // A tuple that nobody acks comes again without end. That costs the guarantee, and not the result, too.
+  // An unacked tuple is replayed forever. That mistake costs the guarantee, and must not also cost the result.
   const excusesReplays = check === "result" && checks.length > 1 && hasEndedAtMissingAck(report);
   const difference =
     (excusesReplays
       ? describeDifference(result, omitRepeats(right), omitRepeats(actual))
       : describeDifference(result, right, actual)) ??
     (typeof key === "number" ? describeSlowInput(report, result) : null);
-  // A topology that does nothing loses nothing.
+  // An empty result earns no guarantee, although it trivially loses nothing.
   if (difference !== null && isEmptyResult(actual)) return fail("no-result", difference);
   if (difference !== null && (check === "result" || checks[0]?.name !== "result"))
     return fail("wrong-result", difference);
   const problem = check === "result" && hasEndedAtMissingAck(report) ? null : findProblem(report, check);
-  // With a wrong result, a guarantee counts only if it is shown. The teacher need not decide on an untouched starter.
+  // With a wrong result, an undecided guarantee fails. This spares the teacher a review of untouched starters.
   return difference !== null && problem?.verdict === "unknown" ? fail("wrong-result", difference) : problem;
 }
 

@@ -1,6 +1,6 @@
 /**
- * All labs of this machine: storm-lab's own, and the folders that the user has started or served.
- * A folder gets a number from 101 on, and keeps it, so every command takes it like any other lab.
+ * The catalog of the built-in labs and of the lab folders that the user has started or served. Each folder gets a
+ * permanent number from 101 on, so all commands can treat it like a built-in lab.
  */
 import { isRecord, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { join, resolve } from "../../platform/base/paths.ts";
@@ -10,9 +10,9 @@ import { definitionError } from "./homework-file.ts";
 import { loadLabFolder } from "./lab-folder.ts";
 
 export interface CatalogOptions {
-  /** storm-lab's labs that are compiled into it. */
+  /** The built-in labs that are defined in code. */
   readonly compiled: readonly Lab[];
-  /** storm-lab's labs that are folders, by their number. */
+  /** The built-in labs that are defined by a folder, by number. */
   readonly shipped: ReadonlyMap<number, string>;
   /** The folder of the user's progress. */
   readonly home: string;
@@ -23,7 +23,7 @@ interface Entry {
   readonly folder: string;
 }
 
-/** storm-lab's own labs stay below it. */
+/** Built-in labs have lower numbers. */
 const firstNumber = 101;
 const listFile = "folders.json";
 
@@ -77,8 +77,8 @@ export class LabCatalog {
   }
 
   /**
-   * `arg` is a folder, a number or an id. A word without a slash means a folder only if that has a lab.
-   * The catalog stays as it is. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION.
+   * `arg` is a folder, a number or an id. Without a slash, it names a folder only if that folder contains a lab. Does
+   * not change the catalog. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION.
    */
   async resolve(arg: string): Promise<Lab> {
     const { fs } = this.#runtime;
@@ -117,7 +117,7 @@ export class LabCatalog {
   }
 }
 
-/** A damaged list is empty: `lab start DIR` adds a folder again, and its progress is still there. */
+/** A damaged list is treated as empty. `lab start DIR` adds a folder again, and its progress is preserved. */
 function parseEntries(text: string | null): Entry[] {
   try {
     const isEntry = (each: unknown) => isRecord(each) && typeof each.id === "string" && typeof each.folder === "string";

@@ -1,4 +1,4 @@
-/** Loads a lab from a folder anywhere: from its `lab.ts`, or else from its `lab.yaml`. */
+/** Loads a lab from a folder: from its `lab.ts`, or else from its `lab.yaml`. */
 import { pathToFileURL } from "node:url";
 import { getErrorMessage, isRecord } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
@@ -49,7 +49,7 @@ async function importLab(path: string): Promise<LabDefinition> {
     isRecord(lab.mistakes);
   if (isComplete) return lab as unknown as LabDefinition;
   throw definitionError(path, {
-    en: "it must export a constant lab with id, minutes, needs, steps and mistakes; an id has small letters, digits and -",
+    en: "it must export a constant lab with id, minutes, needs, steps and mistakes; an id has lowercase letters, digits and -",
     zh: "它必须导出常量 lab，其中有 id、minutes、needs、steps 和 mistakes；id 由小写字母、数字和 - 组成",
   });
 }

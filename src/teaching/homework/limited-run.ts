@@ -1,6 +1,4 @@
-/**
- * Runs a command with limits on its time, memory, output and number of processes. It ends with all that it has started.
- */
+/** Runs a command with limits on time, memory, output and processes, and then kills any processes that it left. */
 import {
   listProcessTree,
   type Runtime,
@@ -16,28 +14,26 @@ export interface Limits {
   readonly memoryMb: number;
 }
 
-/** `time`: it has used its limit as processor time. `unfinished`: it was stopped without having had that much. */
+/** `time`: the command used up its processor time. `unfinished`: it ran out of wall-clock time before that. */
 export type ExceededLimit = "time" | "unfinished" | "memory" | "output" | "processes";
 
 export interface LimitedRun {
-  /** Null means that the command has ended by itself. */
+  /** Null means that the command exited within its limits. */
   readonly exceeded: ExceededLimit | null;
   readonly stdout: readonly string[];
   /** The last lines. */
   readonly stderr: readonly string[];
 }
 
-/** A report of `check` with its outcome fits many times. */
+/** Far more than a report of `check` needs. */
 export const outputMbMax = 16;
 /** A check of Java has a few workers, and each may have children in other languages. */
 export const processesMax = 64;
 const errorLinesMax = 40;
-/** A program fills some hundred MB in this time. */
+/** A program can allocate only a few hundred MB between two polls. */
 const pollIntervalMs = 200;
 
-/**
- * Rejects with the signal's reason after it has aborted, since the command's end then says nothing about the command.
- */
+/** Rejects with the signal's reason if it is aborted, since an interrupted run has no meaningful result. */
 export async function runLimited(
   runtime: Runtime,
   command: Omit<SpawnOptions, "output">,

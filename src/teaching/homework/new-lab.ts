@@ -1,12 +1,12 @@
-/** Writes a teacher's new lab: a copy of a lab that works, with an id of its own. */
+/** Creates a new lab for a teacher by copying a template and giving it a new id. */
 import { basename, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { readFolder, writeFolder } from "./file-tree.ts";
 import { idPattern } from "./homework-file.ts";
 
 /**
- * Returns the lab's id, which comes from the folder's name and is none of `takenIds`.
- * Further templates give only their inputs.
+ * Returns the lab's id, which is derived from the folder name and is not in `takenIds`. The first template is copied
+ * completely; the others contribute only their input files.
  */
 export async function createLab(
   fs: FileSystem,

@@ -20,7 +20,7 @@ export type Launcher = (
 ) => Promise<Omit<SpawnOptions, "output">>;
 
 export interface CheckOptions {
-  /** Default: those for the topology's language. */
+  /** Default: the limits for the topology's language. */
   readonly limits?: Partial<Limits>;
   /** Default: the code is the user's own, and runs like any other command. */
   readonly launcher?: Launcher;
@@ -35,9 +35,9 @@ const defaultLimits = {
   java: { timeoutSecs: 600, memoryMb: 4096 },
 } as const satisfies Record<string, Limits>;
 
-/** A grade gets twice the seeds of a plain `check`. */
+/** Grading uses twice as many seeds as a plain `check`. */
 const defaultSeeds = { typescript: 24, java: 4 } as const;
-/** `check` stops a spout after so many tuples. */
+/** By default, `check` stops a spout after this many tuples. */
 const usualTuples = 500;
 /** A spout may emit more than one tuple for a line. */
 const tuplesPerLine = 2;
@@ -48,7 +48,7 @@ const launchDirectly: Launcher = async (folder, args) => ({
   cwd: join(folder, "submission"),
 });
 
-/** Each call of the result starts from a new copy of `files`, and sees only its own input. */
+/** Returns a function that checks one input. Each call gets a fresh copy of `files`, and sees only that input. */
 export function createInputChecker(
   runtime: Runtime,
   homework: Homework,
@@ -79,7 +79,7 @@ export function createInputChecker(
       ...[...program, `../input/${input}`],
     ];
     const run = await runLimited(runtime, await launcher(folder.path, args, limits), limits, signal);
-    // An error names files by their whole path, and the copy's folder means nothing to its reader.
+    // Remove the temporary folder from the paths in error messages, since it means nothing to the reader.
     const copy = (await runtime.fs.realPath(folder.path)) ?? folder.path;
     const stderr = run.stderr.map((line) =>
       line.replaceAll(toSlashes(copy), "").replaceAll(/(?<![\w.])(file:\/*)?\/submission\//g, ""),

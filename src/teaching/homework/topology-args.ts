@@ -1,13 +1,10 @@
-/**
- * Finds the program in a student's files. A main class may have a package or a name of the student's own.
- * This code is pure.
- */
+/** Finds the program in a student's files, even if the main class was renamed or moved. This code is pure. */
 import { basename } from "../../platform/base/paths.ts";
 import { listZipEntries } from "../../platform/base/zip-archive.ts";
 import type { FileTree } from "./file-tree.ts";
 import type { Homework } from "./homework-file.ts";
 
-/** Returns the words of `storm-lab check` that name the topology in these files. Returns null if they have none. */
+/** Returns the arguments of `storm-lab check` that name the topology, or null if the files contain none. */
 export function findTopologyArgs(
   { topology, mainClass }: Pick<Homework, "topology" | "mainClass">,
   files: FileTree,

@@ -1,6 +1,6 @@
 /**
- * Proves labs, for authors and CI. A lab must be complete. At the beginning of a step its check must fail with the
- * intended words, and when the step is done it must succeed. In between, it must refuse each half-right answer.
+ * Verifies labs, for authors and CI. Each step's check must fail with the intended message on the starter, reject each
+ * listed mistake, and pass on the solution.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
@@ -45,10 +45,10 @@ const fetchedMs = 60_000;
 const metPollsMax = 10;
 /** A lab in which the student writes a part names at least this many mistakes. */
 const mistakesMin = 6;
-/** Workers publish about every second, so a state that lasts this long is no mere stop on the way. */
+/** Workers publish about once a second, so a state that lasts this long is not transient. */
 const defaultHoldMs = 1000;
 
-/** Returns what is wrong with the labs' files; empty: nothing. */
+/** Returns the problems in the labs' definitions and texts. */
 export function validateLabs(labs: readonly Lab[], texts: ReadonlyMap<string, LabTexts>): string[] {
   return [
     ...findDuplicates(labs.map(({ id }) => id)).map((id) => `two labs are called ${id}`),
@@ -138,7 +138,7 @@ async function waitUntilFetched(
   await waitFor(runtime, wait, async () => !(await Promise.all(topologies.map(isFetched))).includes(false));
 }
 
-/** Asks repeatedly until the result is as intended, for a limited time. */
+/** Polls the step's check until it gives the intended result, or the time limit is reached. */
 async function runStage(
   { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: ProofContext,
   step: LabStep,
@@ -194,7 +194,7 @@ async function proveMistake(
   return ok && !interrupted.aborted;
 }
 
-/** A check that did not finish has refused nothing. */
+/** An unfinished check does not count as a rejection. */
 function isRefusal({ met, isUnfinished = false, seen }: Evidence, words: RegExp): boolean {
   return !met && !isUnfinished && words.test(seen.en);
 }

@@ -1,6 +1,6 @@
 /**
- * `storm-lab lab verify` solves every lab for real. Labs that need a Storm cluster share one.
- * The command makes that cluster and removes it again, unless the user names one.
+ * `storm-lab lab verify` runs the starter and the solution of each lab. Labs that need a Storm cluster share a
+ * temporary one, unless the user names a cluster.
  */
 
 import {

@@ -1,7 +1,4 @@
-/**
- * The folder of the grades. It keeps each judgement as soon as it is known, so that an interrupted
- * run goes on from there.
- */
+/** The output folder of `grade`. Each judgement is saved immediately, so an interrupted run can resume. */
 import { createHash } from "node:crypto";
 import { exitCodes, quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
@@ -44,13 +41,13 @@ export class GradeFolder {
     return replaceFile(this.#fs, this.#getStatePath(key), Buffer.from(JSON.stringify(judgement)));
   }
 
-  /** Writes the tables and the pages. Returns the new name of a table that the teacher had changed, or null. */
+  /** Writes the tables and the pages. If the teacher has edited grades.csv, renames it and returns its new path. */
   async write(context: PageContext, grades: readonly Grade[], isolation: Text): Promise<string | null> {
     const fs = this.#fs;
     const students = join(this.#path, "students");
     const graded = grades.filter(({ judgement }) => judgement !== null);
     await fs.makeDirectory(students);
-    // The page of a submission that was replaced or removed would be wrong.
+    // Remove the old pages, since their submissions may have been replaced or removed.
     const listPath = this.#getStatePath("pages");
     for (const student of JSON.parse((await readTextIfExists(fs, listPath)) ?? "[]") as string[])
       await fs.remove(join(students, `${student}.html`));
@@ -85,8 +82,8 @@ export class GradeFolder {
 function usedFolderError(path: string, labId: string): StormLabError {
   const option = `--to ${quoteTypedArg(`${path}-${labId}`)}`;
   return gradeFolderError({
-    what: { en: `${path} has other files than the grades of ${labId}`, zh: `${path} 里有 ${labId} 的成绩以外的文件` },
-    why: { en: "storm-lab overwrites no file of yours", zh: "storm-lab 不会覆盖你的文件" },
+    what: { en: `${path} contains files other than the grades of ${labId}`, zh: `${path} 里有 ${labId} 的成绩以外的文件` },
+    why: { en: "storm-lab does not overwrite your files", zh: "storm-lab 不会覆盖你的文件" },
     hint: { en: `add to the same command: ${option}`, zh: `在同一条命令后加上：${option}` },
     exitCode: exitCodes.conflict,
   });

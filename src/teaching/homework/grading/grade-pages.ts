@@ -62,7 +62,7 @@ table{border-collapse:collapse;margin:2em 0}th,td{border-bottom:1px solid #d1d5d
 th,td:not(:last-child){white-space:nowrap}pre{background:#f3f4f6;padding:1em;white-space:pre-wrap}svg{max-width:100%;height:auto}
 .good{color:#166534}.bad{color:#b91c1c}.open{color:#92400e}.partial{color:#1d4ed8}`;
 
-/** Every other status is bad. */
+/** The CSS class of each status. The default is "bad". */
 const statusClasses: Partial<Record<Status, string>> = {
   passed: "good",
   partial: "partial",
@@ -74,8 +74,8 @@ const statusClasses: Partial<Record<Status, string>> = {
 };
 
 /**
- * The heads and statuses are the same in every language, for programs.
- * The byte order mark lets Excel read Chinese names.
+ * Column headers and statuses are not translated, so that programs can read them. Excel needs the byte order mark to
+ * read Chinese names.
  */
 export function renderCsv({ homework, language }: PageContext, grades: readonly Grade[]): string {
   const hasIdentical = listIdenticalGroups(grades).length > 0;
@@ -154,7 +154,7 @@ export function renderTablePage(context: PageContext, grades: readonly Grade[], 
   ]);
 }
 
-/** The page stands alone, and has nothing of other students. */
+/** Returns a self-contained page with no information about other students. */
 export function renderStudentPage({ homework, title, language }: PageContext, grade: Grade): string {
   const t = createTranslator(messages, language);
   const { earned, total, max } = getPoints(homework, grade);
@@ -192,10 +192,7 @@ function renderStatus(grade: Grade, language: Language): string {
   return `<span class="${statusClasses[status] ?? "bad"}">${messages[status === "output" ? "tooMuchOutput" : status][language]}</span>`;
 }
 
-/**
- * Students have written some of these texts.
- * The policy forbids scripts and requests, in case one of them were not escaped.
- */
+/** Some texts come from students. The content security policy blocks scripts and requests in case escaping fails. */
 function renderPage(title: string, language: Language, body: readonly string[]): string {
   return `<!doctype html>
 <html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">

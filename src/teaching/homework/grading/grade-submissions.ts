@@ -1,4 +1,4 @@
-/** Grades all submissions of a folder. Whatever one of them does, it costs only its own row. */
+/** Grades all submissions in a folder. A broken submission affects only its own row. */
 import { escapeControls, exitCodes, isStormLabError, must, settleAll } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import type { Language, Text } from "../../../platform/i18n/index.ts";
@@ -37,10 +37,10 @@ export interface GradeOptions {
   readonly roster: string | null;
   /** The absolute path of the folder for the grades. */
   readonly output: string;
-  /** storm-lab's home and version. Another version grades everything again. */
+  /** storm-lab's home and version. A new version invalidates the saved judgements. */
   readonly labHome: string;
   readonly version: string;
-  /** The limits of one check. Default: those for the submission's language. */
+  /** The limits for checking one input. The defaults depend on the submission's language. */
   readonly limits: Partial<Limits>;
   /** How many submissions run at the same time. */
   readonly jobs: number;
@@ -71,7 +71,7 @@ export interface GradeProgress {
 export interface GradeResult {
   readonly homework: Homework;
   readonly grades: readonly Grade[];
-  /** The new name of a table that the teacher had changed. */
+  /** The path to which a grades.csv with the teacher's edits was moved, or null. */
   readonly keptTable: string | null;
 }
 
@@ -97,7 +97,7 @@ export async function gradeSubmissions(
     ? await openSandbox(runtime, sandbox, signal)
     : { trusted: plain, untrusted: plain };
   const folder = await GradeFolder.open(fs, output, lab.id);
-  // Points and texts are not part of it, so a teacher can change them and get new tables at once.
+  // Points and texts are not part of the cache key, so changing them needs no new runs.
   const { topology, mainClass, result, key, seeds, checks } = homework;
   const definition = [topology, mainClass, result, key, seeds, checks.map(({ name }) => name)];
   const task = [options.version, definition, hashFiles(inputs), hashFiles(solution)];
@@ -157,13 +157,13 @@ interface GradeContext {
   readonly folder: GradeFolder;
   readonly submissions: string;
   readonly checkOptions: CheckOptions;
-  /** All that decides a judgement, besides the submission and the limits. */
+  /** The part of the cache key that describes the lab. */
   readonly task: string;
 }
 
 /**
- * The solution runs just like a submission, and must get all points.
- * So a fault of the lab or of this machine blames no student.
+ * Runs the solution like a submission, and requires full marks. That way, no student is blamed for a problem with the
+ * lab or this machine.
  */
 async function solveHidden(
   { runtime, homework, inputs, checkOptions }: GradeContext,
@@ -234,7 +234,7 @@ async function gradeOne(
     return solved === null ? null : toUnreadable(homework, error);
   }
   const key = JSON.stringify([task, submission.student, hashFiles(files)]);
-  // Other limits give a new chance only to those who have met a limit.
+  // Changing the limits regrades only the submissions that exceeded one.
   const limitedKey = JSON.stringify([key, checkOptions.limits]);
   if (solved === null) return (await folder.load(key)) ?? folder.load(limitedKey);
   const checkInput = createInputChecker(runtime, solved.homework, files, inputs, checkOptions);
@@ -247,16 +247,13 @@ async function gradeOne(
     toUnreadable(homework, error),
   );
   const kind = judgement.failure?.kind;
-  // The teacher may install what is missing, or close other programs, and try again.
+  // These failures are not saved, since the teacher can fix their cause and try again.
   if (kind !== "files" && kind !== "unfinished")
     await folder.save(kind === "time" || kind === "memory" ? limitedKey : key, judgement);
   return judgement;
 }
 
-/**
- * A submission may have a file that cannot be read, or a name that cannot be written.
- * A full disk is not its fault, and is thrown.
- */
+/** Turns an unreadable file or an invalid file name into a judgement. Rethrows other errors, such as a full disk. */
 function toUnreadable(homework: Homework, error: unknown): Judgement {
   const fail = (sentence: Text) => toUndecidedJudgement(homework, { kind: "files", sentence, output: [] });
   if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeErrorAndCause(error));

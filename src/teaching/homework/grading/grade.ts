@@ -8,7 +8,7 @@ import type { RosterEntry } from "./roster.ts";
 export interface Grade {
   /** The name of the submission, and of its page. */
   readonly student: string;
-  /** Null means that no line of the roster fits. It is absent without a roster. */
+  /** Null means that no line of the roster matches. Absent if there is no roster. */
   readonly rosterEntry?: RosterEntry | null;
   /** True means that a student of the roster has no submission. */
   readonly isMissing?: boolean;
@@ -51,8 +51,7 @@ export function getName({ student, rosterEntry }: Pick<Grade, "student" | "roste
 }
 
 /**
- * Returns those who lack points, under each of their causes. The most frequent comes first.
- * A status stands in where no cause is known.
+ * Groups the students who lost points by cause, the most frequent first. An unknown cause is replaced by the status.
  */
 export function groupByCause(grades: readonly Grade[]): { readonly cause: string; readonly students: string[] }[] {
   const pairs = grades.flatMap((grade) => {
@@ -78,7 +77,7 @@ export function getPoints({ checks }: Pick<Homework, "checks">, { judgement }: G
   return { earned, total: earned.includes(null) ? null : add(earned), max: add(checks.map(({ points }) => points)) };
 }
 
-/** Returns the sentence of the first check that the teacher must decide, or else of the first that fails. */
+/** Returns the explanation of the first check that needs a review, or else of the first failed check. */
 export function getSummary({ judgement }: Grade): Text {
   const find = (wanted: CheckResult["verdict"]) => judgement?.checks.find(({ verdict }) => verdict === wanted);
   const first = find("unknown") ?? find("fails");

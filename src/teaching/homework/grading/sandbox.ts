@@ -1,5 +1,5 @@
 /**
- * Starts storm-lab for other people's code. On Linux it gets namespaces of its own, which need no root:
+ * Starts storm-lab for untrusted code. On Linux it gets namespaces of its own, which need no root:
  * it sees the system's programs and storm-lab, a copy of one submission, one input, and no network.
  * docs/design/homework.md gives the reasons. Source: user_namespaces(7), pivot_root(2), and util-linux 2.38.
  */
@@ -39,7 +39,7 @@ export interface Launchers {
   readonly untrusted: Launcher;
 }
 
-/** Everything that a submission writes stays in this much memory. Storm's jars are not copied. */
+/** The size of the in-memory file system that a submission can write to. Mounted files do not count. */
 const diskMb = 512;
 /** /etc also holds passwords of services, so only what programs need to start is visible. */
 const systemPaths = [
@@ -62,7 +62,7 @@ const keptVariables =
   /^(PATH|PATHEXT|SYSTEMROOT|SYSTEMDRIVE|WINDIR|COMSPEC|LANG|LC_\w+|TZ|JAVA_HOME|STORM_HOME|STORM_LAB_TIMEOUT_FACTOR)$/;
 const probeLimits = { timeoutSecs: 60, memoryMb: 1024 };
 
-/** Tries the sandbox once. Throws SL-GRADE-SANDBOX if this machine has none. */
+/** Tests that the sandbox works, and returns its launchers. Throws SL-GRADE-SANDBOX if it does not. */
 export async function openSandbox(runtime: Runtime, options: SandboxOptions, signal: AbortSignal): Promise<Launchers> {
   if (platform !== "linux")
     throw noSandboxError({ en: "storm-lab has a sandbox only on Linux", zh: "storm-lab 只在 Linux 上有沙箱" });
@@ -80,7 +80,7 @@ export async function openSandbox(runtime: Runtime, options: SandboxOptions, sig
     (isTrusted: boolean): Launcher =>
     async (folder, args) => {
       await runtime.fs.makeDirectory(join(folder, "root"));
-      // A session of its own keeps its signals from this process. The kernel ends all its processes when this one dies.
+      // A new session keeps the submission's signals away from the grader. If the grader dies, so does the sandbox.
       const wrappers = [
         "setpriv",
         "--pdeathsig",
@@ -115,20 +115,20 @@ export function createPlainLauncher(runtime: Runtime, { labHome, takesJava }: Sa
       ...selectVariables(runtime),
       ...Object.fromEntries(["HOME", "USERPROFILE", "TMPDIR", "TEMP", "TMP"].map((name) => [name, home])),
       ...(takesJava ? { STORM_LAB_HOME: labHome } : {}),
-      // The memory of unknown children cannot be watched, so each limits its own heap.
+      // Without a process tree, the memory of child processes cannot be monitored, so each limits its own heap.
       ...(systemFeatures.hasProcessTree ? {} : { NODE_OPTIONS: `--max-old-space-size=${memoryMb}` }),
     };
     return { program: "storm-lab", args, cwd: join(folder, "submission"), env, inheritsEnv: false };
   };
 }
 
-/** Says what is prevented, and what is not. */
+/** Tells the teacher what submissions can and cannot do. */
 export function describeIsolation(isSandboxed: boolean): Text {
   if (isSandboxed)
     return {
       en:
         "Each submission runs in a sandbox. It sees the system's programs and one input, but none of your files and no network. " +
-        "This does not prevent code that forges the report on itself, or that attacks the kernel.",
+        "This does not prevent code that forges its own report, or that attacks the kernel.",
       zh: "每份作业都在沙箱里运行。它能看到系统程序和一份输入，看不到你的文件，也没有网络。这挡不住伪造自己检查报告的代码，也挡不住攻击内核的代码。",
     };
   return {
@@ -150,7 +150,7 @@ interface Mount {
 
 interface Mounts {
   readonly visible: readonly Mount[];
-  /** An empty folder lies over each. */
+  /** These paths are hidden by mounting an empty folder over them. */
   readonly covered: readonly string[];
 }
 
@@ -220,8 +220,8 @@ function listPackagePaths(): string[] {
 }
 
 /**
- * The script is the first process of the new namespaces.
- * It builds a root folder, gives up all rights, and runs its arguments.
+ * Returns the script that runs first in the new namespaces. It builds the root file system, drops all capabilities, and
+ * runs its arguments.
  */
 function buildScript(folder: string, { visible, covered }: Mounts): string {
   const inRoot = (path: string) => quoteShellArg(`.${path}`);
@@ -244,8 +244,8 @@ function buildScript(folder: string, { visible, covered }: Mounts): string {
     // Java's workers talk over loopback. TypeScript needs none, so a machine without `ip` can still grade it.
     "ip link set lo up 2>/dev/null || true",
     "mount -t proc proc proc",
-    // The kernel ends these processes first when memory runs out.
-    // They cannot make namespaces, in which they would have rights again.
+    // The kernel kills these processes first when memory runs out. They must not create user namespaces, in which they
+    // would regain capabilities.
     "echo 1000 > proc/self/oom_score_adj",
     "echo 0 > proc/sys/user/max_user_namespaces",
     "mount -o remount,bind,ro proc",

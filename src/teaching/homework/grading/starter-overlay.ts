@@ -7,8 +7,8 @@ import { type FileTree, selectSubtree } from "../file-tree.ts";
 import type { Homework } from "../homework-file.ts";
 
 /**
- * Returns the submitted files together with the rest of the starter. A jar is complete, and stays as it is.
- * So do files that are no answer to the lab: the starter alone must not be graded in their place.
+ * Returns the submitted files together with the rest of the starter. A jar is returned unchanged. So are files that
+ * contain no answer, since the bare starter must not be graded in their place.
  */
 export function layOverStarter(
   { topology, mainClass }: Pick<Homework, "topology" | "mainClass">,
@@ -33,8 +33,8 @@ export function layOverStarter(
 }
 
 /**
- * A class replaces the starter's class of the same name in any folder, and a main class replaces the starter's under
- * any name. The starter's topology file would run in place of the Java code.
+ * A submitted class replaces the starter's class of the same name, in any folder. A submitted main class replaces the
+ * starter's, whatever its name. The starter's topology file is removed, since it would take precedence over Java.
  */
 function layJavaOver(starter: FileTree, submitted: FileTree, topology: string | null): FileTree {
   const classFiles = new Set(listPaths(submitted, ".java").map((path) => basename(path)));

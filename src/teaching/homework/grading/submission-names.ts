@@ -1,7 +1,4 @@
-/**
- * Finds out which entries of a folder belong to one student, by the names that course sites give them.
- * This code is pure.
- */
+/** Groups the entries of a folder by student, using the naming schemes of course sites. This code is pure. */
 
 export interface Submission {
   /**
@@ -21,15 +18,15 @@ export interface SubmissionPart {
 export const archiveExtension = /\.(zip|tar|tar\.gz|tgz)$/i;
 export const sourceExtension = /\.(java|[cm]?[jt]s)$/i;
 
-/** The student, perhaps a mark for late work, the student's id, the file's id, and the file. */
+/** Canvas: the student's name, an optional late marker, the student's id, the file's id, and the file name. */
 const canvasName = /^([^_]+)_(?:late_)?(\d{3,})_\d{3,}_(.+\.\w+)$/i;
-/** The student and an id, the kind of the upload, and the file unless this is a folder. */
+/** Moodle: the student's name and id, the type of upload, and the file name unless this is a folder. */
 const moodleName = /^(.+_\d+)_assignsubmission_[a-z]+_?(.*)$/;
 
 /** Each entry is a part of exactly one submission. */
 export function groupSubmissions(entries: readonly string[]): Submission[] {
   const parsed = entries.map((entry) => ({ entry, ...parseEntry(entry) }));
-  // Windows and macOS do not tell the names of two pages apart by their case.
+  // File names are case-insensitive on Windows and macOS, so the names of two pages must differ by more than case.
   const groups = [...Map.groupBy(parsed, ({ student }) => student.toLowerCase()).values()];
   return groups
     .flatMap((parts): Submission[] => {

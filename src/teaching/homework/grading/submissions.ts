@@ -16,12 +16,12 @@ import type { Homework } from "../homework-file.ts";
 import { layOverStarter } from "./starter-overlay.ts";
 import { archiveExtension, groupSubmissions, type Submission, sourceExtension } from "./submission-names.ts";
 
-/** A course site packs the student's archive once more, and that may hold one of the code. */
+/** A course site wraps the student's archive in another, and the student's may contain a third with the code. */
 const archiveDepthMax = 3;
-/** What lies in such a folder below the topology is not the answer. */
+/** These subfolders hold copies or build output, not the answer. */
 const copyFolder = /(^|\/)(solution|starter|before-reset(-\d+)?|target|old|backup|bak|旧版本?|备份)\//i;
 
-/** Every entry that is not hidden counts, so that no student is left out in silence. `excluded` are absolute paths. */
+/** Every entry that is not hidden counts, so that no student is skipped silently. `excluded` has absolute paths. */
 export async function listSubmissions(
   fs: FileSystem,
   folder: string,
@@ -53,7 +53,7 @@ export async function readSubmission(
   return layOverStarter(homework, new Map([...(await readStarter("starter")), ...javaStarter]), answer);
 }
 
-/** Each folder and each archive may be the answer, and so may all single files together. */
+/** Returns the one part that contains code. A part is a folder, an archive, or all loose files together. */
 async function readParts(fs: FileSystem, folder: string, { student, parts }: Submission): Promise<FileTree> {
   const count = createCounter(student);
   const single = new Map<string, Uint8Array>();
@@ -77,10 +77,7 @@ async function readParts(fs: FileSystem, folder: string, { student, parts }: Sub
   return first[1];
 }
 
-/**
- * Replaces each archive by a folder of the same name, until there is code.
- * An archive beside the code is data, or a copy.
- */
+/** Unpacks nested archives until code is found. An archive next to code is treated as data or a backup. */
 function unpackNested(files: FileTree, count: (size: number) => void, depth = 1): FileTree {
   if (hasCode(files) || depth > archiveDepthMax) return files;
   const unpacked = new Map([...files].filter(([path]) => !archiveExtension.test(path)));
