@@ -15,6 +15,8 @@ export type JvmRole = "local" | "client" | "check" | "worker";
 
 /** A short run ends before Java's optimizing compiler pays off. */
 const quickCompiler = "-XX:TieredStopAtLevel=1";
+/** With these thresholds, code that only runs during the start is not compiled. */
+const laterQuickCompiler = ["-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000"];
 const noLogJmx = "-Dlog4j2.disableJmx=true";
 /** Netty would initialize Java Flight Recorder at its first connection, even if nothing is recorded. */
 const noNettyEvents = "-Dorg.apache.storm.shade.io.netty.jfr.enabled=false";
@@ -25,7 +27,7 @@ const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
 const tuning: Readonly<Record<JvmRole, readonly string[]>> = {
   local: [quickCompiler, noLogJmx],
   client: [quickCompiler, noLogJmx],
-  check: [...shortLivedOptions, noLogJmx],
+  check: [...shortLivedOptions, ...laterQuickCompiler, noLogJmx],
   // `listWorkerTuning` has those that depend on the conf.
   worker: [noLogJmx, noNettyEvents],
 };
@@ -76,7 +78,7 @@ export function listJava8Options(calls: readonly string[]): string[] {
 
 /** Java's compilers take half of a worker's start. With these thresholds, they only get code that stays hot. */
 const laterCompilers = [
-  ...["-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000"],
+  ...laterQuickCompiler,
   ...["-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000"],
   ...["-XX:Tier4CompileThreshold=300000", "-XX:Tier4BackEdgeThreshold=800000"],
 ];

@@ -34,11 +34,15 @@ export interface RunCounts {
   readonly pauses: number;
   /** The number of additional runs after a dropped tuple did not affect the result. */
   readonly followUps: number;
+  /** The maximum number of workers in a run with random faults. */
+  readonly workers: number;
 }
 
 /** A real process takes seconds to start, so real workers get fewer runs and fewer kills in a run. */
 export function getRunCounts(engine: Runner["engine"]): RunCounts {
-  return engine === "simulator" ? { seeds: 12, pauses: 4, followUps: 60 } : { seeds: 2, pauses: 1, followUps: 4 };
+  if (engine === "simulator") return { seeds: 12, pauses: 4, followUps: 60, workers: 4 };
+  // The decisive faults need two warm JVMs. More workers would each need a new JVM.
+  return { seeds: 2, pauses: 1, followUps: 4, workers: engine === "java" ? 2 : 4 };
 }
 
 /** The limits for reading the check's private Redis and MySQL after a run. */

@@ -119,7 +119,7 @@ export interface Outcome {
   /** The merged value of each published name, as `local --output json` prints it. */
   readonly published: Readonly<Record<string, ResultValue>>;
   /**
-   * The values of the tuples that have reached each last bolt, in order. A last bolt is one to which nobody subscribes.
+   * The values of the tuples that reached each terminal bolt (a bolt without subscribers), in order.
    * With the option `key`, the bolt that `result` names is included, too.
    */
   readonly tuples: Readonly<Record<string, readonly (readonly ResultValue[])[]>>;

@@ -1,13 +1,12 @@
 /** Builds a check's scenarios, with either targeted or random faults. */
 import { SeededRandom } from "../../runtime/index.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
-import { killsWorker, listMortalSpouts, type PlannedFaults } from "./fault-plans.ts";
+import { killsWorker, listKillableSpouts, type PlannedFaults } from "./fault-plans.ts";
 import { listSpouts } from "./graph.ts";
 import type { ComponentNode, Fault, Scenario, TopologyGraph } from "./runner.ts";
 
 /** Lower seeds are reserved for the fault-free runs. */
 export const firstFaultSeed = 10;
-const workersMax = 4;
 const faultsMax = 3;
 
 /** `countTasks` and `chooseWorker` get the component, and the latter also the task's index. */
@@ -45,6 +44,7 @@ export function createSeededScenario(
   reference: RunSummary,
   countTasks: (node: ComponentNode) => number,
   seed: number,
+  workersMax: number,
 ): Scenario {
   const random = new SeededRandom(seed, "scenario");
   const killable = listKillableSpouts(reference);

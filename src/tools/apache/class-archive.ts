@@ -139,7 +139,7 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
   const isDetached = options.isDetached && !isAwaited;
   const child = await processes.spawn({
     ...(systemFeatures.hasPosixTools && !isAwaited ? { program: "nice", args: [java, ...args] } : { program: java, args }),
-    // Windows cannot remove the folder in which a process runs, so that must be none of the user's.
+    // Avoid the user's folders, because Windows cannot delete the working directory of a running process.
     cwd: options.javaHome,
     detached: isDetached,
     output: { stdout: `${work}/log`, stderr: `${work}/log` },

@@ -1,4 +1,4 @@
-/** The views of the tuples that reach a last bolt. This code is pure. */
+/** The views of the tuples that reach a terminal bolt. */
 import { findFinalTuples, removeRoundingErrors } from "../final-values.ts";
 import { createClockMask } from "./clock-mask.ts";
 import { areEqual, countItems, type Entries, formatValue, round, setEntry, type Values } from "./entries.ts";
@@ -59,10 +59,7 @@ export function createFinalView(reference: RunSummary, component: string, key: n
   return { component, kind: "latest", name: component, trend: 0, key, read };
 }
 
-/**
- * Counts and sums of tumbling windows add up to the same at any speed.
- * The view leaves out the columns that depend on chance.
- */
+/** Sums the output of tumbling windows, because the total is independent of timing. Omits random columns. */
 export function createSumView(reference: RunSummary, component: string, variations: Variations): View {
   const source = createSource(reference, component, variations);
   const isStable = findStableColumns(source.list(reference), source.list(variations.chance));

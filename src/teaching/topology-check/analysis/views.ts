@@ -25,7 +25,7 @@ export interface ViewOptions {
   readonly result?: string | undefined;
   /** See `CheckOptions`. */
   readonly key?: number | undefined;
-  /** The runs that lack a part of the input. A view that shows this comes before all others. Default: none. */
+  /** The runs with part of the input withheld. Views that change in them are preferred. Default: none. */
   readonly controls?: readonly RunSummary[];
 }
 

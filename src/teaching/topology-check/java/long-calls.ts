@@ -8,7 +8,7 @@ import type { TaskStatus } from "./messages.ts";
 const executeCpuMsMax = 20_000;
 /** Other calls get more, since `open` and `prepare` may load large files. */
 const otherCpuMsMax = 60_000;
-/** A call that still waits after this time explains why its run has not ended. */
+/** A call that is blocked for this long is reported as the reason why the run timed out. */
 const waitingMsMax = 100_000;
 /** The time that a task's `cleanup` or `close` may spend blocked or computing. */
 const closeMsMax = 15_000;

@@ -142,7 +142,7 @@ export class WorkerPool implements AsyncDisposable {
     const { runtime, labHome, folder, program } = this.#options;
     const own = `${folder}/worker-${this.#started++}`;
     const archived = [...listStormJars(program.home, "lib"), this.#agent.worker];
-    // The archive fits only a class path that begins with Storm's jars.
+    // The class archive is valid only for a class path that starts with Storm's jars.
     const archive = isTrident
       ? null
       : await this.#serialize(() => openLocalArchive(runtime, labHome, program.java, archived));

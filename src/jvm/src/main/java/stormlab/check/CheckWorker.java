@@ -54,6 +54,7 @@ public final class CheckWorker {
             // Storm looks for its conf and its services in the user's jars, too.
             WarmProcess.loadClasses(jars);
             Map<String, Object> conf = ConfigUtils.readStormConfig();
+            cacheStormConfig(new HashMap<>(conf));
             StormTopology topology =
                     Utils.deserialize(readFile(captureFolder, Capture.TOPOLOGY_FILE), StormTopology.class);
             conf.putAll(Utils.fromCompressedJsonConf(readFile(captureFolder, Capture.CONF_FILE)));
@@ -127,6 +128,16 @@ public final class CheckWorker {
         }
         WarmProcess.kill(worker);
         return kill;
+    }
+
+    /** Storm would parse and validate its YAML files again for each executor of each run. */
+    private static void cacheStormConfig(Map<String, Object> conf) {
+        ConfigUtils.setInstance(new ConfigUtils() {
+            @Override
+            public Map<String, Object> readStormConfigImpl() {
+                return new HashMap<>(conf);
+            }
+        });
     }
 
     private static byte[] readFile(String folder, String name) throws IOException {
