@@ -56,7 +56,10 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   // One file for each other main behaviour. First migration, outages and kills.
   ["full", ["interop/engines/migrate-states", "hosts/ssh-outages", "e2e/cluster-kills", "interop/kafka/pipeline"]],
   // Labs, classes and `check`.
-  ["full", ["interop/labs/java-forms", "interop/labs/java-homework", ...inFolder("e2e", "part-labs class check-command")]],
+  [
+    "full",
+    ["interop/labs/java-forms", "interop/labs/java-homework", ...inFolder("e2e", "part-labs class check-command")],
+  ],
   // Local runs, the diagnosis and the daemons.
   ["full", ["web/one-diagnosis", "sim/storm/health/healthy-cluster"]],
   ["full", inFolder("e2e", "local-word-count doctor-topologies nimbus ui-daemon drpc-calls zookeeper-leader-kill")],

@@ -16,7 +16,11 @@ export type JvmRole = "local" | "client" | "check" | "worker";
 /** A short run ends before Java's optimizing compiler pays off. */
 const quickCompiler = "-XX:TieredStopAtLevel=1";
 /** With these thresholds, code that only runs during the start is not compiled. */
-const laterQuickCompiler = ["-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000"];
+const laterQuickCompiler = [
+  "-XX:Tier3InvocationThreshold=1000",
+  "-XX:Tier3MinInvocationThreshold=500",
+  "-XX:Tier3CompileThreshold=10000",
+];
 const noLogJmx = "-Dlog4j2.disableJmx=true";
 /** Netty would initialize Java Flight Recorder at its first connection, even if nothing is recorded. */
 const noNettyEvents = "-Dorg.apache.storm.shade.io.netty.jfr.enabled=false";

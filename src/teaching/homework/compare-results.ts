@@ -12,7 +12,7 @@ const valueLengthMax = 80;
 
 /**
  * Returns the part of the outcome that the lab grades, or undefined if it is missing. With a key, that is the last
- * tuple for each key, and numbers that differ from `expected` only by a rounding error are replaced by the expected ones.
+ * tuple for each key, without any rounding errors relative to `expected`.
  */
 export function findLabResult(
   outcome: JudgedReport["outcome"],

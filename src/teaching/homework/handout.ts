@@ -55,7 +55,10 @@ export async function unpackHandout({ fs }: Runtime, zip: Uint8Array, name: stri
   const all = readZip(zip, name);
   const [id = ""] = ([...all.keys()].find((path) => /^[^/]+\/lab\.(yaml|ts)$/.test(path)) ?? "").split("/");
   if (!idPattern.test(id))
-    throw filesError(name, { en: "it was not created by storm-lab lab export", zh: "它不是 storm-lab lab export 生成的" });
+    throw filesError(name, {
+      en: "it was not created by storm-lab lab export",
+      zh: "它不是 storm-lab lab export 生成的",
+    });
   const folder = join(home, "received", `${id}-${createHash("sha256").update(zip).digest("hex").slice(0, 16)}`);
   await writeFolder(fs, selectSubtree(all, `${id}/`), folder);
   return folder;

@@ -176,7 +176,7 @@ function judgeInput({ result, key, checks }: Task, check: CheckName, { right, re
   const actual = findLabResult(report.outcome, { result, key }, right);
   if (actual === undefined) return fail("no-result", describeMissingResult(report.outcome, result));
   // An unacked tuple is replayed forever. That mistake costs the guarantee, and must not also cost the result.
-  const excusesReplays = check === "result" && checks.length > 1 && hasEndedAtMissingAck(report);
+  const excusesReplays = check === "result" && checks.length > 1 && hasEndedAtBadAck(report);
   const difference =
     (excusesReplays
       ? describeDifference(result, omitRepeats(right), omitRepeats(actual))
@@ -186,7 +186,7 @@ function judgeInput({ result, key, checks }: Task, check: CheckName, { right, re
   if (difference !== null && isEmptyResult(actual)) return fail("no-result", difference);
   if (difference !== null && (check === "result" || checks[0]?.name !== "result"))
     return fail("wrong-result", difference);
-  const problem = check === "result" && hasEndedAtMissingAck(report) ? null : findProblem(report, check);
+  const problem = check === "result" && hasEndedAtBadAck(report) ? null : findProblem(report, check);
   // With a wrong result, an undecided guarantee fails. This spares the teacher a review of untouched starters.
   return difference !== null && problem?.verdict === "unknown" ? fail("wrong-result", difference) : problem;
 }
@@ -204,11 +204,11 @@ function toProblem({ kind, sentence }: Failure): Problem {
   return { verdict: kind === "files" || kind === "unfinished" ? "unknown" : "fails", cause: null, sentence, run: null };
 }
 
-/** `check` makes no parallel run if the first run does not end. */
-function hasEndedAtMissingAck({ properties }: JudgedReport): boolean {
+/** `check` makes no parallel run if a missing or early ack keeps the first run from ending. */
+function hasEndedAtBadAck({ properties }: JudgedReport): boolean {
   return (
     properties.some(({ name, runs }) => name === "same-in-parallel" && runs === 0) &&
-    properties.some(({ findings }) => findings.some(({ cause }) => cause === "missing-ack"))
+    properties.some(({ findings }) => findings.some(({ cause }) => cause === "missing-ack" || cause === "early-ack"))
   );
 }
 

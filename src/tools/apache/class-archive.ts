@@ -138,7 +138,9 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
   const isAwaited = processes.environment.STORM_LAB_AWAIT_ARCHIVES === "1";
   const isDetached = options.isDetached && !isAwaited;
   const child = await processes.spawn({
-    ...(systemFeatures.hasPosixTools && !isAwaited ? { program: "nice", args: [java, ...args] } : { program: java, args }),
+    ...(systemFeatures.hasPosixTools && !isAwaited
+      ? { program: "nice", args: [java, ...args] }
+      : { program: java, args }),
     // Avoid the user's folders, because Windows cannot delete the working directory of a running process.
     cwd: options.javaHome,
     detached: isDetached,

@@ -15,7 +15,8 @@ const sendOnTicks = `public Map<String, Object> getComponentConfiguration() {
     if (tuple.size() == 1) totals.forEach((key, total) -> collector.emit(new Values(key, (float) total)));
     else totals.merge(tuple.getString(1), tuple.getInteger(2), Integer::sum);
   }`;
-const library = "<dependency><groupId>cn.hutool</groupId><artifactId>hutool-core</artifactId><version>5.8.25</version></dependency>";
+const library =
+  "<dependency><groupId>cn.hutool</groupId><artifactId>hutool-core</artifactId><version>5.8.25</version></dependency>";
 const useLibrary = [
   [toPath("SumBolt"), "Values(customer,", "Values(cn.hutool.core.util.StrUtil.trim(customer),"],
   ["pom.xml", "</dependencies>", `${library}</dependencies>`],
@@ -59,5 +60,8 @@ it("homework in Java is marked by its final totals", { skip: interopSkipped }, a
   const archives = (await readdir(folder.join("home/java/sandbox"))).filter((name) => name.endsWith(".jsa"));
   assert.equal(archives.length, 3, "one class archive each for the compiler, main and the workers");
   for (const name of archives)
-    assert.ok(!(await readFile(folder.join("home/java/sandbox", name))).includes("SumBolt"), `${name} has the solution`);
+    assert.ok(
+      !(await readFile(folder.join("home/java/sandbox", name))).includes("SumBolt"),
+      `${name} has the solution`,
+    );
 });

@@ -181,6 +181,7 @@ async function createRunner(
   const isSteady = new Map<string, boolean>();
   const flow = listUserComponents(topology).map(({ id }) => id);
   const traits = {
+    awaitsFinalValues,
     reachesOutside: outside.length > 0,
     readsClock: readsClock(code.calls) || outside.some((each) => each !== fileWrites),
   };
@@ -196,7 +197,7 @@ async function createRunner(
     const batches = isTrident ? input.begin(scenario, traits.readsClock && !hasSteadySpouts) : undefined;
     const run = new JavaRun(
       {
-        ...{ runtime, name, spouts, flow, calls, partitions, batches, hasSteadySpouts, awaitsFinalValues, ...traits },
+        ...{ runtime, name, spouts, flow, calls, partitions, batches, hasSteadySpouts, ...traits },
         overlay: files.overlay.folder,
         ownClasses: code.ownClassNames,
         messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),

@@ -84,7 +84,9 @@ class FaultStage {
       // Random faults can no longer change any verdict.
       if (plan === undefined && findings.hasFailed("nothing-lost") && findings.hasFailed("nothing-twice")) break;
       const scenario =
-        plan === undefined ? createSeededScenario(topology, reference, countTasks, seed, counts.workers) : this.#toScenario(plan, seed);
+        plan === undefined
+          ? createSeededScenario(topology, reference, countTasks, seed, counts.workers)
+          : this.#toScenario(plan, seed);
       await this.#try({ ...scenario, faults: scenario.faults.filter(isAllowed) });
       if (seed === firstFaultSeed) for (const view of unstable) await this.#tryOvertakenReplays(view, seed);
       if (seed === firstFaultSeed + decisive.length - 1) {

@@ -2,7 +2,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { JudgedReport } from "../../../../src/teaching/homework/check-output.ts";
-import { estimateRemainingMs, getPoints, getStatus, getSummary } from "../../../../src/teaching/homework/grading/grade.ts";
+import {
+  estimateRemainingMs,
+  getPoints,
+  getStatus,
+  getSummary,
+} from "../../../../src/teaching/homework/grading/grade.ts";
 import { groupIdentical, hashChanges } from "../../../../src/teaching/homework/grading/identical-changes.ts";
 import type { Homework } from "../../../../src/teaching/homework/homework-file.ts";
 import { type CheckInput, judgeTopology } from "../../../../src/teaching/homework/judge.ts";
@@ -13,7 +18,10 @@ const lab: Homework = {
   ...{ folder: "/sales", id: "sales", minutes: 45, topology: null, mainClass: "Main", seeds: null },
   result: "report",
   key: 1,
-  checks: [{ name: "result", points: 60 }, { name: "replay", points: 40 }],
+  checks: [
+    { name: "result", points: 60 },
+    { name: "replay", points: 40 },
+  ],
 };
 const running = '["shop",50], ["canteen",11.5], ["shop",99.9], ["shop",410.5], ["canteen",94.8]';
 const final = '["canteen",94.8], ["shop",410.5]';
@@ -70,7 +78,9 @@ describe("totals by key", () => {
   it("cause a warning for the teacher if the expected result depends on timing", async () => {
     const warn = async (key: Homework["key"], compared: JudgedReport["compared"]) => {
       const written = { ...lab, key };
-      return findSolutionWarning(written, await runSolution(written, ["hidden"], () => send(running, compared)))?.en ?? "";
+      return (
+        findSolutionWarning(written, await runSolution(written, ["hidden"], () => send(running, compared)))?.en ?? ""
+      );
     };
     assert.equal(await warn(1, [{ key: 1 }]), "");
     assert.match(await warn(null, [{ key: 1 }]), /Confirm this with "key: 1"/);
@@ -93,7 +103,10 @@ describe("a guarantee", () => {
 
   it("has no mark if the extra run did not finish", async () => {
     const unfinished = { kind: "unfinished", sentence: { en: "", zh: "" }, output: [] } as const;
-    assert.equal(await mark(async (input) => (input === "hidden" ? createReport(wrong) : unfinished)), "null unfinished");
+    assert.equal(
+      await mark(async (input) => (input === "hidden" ? createReport(wrong) : unfinished)),
+      "null unfinished",
+    );
   });
 });
 
@@ -101,7 +114,9 @@ describe("grading a class", () => {
   it("groups identical changes, but not untouched starters", () => {
     const toFiles = (code: string) => new Map([["Sum.java", Buffer.from(code)]]);
     const answers = { anna: "a + b", ben: "a+b\r\n", chen: "b + a", dora: "todo", emil: "todo" };
-    const hashes = Object.entries(answers).map(([name, code]) => [name, hashChanges(toFiles("todo"), toFiles(code))] as const);
+    const hashes = Object.entries(answers).map(
+      ([name, code]) => [name, hashChanges(toFiles("todo"), toFiles(code))] as const,
+    );
     assert.deepEqual(groupIdentical(new Map(hashes)), [["anna", "ben"]]);
   });
 
