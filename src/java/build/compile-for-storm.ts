@@ -32,6 +32,8 @@ type Target = "storm09" | "storm010" | "jstorm" | "storm1" | "running";
 /** What is known of the code's version if no build file tells it. JStorm has the API of Storm 0.9. */
 const versions = { storm09: "0.x", storm010: "0.x", jstorm: "0.x", storm1: "1.x", running: null };
 
+const storm1Packages = ["tuple", "topology", "task", "spout", "trident"].map((name) => `org.apache.storm.${name}`);
+
 /** Today's Storm has newer versions of these. They run old classes, but the compiler refuses their sources. */
 const oldLibraries: Readonly<Record<string, PinnedLibrary>> = {
   "org.apache.commons.io": "commonsIo",
@@ -121,7 +123,10 @@ async function listStormJars(
   running: readonly string[],
 ): Promise<readonly string[]> {
   if (target === "running") return running;
-  const core = target === "storm1" ? [await installStorm1(context)] : await installLibraries(context, [target]);
+  const core = target === "storm1" ? [] : await installLibraries(context, [target]);
+  // A JStorm project may also depend on Storm 1, in order to implement the interfaces of its connectors.
+  if (target === "storm1" || storm1Packages.some((name) => usesPackage(sources, name)))
+    core.push(await installStorm1(context));
   const used = Object.entries(oldLibraries).flatMap(([name, library]) => (usesPackage(sources, name) ? library : []));
   // Most code compiles against the newer ones too, so a room without a network can do without them.
   const old = await installLibraries(context, used).catch((): string[] => []);

@@ -24,8 +24,9 @@ const files = {
   "one/drinks.txt": "tea\n",
   "one/src/jvm/book/Broken.java": "package book; class Broken {",
   "one/src/jvm/book/Main.java": formatMain(
-    "import backtype.storm.Config; import sun.gone.Unused;",
-    `new Config().setDebug(true);
+    // It mixes the package names of Storm 0.x and Storm 1.
+    "import backtype.storm.Config; import org.apache.storm.tuple.Values; import sun.gone.Unused;",
+    `new Config().setDebug(new Values().isEmpty());
      System.out.println("package " + ClassLoader.getSystemResource("book/").getProtocol());
      System.out.println("read " + java.nio.file.Files.readAllLines(java.nio.file.Paths.get("drinks.txt")));`,
   ),
