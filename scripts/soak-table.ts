@@ -39,6 +39,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "1000000 calls",
     env: { STORM_LAB_DRPC_CALLS: "1000000" },
   },
+  "class-term": {
+    what: "two classes of 60 students who share the computers for eight lessons",
+    kind: "sim",
+    tests: "sim/teaching/classroom/term",
+    measure: "seeds 1 to 3",
+    env: { STORM_LAB_SEEDS: "3", STORM_LAB_FULL_TERM: "1" },
+  },
   "drpc-seeds": createSeedSoak(
     "a DRPC server, its clients and its topologies, killed all the time",
     "sim/storm/drpc/calls-seeds",

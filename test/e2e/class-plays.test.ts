@@ -33,7 +33,13 @@ class Player {
     args: readonly string[],
     cwd = this.#home,
   ): Promise<{ readonly code: number | null; readonly output: string }> {
-    const env = { STORM_LAB_HOME: this.#home, STORM_LAB_LANG: "en", HOME: this.#home, NO_COLOR: "1" };
+    const env = {
+      STORM_LAB_HOME: this.#home,
+      STORM_LAB_LANG: "en",
+      HOME: this.#home,
+      NO_COLOR: "1",
+      STORM_LAB_PIN: "246810",
+    };
     await using command = startStormLab(args, { cwd, env });
     const { code } = await command.exit(timeouts.cluster);
     return { code, output: command.stdout + command.stderr };
@@ -122,9 +128,12 @@ describe("a class that works through a lab", () => {
         "class",
         "join",
         joinCode,
+        "--yes",
+        "--number",
+        player.name,
         "--name",
         player.name,
-        ...(player.name === "anna" ? ["--faults"] : []),
+        ...(player.name === "anna" ? ["--faults", "yes"] : []),
       );
       await player.runOk("lab", "start", "2", "--manual", "--folder", player.folder);
     }

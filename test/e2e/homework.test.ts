@@ -9,7 +9,12 @@ const folder = await createTemporaryDirectory();
 after(() => folder[Symbol.asyncDispose]());
 
 function startAs(who: string, ...args: string[]) {
-  const env = { STORM_LAB_HOME: folder.join(`${who}-home`), STORM_LAB_LANG: "en", STORM_LAB_CLUSTER: undefined };
+  const env = {
+    STORM_LAB_HOME: folder.join(`${who}-home`),
+    STORM_LAB_PIN: "246810",
+    STORM_LAB_LANG: "en",
+    STORM_LAB_CLUSTER: undefined,
+  };
   // A grade that is killed leaves its temporary folder.
   return startStormLab(args, { cwd: folder.path, env: { ...env, TMPDIR: folder.path, TEMP: folder.path } });
 }
@@ -70,8 +75,8 @@ describe("homework", () => {
       timeouts.job,
     );
     assert.match(
-      await runAs("anna", ["class", "join", code, "--name", "anna"]),
-      new RegExp(`${fingerprint}\nYou have not taken it`),
+      await runAs("anna", ["class", "join", code, "--number", "7", "--name", "anna", "--yes"]),
+      new RegExp(`${fingerprint}\nTo accept it later`),
     );
     await runAs("anna", ["class", "fetch"], 2);
     assert.doesNotMatch((await readdir(folder.join("anna-home"), { recursive: true })).join(), /lab\.yaml/);
@@ -88,8 +93,16 @@ describe("homework", () => {
     assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /without a solution/);
     await cp(folder.join("orders/solution/topology.ts"), folder.join("anna/topology.ts"));
     await runAs("anna", ["lab", "next"]);
+    await runAs("anna", ["class", "leave"]);
     const board = JSON.parse(await runAs("teacher", ["class", "board", "-o", "json"]));
     assert.deepEqual([board.lab, board.students[0].step], ["orders", "replay"]);
+  });
+
+  it("is graded straight from the class, and the mark appears in the class's table", async () => {
+    const grade = ["grade", "orders", "--no-sandbox", "--to", "class-grades"];
+    await runAs("teacher", [...grade, "--until", "2020-01-01"], 2);
+    await runAs("teacher", grade);
+    assert.match(await runAs("teacher", ["class", "export"]), /lab101_mark_of_(\d+)\r?\n7,anna,.*,\1\r?\n$/);
   });
 
   it("is graded on hidden inputs; a broken submission costs its own row, and an interruption nothing", async () => {

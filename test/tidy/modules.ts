@@ -363,8 +363,8 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/classroom",
-    job: "a class: the progress that students report, and the teacher's board",
-    mayImport: ["base", "runtime", "i18n", "lab-engine", "health"],
+    job: "a class: students' identities, progress, files and marks, and the teacher's board",
+    mayImport: ["base", "runtime", "i18n", "lab-engine", "homework", "health"],
     entryPoints: ["index.ts"],
   },
   {

@@ -18,13 +18,13 @@ describe("the class board", { skip: tuiSkipped }, () => {
     const commandLine = [...getStormLabCommand(), "class", "board"];
     await using terminal = new TestTerminal(commandLine, { STORM_LAB_HOME: lab.home, STORM_LAB_LANG: "en" });
     await terminal.waitFor(new RegExp(`Nobody has joined yet: storm-lab class join ${joinCode}`));
-    const env = { STORM_LAB_HOME: lab.directory.join("anna"), STORM_LAB_LANG: "en" };
+    const env = { STORM_LAB_HOME: lab.directory.join("anna"), STORM_LAB_PIN: "246810", STORM_LAB_LANG: "en" };
     const runCommand = async (...typed: string[]): Promise<string> => {
       await using command = startStormLab(typed, { env, cwd: lab.directory.path });
       await command.assertExit(0, timeouts.command);
       return command.stderr;
     };
-    await runCommand("class", "join", joinCode, "--name", "Anna");
+    await runCommand("class", "join", joinCode, "--number", "7", "--name", "Anna", "--yes");
     await runCommand("lab", "start", "1", "--manual");
     // A command of a lab does not wait long for the teacher. The next one tells and hears what is left.
     const isSeen = async () => {
@@ -38,13 +38,13 @@ describe("the class board", { skip: tuiSkipped }, () => {
       /Your teacher: Open port 6700/.test(await runCommand("lab", "show")) || undefined;
     await eventually(hasReceivedNote, timeouts.command, "the teacher's message");
     await server.kill();
-    await terminal.waitFor(/class serve does not run/);
+    await terminal.waitFor(/class serve is not running/);
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
     assert.ok(!terminal.isAlternate && !terminal.hasMouse);
   });
 
-  it("shows the worst problem of a student's cluster, until she has fixed it", async () => {
+  it("shows a student who joins in the dashboard, and her cluster's worst problem until she has fixed it", async () => {
     await using teacher = await createClusterHome();
     await using anna = await createClusterHome();
     const port = String(await findFreePort());
@@ -53,14 +53,33 @@ describe("the class board", { skip: tuiSkipped }, () => {
     const env = { STORM_LAB_HOME: teacher.home, STORM_LAB_LANG: "zh" };
     await using board = new TestTerminal([...getStormLabCommand(), "class", "board"], env, large);
     await anna.up("--zookeeper", "1");
-    await anna.run(["class", "join", joinCode, "--name", "Anna"]);
     await anna.run(["lab", "start", "1", "--manual"]);
     await anna.run(["fault", "kill", "drpc1"]);
     await using dashboard = openDashboard(anna);
     await dashboard.waitFor(/✗ DRPC/);
-    dashboard.type("7");
+    dashboard.type("J");
+    const answers = {
+      "Join code": joinCode,
+      "Student number": "7",
+      "Your name": "Anna",
+      "do you agree": "y",
+      "Choose a PIN": "246810",
+      "Repeat the PIN": "246810",
+      "inject faults": "n",
+      "your own computer": "n",
+      "your own work": "y",
+      "Press Enter": "",
+    };
+    for (const [question, answer] of Object.entries(answers)) {
+      await dashboard.waitFor(new RegExp(question));
+      assert.doesNotMatch(dashboard.text, /246810/);
+      dashboard.type(`${answer}\r`);
+    }
+    await dashboard.waitFor(/✓ 7 Anna: your teacher has all your work/);
     await board.waitFor(/Anna .*✗ node1 上的 drpc1 没有运行/);
     await anna.run(["start"]);
     await board.waitFor(/Anna [^✗\n]*\n/);
+    await teacher.run(["class", "broadcast", "--dismiss"]);
+    await dashboard.waitFor(/Nobody is signed in/);
   });
 });

@@ -84,9 +84,11 @@ function testWithoutCluster(): void {
     const port = `${await findFreePort()}`;
     await using serve = windows.openTerminal("class", "serve", "--address", "127.0.0.1", "--port", port);
     await serve.waitFor(/class join/);
-    await windows.stormLab("class", "join", `127.0.0.1:${port}`, "--name", "韩梅梅");
+    const args = ["class", "join", `127.0.0.1:${port}`, "--number", "7", "--name", "韩梅梅", "--yes"];
+    await windows.run([...stormLabCommand, ...args], { env: { STORM_LAB_PIN: "246810" } });
+    await windows.stormLab("lab", "start", "10", "--manual");
     assert.match(await windows.stormLab("class", "board", "-o", "json"), /"name": ?"韩梅梅"/);
-    await windows.stormLab("class", "leave");
+    assert.match(await windows.stormLab("class", "leave"), /Receipt \w{8}/);
     await interrupt(serve);
   });
 }

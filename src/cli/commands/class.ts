@@ -18,9 +18,13 @@ const lab = {
 } as const satisfies OptionSpec;
 const anonymous = {
   flags: "--anonymous",
-  summary: { en: "numbers in place of names", zh: "用编号代替名字" },
+  summary: { en: "hide names and student numbers", zh: "隐藏姓名和学号" },
 } as const satisfies OptionSpec;
-const orders = ["stuck", "name", "steps"] as const satisfies readonly BoardOrder[];
+const className = {
+  flags: "--class <name>",
+  summary: { en: "the class. Default: the last one served", zh: "课堂的名字；省略时取最近开放的课堂" },
+} as const satisfies OptionSpec;
+const orders = ["stuck", "number", "name", "steps"] as const satisfies readonly BoardOrder[];
 const faults = [
   "kill-worker",
   "kill-nimbus",
@@ -50,26 +54,42 @@ export const classCommand = defineCommand({
         zh: "开放课堂并显示口令；在前台运行，按 Ctrl-C 结束",
       },
       description: {
-        en: "Run it again after a break or a crash: the join code and the board stay the same.",
-        zh: "课间休息或崩溃后再运行一次即可：口令和看板不变。",
+        en: "A class keeps its roster, labs, students' files and marks for the whole term. Reopen it by name for each lesson.",
+        zh: "课堂会保存整个学期的名单、实验、学生文件和成绩。每次上课时按名字重新开放。",
       },
       examples: [
-        ["class serve", { en: "go on with the last class, or begin the first", zh: "继续上次的课堂，或开始第一次" }],
         [
-          "class serve --new",
-          { en: "begin an empty class; the last one is archived", zh: "重新开始；上次的课堂另存起来" },
+          "class serve cs1 --roster cs1.csv",
+          { en: "create the class cs1, or update its roster", zh: "创建课堂 cs1，或更新它的名单" },
         ],
-        ["class serve --lab my-lab", { en: "hand out a lab of your own", zh: "分发你自己的实验" }],
+        ["class serve cs1", { en: "reopen it", zh: "重新开放它" }],
+        ["class serve cs1 --lab my-lab", { en: "also hand out a lab of your own", zh: "同时分发你自己的实验" }],
+      ],
+      args: [
+        {
+          name: "[name]",
+          summary: {
+            en: "the class. Default: the name of the roster's file, or else the last class served",
+            zh: "课堂的名字；省略时取名单的文件名，没有名单则取最近开放的课堂",
+          },
+        },
       ],
       options: [
         {
-          flags: "--lab <folder>",
+          flags: "--roster <file>",
           summary: {
-            en: "offer this lab to the students, without its solution and hidden inputs",
-            zh: "把这个实验提供给学生，不含答案和隐藏输入",
+            en: "a CSV file with student numbers and names; without one, students type both",
+            zh: "有学号和姓名的 CSV 名单；没有名单时由学生自己输入",
           },
         },
-        { flags: "--new", summary: { en: "begin a new class", zh: "开始新的课堂" } },
+        {
+          flags: "--lab <folder>",
+          repeatable: true,
+          summary: {
+            en: "hand out this lab from now on, without its solution and hidden inputs",
+            zh: "从现在起分发这个实验，不含答案和隐藏输入",
+          },
+        },
         {
           flags: "--address <address>",
           summary: {
@@ -99,23 +119,25 @@ export const classCommand = defineCommand({
     }),
     defineCommand({
       name: "join",
-      summary: { en: "let your teacher see your progress in the labs", zh: "加入课堂，让老师看到你的实验进度" },
+      summary: {
+        en: "sign in with your student number, and get your labs on this computer",
+        zh: "用学号加入课堂，并把你的实验取回这台电脑",
+      },
       description: {
         en:
-          "Under a name that you choose the class gets your steps, checks, hints, predictions and times, as plain text, and " +
-          "nothing else. class leave ends it.",
-        zh: "课堂会以你选择的名字收到你的步骤、检查、提示、预测和用时，以明文发送，不发送其他内容。class leave 结束发送。",
+          "The class keeps your steps and your labs' source files, and restores them on any computer. That is also how you hand in. " +
+          "You choose a PIN when you first join. Without a terminal, the PIN is read from STORM_LAB_PIN.",
+        zh:
+          "课堂会保存你的步骤和实验的源文件，并能在任何电脑上恢复。作业也是这样提交的。" +
+          "第一次加入时你要设置一个 PIN。没有终端时，PIN 从 STORM_LAB_PIN 读取。",
       },
       examples: [
-        ["class join 00H-8YY", { en: "asks for a name", zh: "会询问名字" }],
-        [
-          "class join 00H-8YY --name otter --faults",
-          { en: "the teacher may also break things on your cluster", zh: "老师也可以在你的集群上制造故障" },
-        ],
+        ["class join 00H-8YY", { en: "asks for your number and PIN", zh: "会询问学号和 PIN" }],
+        ["class join 00H-8YY --number 2023001 --own-computer", { en: "on your own laptop", zh: "在你自己的笔记本上" }],
       ],
       args: [
         {
-          name: "<code>",
+          name: "[code]",
           summary: {
             en: "the join code on the teacher's screen, or HOST:PORT",
             zh: "老师屏幕上的口令；也可以写 主机:端口",
@@ -123,19 +145,42 @@ export const classCommand = defineCommand({
         },
       ],
       options: [
-        { flags: "--name <name>", summary: { en: "what the board calls you", zh: "看板上显示的名字" } },
+        { flags: "--number <number>", summary: { en: "your student number", zh: "你的学号" } },
         {
-          flags: "--faults",
-          summary: { en: "let the teacher break things on your cluster", zh: "允许老师在你的集群上制造故障" },
+          flags: "--name <name>",
+          summary: { en: "your name, if the class has no roster", zh: "你的姓名（课堂没有名单时）" },
         },
+        {
+          flags: "--own-computer",
+          summary: {
+            en: "no other student uses this computer, so stay signed in",
+            zh: "没有其他同学使用这台电脑，保持登录",
+          },
+        },
+        {
+          flags: "--bring-work",
+          summary: {
+            en: "hand in the labs that were done here before joining as your own",
+            zh: "把加入之前在这里做的实验作为你的作业提交",
+          },
+        },
+        {
+          flags: "--faults <answer>",
+          choices: ["yes", "no"],
+          summary: {
+            en: "whether the teacher may inject faults into your cluster. Default: your last answer",
+            zh: "是否允许老师在你的集群上制造故障；省略时沿用上次的回答",
+          },
+        },
+        yesOption,
       ],
-      run: async (context, input): Promise<void> => (await import("./class/membership.ts")).runJoin(context, input),
+      run: async (context, input): Promise<void> => (await import("./class/join.ts")).runJoin(context, input),
     }),
     defineCommand({
       name: "fetch",
-      summary: { en: "get the lab that your teacher hands out", zh: "接收老师分发的实验" },
+      summary: { en: "get the labs that your teacher hands out", zh: "接收老师分发的实验" },
       description: {
-        en: "A lab has code that runs on your computer. So this shows its fingerprint, and asks. Your own files stay as they are.",
+        en: "A lab contains code that runs on your computer, so this shows its fingerprint and asks first. Your files are not changed.",
         zh: "实验里有会在你的电脑上运行的代码，所以这条命令先显示它的指纹，再询问你。你自己的文件不会改动。",
       },
       examples: [["class fetch", { en: "asks first", zh: "会先询问" }]],
@@ -144,12 +189,20 @@ export const classCommand = defineCommand({
     }),
     defineCommand({
       name: "leave",
-      summary: { en: "stop sending your progress to the class", zh: "不再向课堂发送任何内容" },
+      summary: { en: "hand in your latest work, and sign out", zh: "提交最新的实验内容，并退出课堂" },
       examples: [
-        ["class leave", { en: "your progress so far stays on the board", zh: "已有的内容留在看板上" }],
+        ["class leave", { en: "prints your receipts", zh: "会显示你的回执" }],
         ["class leave --forget", { en: "the class also deletes your data", zh: "同时删除你在课堂里的全部数据" }],
       ],
-      options: [{ flags: "--forget", summary: { en: "delete your data from the class", zh: "删除你在课堂里的数据" } }],
+      options: [
+        {
+          flags: "--forget",
+          summary: {
+            en: "delete your steps and files from the class; needs your PIN",
+            zh: "删除你在课堂里的步骤和文件；需要 PIN",
+          },
+        },
+      ],
       run: async (context, input): Promise<void> => (await import("./class/membership.ts")).runLeave(context, input),
     }),
     defineCommand({
@@ -160,14 +213,23 @@ export const classCommand = defineCommand({
     }),
     defineCommand({
       name: "board",
-      summary: { en: "show who is where in a lab", zh: "显示每个人做到实验的哪一步" },
+      summary: { en: "show each student's progress in a lab", zh: "显示每个人做到实验的哪一步" },
       examples: [
         ["class board", { en: "the students who are stuck come first", zh: "卡住的学生排在前面" }],
         ["class board --anonymous", { en: "for the projector", zh: "投影时使用" }],
       ],
       options: [
+        className,
         lab,
         anonymous,
+        {
+          flags: "--reset-pin <number>",
+          summary: {
+            en: "let this student choose a new PIN, instead of showing the board",
+            zh: "让这名学生重新设置 PIN，不显示看板",
+          },
+        },
+
         {
           flags: "--stuck <minutes>",
           type: positiveNumber,
@@ -189,7 +251,7 @@ export const classCommand = defineCommand({
     defineCommand({
       name: "broadcast",
       summary: {
-        en: "say something to everyone, let them go on from a step, or break something on every cluster",
+        en: "send a message to all students, let them skip a step, or inject a fault into every cluster",
         zh: "给全班发消息、允许跳过某一步，或在每个集群上制造故障",
       },
       examples: [
@@ -218,8 +280,12 @@ export const classCommand = defineCommand({
         lab,
         {
           flags: "--fault <fault>",
-          summary: { en: "what is broken on each cluster", zh: "在每个集群上制造的故障" },
+          summary: { en: "the fault to inject into each cluster", zh: "在每个集群上制造的故障" },
           choices: faults,
+        },
+        {
+          flags: "--dismiss",
+          summary: { en: "end the lesson: sign everyone out of shared computers", zh: "下课：让所有公用电脑退出课堂" },
         },
       ],
       run: async (context, input): Promise<void> => (await import("./class/broadcast.ts")).runBroadcast(context, input),
@@ -227,11 +293,12 @@ export const classCommand = defineCommand({
     defineCommand({
       name: "export",
       summary: {
-        en: "write the class as a table (CSV): one line for each student",
-        zh: "把课堂导出为表格（CSV）：每个学生一行",
+        en: "write a table (CSV) with all labs and marks of the term, by student number",
+        zh: "按学号导出整个学期的实验和成绩（CSV）",
       },
       examples: [["class export --to class.csv", { en: "for a spreadsheet", zh: "用电子表格打开" }]],
       options: [
+        className,
         anonymous,
         { flags: "--steps", summary: { en: "one line for each step of each student", zh: "每个学生的每一步一行" } },
         {
@@ -243,11 +310,15 @@ export const classCommand = defineCommand({
     }),
     defineCommand({
       name: "forget",
-      summary: { en: "delete all that this machine keeps of its classes", zh: "删除本机保存的所有课堂数据" },
-      examples: [
-        ["class forget", { en: "earlier classes go, too; this asks first", zh: "以前的课堂也一并删除；会先询问" }],
+      summary: { en: "delete classes from this computer", zh: "删除本机保存的课堂" },
+      examples: [["class forget --class rehearsal", { en: "asks first", zh: "会先询问" }]],
+      options: [
+        {
+          flags: "--class <name>",
+          summary: { en: "the class to delete. Default: all classes", zh: "要删除的课堂；省略时删除全部课堂" },
+        },
+        yesOption,
       ],
-      options: [yesOption],
       run: async (context, input): Promise<void> => (await import("./class/forget.ts")).runForget(context, input),
     }),
   ],

@@ -20,6 +20,7 @@ import {
 } from "../../teaching/homework/grading/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
+import { findSubmissions, storeMarks } from "./class/grade-source.ts";
 import type { gradeCommand } from "./grade.ts";
 import { openLabCatalog } from "./lab/open-catalog.ts";
 import { printResult, printText, renderStatusMark, warn } from "./texts.ts";
@@ -45,6 +46,10 @@ const messages = {
     en: "You decide the points of submissions with the status review or unreadable. Unknown points are empty cells in the table.",
     zh: "状态为 review 或 unreadable 的作业由你决定得分。无法确定的得分在表格里是空的。",
   },
+  stored: {
+    en: "The marks are now in the class's table: storm-lab class export --class {name} --to term.csv",
+    zh: "成绩已记入课堂的总表：storm-lab class export --class {name} --to term.csv",
+  },
   causes: { en: "Why points are missing:", zh: "没有得满分的原因：" },
   unlisted: {
     en: "These submissions do not match exactly one student in the roster: {names}. Put the student's number and name into each file name.",
@@ -60,21 +65,21 @@ const messages = {
   },
 } as const satisfies Catalogue;
 
-export async function runGrade(
-  context: CommandContext,
-  { args, options }: CommandInput<typeof gradeCommand>,
-): Promise<void> {
+export async function runGrade(context: CommandContext, input: CommandInput<typeof gradeCommand>): Promise<void> {
+  const { args, options } = input;
   const { language } = context.globals;
   const t = createTranslator(messages, language);
   const runtime = context.openRuntime({ name: "grade", level: "warn" });
   const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
   let shownMinutes = 0;
+  const lab = await (await openLabCatalog(runtime)).resolve(args.lab);
+  const { store, source } = await findSubmissions(runtime, lab.id, input);
   const result = await gradeSubmissions(
     runtime,
     {
       ...{
-        lab: await (await openLabCatalog(runtime)).resolve(args.lab),
-        submissions: resolve(args.submissions),
+        lab,
+        ...source,
         output: resolve(to),
         roster: options.roster === undefined ? null : resolve(options.roster),
       },
@@ -119,7 +124,9 @@ export async function runGrade(
       },
     },
   );
+  if (store !== null) await storeMarks(runtime, store, result, args.submissions !== undefined);
   printGrades(context, result, options);
+  if (store !== null) printText(context, `${t("stored", { name: store.name })}\n`);
 }
 
 function printGrades(

@@ -19,6 +19,7 @@ export const gradeCommand = defineCommand({
       "在 Linux 上，作业在沙箱里运行，碰不到你的文件和网络。中断后再运行同一条命令即可继续。storm-lab docs class 是写给老师的说明。",
   },
   examples: [
+    ["grade my-lab --class cs1", { en: "grade the files that this class has received", zh: "批改这个课堂收到的文件" }],
     ["grade my-lab submissions", { en: "writes the folder grades", zh: "结果写在文件夹 grades 里" }],
     ["grade my-lab submissions --roster class.csv", { en: "with student numbers", zh: "带上学号" }],
     [
@@ -33,16 +34,30 @@ export const gradeCommand = defineCommand({
       completes: "file",
     },
     {
-      name: "<submissions>",
+      name: "[submissions]",
       summary: {
-        en: "a folder with one folder, zip or jar for each student",
-        zh: "一个文件夹，每名学生在里面有一个文件夹、zip 或 jar",
+        en: "a folder with one folder, zip or jar for each student. Default: the files that the class has received",
+        zh: "一个文件夹，每名学生在里面有一个文件夹、zip 或 jar；省略时批改课堂收到的文件",
       },
       completes: "file",
     },
   ],
   options: [
     { flags: "--to <folder>", summary: { en: "where the grades go", zh: "成绩写到哪里" }, default: "grades" },
+    {
+      flags: "--class <name>",
+      summary: {
+        en: "the class that gets the marks. Default without a folder: the last one served",
+        zh: "成绩记入哪个课堂；没有指定文件夹时默认为最近开放的课堂",
+      },
+    },
+    {
+      flags: "--until <time>",
+      summary: {
+        en: "grade the last version received by this deadline, such as 2026-03-09T16:00",
+        zh: "批改截止时间之前收到的最后一个版本，例如 2026-03-09T16:00",
+      },
+    },
     {
       flags: "--roster <file>",
       summary: {

@@ -217,12 +217,13 @@ function createLabSubcommand<const Arg extends ArgumentSpec = never, const Optio
       const input = parsed as Input<Arg, Option> & ClusterInput;
       const { openLabContext } = await import("./lab/lab-context.ts");
       const run = await load();
-      const labContext = await openLabContext(context, input.options.cluster);
+      const { confirmStudent, reportToClass } = await import("./lab/class-link.ts");
+      const labContext = await confirmStudent(await openLabContext(context, input.options.cluster));
       try {
         const exitCode = await run(labContext, input);
         return typeof exitCode === "number" ? exitCode : undefined;
       } finally {
-        await (await import("./lab/class-link.ts")).syncWithClass(labContext);
+        await reportToClass(labContext);
       }
     },
   };

@@ -1,7 +1,7 @@
 /** Finds the addresses at which others in the room can reach this machine. This code is pure. */
 import type { NetworkInterfaceInfo } from "node:os";
 
-/** Networks between programs of this machine. Nobody else is in them. The names with capitals are those of Windows. */
+/** Virtual networks that other computers cannot reach. The capitalized names are used on Windows. */
 const insideName = /^(docker|br-|veth|virbr|vmnet|vboxnet|cni|flannel)|VMware|VirtualBox|vEthernet/;
 /** The host's adapters of VMware and of VirtualBox have these addresses, whatever their names. */
 const insideMac = /^(00:50:56:c0|0a:00:27):/i;

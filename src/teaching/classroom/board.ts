@@ -3,6 +3,7 @@
  * This code is pure.
  */
 import type { LabProgress } from "../lab-engine/index.ts";
+import { compareNumbers } from "./identity.ts";
 import type { Student } from "./student.ts";
 
 /** What the board needs to know about a lab. */
@@ -53,7 +54,7 @@ export interface Concern {
   readonly forMs: number;
 }
 
-/** A student gets this long to begin, or to do something. */
+/** A student counts as idle after this long without an event. */
 const idleMsMax = 2 * 60_000;
 
 export interface Board {
@@ -74,7 +75,7 @@ export interface BoardOptions {
 }
 
 /** `stuck`: the student who has been at a step longest comes first. `steps`: the most advanced student comes last. */
-export type BoardOrder = "stuck" | "name" | "steps";
+export type BoardOrder = "stuck" | "number" | "name" | "steps";
 
 export function buildBoard(students: readonly Student[], lab: BoardLab, choice: BoardOptions): Board {
   const rows = students.map((student) => buildRow(student, lab, choice));
@@ -98,15 +99,16 @@ export function findBusiestLab(students: readonly Student[], labs: readonly Boar
 
 const orders: Readonly<Record<BoardOrder, (a: BoardRow, b: BoardRow) => number>> = {
   stuck: (a, b) => computeUrgency(b) - computeUrgency(a) || byName(a, b),
+  number: (a, b) => compareNumbers(a.student, b.student),
   name: byName,
   steps: (a, b) => a.doneSteps - b.doneSteps || byName(a, b),
 };
 
 /**
- * The longest wait comes first. Students at other labs follow, then those who have finished, then those who have left.
+ * The longest wait comes first. Students at other labs follow, then those who have finished, then those who are absent.
  */
 function computeUrgency({ student, atStepMs, isFinished, concern }: BoardRow): number {
-  if (student.hasLeft) return -4;
+  if (student.hasLeft || student.login === null) return -4;
   return atStepMs ?? concern?.forMs ?? (isFinished ? -3 : -2);
 }
 
@@ -121,7 +123,9 @@ function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOpti
   const index = isFinished ? -1 : lab.steps.findIndex(({ id }) => id === progress?.step);
   const current = progress?.steps.get(lab.steps[index]?.id ?? "");
   const isAtIt = current !== undefined && current.doneMs === null && !student.hasLeft;
-  const atStepMs = isAtIt ? Math.max(0, nowMs - current.begunMs) : null;
+  // A step that was started last week has not taken a week.
+  const sinceMs = Math.max(current?.begunMs ?? 0, student.login?.atMs ?? 0);
+  const atStepMs = isAtIt ? Math.max(0, nowMs - sinceMs) : null;
   const isStuck = atStepMs !== null && atStepMs > stuckMs;
   const steps = lab.steps.map(({ id }) => progress?.steps.get(id));
   const cells = steps.map((step, at): StepState => {
@@ -148,13 +152,13 @@ function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOpti
 }
 
 function findConcern(
-  { progress, hasLeft, lastMs, silentSinceMs }: Student,
+  { progress, login, hasLeft, lastMs, silentSinceMs }: Student,
   isAtIt: boolean,
   nowMs: number,
 ): Concern | null {
   if (isAtIt && silentSinceMs !== null) return { kind: "silent", forMs: nowMs - silentSinceMs };
   const forMs = nowMs - lastMs;
-  if (forMs <= idleMsMax) return null;
+  if (login === null || forMs <= idleMsMax) return null;
   if (isAtIt) return { kind: "idle", forMs };
   return progress.current === null && !hasLeft ? { kind: "not-begun", forMs } : null;
 }
@@ -168,7 +172,7 @@ function getStepDurations(progress: LabProgress | undefined, step: string): numb
   return doneMs === null ? [] : [Math.max(0, doneMs - begunMs)];
 }
 
-/** The lower one of two middle values counts. */
+/** Returns the lower of two middle values. */
 function median(values: readonly number[]): number | null {
   return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? null;
 }

@@ -1,117 +1,189 @@
 /**
- * Stores a class on the teacher's machine: its identity, a file for each student, and the teacher's notes.
- * Files only grow, so several processes can read them at the same time: the one that serves the class, its board,
- * and commands that send notes.
+ * Stores a class on the teacher's computer. The server, the board and other commands use the folder at the same time,
+ * so each file is either append-only or replaced atomically. docs/design/classroom.md lists the files.
  */
-import { makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
+import * as z from "zod";
+import { basename } from "../../platform/base/paths.ts";
+import { listFolderIfExists, makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";
-import { type Note, parseNote } from "./note.ts";
+import { count, id, name, parseJson, studentNumber, time, token } from "./fields.ts";
+import { labOffer } from "./handout.ts";
+import { compareNumbers, generateId, sharedSessionMs, toNumberKey } from "./identity.ts";
+import { type NewNote, type Note, storedNote } from "./note.ts";
 import { readRecord, writeRecord } from "./record-file.ts";
-import { parseCount, parseToken } from "./shared-event.ts";
-import { applyStudentLine, parseJson, parseStudentLine, type Student, type StudentLine } from "./student.ts";
+import { applyStudentLine, createEmptyStudent, type Student, type StudentLine, studentLine } from "./student.ts";
 
-export interface ClassInfo {
-  readonly id: string;
-  readonly port: number;
-  readonly startedMs: number;
-  /** The words for joining that were last shown. */
-  readonly words: readonly string[];
-  /** The identity of the process that serves the class, or did. */
-  readonly server: string;
+const classInfo = z.object({
+  id,
+  port: count,
+  /** When the class was last opened. */
+  startedMs: time,
+  /** The join codes that were last shown. */
+  words: z.array(token),
+  /** The pid and identity of the process that last served the class. */
+  server: z.string(),
+  /** Null means that any number may join. */
+  roster: z
+    .array(z.object({ number: studentNumber, name, siteId: z.string() }))
+    .nullable()
+    .default(null),
+  labs: z.array(labOffer).default([]),
+});
+export type ClassInfo = z.infer<typeof classInfo>;
+
+interface Entry {
+  readonly file: LineFile;
+  readonly eventIds: Set<string>;
+  lineCount: number;
+  student: Student | null;
 }
 
-/** A note without the time at which it was written. */
-export type NewNote = Note extends infer N ? (N extends Note ? Omit<N, "v" | "atMs"> : never) : never;
+/** Returns null if the folder holds no class. */
+export function readClassInfo(runtime: Runtime, folder: string): Promise<ClassInfo | null> {
+  return readRecord(runtime, `${folder}/class.json`, classInfo);
+}
 
-const factsFile = "class.json";
-const studentIdBytes = 8;
+export function isClassServed({ processes }: Runtime, { server }: ClassInfo): boolean {
+  const [pid = "", identity] = server.split(" ");
+  return identity !== undefined && processes.getIdentity(Number(pid)) === identity;
+}
+
+/** Returns the path of a version of a student's files, relative to the class's folder. */
+export function getWorkPath(student: string, digest: string): string {
+  return `work/${student}/${digest}.zip`;
+}
+
+/** Returns the path of a lab that the class hands out, relative to the class's folder. */
+export function getHandoutPath(digest: string): string {
+  return `labs/${digest}.zip`;
+}
 
 export class ClassStore {
+  readonly folder: string;
   readonly #runtime: Runtime;
-  readonly #folder: string;
-  readonly #students = new Map<string, { readonly file: LineFile; student: Student | null }>();
+  readonly #entries = new Map<string, Entry>();
+  readonly #removed = new Set<string>();
   #notesFile: LineFile;
   #notes: (Note | null)[] = [];
-  #facts: ClassInfo;
+  /** The number of the last `dismiss` note, or 0. */
+  #lastDismissal = 0;
+  #info: ClassInfo;
 
-  private constructor(runtime: Runtime, folder: string, facts: ClassInfo) {
+  private constructor(runtime: Runtime, folder: string, info: ClassInfo) {
     this.#runtime = runtime;
-    this.#folder = folder;
-    this.#facts = facts;
+    this.folder = folder;
+    this.#info = info;
     this.#notesFile = new LineFile(runtime, `${folder}/notes.ndjson`);
   }
 
-  /** Returns null when no class was served here. */
+  /** Returns null if the folder holds no class. */
   static async open(runtime: Runtime, folder: string): Promise<ClassStore | null> {
-    const facts = await readFacts(runtime, folder);
-    if (facts === null) return null;
-    const store = new ClassStore(runtime, folder, facts);
+    const info = await readClassInfo(runtime, folder);
+    if (info === null) return null;
+    const store = new ClassStore(runtime, folder, info);
     await store.refresh();
     return store;
   }
 
   static async create(runtime: Runtime, folder: string, port: number): Promise<ClassStore> {
-    const facts = { id: generateId(runtime), port, startedMs: runtime.clock.nowMs(), words: [], server: "" };
+    const info = { id: generateId(runtime), port, startedMs: runtime.clock.nowMs(), words: [], server: "" };
     await makeDurableDirectory(runtime.fs, `${folder}/students`);
-    const store = new ClassStore(runtime, folder, facts);
-    await store.keep({});
+    const store = new ClassStore(runtime, folder, classInfo.parse(info));
+    await store.update({});
     return store;
   }
 
-  get facts(): ClassInfo {
-    return this.#facts;
+  get name(): string {
+    return basename(this.folder);
   }
 
-  /** In the order in which they joined. */
+  get info(): ClassInfo {
+    return this.#info;
+  }
+
+  /** The students who have claimed a number. */
   get students(): readonly Student[] {
-    const all = [...this.#students.values()].flatMap(({ student }) => (student === null ? [] : [student]));
-    return all.sort((a, b) => a.joinedMs - b.joinedMs || (a.id < b.id ? -1 : 1));
+    return [...this.#entries.keys()].flatMap((each) => this.findStudent(each) ?? []);
   }
 
-  /** In the order of their numbers, from 1. Null means an unreadable note. */
+  /** All students, sorted by number, including those on the roster who have never joined. */
+  get rows(): readonly Student[] {
+    const rows = new Map(this.students.map((each) => [toNumberKey(each.number) || each.id, each]));
+    for (const { number, name } of this.#info.roster ?? []) {
+      const key = toNumberKey(number);
+      rows.set(key, {
+        ...(rows.get(key) ?? createEmptyStudent(`roster ${key}`, { number, name })),
+        number,
+        ...(name && { name }),
+      });
+    }
+    return [...rows.values()].sort(compareNumbers);
+  }
+
+  /** Oldest first. Null stands for an unreadable note. */
   get notes(): readonly (Note | null)[] {
     return this.#notes;
   }
 
-  findStudent(id: string): Student | null {
-    return this.#students.get(id)?.student ?? null;
-  }
-
-  /** Returns true if the teacher has removed this row, and it does not come back. */
-  isRemoved(id: string): boolean {
-    return this.#notes.some((note) => note?.kind === "remove" && note.student === id);
-  }
-
-  async keep(facts: Partial<Pick<ClassInfo, "port" | "words" | "server">>): Promise<void> {
-    this.#facts = { ...this.#facts, ...facts };
-    await writeRecord(this.#runtime, this.#folder, factsFile, this.#facts);
-  }
-
   get isServed(): boolean {
-    const [pid = "", identity] = this.#facts.server.split(" ");
-    return identity !== undefined && this.#runtime.processes.getIdentity(Number(pid)) === identity;
+    return isClassServed(this.#runtime, this.#info);
   }
 
-  /** Reads what other processes have written. Another class may have replaced this one. */
+  /** A student on a shared computer counts as having left once the lesson is over. */
+  findStudent(id: string): Student | null {
+    const student = this.#entries.get(id)?.student;
+    if (!student?.login || this.#removed.has(id)) return null;
+    const { isShared, atMs, note } = student.login;
+    const isOver = note < this.#lastDismissal || this.#runtime.clock.nowMs() - atMs > sharedSessionMs;
+    return isShared && isOver ? { ...student, hasLeft: true } : student;
+  }
+
+  isRemoved(id: string): boolean {
+    return this.#removed.has(id);
+  }
+
+  hasEvent(id: string, eventId: string): boolean {
+    return this.#entries.get(id)?.eventIds.has(eventId) === true;
+  }
+
+  countLines(id: string): number {
+    return this.#entries.get(id)?.lineCount ?? 0;
+  }
+
+  async update(change: Partial<ClassInfo>): Promise<void> {
+    this.#info = classInfo.parse({ ...this.#info, ...change });
+    await writeRecord(this.#runtime, `${this.folder}/class.json`, this.#info);
+  }
+
+  /** Reads what other processes have written. The class may have been deleted, or created again, meanwhile. */
   async refresh(): Promise<void> {
-    const facts = (await readFacts(this.#runtime, this.#folder)) ?? this.#facts;
-    if (facts.id !== this.#facts.id) {
-      this.#students.clear();
+    const info = (await readClassInfo(this.#runtime, this.folder)) ?? this.#info;
+    if (info.id !== this.#info.id) {
       this.#notes = [];
+      this.#lastDismissal = 0;
       this.#notesFile = new LineFile(this.#runtime, this.#notesFile.path);
     }
-    this.#facts = facts;
+    this.#info = info;
     await this.readNotes();
-    // The teacher may delete the class while a board shows it.
-    const folder = `${this.#folder}/students`;
-    const names = (await this.#runtime.fs.stat(folder)) === null ? [] : await this.#runtime.fs.list(folder);
-    const ids = names.flatMap((name) => /^([0-9a-f]{16})\.ndjson$/.exec(name)?.[1] ?? []);
-    for (const id of this.#students.keys()) if (!ids.includes(id)) this.#students.delete(id);
-    for (const id of ids) await this.#read(id);
+    const names = await listFolderIfExists(this.#runtime.fs, `${this.folder}/students`);
+    const ids = names.flatMap((each) => /^([0-9a-f]{16})\.ndjson$/.exec(each)?.[1] ?? []);
+    for (const each of this.#entries.keys()) if (!ids.includes(each)) this.#entries.delete(each);
+    for (const each of ids) await this.#read(each);
+  }
+
+  /** A killed server may have written lines without syncing them. The next one must sync before it confirms them. */
+  async sync(): Promise<void> {
+    for (const { file } of this.#entries.values()) await file.sync();
+    await this.#runtime.fs.syncDirectory(`${this.folder}/students`);
   }
 
   async readNotes(): Promise<void> {
-    for (const line of await this.#notesFile.read()) this.#notes.push(parseNote(parseJson(line)));
+    for (const line of await this.#notesFile.read()) {
+      const note = parseJson(storedNote, line);
+      this.#notes.push(note);
+      if (note?.kind === "dismiss") this.#lastDismissal = this.#notes.length;
+      if (note?.kind === "remove") this.#removed.add(note.student);
+    }
   }
 
   async postNote(note: NewNote): Promise<void> {
@@ -119,50 +191,52 @@ export class ClassStore {
     await this.readNotes();
   }
 
-  /** Only the process that serves the class may call it. */
+  /** The lines are on stable storage when this resolves. Only the server may call it. */
   async add(id: string, lines: readonly StudentLine[]): Promise<void> {
     await this.#getEntry(id).file.append(lines.map((line) => JSON.stringify(line)));
     await this.#read(id);
   }
 
-  /** Returns everything that is stored of a student, unchanged. */
+  /** Returns the lines of a student's file as they are stored. */
   async readLines(id: string): Promise<string[]> {
     return new LineFile(this.#runtime, this.#getEntry(id).file.path).read();
   }
 
+  /** Deletes a student's records and files. Only the server may call it. */
   async forget(id: string): Promise<void> {
-    await this.#runtime.fs.remove(this.#getEntry(id).file.path);
-    this.#students.delete(id);
+    const { fs } = this.#runtime;
+    await fs.remove(this.#getEntry(id).file.path);
+    this.#entries.delete(id);
+    await fs.syncDirectory(`${this.folder}/students`);
+    await fs.remove(`${this.folder}/work/${id}`);
+  }
+
+  /** Deletes the data of the students whom the teacher has removed. Only the server may call it. */
+  async forgetRemoved(): Promise<void> {
+    for (const each of this.#removed) if (this.#entries.has(each)) await this.forget(each);
   }
 
   async #read(id: string): Promise<void> {
     const entry = this.#getEntry(id);
     for (const text of await entry.file.read()) {
-      const line = parseStudentLine(text);
+      entry.lineCount++;
+      const line = parseJson(studentLine, text);
+      if (line?.line === "event" && line.id !== "") {
+        if (entry.eventIds.has(line.id)) continue;
+        entry.eventIds.add(line.id);
+      }
       if (line !== null) entry.student = applyStudentLine(id, entry.student, line);
     }
   }
 
-  #getEntry(id: string) {
-    const known = this.#students.get(id);
-    if (known !== undefined) return known;
-    const entry = { file: new LineFile(this.#runtime, `${this.#folder}/students/${id}.ndjson`), student: null };
-    this.#students.set(id, entry);
+  #getEntry(id: string): Entry {
+    const entry = this.#entries.get(id) ?? {
+      file: new LineFile(this.#runtime, `${this.folder}/students/${id}.ndjson`),
+      eventIds: new Set(),
+      lineCount: 0,
+      student: null,
+    };
+    this.#entries.set(id, entry);
     return entry;
   }
-}
-
-/** Makes the id of a class or a student: 16 hexadecimal digits. */
-export function generateId({ random }: Runtime): string {
-  return Buffer.from(random.bytes(studentIdBytes)).toString("hex");
-}
-
-async function readFacts(runtime: Runtime, folder: string): Promise<ClassInfo | null> {
-  const value = await readRecord(runtime, `${folder}/${factsFile}`);
-  const id = parseToken(value?.id);
-  const port = parseCount(value?.port);
-  const startedMs = parseCount(value?.startedMs);
-  const words = Array.isArray(value?.words) ? value.words.flatMap((code) => parseToken(code) ?? []) : [];
-  const server = typeof value?.server === "string" ? value.server : "";
-  return id === null || port === null || startedMs === null ? null : { id, port, startedMs, words, server };
 }

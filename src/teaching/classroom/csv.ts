@@ -1,10 +1,24 @@
 /** Writes the class as comma-separated values. This code is pure. */
 import { formatCsv } from "../../platform/base/index.ts";
+import type { StepProgress } from "../lab-engine/index.ts";
 import type { BoardLab } from "./board.ts";
+import { formatLocalTime } from "./delivery-text.ts";
+import { findByNumber } from "./identity.ts";
+import type { LabMarks } from "./marks.ts";
 import type { Student } from "./student.ts";
 
+export interface TableInput {
+  readonly students: readonly Student[];
+  readonly labs: readonly BoardLab[];
+  /** True replaces student numbers with row numbers, and leaves out names. */
+  readonly isAnonymous: boolean;
+}
+
+type Column = readonly [title: string, getCell: (student: Student) => string | number];
+
 const head = [
-  "student",
+  "number",
+  "name",
   "lab",
   "step",
   "step_title",
@@ -19,43 +33,36 @@ const head = [
   "last_seen",
 ];
 
-/**
- * Has a line for each student, and columns for each lab that somebody has begun.
- * `getName` returns the student's name on the board.
- */
+/** Returns a row for each student, with columns for each lab that has been started or graded. */
 export function formatResultsCsv(
-  students: readonly Student[],
-  labs: readonly BoardLab[],
-  getName: (student: Student) => string,
+  { students, labs, isAnonymous }: TableInput,
+  marks: ReadonlyMap<string, LabMarks>,
 ): string {
-  const begun = labs.filter(({ id }) => students.some(({ progress }) => progress.labs.has(id)));
-  const getTitles = ({ number, steps }: BoardLab) =>
-    [`steps_done_of_${steps.length}`, "minutes", "hints", "solutions_shown"].map((title) => `lab${number}_${title}`);
-  const rows = students.map((student) => [
-    getName(student),
-    ...begun.flatMap(({ id }): (string | number)[] => {
-      if (!student.progress.labs.has(id)) return ["", "", "", ""];
-      const steps = [...(student.progress.labs.get(id)?.steps.values() ?? [])];
-      const sum = (of: (step: (typeof steps)[number]) => number) => steps.reduce((total, step) => total + of(step), 0);
-      const minutes = Math.round(sum(({ begunMs, doneMs }) => (doneMs ?? begunMs) - begunMs) / 60_000);
-      return [
-        sum(({ doneMs }) => Number(doneMs !== null)),
-        minutes,
-        sum(({ hints }) => hints),
-        sum(({ solutionShown }) => Number(solutionShown)),
-      ];
-    }),
+  const used = new Set([...students.flatMap(({ progress }) => [...progress.labs.keys()]), ...marks.keys()]);
+  // A lab whose folder the teacher has since moved still gets its columns.
+  const ids = new Set([...labs.map(({ id }) => id).filter((id) => used.has(id)), ...used]);
+  const columns = [...ids].flatMap((id) =>
+    listColumns(
+      id,
+      labs.find((lab) => lab.id === id),
+      marks.get(id),
+    ),
+  );
+  const rows = students.map((student, index) => [
+    ...identify(student, index, isAnonymous),
+    ...columns.map(([, getCell]) => getCell(student)),
   ]);
-  return formatCsv([["student", ...begun.flatMap(getTitles)], ...rows]);
+  return formatCsv([["number", "name", ...columns.map(([title]) => title)], ...rows]);
 }
 
-/** Has a line for each step that a student has begun. */
-export function formatStepsCsv(
-  students: readonly Student[],
-  labs: readonly BoardLab[],
-  getName: (student: Student) => string,
-): string {
-  const rows = students.flatMap((student) =>
+/** Returns the bytes of a table's file. Excel needs the byte order mark to read Chinese names. */
+export function encodeTable(table: string): Uint8Array {
+  return Buffer.from(`\ufeff${table}`);
+}
+
+/** Returns a row for each step that a student has started. */
+export function formatStepsCsv({ students, labs, isAnonymous }: TableInput): string {
+  const rows = students.flatMap((student, index) =>
     labs.flatMap((lab) =>
       lab.steps.flatMap(({ id, title }) => {
         const step = student.progress.labs.get(lab.id)?.steps.get(id);
@@ -64,9 +71,44 @@ export function formatStepsCsv(
         const seconds = doneMs === null ? "" : Math.round((doneMs - begunMs) / 1000);
         const times = [begunMs, doneMs].map((ms) => (ms === null ? "" : new Date(ms).toISOString()));
         const rest = [checks, hints, solutionShown ? "yes" : "no", prediction ?? "", reality ?? "", seen ?? ""];
-        return [[getName(student), lab.id, id, title, ...times, seconds, ...rest]];
+        return [[...identify(student, index, isAnonymous), lab.id, id, title, ...times, seconds, ...rest]];
       }),
     ),
   );
   return formatCsv([head, ...rows]);
+}
+
+function identify({ number, name }: Student, index: number, isAnonymous: boolean): (string | number)[] {
+  return isAnonymous ? [index + 1, ""] : [number, name];
+}
+
+function listColumns(id: string, lab: BoardLab | undefined, graded: LabMarks | undefined): Column[] {
+  const sum =
+    (measure: (step: StepProgress) => number) =>
+    ({ progress }: Student) => {
+      const steps = progress.labs.get(id)?.steps;
+      return steps === undefined
+        ? ""
+        : Math.round([...steps.values()].reduce((total, step) => total + measure(step), 0));
+    };
+  const getHandInTime = ({ receipts }: Student) => {
+    const receipt = receipts.findLast((each) => each.lab === id);
+    return receipt === undefined ? "" : formatLocalTime(receipt.atMs);
+  };
+  const getMark = ({ number }: Student) => {
+    const mark = findByNumber(graded?.marks ?? [], number);
+    return mark?.points ?? mark?.status ?? "";
+  };
+  const columns: Column[] = [
+    [
+      lab === undefined ? "steps_done" : `steps_done_of_${lab.steps.length}`,
+      ({ mostStepsDone, progress }) => mostStepsDone.get(id) ?? (progress.labs.has(id) ? 0 : ""),
+    ],
+    ["minutes", sum(({ begunMs, doneMs }) => Math.max(0, (doneMs ?? begunMs) - begunMs) / 60_000)],
+    ["hints", sum(({ hints }) => hints)],
+    ["solutions_shown", sum(({ solutionShown }) => Number(solutionShown))],
+    ["handed_in", getHandInTime],
+  ];
+  if (graded !== undefined) columns.push([`mark_of_${graded.maxPoints}`, getMark]);
+  return columns.map(([title, getCell]) => [`${lab === undefined ? id : `lab${lab.number}`}_${title}`, getCell]);
 }

@@ -1,68 +1,44 @@
-/**
- * A lab that a class hands out. It travels in pieces, and its digest shows that they are what the
- * student has agreed to.
- */
+/** A lab that a class hands out. Its digest proves that the download is what the student agreed to. */
 import { createHash } from "node:crypto";
-import { defineError, exitCodes, isRecord, suggestCommand } from "../../platform/base/index.ts";
-import { parseCount, shortenText } from "./shared-event.ts";
+import * as z from "zod";
+import { defineError, exitCodes, suggestCommand } from "../../platform/base/index.ts";
+import { count, digest, labId, text } from "./fields.ts";
 
 export interface ServedLab {
+  readonly id: string;
   readonly title: string;
   readonly zip: Uint8Array;
 }
 
-/** What a student sees before agreeing. */
-export interface LabOffer {
-  readonly title: string;
-  readonly size: number;
-  /** The SHA-256 of the zip, in hexadecimal. */
-  readonly digest: string;
-}
-
-/** In Base64 it still fits into a message. */
+/** Zips are transferred in pieces of this size, which a slow network delivers within a request's timeout. */
 export const pieceBytes = 42 * 1024;
 const mbMax = 16;
-const titleLength = 100;
+
+/** What a student sees before agreeing. `size` and `digest` are those of the zip. */
+export const labOffer = z.object({ id: labId, title: text(100), size: count.max(mbMax * 2 ** 20), digest });
+export type LabOffer = z.infer<typeof labOffer>;
 
 /** Throws SL-CLASS-LAB if the lab is too large. */
-export function createOffer({ title, zip }: ServedLab): LabOffer {
-  if (zip.length <= mbMax * 2 ** 20)
-    return { title: shortenText(title, titleLength), size: zip.length, digest: hashZip(zip) };
+export function createOffer({ id, title, zip }: ServedLab): LabOffer {
+  if (zip.length <= mbMax * 2 ** 20) return { id, title, size: zip.length, digest: hashZip(zip) };
   throw classLabError({
-    what: { en: `the lab has more than ${mbMax} MB`, zh: `实验超过了 ${mbMax} MB` },
+    what: { en: `the lab is larger than ${mbMax} MB`, zh: `实验超过了 ${mbMax} MB` },
     why: { en: "a class hands out only small labs", zh: "课堂只能分发较小的实验" },
     hint: { en: "make its starter or its inputs smaller", zh: "请缩小它的 starter 或 inputs" },
     exitCode: exitCodes.refused,
   });
 }
 
-/** Returns null when the value is no offer. */
-export function parseOffer(value: unknown): LabOffer | null {
-  if (!isRecord(value)) return null;
-  const { title, digest } = value;
-  const size = parseCount(value.size);
-  const isValid = typeof title === "string" && typeof digest === "string" && /^[0-9a-f]{64}$/.test(digest);
-  return isValid && size !== null && size <= mbMax * 2 ** 20
-    ? { title: shortenText(title, titleLength), size, digest }
-    : null;
-}
-
 /**
  * Returns the start of the digest, which teacher and student compare on their screens.
- * Nobody finds a second zip for 80 bits.
+ * 80 bits are enough to prevent a forgery.
  */
 export function formatFingerprint({ digest }: LabOffer): string {
   return digest.slice(0, 20).replaceAll(/.{4}(?!$)/g, "$&-");
 }
 
-/** `fetchPiece` returns the bytes from an offset on. Throws SL-CLASS-LAB if they are not those of the offer. */
-export async function downloadOffer(
-  offer: LabOffer,
-  fetchPiece: (offset: number) => Promise<Uint8Array>,
-): Promise<Uint8Array> {
-  const pieces: Uint8Array[] = [];
-  for (let offset = 0; offset < offer.size; offset += pieceBytes) pieces.push(await fetchPiece(offset));
-  const zip = Buffer.concat(pieces);
+/** Returns `zip`. Throws SL-CLASS-LAB if it is not the offered one. */
+export function verifyOffer(offer: LabOffer, zip: Uint8Array): Uint8Array {
   if (hashZip(zip) === offer.digest) return zip;
   throw classLabError({
     what: { en: "the lab that arrived is not the one that you agreed to", zh: "收到的实验不是你同意接收的那个" },
@@ -82,7 +58,7 @@ function hashZip(zip: Uint8Array): string {
 export const classLabError = defineError({
   code: "SL-CLASS-LAB",
   meaning: {
-    en: "The class hands out no lab, the lab is too large, or it has changed on its way.",
+    en: "The class hands out no lab, the lab is too large, or it was changed in transit.",
     zh: "课堂没有分发实验、实验太大，或实验在传输中变了。",
   },
   hint: {

@@ -1,4 +1,4 @@
-/** Lets students share their progress in the labs with their class, and shows the teacher a board of it. */
+/** A class for a term: students sign in on any computer, their work follows them, and the teacher has a board. */
 export {
   type Board,
   type BoardLab,
@@ -8,13 +8,33 @@ export {
   findBusiestLab,
   type StepState,
 } from "./board.ts";
-export { ClassStore, type NewNote } from "./class-store.ts";
-export { formatResultsCsv, formatStepsCsv } from "./csv.ts";
-export { classLabError, createOffer, formatFingerprint, type LabOffer } from "./handout.ts";
-export { parseClassAddress, toJoinCode } from "./join-code.ts";
-export { ClassMember, type MemberContext } from "./member.ts";
-export { type ClassFault, classFaults, type Note, noteLength, type SentNote } from "./note.ts";
-export { openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
-export { forgetClasses, serveClass } from "./server.ts";
+export { ClassStore } from "./class-store.ts";
+export { encodeTable, formatResultsCsv, formatStepsCsv } from "./csv.ts";
+export { type Delivery, listUnsentLabs } from "./delivery.ts";
+export {
+  type DeliveryStatus,
+  describeDelivery,
+  describeReceipt,
+  describeSignedOut,
+  formatStudent,
+} from "./delivery-text.ts";
+export { classLabError, formatFingerprint, type LabOffer } from "./handout.ts";
+export { derivePinProof, findByNumber, isStudentNumber, pinLengthMin } from "./identity.ts";
+export { type JoinResult, joinClass, type Lookup, lookUpStudent } from "./join.ts";
+export { parseClassAddress } from "./join-code.ts";
+export { listHandIns, readMarks, saveMarks } from "./marks.ts";
+export { ClassMember } from "./member.ts";
+export { type ClassFault, classFaults, type NewNote, type Note, noteLength, type SentNote } from "./note.ts";
+export { listClasses, openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
+export type { Starter } from "./restore.ts";
+export { type ClassAccess, forgetClasses, serveClass } from "./server.ts";
+export {
+  type Computer,
+  findCurrentStudent,
+  getProfileFolder,
+  readSession,
+  readSyncState,
+  type Session,
+} from "./session.ts";
 export type { SharedProblem } from "./shared-event.ts";
-export { createLocalStudent, type Student } from "./student.ts";
+export { createEmptyStudent, type Student } from "./student.ts";

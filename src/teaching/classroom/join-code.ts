@@ -1,6 +1,6 @@
 /**
- * The word by which students find their teacher's machine: its address and port in letters that can be read aloud and
- * typed, such as `00H-8YY`. Pure.
+ * A join code encodes the teacher's address and port in characters that are easy to read aloud and to type, such as
+ * `00H-8YY`. This code is pure.
  *
  * In bits: which network (2), whether a port follows (1), the part of the address that the network leaves open,
  * the port, a check sum (10). A home or school network and the usual port make six letters.
@@ -21,7 +21,7 @@ const groupLength = 4;
 const portBits = 16;
 
 /**
- * Private networks (RFC 1918), whose first bits need not be part of the word.
+ * Private networks (RFC 1918), whose first bits need not be part of the code.
  * The last entry stands for any other network.
  */
 const networks: readonly { readonly prefix: string }[] = [

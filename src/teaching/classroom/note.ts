@@ -1,29 +1,9 @@
-/**
- * What a teacher can send to everyone: a text, permission to skip a step, or a fault for each student's own cluster.
- * This code is pure.
- */
-import { isRecord } from "../../platform/base/index.ts";
-import { parseCount, parseToken, shortenText } from "./shared-event.ts";
-
-export type Note = { readonly v: 1; readonly atMs: number } & (
-  | { readonly kind: "text"; readonly text: string }
-  | { readonly kind: "unlock"; readonly lab: string; readonly step: string }
-  | { readonly kind: "fault"; readonly fault: ClassFault }
-  /** Only stored in the class's book: this student's row and data are deleted. */
-  | { readonly kind: "remove"; readonly student: string }
-);
-
-/** A note as it is sent to a student. */
-export interface SentNote {
-  /** Counted from 1. */
-  readonly n: number;
-  /** The time since the teacher has sent it, since the machines' clocks differ. */
-  readonly ageMs: number;
-  readonly note: Note;
-}
+/** The teacher's notes: broadcasts to all students, and instructions for the server. This code is pure. */
+import * as z from "zod";
+import { count, id, text, time, token } from "./fields.ts";
 
 /**
- * Every fault that a teacher can cause for everyone, with the command that each student's machine then runs.
+ * The faults that a teacher can inject, with the command that each student's computer then runs.
  * Only the fault's name is sent, so nobody can send a command.
  */
 export const classFaults = {
@@ -37,21 +17,28 @@ export type ClassFault = keyof typeof classFaults;
 
 export const noteLength = 300;
 
-/** Returns null for anything else, and for notes of a later version. */
-export function parseNote(value: unknown): Note | null {
-  if (!isRecord(value) || value.v !== 1) return null;
-  const { kind, text, fault } = value;
-  const atMs = parseCount(value.atMs);
-  if (atMs === null) return null;
-  const head = { v: 1, atMs } as const;
-  const [lab, step, student] = [value.lab, value.step, value.student].map(parseToken);
-  if (kind === "text" && typeof text === "string") return { ...head, kind, text: shortenText(text, noteLength) };
-  if (kind === "unlock" && lab != null && step != null) return { ...head, kind, lab, step };
-  if (kind === "fault" && isClassFault(fault)) return { ...head, kind, fault };
-  if (kind === "remove" && student != null) return { ...head, kind, student };
-  return null;
-}
+const head = { v: z.literal(1), atMs: time };
 
-function isClassFault(value: unknown): value is ClassFault {
-  return typeof value === "string" && Object.hasOwn(classFaults, value);
-}
+export const broadcast = z.discriminatedUnion("kind", [
+  z.object({ ...head, kind: z.literal("text"), text: text(noteLength) }),
+  z.object({ ...head, kind: z.literal("unlock"), lab: token, step: token }),
+  z.object({ ...head, kind: z.literal("fault"), fault: z.enum(Object.keys(classFaults) as ClassFault[]) }),
+]);
+
+/**
+ * `remove` deletes a student's records and frees the number. `reset-pin` lets the student choose a new PIN.
+ * `dismiss` ends all sessions on shared computers.
+ */
+export const storedNote = z.union([
+  broadcast,
+  z.object({ ...head, kind: z.enum(["remove", "reset-pin"]), student: id }),
+  z.object({ ...head, kind: z.literal("dismiss") }),
+]);
+export type Note = z.infer<typeof storedNote>;
+
+/** A note without the time at which it was written. */
+export type NewNote = Note extends infer N ? (N extends Note ? Omit<N, "v" | "atMs"> : never) : never;
+
+/** `n` counts from 1. The note's age is sent because the computers' clocks differ. */
+export const sentNote = z.object({ n: count, ageMs: count, note: broadcast });
+export type SentNote = z.infer<typeof sentNote>;

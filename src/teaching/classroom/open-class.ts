@@ -1,32 +1,60 @@
 /** Opens the class that this machine serves or has joined, and reads the labs for its board. */
-import { defineError, exitCodes, suggest, suggestCommand } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggestCommand } from "../../platform/base/index.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 import { type Lab, readLabTexts } from "../lab-engine/index.ts";
 import type { BoardLab } from "./board.ts";
-import { ClassStore } from "./class-store.ts";
-import { ClassMember, type MemberContext } from "./member.ts";
+import { type ClassInfo, ClassStore, readClassInfo } from "./class-store.ts";
+import { ClassMember } from "./member.ts";
+import type { Computer } from "./session.ts";
 
-/** Throws SL-CLASS-NONE. */
-export async function openServedClass(runtime: Runtime, folder: string): Promise<ClassStore> {
-  const store = await ClassStore.open(runtime, folder);
+export interface ListedClass {
+  readonly name: string;
+  readonly folder: string;
+  readonly info: ClassInfo;
+}
+
+/** Returns the classes in `home`, the most recently opened first. */
+export async function listClasses(runtime: Runtime, home: string): Promise<ListedClass[]> {
+  const classes: ListedClass[] = [];
+  for (const name of await listFolderIfExists(runtime.fs, home)) {
+    const folder = `${home}/${name}`;
+    const info = await readClassInfo(runtime, folder);
+    if (info !== null) classes.push({ name, folder, info });
+  }
+  return classes.sort((a, b) => b.info.startedMs - a.info.startedMs);
+}
+
+/** Without a name, returns the first class. Names ignore case, as folders do on Windows. */
+export function findClass(classes: readonly ListedClass[], name: string | undefined): ListedClass | undefined {
+  return classes.find((each) => name === undefined || each.name.toLowerCase() === name.toLowerCase());
+}
+
+/** Without a name, opens the most recently served class. Throws SL-CLASS-NONE. */
+export async function openServedClass(runtime: Runtime, home: string, name?: string): Promise<ClassStore> {
+  const classes = await listClasses(runtime, home);
+  const found = findClass(classes, name);
+  const store = found === undefined ? null : await ClassStore.open(runtime, found.folder);
   if (store !== null) return store;
+  if (classes.length === 0)
+    throw noClassError(
+      { en: "no class has been served on this computer", zh: "本机没有开放过课堂" },
+      suggestCommand("storm-lab class serve"),
+    );
+  const names = classes.map((each) => each.name).join(", ");
   throw noClassError(
-    { en: "no class was served on this machine", zh: "本机没有开放过课堂" },
-    suggestCommand("storm-lab class serve"),
+    { en: `this computer has no class named "${name}"`, zh: `本机没有名叫“${name}”的课堂` },
+    { en: `use one of these names: ${names}`, zh: `请使用这些名字之一：${names}` },
   );
 }
 
 /** Throws SL-CLASS-NONE. */
-export async function openJoinedClass(files: MemberContext): Promise<ClassMember> {
-  const member = await ClassMember.openLast(files);
+export async function openJoinedClass(computer: Computer): Promise<ClassMember> {
+  const member = await ClassMember.open(computer);
   if (member !== null) return member;
   throw noClassError(
-    { en: "you are in no class", zh: "你没有加入课堂" },
-    suggest(
-      { en: "join with the code on the teacher's screen: {0}", zh: "用老师屏幕上的口令加入：{0}" },
-      "storm-lab class join CODE",
-    ),
+    { en: "you are not signed in to a class", zh: "你没有加入课堂" },
+    suggestCommand("storm-lab class join"),
   );
 }
 

@@ -1,45 +1,53 @@
 /** Serves a class to its students. What they have sent is kept, even after a crash. */
 import type { NetworkInterfaceInfo } from "node:os";
 import { defineError, exitCodes, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
-import { basename, dirname, join } from "../../platform/base/paths.ts";
-import { isLoopback, listFolderIfExists, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
+import { isLoopback, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
 import { listReachableAddresses } from "./addresses.ts";
-import { type ClassHandlerOptions, createClassHandler } from "./class-handler.ts";
-import { ClassStore } from "./class-store.ts";
-import type { ServedLab } from "./handout.ts";
+import { ClassHandler } from "./class-handler.ts";
+import { type ClassInfo, ClassStore, getHandoutPath, isClassServed } from "./class-store.ts";
+import { createOffer, type LabOffer, type ServedLab } from "./handout.ts";
+import type { StudentName } from "./identity.ts";
 import { toJoinCode, usualPort } from "./join-code.ts";
 import { messageBytes } from "./messages.ts";
+import { findClass, type ListedClass, listClasses, openServedClass } from "./open-class.ts";
+import { writeDurably } from "./record-file.ts";
 
 /** A teacher may join a network, or change it, while the class is open. */
 const addressesEveryMs = 2000;
 
 export interface ServeOptions {
-  /** The folder of the class. */
-  readonly folder: string;
-  /** True means that an existing class is put away, and a new one begins. */
-  readonly startNew: boolean;
+  /** The folder of all classes. */
+  readonly home: string;
+  /** The class to reopen or create. Default: the most recently served one, or `class`. */
+  readonly name: string | undefined;
+  /** Replaces the class's roster. Null keeps it. */
+  readonly roster: ClassInfo["roster"];
   /** Null means the port that the class had before, or the usual one. */
   readonly port: number | null;
   /** The address to listen on. Null means all addresses of this machine. */
   readonly address: string | null;
   /** The maximum number of students from one address. */
   readonly perAddress: number;
-  /** The lab that students may fetch. Default: none. */
-  readonly lab?: ServedLab | null;
+  /** Added to the labs that the class hands out. Each replaces an earlier version with the same id. */
+  readonly labs: readonly ServedLab[];
   /** Reads the network interfaces of this machine. */
   readonly networkInterfaces: () => NodeJS.Dict<NetworkInterfaceInfo[]>;
   /** Returns this machine's address on its default route. Null means that it has none. */
   readonly findDefaultAddress: () => Promise<string | null>;
-  /** Ends the serving. */
+  /** Stops the server. */
   readonly signal: AbortSignal;
   /** Called when students can join, and again whenever the first join code changes. */
   readonly onOpen: (access: ClassAccess) => void;
-  /** `count` is the number of students, with the new one. */
-  readonly onJoin: (name: string, count: number) => void;
+  readonly onJoin: (student: StudentName) => void;
 }
 
 /** How students reach a class. */
 export interface ClassAccess {
+  readonly name: string;
+  readonly studentCount: number;
+  readonly labs: readonly LabOffer[];
+  /** The names of the teacher's other classes. */
+  readonly otherClasses: readonly string[];
   /** One for each address of this machine, the most likely first. */
   readonly joinCodes: readonly string[];
   readonly port: number;
@@ -51,25 +59,19 @@ export interface ClassAccess {
 
 /** Resolves after the signal has aborted. Throws SL-CLASS-PORT. */
 export async function serveClass(runtime: Runtime, options: ServeOptions): Promise<void> {
-  const { folder, address, perAddress, signal } = options;
-  const former = await ClassStore.open(runtime, folder);
-  // A second server would write into the same files and take the class away from the first.
-  if (former?.isServed === true) throw isServed(former);
-  const isNew = former === null || options.startNew;
-  if (isNew) await archiveFormerClass(runtime, folder);
-  const store = isNew ? await ClassStore.create(runtime, folder, options.port ?? usualPort) : former;
-  const served = new AbortController();
-  using _watching = { [Symbol.dispose]: () => served.abort() };
-  const link = await listen(runtime, store, address ?? "0.0.0.0", options.port, {
-    onJoin: ({ name }) => options.onJoin(name, store.students.length),
-    perAddress,
-    lab: options.lab ?? null,
-    whileServed: served.signal,
-  });
+  const { address, signal } = options;
+  const classes = await listClasses(runtime, options.home);
+  requireClosed(runtime, classes);
+  const store = await prepareClass(runtime, classes, options);
+  const { name } = store;
+  const otherClasses = classes.map((each) => each.name).filter((each) => each !== name);
+  const handler = new ClassHandler(runtime, store, options);
+  const link = await listen(runtime, store, address ?? "0.0.0.0", options.port, handler);
   try {
-    const { port } = store.facts;
+    const { port, labs } = store.info;
     const { pid } = runtime.processes;
     for (let announced = ""; !signal.aborted; await pause(runtime.timers, addressesEveryMs, signal)) {
+      await handler.maintain();
       const hosts =
         address === null
           ? listReachableAddresses(options.networkInterfaces(), await options.findDefaultAddress())
@@ -79,9 +81,9 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
       if (first === announced) continue;
       announced = first;
       const isAlone = address === null && isLoopback(hosts[0] ?? "");
-      const hasMoved = store.students.length > 0 && !store.facts.words.includes(first);
-      await store.keep({ words: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
-      options.onOpen({ joinCodes, port, isAlone, hasMoved });
+      const hasMoved = store.students.length > 0 && !store.info.words.includes(first);
+      await store.update({ words: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
+      options.onOpen({ name, studentCount: store.rows.length, labs, otherClasses, joinCodes, port, isAlone, hasMoved });
     }
   } finally {
     await link.close();
@@ -89,24 +91,53 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
 }
 
 /**
- * Deletes the class in `folder` and all earlier ones, and returns their folders.
- * If there are any, `confirm` is called first, and may reject. Throws SL-CLASS-PORT while the class is served.
+ * Deletes the named class, or all classes, and returns their folders. If there are any, `confirm` is called first, and
+ * may reject. Throws SL-CLASS-NONE, and SL-CLASS-PORT while one of them is served.
  */
 export async function forgetClasses(
   runtime: Runtime,
-  folder: string,
+  home: string,
+  name: string | undefined,
   confirm: (folders: readonly string[]) => Promise<void>,
 ): Promise<string[]> {
-  const store = await ClassStore.open(runtime, folder);
-  if (store?.isServed === true) throw isServed(store);
-  const parent = dirname(folder);
-  const prefix = basename(folder);
-  const folders = (await listFolderIfExists(runtime.fs, parent))
-    .filter((name) => name === prefix || name.startsWith(`${prefix}-until-`))
-    .map((name) => join(parent, name));
+  const classes = name === undefined ? await listClasses(runtime, home) : [await openServedClass(runtime, home, name)];
+  requireClosed(runtime, classes);
+  const folders = classes.map(({ folder }) => folder);
   if (folders.length > 0) await confirm(folders);
   for (const each of folders) await runtime.fs.remove(each);
   return folders;
+}
+
+function requireClosed(runtime: Runtime, classes: readonly ListedClass[]): void {
+  const served = classes.find(({ info }) => isClassServed(runtime, info));
+  if (served !== undefined) throw alreadyServedError(served.info);
+}
+
+async function prepareClass(
+  runtime: Runtime,
+  classes: readonly ListedClass[],
+  options: ServeOptions,
+): Promise<ClassStore> {
+  const folder = findClass(classes, options.name)?.folder ?? `${options.home}/${options.name ?? "class"}`;
+  const [last] = classes;
+  // The previous class has left the room, whether or not its students have signed out.
+  if (last !== undefined && last.folder !== folder)
+    await (await ClassStore.open(runtime, last.folder))?.postNote({ kind: "dismiss" });
+  const store =
+    (await ClassStore.open(runtime, folder)) ?? (await ClassStore.create(runtime, folder, options.port ?? usualPort));
+  await store.sync();
+  const labs = new Map(store.info.labs.map((offer) => [offer.id, offer]));
+  for (const lab of options.labs) {
+    const offer = createOffer(lab);
+    await writeDurably(runtime, `${folder}/${getHandoutPath(offer.digest)}`, lab.zip);
+    labs.set(offer.id, offer);
+  }
+  await store.update({
+    startedMs: runtime.clock.nowMs(),
+    roster: options.roster ?? store.info.roster,
+    labs: [...labs.values()],
+  });
+  return store;
 }
 
 /** Listens on the port that the class had before. A class without students may take another port. */
@@ -115,39 +146,32 @@ async function listen(
   store: ClassStore,
   host: string,
   requestedPort: number | null,
-  answering: ClassHandlerOptions,
+  handler: ClassHandler,
 ): Promise<ReplyLink> {
   const bind = (port: number): Promise<ReplyLink> =>
-    runtime.links.reply(`tcp://${host}:${port}`, createClassHandler(runtime, store, answering), messageBytes);
-  const port = requestedPort ?? store.facts.port;
+    runtime.links.reply(`tcp://${host}:${port}`, (frame, from) => handler.answer(frame, from), messageBytes);
+  const port = requestedPort ?? store.info.port;
   const link = await bind(port).catch((error: unknown) => {
     if (!(error instanceof NetError)) throw error;
     const isFree = error.code === "EADDRINUSE" && requestedPort === null && store.students.length === 0;
     if (isFree) return bind(0);
     throw listenError(host, port, error);
   });
-  await store.keep({ port: Number(link.address.slice(link.address.lastIndexOf(":") + 1)) });
+  await store.update({ port: Number(link.address.slice(link.address.lastIndexOf(":") + 1)) });
   return link;
 }
 
-/** Renames the folder of the former class. The new name holds the current date and time. */
-async function archiveFormerClass({ fs, clock }: Runtime, folder: string): Promise<void> {
-  if ((await fs.stat(folder)) === null) return;
-  const time = new Date(clock.nowMs()).toISOString().slice(0, 19).replaceAll(":", "-");
-  await fs.rename(folder, `${folder}-until-${time}`);
-}
-
-function isServed({ facts: { port, server } }: ClassStore): StormLabError {
+function alreadyServedError({ port, server }: ClassInfo): StormLabError {
   const [pid = ""] = server.split(" ");
   return classPortError({
     what: {
-      en: `class serve runs already: process ${pid}, port ${port}`,
+      en: `class serve is already running: process ${pid}, port ${port}`,
       zh: `class serve 已经在运行：进程 ${pid}，端口 ${port}`,
     },
     why: { en: "a machine serves one class at a time", zh: "一台机器同时只能开放一个课堂" },
     hint: suggest(
       {
-        en: "{0}   shows that class; Ctrl-C in its terminal ends it, and keeps it",
+        en: "{0}   shows that class; Ctrl-C in its terminal closes it without losing data",
         zh: "{0}   查看那个课堂；在它的终端按 Ctrl-C 结束，内容会保留",
       },
       "storm-lab class board",
@@ -167,7 +191,7 @@ function listenError(host: string, port: number, cause: NetError): StormLabError
     why: isBusy
       ? { en: "another program listens there", zh: "另一个程序在那里监听" }
       : {
-          en: "the address is not one of this machine, or the port needs root",
+          en: "the address does not belong to this machine, or the port needs root",
           zh: "这个地址不属于本机，或者这个端口需要 root 权限",
         },
     hint: isBusy

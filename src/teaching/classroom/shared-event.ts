@@ -1,86 +1,81 @@
 /**
- * Reduces a lab event to what a class may get, and checks events that come from others: known fields, short texts,
- * no characters that control a terminal. Folders, the cluster's name and earlier observations stay with the student.
- * This code is pure.
+ * Defines which parts of a lab event are sent to the class. Folders, the cluster's name and the baselines of checks
+ * stay on the student's computer. This code is pure.
  */
-import { escapeControls, isRecord } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
-import { type Severity, severities } from "../../storm/health/report.ts";
+import * as z from "zod";
+import { severities } from "../../storm/health/report.ts";
 import type { LabEvent } from "../lab-engine/index.ts";
+import { count, labId, stepsMax, text, time, token } from "./fields.ts";
 
-const seenLength = 400;
-const tokenLengthMax = 64;
+const seen = text(400);
+const language = z.enum(["java", "typescript"]);
+const head = { v: z.literal(1), atMs: time, lab: labId };
+const stepHead = { ...head, step: token };
+const folder = z.literal("").catch("");
+const withheld = z.null().catch(null);
 
-/** Returns null when the value is no lab event. `home`: the student's home folder, which is sent as `~`. */
-export function toSharedEvent(value: unknown, home = ""): LabEvent | null {
-  if (!isRecord(value) || value.v !== 1) return null;
-  const { event, hint, met, seen, seenZh } = value;
-  const atMs = parseCount(value.atMs);
-  const lab = parseToken(value.lab);
-  if (atMs === null || lab === null) return null;
-  const head = { v: 1, atMs, lab } as const;
-  if (event === "started")
-    return { ...head, event, folder: "", cluster: null, content: parseToken(value.content) ?? "" };
-  if (event === "lab-reset" || event === "finished") return { ...head, event };
-  const step = parseToken(value.step);
-  if (step === null) return null;
-  switch (event) {
-    case "step-begun":
-    case "step-done":
-    case "solution-shown":
-    case "step-reset":
-    case "unlocked":
-      return { ...head, event, step };
-    case "baseline-taken":
-      return { ...head, event, step, baseline: null };
-    case "predicted":
-      return { ...head, event, step, answer: parseToken(value.answer) ?? "" };
-    case "hinted":
-      return { ...head, event, step, hint: parseCount(hint) ?? 0 };
-    case "checked": {
-      const reality = parseToken(value.reality);
-      const broken = parseToken(value.broken);
-      const optionalFields = { ...(reality === null ? {} : { reality }), ...(broken === null ? {} : { broken }) };
-      const texts = {
-        seen: typeof seen === "string" ? sanitize(seen, home) : "",
-        ...(typeof seenZh === "string" ? { seenZh: sanitize(seenZh, home) } : {}),
-      };
-      return { ...head, event, step, met: met === true, ...texts, ...optionalFields };
-    }
-    default:
-      return null;
-  }
-}
+const savedStep = z.object({
+  begunMs: time,
+  doneMs: time.nullable(),
+  hints: count,
+  checks: count,
+  prediction: token.nullable(),
+  reality: token.nullable(),
+  seen: seen.nullable(),
+  seenZh: seen.nullable(),
+  broken: token.nullable(),
+  solutionShown: z.boolean(),
+});
 
-/** The worst problem of a student's cluster. */
-export interface SharedProblem {
-  readonly severity: Severity;
-  readonly what: Text;
-}
+export const restoredEvent = z.object({
+  ...head,
+  event: z.literal("restored"),
+  folder,
+  language: language.nullable(),
+  unlocked: z.array(token).max(stepsMax),
+  saved: z.object({
+    content: token,
+    move: count,
+    isJava: z.boolean(),
+    startedMs: time,
+    finishedMs: time.nullable(),
+    step: token.nullable(),
+    steps: z.array(z.tuple([token, savedStep])).max(stepsMax),
+  }),
+});
 
-/** Returns null when the value is no problem. Its next step stays with the student, since it names the cluster. */
-export function toSharedProblem(value: unknown, home = ""): SharedProblem | null {
-  if (!isRecord(value) || !isRecord(value.what)) return null;
-  const severity = severities.find((each) => each === value.severity);
-  const { en, zh } = value.what;
-  if (severity === undefined || typeof en !== "string" || typeof zh !== "string") return null;
-  return { severity, what: { en: sanitize(en, home), zh: sanitize(zh, home) } };
-}
+export const sharedEvent: z.ZodType<LabEvent> = z.discriminatedUnion("event", [
+  restoredEvent,
+  z.object({
+    ...head,
+    event: z.literal("started"),
+    folder,
+    cluster: withheld,
+    content: token,
+    move: count.exactOptional(),
+    in: language.exactOptional(),
+    isChosen: z.boolean().exactOptional(),
+  }),
+  z.object({ ...head, event: z.enum(["lab-reset", "finished"]) }),
+  z.object({ ...stepHead, event: z.enum(["step-begun", "step-done", "solution-shown", "step-reset", "unlocked"]) }),
+  z.object({ ...stepHead, event: z.literal("predicted"), answer: token }),
+  z.object({ ...stepHead, event: z.literal("hinted"), hint: count }),
+  z.object({
+    ...stepHead,
+    event: z.literal("checked"),
+    met: z.boolean(),
+    seen,
+    seenZh: seen.exactOptional(),
+    reality: text(64).exactOptional(),
+    broken: text(64).exactOptional(),
+  }),
+]);
 
-function sanitize(text: string, home: string): string {
-  return shortenText(home === "" ? text : text.replaceAll(home, "~"), seenLength);
-}
+/** The worst problem of a student's cluster. Its suggested fix is not sent, since that names the cluster. */
+export const sharedProblem = z.object({ severity: z.enum(severities), what: z.object({ en: seen, zh: seen }) });
+export type SharedProblem = z.infer<typeof sharedProblem>;
 
-/** Returns one line of at most `length` characters that cannot control a terminal. */
-export function shortenText(text: string, length: number): string {
-  const shown = escapeControls(text.slice(0, length));
-  return shown.length <= length ? shown : shown.slice(0, length);
-}
-
-export function parseToken(value: unknown): string | null {
-  return typeof value === "string" && value.length <= tokenLengthMax ? shortenText(value, tokenLengthMax) : null;
-}
-
-export function parseCount(value: unknown): number | null {
-  return Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : null;
+/** Replaces the student's home folder with `~` in a JSON text. */
+export function hideHome(json: string, home: string): string {
+  return home.length <= 1 ? json : json.replaceAll(JSON.stringify(home).slice(1, -1), "~");
 }

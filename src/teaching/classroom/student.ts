@@ -1,76 +1,82 @@
-/**
- * One student as the class knows them, computed from the lines of their file. Lines are only ever added.
- * This code is pure.
- */
-import { isRecord } from "../../platform/base/index.ts";
+/** Computes a student's record from the lines of an append-only file. This code is pure. */
+import * as z from "zod";
 import { applyEvent, type LabEvent, noProgress, type Progress } from "../lab-engine/index.ts";
-import {
-  parseCount,
-  parseToken,
-  type SharedProblem,
-  shortenText,
-  toSharedEvent,
-  toSharedProblem,
-} from "./shared-event.ts";
+import { count, labsMax, name, type Receipt, receipt, stepsMax, time, token } from "./fields.ts";
+import type { StudentName } from "./identity.ts";
+import { type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.ts";
 
-export type StudentLine = { readonly v: 1 } & (
-  | {
-      readonly line: "joined";
-      readonly atMs: number;
-      readonly name: string;
-      /** The SHA-256 of the student's secret. Only its owner can write in this row. */
-      readonly keyHash: string;
-      readonly takesFaults: boolean;
-      /** The address that the student joined from. */
-      readonly from: string;
-    }
-  /** Line `n` of the student's own file, from 0. Null means that the line held no event. */
-  | { readonly line: "event"; readonly n: number; readonly event: LabEvent | null }
-  /** From here on, the lines belong to another file of the student. `log` is its id. */
-  | { readonly line: "log"; readonly log: string }
-  | { readonly line: "problem"; readonly problem: SharedProblem | null }
-  | { readonly line: "left"; readonly atMs: number }
-  /** `silent`: the student's machine has sent nothing since this time. `heard`: it sends again. */
-  | { readonly line: "silent" | "heard"; readonly atMs: number }
-);
+const v = z.literal(1);
 
-export interface Student {
+/** The defaults and the line `log` are for records from versions without student numbers. */
+export const studentLine = z.discriminatedUnion("line", [
+  z.object({
+    v,
+    line: z.literal("joined"),
+    atMs: time,
+    number: token.default(""),
+    name,
+    pinHash: token.default(""),
+    keyHash: token,
+    isShared: z.boolean().default(false),
+    /** How many notes the teacher had written by then. Only later ones can end this session. */
+    note: count.default(0),
+    takesFaults: z.boolean(),
+    from: token.default(""),
+  }),
+  z.object({ v, line: z.literal("event"), id: token.default(""), event: sharedEvent }),
+  z.object({ v, line: z.literal("receipt"), receipt }),
+  z.object({ v, line: z.literal("problem"), problem: sharedProblem.nullable() }),
+  z.object({ v, line: z.enum(["left", "silent", "heard", "wrong-pin"]), atMs: time }),
+  z.object({ v, line: z.literal("log") }),
+]);
+export type StudentLine = z.infer<typeof studentLine>;
+
+export interface Student extends StudentName {
+  /** Identifies one claim of the number. If the teacher undoes the claim, the next one gets a new id. */
   readonly id: string;
-  readonly name: string;
-  readonly keyHash: string;
-  readonly takesFaults: boolean;
-  /** The address from which the student last joined; empty: unknown. */
-  readonly from: string;
-  readonly joinedMs: number;
+  /** The latest join, which replaces all earlier sessions. Null means that nobody has claimed the number. */
+  readonly login: Extract<StudentLine, { readonly line: "joined" }> | null;
   readonly hasLeft: boolean;
-  readonly log: string;
-  /** The number of the next event. */
-  readonly next: number;
+  /** The times of wrong PINs since the latest join. */
+  readonly wrongPinsMs: readonly number[];
+  /** The time of the latest join or lab event. */
   readonly lastMs: number;
-  /** When the student's machine was last heard. Null means that it is heard now. */
+  /** When contact with the student's computer was lost. Null means that it is in contact. */
   readonly silentSinceMs: number | null;
   readonly progress: Progress;
-  /** The worst problem of the student's cluster. Null or absent means that none is known. */
-  readonly problem?: SharedProblem | null;
-  /** How often the problem has changed. Default: 0. */
-  readonly problemChanges?: number;
+  /** The most steps that were ever done in each lab, so that repeating a lab costs no credit. */
+  readonly mostStepsDone: ReadonlyMap<string, number>;
+  /** Oldest first. */
+  readonly receipts: readonly Receipt[];
+  /** The worst problem of the student's cluster. Null means that none is known. */
+  readonly problem: SharedProblem | null;
 }
 
-export const nameLength = 24;
+/** An event counts as late if the lab has a step that is newer by this much. Clocks agree only roughly. */
+const lateMs = 60_000;
 
-/** Returns null when nobody has joined yet. */
+export function createEmptyStudent(id: string, { number, name }: StudentName): Student {
+  const contact = { login: null, hasLeft: false, wrongPinsMs: [], lastMs: 0, silentSinceMs: null };
+  return { id, number, name, ...contact, progress: noProgress, mostStepsDone: new Map(), receipts: [], problem: null };
+}
+
+/** Returns null until the student has joined. */
 export function applyStudentLine(id: string, student: Student | null, line: StudentLine): Student | null {
   if (line.line === "joined") {
-    const { name, keyHash, takesFaults, from, atMs } = line;
-    const fresh = { id, joinedMs: atMs, log: "", next: 0, lastMs: atMs, progress: noProgress };
-    return { ...(student ?? fresh), name, keyHash, takesFaults, from, hasLeft: false, silentSinceMs: null };
+    const empty = createEmptyStudent(id, line);
+    const { progress, mostStepsDone, receipts } = student ?? empty;
+    return { ...empty, login: line, lastMs: line.atMs, progress, mostStepsDone, receipts };
   }
   if (student === null) return null;
   switch (line.line) {
     case "log":
-      return { ...student, log: line.log, next: 0, progress: noProgress };
+      return { ...student, progress: noProgress };
     case "problem":
-      return { ...student, problem: line.problem, problemChanges: (student.problemChanges ?? 0) + 1 };
+      return { ...student, problem: line.problem };
+    case "receipt":
+      return { ...student, receipts: [...student.receipts, line.receipt] };
+    case "wrong-pin":
+      return { ...student, wrongPinsMs: [...student.wrongPinsMs, line.atMs] };
     case "left":
       return { ...student, hasLeft: true };
     case "silent":
@@ -78,59 +84,36 @@ export function applyStudentLine(id: string, student: Student | null, line: Stud
     case "heard":
       return { ...student, silentSinceMs: null };
     case "event": {
-      const { n, event } = line;
-      if (n !== student.next) return student;
-      if (event === null) return { ...student, next: n + 1 };
-      const lastMs = Math.max(student.lastMs, event.atMs);
-      return { ...student, next: n + 1, lastMs, progress: applyEvent(student.progress, event) };
+      const lastMs = Math.max(student.lastMs, line.event.atMs);
+      const { lab } = line.event;
+      const progress = mergeEvent(student.progress, line.event);
+      const done = [...(progress.labs.get(lab)?.steps.values() ?? [])].filter(({ doneMs }) => doneMs !== null).length;
+      const most = student.mostStepsDone;
+      return {
+        ...student,
+        lastMs,
+        progress,
+        mostStepsDone: done > (most.get(lab) ?? 0) ? new Map(most).set(lab, done) : most,
+      };
     }
   }
 }
 
-/** Returns the student as their own machine knows them, without a class. */
-export function createLocalStudent(
-  { id, name, takesFaults }: Pick<Student, "id" | "name" | "takesFaults">,
-  progress: Progress,
-): Student {
-  return {
-    id,
-    name,
-    takesFaults,
-    progress,
-    keyHash: "",
-    from: "",
-    joinedMs: 0,
-    hasLeft: false,
-    log: "",
-    next: 0,
-    lastMs: 0,
-    silentSinceMs: null,
-  };
+/** Returns the latest receipt of each lab, by the lab's id. */
+export function getLatestReceipts(receipts: readonly Receipt[]): Map<string, Receipt> {
+  return new Map(receipts.map((each) => [each.lab, each]));
 }
 
-/** Returns null when the text is no line of a student's file. */
-export function parseStudentLine(text: string): StudentLine | null {
-  const value = parseJson(text);
-  if (!isRecord(value) || value.v !== 1) return null;
-  const atMs = parseCount(value.atMs);
-  const n = parseCount(value.n);
-  const keyHash = parseToken(value.keyHash);
-  const log = parseToken(value.log);
-  if (value.line === "event" && n !== null) return { v: 1, line: "event", n, event: toSharedEvent(value.event) };
-  if (value.line === "log" && log !== null) return { v: 1, line: "log", log };
-  if (value.line === "problem") return { v: 1, line: "problem", problem: toSharedProblem(value.problem) };
-  const timed = (["left", "silent", "heard"] as const).find((line) => line === value.line);
-  if (timed !== undefined && atMs !== null) return { v: 1, line: timed, atMs };
-  if (value.line !== "joined" || atMs === null || keyHash === null || typeof value.name !== "string") return null;
-  const name = shortenText(value.name, nameLength);
-  const from = typeof value.from === "string" ? value.from : "";
-  return { v: 1, line: "joined", atMs, name, keyHash, takesFaults: value.takesFaults === true, from };
-}
-
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
+/** Events from another computer may arrive weeks late. They add steps, but must not undo newer work. */
+function mergeEvent(progress: Progress, event: LabEvent): Progress {
+  const next = applyEvent(progress, event);
+  const before = progress.labs.get(event.lab);
+  const after = next.labs.get(event.lab);
+  if (next.labs.size > labsMax || next.unlocked.size > labsMax * stepsMax) return progress;
+  if (before === undefined || after === undefined) return next;
+  if (after.steps.size > stepsMax) return progress;
+  const isLate = [...before.steps.values()].some(({ begunMs, doneMs }) => (doneMs ?? begunMs) > event.atMs + lateMs);
+  if (!isLate) return next;
+  if (["started", "lab-reset", "step-reset"].includes(event.event)) return progress;
+  return { ...next, labs: new Map(next.labs).set(event.lab, { ...after, step: before.step }) };
 }

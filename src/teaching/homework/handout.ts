@@ -59,9 +59,14 @@ export async function unpackHandout({ fs }: Runtime, zip: Uint8Array, name: stri
       en: "it was not created by storm-lab lab export",
       zh: "它不是 storm-lab lab export 生成的",
     });
-  const folder = join(home, "received", `${id}-${createHash("sha256").update(zip).digest("hex").slice(0, 16)}`);
+  const folder = getHandoutFolder(home, id, createHash("sha256").update(zip).digest("hex"));
   await writeFolder(fs, selectSubtree(all, `${id}/`), folder);
   return folder;
+}
+
+/** `digest` is the SHA-256 of the handout's zip, in hexadecimal. */
+export function getHandoutFolder(home: string, id: string, digest: string): string {
+  return join(home, "received", `${id}-${digest.slice(0, 16)}`);
 }
 
 /** Formats a list with one entry per line, since students read the file. */

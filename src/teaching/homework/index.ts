@@ -2,7 +2,9 @@
  * Loads labs from teachers' folders, keeps a catalog of them, and packs them for students. `grading/` marks the
  * submissions.
  */
-export { readLimitedFile } from "./file-tree.ts";
-export { packHandout, unpackHandout } from "./handout.ts";
+
+export { type FileTree, hashFiles, readLimitedFile, readZip, writeFolder } from "./file-tree.ts";
+export { getHandoutFolder, packHandout, unpackHandout } from "./handout.ts";
+export { idPattern } from "./homework-file.ts";
 export { LabCatalog } from "./lab-catalog.ts";
 export { createLab } from "./new-lab.ts";

@@ -69,6 +69,12 @@ export class LabCatalog {
     return this.labs.filter(({ number }) => number < firstNumber);
   }
 
+  /** Returns true if another process has added or replaced a lab since this catalog was opened. */
+  async isOutdated(): Promise<boolean> {
+    const entries = parseEntries(await readTextIfExists(this.#runtime.fs, join(this.#home, listFile)));
+    return JSON.stringify(entries) !== JSON.stringify(this.#entries);
+  }
+
   /** `key` is a number or an id. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION. */
   require(key: string): Lab {
     const error = this.#errors.get(key);

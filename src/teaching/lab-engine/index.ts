@@ -32,6 +32,7 @@ export {
   findLastChangeMs,
   findLastEditMs,
   installFiles,
+  installTypes,
   type LabTexts,
   listStudentFiles,
   readLabFiles,
@@ -53,19 +54,21 @@ export { parsePrintedCounts } from "./printed-counts.ts";
 export { isLabSupported } from "./programs.ts";
 export {
   applyEvent,
+  createRestoredEvent,
   findLabAround,
   findLabAt,
   type LabEvent,
   type LabProgress,
   noProgress,
   type Progress,
+  type StepProgress,
 } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { buildLabReport, reportHtml, reportMarkdown } from "./report.ts";
 export { healCluster, resetLab } from "./reset.ts";
 export { describeResubmit } from "./resubmit.ts";
 export { hintsPerStep, LabSession } from "./session.ts";
-export { requireCapacity, startLab } from "./start.ts";
+export { getWorkFolderName, requireCapacity, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
 export { proveLab, type StageReport } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

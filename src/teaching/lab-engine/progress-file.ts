@@ -11,6 +11,7 @@ export class ProgressFile {
   readonly #folder: string;
   readonly #file: LineFile;
   #progress: Progress = noProgress;
+  #lines: readonly string[] = [];
 
   private constructor(runtime: Runtime, folder: string) {
     this.#runtime = runtime;
@@ -21,7 +22,8 @@ export class ProgressFile {
   /** Opens the file. The folder is created with the first event. Throws SL-DATA-FORMAT. */
   static async open(runtime: Runtime, folder: string): Promise<ProgressFile> {
     const file = new ProgressFile(runtime, folder);
-    const events = (await file.#file.read()).flatMap(parseEvent);
+    file.#lines = await file.#file.read();
+    const events = file.#lines.flatMap(parseEvent);
     for (const { v } of events) requireDataFormat("labProgress", v, file.path);
     file.#progress = events.reduce(applyEvent, noProgress);
     return file;
@@ -33,6 +35,23 @@ export class ProgressFile {
 
   get progress(): Progress {
     return this.#progress;
+  }
+
+  /** The lines that the file had when it was opened. */
+  get lines(): readonly string[] {
+    return this.#lines;
+  }
+
+  /** Flushes the file to stable storage, whichever process has written it. */
+  async sync(): Promise<void> {
+    await this.#file.sync();
+    await this.#runtime.fs.syncDirectory(this.#folder);
+  }
+
+  /** Appends the lines of another progress file. The folder must exist. */
+  async addLines(lines: readonly string[]): Promise<void> {
+    await this.#file.append(lines);
+    this.#progress = lines.flatMap(parseEvent).reduce(applyEvent, this.#progress);
   }
 
   async add(event: NewLabEvent): Promise<void> {

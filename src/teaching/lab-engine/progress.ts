@@ -34,6 +34,17 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
   /** The teacher allows the student to skip this step. */
   | { readonly event: "unlocked"; readonly step: string }
   | { readonly event: "step-reset"; readonly step: string }
+  /** Replaces the lab's progress with the class's copy, which includes the work done on other computers. */
+  | {
+      readonly event: "restored";
+      readonly folder: string;
+      readonly language: LabLanguage | null;
+      /** The ids of the steps that the teacher has unlocked. */
+      readonly unlocked: readonly string[];
+      readonly saved: Omit<LabProgress, "folder" | "cluster" | "steps"> & {
+        readonly steps: readonly (readonly [string, Omit<StepProgress, "baseline">])[];
+      };
+    }
   | { readonly event: "lab-reset" }
   | { readonly event: "finished" }
 );
@@ -91,14 +102,49 @@ export function applyEvent(progress: Progress, event: LabEvent): Progress {
     const language = (event.isChosen === true ? event.in : undefined) ?? progress.language;
     return withLab({ ...progress, current: lab, language }, lab, { ...(before ?? fresh), ...begun });
   }
+  if (event.event === "restored") {
+    const { folder, saved } = event;
+    const steps = new Map(
+      saved.steps.map(([id, step]) => [id, { ...step, baseline: before?.steps.get(id)?.baseline }]),
+    );
+    const unlocked = new Set([...progress.unlocked, ...event.unlocked.map((step) => `${lab}/${step}`)]);
+    const language = event.language ?? progress.language;
+    return withLab({ ...progress, current: lab, language, unlocked }, lab, {
+      ...saved,
+      folder,
+      cluster: before?.cluster ?? null,
+      steps,
+    });
+  }
   if (event.event === "unlocked")
     return { ...progress, unlocked: new Set([...progress.unlocked, `${lab}/${event.step}`]) };
   return before === undefined ? progress : withLab(progress, lab, applyLabEvent(before, event));
 }
 
+/** Returns the event that recreates a lab's progress on another computer, or null if the lab was not started. */
+export function createRestoredEvent(progress: Progress, lab: string, atMs: number): LabEvent | null {
+  const found = progress.labs.get(lab);
+  if (found === undefined) return null;
+  const { folder, cluster: _cluster, steps, ...rest } = found;
+  const unlocked = [...progress.unlocked].flatMap((key) =>
+    key.startsWith(`${lab}/`) ? key.slice(lab.length + 1) : [],
+  );
+  return {
+    v: 1,
+    atMs,
+    lab,
+    event: "restored",
+    folder,
+    language: progress.language,
+    unlocked,
+    saved: { ...rest, steps: [...steps] },
+  };
+}
+
 function applyLabEvent(lab: LabProgress, event: LabEvent): LabProgress {
   switch (event.event) {
     case "started":
+    case "restored":
       return lab;
     case "finished":
       return { ...lab, finishedMs: lab.finishedMs ?? event.atMs };

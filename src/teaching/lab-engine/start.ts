@@ -6,7 +6,7 @@ import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { requireProgram } from "../../tools/index.ts";
 import { labNeedsError } from "./errors.ts";
-import type { ClusterLab } from "./lab.ts";
+import type { ClusterLab, Lab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { hashLabContent, installFiles, installTypes, readLabFiles, requireEmpty } from "./lab-files.ts";
 import { findPortOffset } from "./lab-ports.ts";
@@ -48,7 +48,7 @@ export async function startLab(
   if (lab.machines !== undefined) await requireProgram(context);
   const folder = resumed
     ? (session.progress?.folder ?? "")
-    : resolve(workingDirectory, options.folder ?? `lab-${lab.number}-${lab.id}${lab.in === "java" ? "-java" : ""}`);
+    : resolve(workingDirectory, options.folder ?? getWorkFolderName(lab));
   if (!resumed) await requireEmpty(runtime, folder, lab);
   const cluster = await options.prepareCluster();
   // Keep the offset when resuming, because the lab's own processes may be using the ports.
@@ -61,6 +61,11 @@ export async function startLab(
   if (session.isFinished || (!resumed && session.progress !== null)) await session.resetLab();
   await session.start({ folder, cluster, content: await hashLabContent(runtime, root, lab), move, isChosen });
   return { resumed };
+}
+
+/** Returns the default name of the folder with a student's files. */
+export function getWorkFolderName(lab: Lab): string {
+  return `lab-${lab.number}-${lab.id}${lab.in === "java" ? "-java" : ""}`;
 }
 
 /** Returns true if the lab is not finished, its folder still exists, and the user names no other language. */

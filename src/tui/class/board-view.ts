@@ -1,12 +1,19 @@
 /**
- * Shows a class's board, with a row for each student and a column for each step, and one student's way through the lab.
+ * Shows a class's board, with a row for each student and a column for each step, and one student's steps.
  * This code is pure.
  */
-import type { Board, BoardRow, StepState } from "../../teaching/classroom/index.ts";
+import {
+  type Board,
+  type BoardRow,
+  describeReceipt,
+  type StepState,
+  type Student,
+} from "../../teaching/classroom/index.ts";
 import { type Line, type Span, type Style, span } from "../cells.ts";
 import { toMark } from "../dashboard/problem-marks.ts";
 import { cell, type Row, type View } from "../dashboard/view.ts";
 import type { BoardTranslator } from "./messages.ts";
+import type { ClassSnapshot } from "./state.ts";
 
 const minuteMs = 60_000;
 
@@ -23,16 +30,16 @@ export interface BoardViewContext {
   readonly t: BoardTranslator;
   /** Returns the name of a student on the board. */
   readonly getName: (row: BoardRow) => string;
-  /** The word by which students join the class. */
-  readonly joinCode: string;
+  readonly snapshot: ClassSnapshot;
 }
 
 export function buildBoardView(
   { lab, rows, histogram, medianMs }: Board,
-  { t, getName, joinCode }: BoardViewContext,
+  { t, getName, snapshot }: BoardViewContext,
 ): View {
   return {
-    crumbs: [t("class"), `${lab.number} ${lab.title}`],
+    crumbs: [snapshot.name, `${lab.number} ${lab.title}`],
+    top: snapshot.isOwnRow === true ? rows.flatMap(({ student }) => renderReceipt(student, lab.id, t)) : [],
     columns: [
       { title: t("name") },
       ...lab.steps.map((_, index) => ({ title: String(index + 1), align: "right" as const })),
@@ -49,8 +56,8 @@ export function buildBoardView(
         medianMs.map((ms) => formatMedian(ms)),
       ),
     ],
-    rows: rows.map((row) => buildStudentRow(row, { t, getName, joinCode })),
-    empty: t("nobody", { word: joinCode }),
+    rows: rows.map((row) => buildStudentRow(row, { t, getName, snapshot })),
+    empty: t("nobody", { word: snapshot.joinCode }),
   };
 }
 
@@ -61,7 +68,7 @@ function formatMedian(ms: number | null): string {
 }
 
 /** Shows a student's work step by step, with the evidence of the last check. */
-export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName }: BoardViewContext): View {
+export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName, snapshot }: BoardViewContext): View {
   const progress = row.student.progress.labs.get(lab.id);
   const remark = progress === undefined ? span(t("notBegun"), "dim") : renderProblem(row, t);
   const rows = lab.steps.map(({ id, title }, index): Row => {
@@ -83,8 +90,8 @@ export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName }: 
     };
   });
   return {
-    crumbs: [t("class"), `${lab.number} ${lab.title}`, getName(row)],
-    top: remark === null ? [] : [[span(" "), remark], []],
+    crumbs: [snapshot.name, `${lab.number} ${lab.title}`, getName(row)],
+    top: [...renderReceipt(row.student, lab.id, t), ...(remark === null ? [] : [[span(" "), remark], []])],
     columns: [
       { title: t("step") },
       { title: t("took"), align: "right" },
@@ -97,7 +104,7 @@ export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName }: 
   };
 }
 
-/** Counts what matters most. The page for teachers explains each mark. */
+/** Returns how many students there are, how many are stuck, and how many have finished. */
 export function renderCounts({ rows, stuck, finished }: Board, t: BoardTranslator): Line {
   const counts: Span[] = [span(t("here", { count: rows.length }))];
   if (stuck > 0) counts.push(span(t("stuck", { count: stuck })));
@@ -105,7 +112,7 @@ export function renderCounts({ rows, stuck, finished }: Board, t: BoardTranslato
   return counts;
 }
 
-function buildStudentRow(row: BoardRow, { t, getName }: BoardViewContext): Row {
+function buildStudentRow(row: BoardRow, { t, getName, snapshot }: BoardViewContext): Row {
   const { student, cells, atStepMs, isFinished, isStuck, broken, concern } = row;
   const checked = t.language === "zh" ? row.seenZh : row.seen;
   const seen = broken === null ? checked : `${t("breaks", { promise: broken })} ${checked}`;
@@ -117,7 +124,9 @@ function buildStudentRow(row: BoardRow, { t, getName }: BoardViewContext): Row {
     : cell(statusText, concern === null ? "plain" : "warn");
   if (student.hasLeft) state = cell(t("hasLeft"), "dim");
   else if (isFinished) state = cell(t("isFinished"), "dim");
-  const presence = student.hasLeft ? "dim" : "plain";
+  const isUnclaimed = student.login === null && snapshot.isOwnRow !== true;
+  if (isUnclaimed) state = cell(t("neverJoined"), "dim");
+  const presence = student.hasLeft || isUnclaimed ? "dim" : "plain";
   return {
     target: { to: "student", id: student.id },
     cells: [
@@ -127,6 +136,11 @@ function buildStudentRow(row: BoardRow, { t, getName }: BoardViewContext): Row {
       state,
     ],
   };
+}
+
+function renderReceipt({ receipts }: Student, lab: string, t: BoardTranslator): Line[] {
+  const receipt = receipts.findLast((each) => each.lab === lab);
+  return receipt === undefined ? [] : [[span(` ${describeReceipt(receipt, t.language)}`, "dim")]];
 }
 
 function renderProblem({ student: { problem } }: BoardRow, t: BoardTranslator): Span | null {

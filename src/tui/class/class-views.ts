@@ -1,4 +1,4 @@
-/** Makes views of a class for the dashboard: the board, and each student's way through the lab. This code is pure. */
+/** Builds the dashboard's views of a class: the board, and each student's steps. This code is pure. */
 import type { View } from "../dashboard/view.ts";
 import { buildBoardView, buildStudentView } from "./board-view.ts";
 import type { BoardTranslator } from "./messages.ts";
@@ -18,7 +18,7 @@ export function buildClassViews(snapshot: ClassSnapshot | null, t: BoardTranslat
   }
   const state = createBoardState({ lab: null, order: "stuck", isAnonymous: false });
   const board = computeBoard(snapshot, state);
-  const names = { t, getName: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
+  const names = { t, getName: createNameFormatter(snapshot, state, t), snapshot };
   const students = board.rows.map((row) => [row.student.id, buildStudentView(board, row, names)] as const);
   return { board: buildBoardView(board, names), students: new Map(students) };
 }

@@ -1,5 +1,5 @@
 /**
- * Shows the board as a whole screen: a head, the rows or one student or a menu, a message, and the keys.
+ * Shows the board as a whole screen: a header, the rows or one student or a menu, a message, and the keys.
  * This code is pure.
  */
 import { displayWidth } from "../../platform/i18n/index.ts";
@@ -13,7 +13,7 @@ import {
   type ClassSnapshot,
   computeBoard,
   createNameFormatter,
-  formatRemovedNames,
+  formatPendingNames,
   getSelectedIndex,
   listMenuItems,
 } from "./state.ts";
@@ -23,7 +23,7 @@ export interface BoardFrame {
   readonly cursor: { readonly x: number; readonly y: number } | null;
 }
 
-/** The rows for the head, a line, a message and the keys. */
+/** The rows for the header, a separator, a message and the keys. */
 const reservedRows = 4;
 
 export function renderBoardFrame(
@@ -35,7 +35,7 @@ export function renderBoardFrame(
   const width = Math.max(20, size.columns);
   const height = Math.max(1, size.rows - reservedRows);
   const board = computeBoard(snapshot, state);
-  const names = { t, getName: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
+  const names = { t, getName: createNameFormatter(snapshot, state, t), snapshot };
   const chosen = getSelectedIndex(board, state);
   const row = state.isOpen ? board.rows[chosen] : undefined;
   const view = row === undefined ? buildBoardView(board, names) : buildStudentView(board, row, names);
@@ -72,10 +72,10 @@ export function renderBoardLines(
   const view = buildBoardView(board, {
     t,
     getName: createNameFormatter(snapshot, state, t),
-    joinCode: snapshot.joinCode,
+    snapshot,
   });
   const lines = renderView(view, { chosen: 0 }, columns, board.rows.length + reservedRows);
-  const head = `${view.crumbs.at(-1)} · ${renderCounts(board, t)
+  const head = `${view.crumbs.join(" › ")} · ${renderCounts(board, t)
     .map(({ text }) => text)
     .join(" · ")}`;
   return [head, ...lines.map((line) => toPlainText(line).replace(/^▸/, " ").trimEnd())];
@@ -87,7 +87,7 @@ function renderOpenMenu(
   { students }: ClassSnapshot,
   t: BoardTranslator,
 ): Line[] {
-  const count = students.filter(({ takesFaults, hasLeft }) => takesFaults && !hasLeft).length;
+  const count = students.filter(({ login, hasLeft }) => login?.takesFaults && !hasLeft).length;
   const title = kind === "fault" ? t("faultFor", { count }) : t("toEveryone");
   return renderMenu(
     title,
@@ -98,8 +98,13 @@ function renderOpenMenu(
 
 function renderStatusLine(snapshot: ClassSnapshot, state: BoardState, width: number, t: BoardTranslator): Line {
   if (state.note !== null) return [span(` ${t("note")}`, "key"), span(state.note)];
-  if (state.removing.length > 0)
-    return [span(` ${t("confirmRemove", { names: formatRemovedNames(snapshot, state, t) })}`, "warn")];
+  if (state.pending !== null)
+    return [
+      span(
+        ` ${t(state.pending.kind === "remove" ? "confirmRemove" : "confirmReset", { names: formatPendingNames(snapshot, state, t) })}`,
+        "warn",
+      ),
+    ];
   const keys: Parameters<typeof renderKeyHints>[0] =
     state.menu !== null
       ? [
@@ -114,6 +119,7 @@ function renderStatusLine(snapshot: ClassSnapshot, state: BoardState, width: num
           ["a", t("names")],
           ["right", t("lab")],
           ["x", t("table")],
+          ["p", "PIN"],
           ["d", t("remove")],
           ["q", t("quit")],
         ];

@@ -6,7 +6,7 @@ import {
   type BoardState,
   type ClassSnapshot,
   computeBoard,
-  formatRemovedNames,
+  formatPendingNames,
   getSelectedIndex,
   listMenuItems,
 } from "./state.ts";
@@ -22,8 +22,8 @@ export interface BoardKeyResult {
   readonly effects: readonly BoardEffect[];
 }
 
-const orders: readonly BoardOrder[] = ["stuck", "name", "steps"];
-const orderMessageKeys = { stuck: "byStuck", name: "byName", steps: "bySteps" } as const;
+const orders: readonly BoardOrder[] = ["stuck", "number", "name", "steps"];
+const orderMessageKeys = { stuck: "byStuck", number: "byNumber", name: "byName", steps: "bySteps" } as const;
 const pageRows = 10;
 
 export function handleBoardKey(
@@ -37,7 +37,7 @@ export function handleBoardKey(
   if (key === "C-c") return { state: calm, effects: [{ kind: "quit" }] };
   if (key === "C-l") return { state: calm, effects: [{ kind: "redraw" }] };
   if (calm.note !== null) return handleNoteKey(calm, calm.note, key, t);
-  if (calm.removing.length > 0) return handleRemoveKey(calm, key, snapshot, t);
+  if (calm.pending !== null) return handleConfirmKey(calm, calm.pending, key, snapshot, t);
   if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key, board, t);
   return handleTableKey(calm, key, board, snapshot, t);
 }
@@ -72,15 +72,18 @@ function handleTableKey(
       return withoutEffects({ ...state, menu: { kind: "fault", chosen: 0 } });
     case "a":
       return withoutEffects({ ...state, isAnonymous: !state.isAnonymous });
+    case "p":
     case "d":
-      return withoutEffects({ ...state, removing: board.rows.slice(at, at + 1).map(({ student }) => student.id) });
     case "D": {
       const chosen = board.rows[at]?.student;
-      // Students whose address is unknown do not belong together.
-      const theirs = snapshot.students.filter(
-        (each) => each === chosen || (each.from !== "" && each.from === chosen?.from),
-      );
-      return withoutEffects({ ...state, removing: theirs.map(({ id }) => id) });
+      if (!chosen?.login) return withoutEffects({ ...state, message: t("unclaimed") });
+      const { from } = chosen.login;
+      const students =
+        key === "D" && from !== "" ? snapshot.students.filter(({ login }) => login?.from === from) : [chosen];
+      return withoutEffects({
+        ...state,
+        pending: { kind: key === "p" ? "reset-pin" : "remove", ids: students.map(({ id }) => id) },
+      });
     }
     case "s": {
       const order = orders[(orders.indexOf(state.order) + 1) % orders.length] ?? "stuck";
@@ -128,11 +131,17 @@ function handleNoteKey(state: BoardState, text: string, key: string, t: BoardTra
   return withoutEffects(note.length <= noteLength ? { ...state, note } : state);
 }
 
-function handleRemoveKey(state: BoardState, key: string, snapshot: ClassSnapshot, t: BoardTranslator): BoardKeyResult {
-  const closed = { ...state, removing: [] };
+function handleConfirmKey(
+  state: BoardState,
+  { kind, ids }: NonNullable<BoardState["pending"]>,
+  key: string,
+  snapshot: ClassSnapshot,
+  t: BoardTranslator,
+): BoardKeyResult {
+  const closed = { ...state, pending: null };
   if (key !== "y") return withoutEffects(closed);
-  const message = t("removed", { names: formatRemovedNames(snapshot, state, t) });
-  const effects = state.removing.map((student): BoardEffect => ({ kind: "say", note: { kind: "remove", student } }));
+  const message = t(kind === "remove" ? "removed" : "pinReset", { names: formatPendingNames(snapshot, state, t) });
+  const effects = ids.map((student): BoardEffect => ({ kind: "say", note: { kind, student } }));
   return { state: { ...closed, isOpen: false, message }, effects };
 }
 

@@ -2,4 +2,4 @@
 export { renderBoardLines } from "./frame.ts";
 export { getBoardTranslator } from "./messages.ts";
 export { runClassBoard } from "./run.ts";
-export { type ClassSnapshot, computeBoard, createBoardState, createNameFormatter, takeClassSnapshot } from "./state.ts";
+export { type ClassSnapshot, computeBoard, createBoardState, takeClassSnapshot } from "./state.ts";

@@ -1,9 +1,15 @@
-/** Connects the board's parts: the class's book, the keys and the screen. */
+/** Connects the board's parts: the class store, the keys and the screen. */
 
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import { type Runtime, waitForAbort } from "../../runtime/index.ts";
-import { type BoardLab, type ClassStore, formatResultsCsv } from "../../teaching/classroom/index.ts";
+import {
+  type BoardLab,
+  type ClassStore,
+  encodeTable,
+  formatResultsCsv,
+  readMarks,
+} from "../../teaching/classroom/index.ts";
 import { findKeyAt, paintLine, type Theme } from "../cells.ts";
 import { openScreen, type Screen } from "../screen.ts";
 import { type BoardFrame, renderBoardFrame } from "./frame.ts";
@@ -40,7 +46,7 @@ class ClassBoard implements Disposable {
   readonly #left = new AbortController();
   #state: BoardState;
   #frame: BoardFrame = { lines: [], cursor: null };
-  /** The work runs one after the other, because all of it reads and writes the same book. */
+  /** Tasks run one at a time, because they share the store. */
   #work: Promise<void> = Promise.resolve();
 
   constructor(options: BoardOptions) {
@@ -104,12 +110,11 @@ class ClassBoard implements Disposable {
   async #writeTable(): Promise<void> {
     const { runtime, store, labs } = this.#options;
     const file = `class-${new Date(runtime.clock.nowMs()).toISOString().slice(0, 16).replace(":", "-")}.csv`;
-    const { students } = store;
-    const isAnonymous = this.#state.isAnonymous;
-    const table = formatResultsCsv(students, labs, (student) =>
-      isAnonymous ? this.#t("number", { number: students.indexOf(student) + 1 }) : student.name,
+    const table = formatResultsCsv(
+      { students: store.rows, labs, isAnonymous: this.#state.isAnonymous },
+      await readMarks(runtime, store),
     );
-    await runtime.fs.writeFile(file, new TextEncoder().encode(table));
+    await runtime.fs.writeFile(file, encodeTable(table));
     this.#state = { ...this.#state, message: this.#t("wrote", { file }) };
   }
 

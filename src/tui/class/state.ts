@@ -1,4 +1,4 @@
-/** The state of the board: everything that the person has chosen. */
+/** The state of the board: the selection, open menus and pending questions. */
 import {
   type Board,
   type BoardLab,
@@ -9,13 +9,17 @@ import {
   type ClassStore,
   classFaults,
   findBusiestLab,
+  formatStudent,
   type NewNote,
   type Student,
 } from "../../teaching/classroom/index.ts";
 import type { BoardTranslator } from "./messages.ts";
 
-/** What the board shows of the class's book. */
+/** The data that the board shows. */
 export interface ClassSnapshot {
+  readonly name: string;
+  /** True means that this is a student's view of their own row. */
+  readonly isOwnRow?: boolean;
   readonly students: readonly Student[];
   readonly labs: readonly BoardLab[];
   readonly joinCode: string;
@@ -30,38 +34,36 @@ export interface BoardState {
   readonly lab: string | null;
   /** The student's id, since rows change their places. Null means the first row. */
   readonly student: string | null;
-  /** True means that this student's way through the lab is shown. */
+  /** True means that this student's steps are shown. */
   readonly isOpen: boolean;
   readonly order: BoardOrder;
   readonly isAnonymous: boolean;
   readonly menu: { readonly kind: "say" | "fault"; readonly chosen: number } | null;
   /** The text of a message that is being written. */
   readonly note: string | null;
-  /** The ids of the students that are removed if the person says yes. */
-  readonly removing: readonly string[];
-  /** One line for the person. */
+  /** An action on students that waits for the teacher's confirmation. */
+  readonly pending: { readonly kind: "remove" | "reset-pin"; readonly ids: readonly string[] } | null;
   readonly message: string;
 }
 
-/** A line of a menu and its action. Null means that the person writes a message. */
+/** A line of a menu and its action. Null means that the teacher writes a message. */
 export interface MenuItem {
   readonly text: string;
   readonly note: NewNote | null;
 }
 
 export function createBoardState(given: Pick<BoardState, "lab" | "order" | "isAnonymous">): BoardState {
-  return { ...given, student: null, isOpen: false, menu: null, note: null, removing: [], message: "" };
+  return { ...given, student: null, isOpen: false, menu: null, note: null, pending: null, message: "" };
 }
 
-/** `store` is the class's book as it was last read. */
 export function takeClassSnapshot(
   store: ClassStore,
   labs: readonly BoardLab[],
   stuckMs: number,
   nowMs: number,
 ): ClassSnapshot {
-  const { students, facts, isServed } = store;
-  return { students, labs, joinCode: facts.words[0] ?? "", isServed, nowMs, stuckMs };
+  const { name, rows: students, info, isServed } = store;
+  return { name, students, labs, joinCode: info.words[0] ?? "", isServed, nowMs, stuckMs };
 }
 
 export function computeBoard({ students, labs, nowMs, stuckMs }: ClassSnapshot, { lab: id, order }: BoardState): Board {
@@ -76,20 +78,26 @@ export function getSelectedIndex({ rows }: Board, { student }: BoardState): numb
   );
 }
 
-/** Students are numbered in the order in which they joined, so a number never changes. */
-export function createNameFormatter({ students }: ClassSnapshot, { isAnonymous }: BoardState, t: BoardTranslator) {
-  return ({ student }: BoardRow): string =>
-    isAnonymous ? t("number", { number: students.indexOf(student) + 1 }) : student.name;
+/** Student numbers are long, so the table shows them only when sorted by number, and for duplicate names. */
+export function createNameFormatter({ students }: ClassSnapshot, state: BoardState, t: BoardTranslator) {
+  const showsNumbers = state.order === "number" || state.isOpen || state.pending !== null;
+  const byName = Map.groupBy(students, ({ name }) => name);
+  return ({ student }: BoardRow): string => {
+    // A position in the roster would reveal the student, but the random id does not.
+    if (state.isAnonymous) return t("number", { number: student.login === null ? "-" : student.id.slice(-4) });
+    const isUnique = student.name !== "" && byName.get(student.name)?.length === 1;
+    return isUnique && !showsNumbers ? student.name : formatStudent(student);
+  };
 }
 
-/** Names those who are about to be removed: one student, or the number of students at an address. */
-export function formatRemovedNames(snapshot: ClassSnapshot, state: BoardState, t: BoardTranslator): string {
-  const rows = computeBoard(snapshot, state).rows.filter(({ student }) => state.removing.includes(student.id));
+/** Names the students of the pending action: one student, or the number of students at an address. */
+export function formatPendingNames(snapshot: ClassSnapshot, state: BoardState, t: BoardTranslator): string {
+  const rows = computeBoard(snapshot, state).rows.filter(({ student }) => state.pending?.ids.includes(student.id));
   const [first] = rows;
   if (first === undefined) return "";
   return rows.length === 1
     ? createNameFormatter(snapshot, state, t)(first)
-    : t("ofAddress", { count: rows.length, address: first.student.from });
+    : t("ofAddress", { count: rows.length, address: first.student.login?.from ?? "" });
 }
 
 export function listMenuItems(kind: "say" | "fault", { lab }: Board, t: BoardTranslator): MenuItem[] {
@@ -102,5 +110,5 @@ export function listMenuItems(kind: "say" | "fault", { lab }: Board, t: BoardTra
     const text = t("unlock", { step: index + 1, title });
     return { text, note: { kind: "unlock", lab: lab.id, step: id } };
   });
-  return [{ text: t("writeNote"), note: null }, ...steps];
+  return [{ text: t("writeNote"), note: null }, ...steps, { text: t("dismiss"), note: { kind: "dismiss" } }];
 }

@@ -35,6 +35,12 @@ export class CommandRunner {
     return this.#children.size >= runningMax;
   }
 
+  /** Drops the output of the commands that have ended. */
+  clear(): void {
+    this.#commands = this.#commands.filter(({ exitCode }) => exitCode === null);
+    this.#changed(this.#commands);
+  }
+
   /** `args` are the arguments after `storm-lab`. Resolves with the exit code. */
   async run(args: readonly string[], cwd: string): Promise<number> {
     const { processes, clock } = this.#runtime;

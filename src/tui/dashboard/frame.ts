@@ -34,7 +34,9 @@ export function renderFrame(
   t: DashboardTranslator,
 ): Frame {
   const width = Math.max(20, size.columns);
-  const status = renderStatus(model, state, width, t).slice(0, Math.max(1, Math.floor(size.rows * errorShareMax)));
+  const status = [renderStatus(model, state, width, t), renderClassStatus(model, width)].flatMap((lines) =>
+    lines.slice(0, Math.max(1, Math.floor(size.rows * errorShareMax))),
+  );
   const height = Math.max(1, size.rows - reservedRows - status.length);
   const view = buildCurrentView(model, state, t);
   const cover = createCover(state, t);
@@ -115,6 +117,13 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
   return [line, ...(isOpen ? listErrorLines(last) : []).flatMap((each) => wrapLine([span(each, "bad")], width))];
 }
 
+/** Every view shows who is signed in, and what the teacher has not received yet. */
+function renderClassStatus({ lab }: ClusterModel, width: number): Line[] {
+  if (lab?.classStatus == null) return [];
+  const { text, isComplete } = lab.classStatus;
+  return wrapLine([span(` ${isComplete ? "✓" : "!"} ${text}`, isComplete ? "dim" : "warn")], width);
+}
+
 const menuTitles = {
   fault: "faults",
   export: "exports",
@@ -149,6 +158,13 @@ function renderKeyBar(
   const keys: (readonly [string, string, Span["style"]?])[] = [
     ...(isRunning ? ([["C-c", t("interrupt"), "warn"]] as const) : []),
     ...(view === "graph" ? ([[resultsKey, t("results")]] as const) : []),
+    ...(view === "class"
+      ? ([
+          ["J", t("join")],
+          ["L", t("leave")],
+        ] as const)
+      : []),
+    ...(view !== "class" && lab?.classStatus?.isComplete === false ? ([["J", t("join"), "warn"]] as const) : []),
     ...(isOfTopology
       ? ([
           ["K", "kill"],

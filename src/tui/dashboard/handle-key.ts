@@ -1,7 +1,7 @@
 /** Decides what a key or a click does. It returns the new state and the effects to carry out. This code is pure. */
 import { type Theme, toPlainText } from "../cells.ts";
 import { getScrollStep, parseClickedRow } from "../keys.ts";
-import { handleActionKey, handleInterruptKey, listFaultCommands } from "./actions.ts";
+import { handleActionKey, handleInterruptKey, listFaultCommands, requestCommand } from "./actions.ts";
 import { buildCurrentView, getSelectedRowIndex } from "./current-view.ts";
 import { type KeyResult, withoutEffects } from "./key-result.ts";
 import { handleLabKey, labLanguages, requestLabStart } from "./lab/lab-keys.ts";
@@ -68,6 +68,9 @@ function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResu
       const text = toPlainText(cells).trim();
       return { state: { ...state, message: around.t("copied") }, effects: [{ kind: "copy", text }] };
     }
+    case "J":
+    case "L":
+      return requestCommand(state, ["class", key === "J" ? "join" : "leave"], around);
     case "K":
     case "r":
     case "p":

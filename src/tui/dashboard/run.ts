@@ -1,7 +1,7 @@
 /** Connects the dashboard's parts: the feed, the keys, the screen, and the commands that it runs. */
 
 import { createTranslator, type Language } from "../../platform/i18n/index.ts";
-import { type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { type Runtime, type SpawnOptions, systemFeatures } from "../../runtime/index.ts";
 import { UiClient } from "../../storm/client/index.ts";
 import { findKeyAt, paintLine, type Theme, toPlainText } from "../cells.ts";
 import { buildClassViews } from "../class/class-views.ts";
@@ -52,6 +52,10 @@ export interface DashboardOptions {
   readonly openLabs: () => Promise<LabSource>;
   /** Reads the class that this machine serves or has joined. Null means that there is none. */
   readonly readClass: () => Promise<ClassSnapshot | null>;
+  /** True makes the dashboard sync with the class in every view. */
+  readonly hasJoinedClass: () => Promise<boolean>;
+  /** Prints the text and waits for Enter. It is called while the dashboard's screen is closed. */
+  readonly waitForEnter: (text: string) => Promise<unknown>;
   /** The names of storm-lab's commands. */
   readonly commands: readonly string[];
   /** Environment variables for the commands that the dashboard runs. No other process gets them. */
@@ -66,6 +70,8 @@ export interface DashboardOptions {
 const paintMs = 30;
 /** The `lab` subcommands that change the step. Key presses are buffered until they finish. */
 const stepCommands = ["start", "next", "reset"];
+/** These commands of `class` ask questions, so they get the terminal. */
+const askingCommands = ["join", "leave", "fetch"];
 const clockMs = 1000;
 const classMs = 1000;
 /** The rows of the screen that do not belong to a view's table. */
@@ -256,6 +262,8 @@ class Dashboard implements Disposable {
         break;
       case "run":
         if (this.#commands.isFull) this.#updateState({ message: this.#t("busy") });
+        else if (effect.args[0] === "class" && askingCommands.includes(effect.args[1] ?? ""))
+          this.#changeLab(this.#runClassCommand(effect.args));
         else if (effect.args[0] === "lab" && stepCommands.includes(effect.args[1] ?? ""))
           this.#changeLab(this.#runCommand(effect.args));
         else void this.#runCommand(effect.args);
@@ -269,6 +277,14 @@ class Dashboard implements Disposable {
     if (args[0] === "lab" && args[1] === "start" && exitCode !== 0) this.#keys.clear();
     this.#feed.refresh();
     if (this.#feed.model.lab !== null) await this.#labs.refresh();
+  }
+
+  #runClassCommand(args: readonly string[]): Promise<void> {
+    const { environment, language, folder } = this.#options;
+    // The next student must not see the previous one's output.
+    this.#commands.clear();
+    const env = { ...environment, STORM_LAB_LANG: language };
+    return this.#lendTerminal("storm-lab", args, `$ storm-lab ${args.join(" ")}`, { cwd: folder, env });
   }
 
   #exportView(format: "text" | "json"): void {
@@ -305,7 +321,12 @@ class Dashboard implements Disposable {
   }
 
   /** Hands the terminal to a program until it exits. */
-  async #lendTerminal(program: string, args: readonly string[], greeting: string): Promise<void> {
+  async #lendTerminal(
+    program: string,
+    args: readonly string[],
+    greeting: string,
+    overrides: Pick<SpawnOptions, "cwd" | "env"> = {},
+  ): Promise<void> {
     const { runtime, cluster } = this.#options;
     if (this.#state.isRecording) await this.#files.endRecording("");
     this.#screen.close();
@@ -320,8 +341,11 @@ class Dashboard implements Disposable {
         cwd: this.#getWorkingFolder(""),
         env,
         output: "terminal",
+        ...overrides,
       });
       await child.exited;
+      // The dashboard would cover the command's last lines at once.
+      if (program === "storm-lab") await this.#options.waitForEnter(`\n${this.#t("enterToReturn")}`);
     } catch (error) {
       this.#state = { ...this.#state, message: formatFailure(error, this.#options.language) };
     }
@@ -341,8 +365,9 @@ class Dashboard implements Disposable {
   }
 
   async #pollClass(): Promise<void> {
-    if (this.#state.view !== "class") return;
     try {
+      if (this.#feed.model.lab === null && (await this.#options.hasJoinedClass())) await this.#labs.refresh();
+      if (this.#state.view !== "class") return;
       const snapshot = await this.#options.readClass();
       this.#feed.patch({ classViews: buildClassViews(snapshot, getBoardTranslator(this.#options.language)) });
     } catch (error) {

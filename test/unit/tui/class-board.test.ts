@@ -50,7 +50,7 @@ describe("the class board", () => {
   });
 
   it("keeps the same student selected when the rows are sorted", () => {
-    const { state } = pressKeys("down", "down", "s");
+    const { state } = pressKeys("down", "down", "s", "s");
     const findSelected = (shown: BoardState) =>
       renderScreen(shown, 120, 70)
         .find((line) => line.startsWith("▸"))
@@ -67,6 +67,11 @@ describe("the class board", () => {
     ]);
     assert.deepEqual(pressKeys("f", "enter").effects, [{ kind: "say", note: { kind: "fault", fault: "kill-worker" } }]);
     assert.deepEqual(pressKeys("b", "enter", "q", "escape", "f", "escape").effects, []);
+  });
+
+  it("resets a PIN only after confirmation", () => {
+    assert.deepEqual(pressKeys("p", "n").effects, []);
+    assert.partialDeepStrictEqual(pressKeys("p", "y").effects, [{ note: { kind: "reset-pin" } }]);
   });
 
   it("removes a row only after confirmation, and hides names on request", () => {

@@ -41,5 +41,13 @@ export function createClass(count: number): ClassSnapshot {
     return createStudent(name, number % 13 === 12 ? [] : createEvents(number), twelveSteps.id);
   });
   const nowMs = startMs + nowMinute * minuteMs;
-  return { students, labs: [twelveSteps], joinCode: "00H-8YY", isServed: true, nowMs, stuckMs: 5 * minuteMs };
+  return {
+    name: "class",
+    students,
+    labs: [twelveSteps],
+    joinCode: "00H-8YY",
+    isServed: true,
+    nowMs,
+    stuckMs: 5 * minuteMs,
+  };
 }

@@ -128,8 +128,9 @@ async function check(
 }
 
 async function findPresentLab(runtime: Runtime): Promise<string | null> {
-  const { findLabAround, ProgressFile } = await import("../../../teaching/lab-engine/index.ts");
-  return findLabAround((await ProgressFile.open(runtime, join(getLabHome(), "labs"))).progress, resolve());
+  const { findLabAround } = await import("../../../teaching/lab-engine/index.ts");
+  const { openCurrentProgress } = await import("../lab/current-student.ts");
+  return findLabAround((await openCurrentProgress(runtime)).file.progress, resolve());
 }
 
 async function readTopicFile(runtime: Runtime, value: string): Promise<[string, string[]]> {

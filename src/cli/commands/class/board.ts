@@ -1,14 +1,16 @@
 /**
  * `storm-lab class board` shows how far each student is in a lab.
- * It fills a terminal, and prints the board once where there is none.
+ * Without a terminal, it prints the board once.
  */
 
-import type { Board, BoardRow } from "../../../teaching/classroom/index.ts";
+import { type Board, type ClassStore, findByNumber, formatStudent } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
 import type { classCommand } from "../class.ts";
 import { openLabCatalog } from "../lab/open-catalog.ts";
+import { badOptionError } from "../option-values.ts";
+import { printResult } from "../texts.ts";
 import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
 
 const minuteMs = 60_000;
@@ -17,19 +19,13 @@ export async function runBoard(
   context: CommandContext,
   input: SubcommandInput<typeof classCommand, "board">,
 ): Promise<void> {
-  const {
-    computeBoard,
-    renderBoardLines,
-    getBoardTranslator,
-    createBoardState,
-    createNameFormatter,
-    takeClassSnapshot,
-    runClassBoard,
-  } = await import("../../../tui/class/index.ts");
+  const { computeBoard, renderBoardLines, getBoardTranslator, createBoardState, takeClassSnapshot, runClassBoard } =
+    await import("../../../tui/class/index.ts");
   const { stdout, globals, interrupted } = context;
   const { language, ascii } = globals;
   const runtime = openClassRuntime(context);
-  const store = await requireServedClass(runtime);
+  const store = await requireServedClass(runtime, input.options.class);
+  if (input.options.resetPin !== undefined) return resetPin(context, store, input.options.resetPin);
   const labs = await loadBoardLabs(runtime, language);
   const stuckMs = input.options.stuck * minuteMs;
   const lab =
@@ -45,13 +41,26 @@ export async function runBoard(
   const snapshot = takeClassSnapshot(store, labs, stuckMs, runtime.clock.nowMs());
   const t = getBoardTranslator(language);
   if (globals.output === "text") stdout.write(`${renderBoardLines(snapshot, start, stdout.columns, t).join("\n")}\n`);
-  else
-    stdout.write(
-      `${JSON.stringify(toBoardJson(computeBoard(snapshot, start), createNameFormatter(snapshot, start, t)))}\n`,
-    );
+  else stdout.write(`${JSON.stringify(toBoardJson(computeBoard(snapshot, start), isAnonymous))}\n`);
 }
 
-function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board, getName: (row: BoardRow) => string) {
+async function resetPin(context: CommandContext, store: ClassStore, number: string): Promise<void> {
+  const student = findByNumber(store.students, number);
+  if (student === undefined)
+    throw badOptionError("--reset-pin", number, {
+      en: `the number of a student who has joined ${store.name}`,
+      zh: `已加入 ${store.name} 的学生的学号`,
+    });
+  await store.postNote({ kind: "reset-pin", student: student.id });
+  const t = (await import("../../../tui/class/index.ts")).getBoardTranslator(context.globals.language);
+  printResult(
+    context,
+    { v: 1, type: "class-pin-reset", number },
+    `${t("pinReset", { names: formatStudent(student) })}\n`,
+  );
+}
+
+function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board, isAnonymous: boolean) {
   return {
     v: 1,
     type: "class-board",
@@ -60,7 +69,8 @@ function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board,
     finished,
     stuck,
     students: rows.map((row) => ({
-      name: getName(row),
+      ...(!isAnonymous && { number: row.student.number, name: row.student.name }),
+      joined: row.student.login !== null,
       step: row.step === null ? null : lab.steps[row.step]?.id,
       cells: row.cells,
       atStepMs: row.atStepMs,

@@ -19,7 +19,7 @@ export async function runBroadcast(
   const runtime = openClassRuntime(context);
   const store = await requireServedClass(runtime);
   const text = input.args.words.join(" ").trim();
-  const { unlock, fault, lab } = input.options;
+  const { unlock, fault, lab, dismiss } = input.options;
   const labs = await loadBoardLabs(runtime, globals.language);
   const named = lab === undefined ? null : (await openLabCatalog(runtime)).require(lab).id;
   const meant = named === null ? findBusiestLab(store.students, labs) : labs.find(({ id }) => id === named);
@@ -27,10 +27,11 @@ export async function runBroadcast(
     ...(text === "" ? [] : [{ kind: "text", text } as const]),
     ...(unlock === undefined ? [] : [{ kind: "unlock", ...findStep(meant as BoardLab, unlock) } as const]),
     ...(fault === undefined ? [] : [{ kind: "fault", fault } as const]),
+    ...(dismiss ? [{ kind: "dismiss" } as const] : []),
   ];
   if (notes.length === 0) throw emptyBroadcastError();
-  for (const note of notes) await store.postNote(note);
   const count = store.students.filter(({ hasLeft }) => !hasLeft).length;
+  for (const note of notes) await store.postNote(note);
   const message = getClassTranslator(globals.language)(store.isServed ? "broadcastSent" : "broadcastQueued", { count });
   printResult(context, { v: 1, type: "class-broadcast", students: count, served: store.isServed }, `${message}\n`);
 }
@@ -51,7 +52,10 @@ function findStep(
 function emptyBroadcastError(): StormLabError {
   return wrongUsageError({
     what: { en: "class broadcast has nothing to send", zh: "没有要发送的内容" },
-    why: { en: "a note, --unlock or --fault is needed", zh: "需要一条消息，或 --unlock，或 --fault" },
+    why: {
+      en: "it needs a message, --unlock, --fault or --dismiss",
+      zh: "需要一条消息，或 --unlock、--fault、--dismiss 之一",
+    },
     hint: suggestCommand('storm-lab class broadcast "Break until ten"'),
   });
 }

@@ -1,6 +1,6 @@
 /** `storm-lab class export` writes the class as a table for a spreadsheet. */
 
-import { formatResultsCsv, formatStepsCsv } from "../../../teaching/classroom/index.ts";
+import { encodeTable, formatResultsCsv, formatStepsCsv, readMarks } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
 import type { classCommand } from "../class.ts";
@@ -16,16 +16,16 @@ export async function runExport(
   const t = getClassTranslator(globals.language);
   const runtime = openClassRuntime(context);
   if (input.options.to !== undefined) await requireNewFile(input.options.to);
-  const { students } = await requireServedClass(runtime);
-  const isAnonymous = input.options.anonymous;
-  const tableOf = input.options.steps ? formatStepsCsv : formatResultsCsv;
-  const table = tableOf(students, await loadBoardLabs(runtime, globals.language), (student) =>
-    isAnonymous ? t("student", { number: students.indexOf(student) + 1 }) : student.name,
-  );
+  const store = await requireServedClass(runtime, input.options.class);
+  const labs = await loadBoardLabs(runtime, globals.language);
+  const content = { students: store.rows, labs, isAnonymous: input.options.anonymous };
+  const table = input.options.steps
+    ? formatStepsCsv(content)
+    : formatResultsCsv(content, await readMarks(runtime, store));
   if (input.options.to === undefined) stdout.write(table);
   else {
     const file = input.options.to;
-    await runtime.fs.writeFile(file, new TextEncoder().encode(table));
-    stdout.write(`${t("wrote", { file })}\n`);
+    await runtime.fs.writeFile(file, encodeTable(table));
+    stdout.write(`${t("wrote", { file, class: store.name })}\n`);
   }
 }

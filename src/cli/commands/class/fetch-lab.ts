@@ -1,16 +1,15 @@
 /**
- * `storm-lab class fetch` gets the lab that the teacher hands out, if the student agrees. `class join` asks the same.
+ * `storm-lab class fetch` gets the labs that the teacher hands out, if the student agrees. `class join` asks the same.
  */
 
 import { exitCodes, type StormLabError, suggestCommand } from "../../../platform/base/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
 import {
   type ClassMember,
   classLabError,
   formatFingerprint,
   type LabOffer,
 } from "../../../teaching/classroom/index.ts";
-import { unpackHandout } from "../../../teaching/homework/index.ts";
+import { getHandoutFolder, unpackHandout } from "../../../teaching/homework/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
 import type { classCommand } from "../class.ts";
@@ -27,21 +26,34 @@ export async function runFetch(
 ): Promise<void> {
   const runtime = openClassRuntime(context);
   await using member = await requireJoinedClass(runtime);
-  const offer = await member.fetchOffer();
-  if (offer === null) throw noLabError();
-  if (await fetchIfAgreed(context, runtime, member, offer, options.yes)) return;
+  const { offered, known, declined } = await fetchNewLabs(context, member, options.yes);
+  if (offered === 0) throw noLabError();
+  if (known === offered) printText(context, `${getClassTranslator(context.globals.language)("hasAllLabs")}\n`);
+  if (declined === 0) return;
   throw canRunWizard(context) ? notConfirmedError() : needsYesError([{ en: "take this lab", zh: "接收这个实验" }]);
 }
 
+/** Offers each lab of which this computer lacks the current version. Returns counts of labs. */
+export async function fetchNewLabs(context: CommandContext, member: ClassMember, hasAgreed: boolean) {
+  const offers = await member.fetchOffers();
+  const { labs } = await openLabCatalog(member.computer.runtime);
+  const missing = offers.filter(
+    ({ id, digest }) => !labs.some(({ folder }) => folder === getHandoutFolder(getLabsHome(), id, digest)),
+  );
+  let declined = 0;
+  for (const offer of missing) if (!(await fetchIfAgreed(context, member, offer, hasAgreed))) declined++;
+  return { offered: offers.length, known: offers.length - missing.length, declined };
+}
+
 /** Shows the offer, and asks unless the student `hasAgreed`. Returns false if nothing was fetched. */
-export async function fetchIfAgreed(
+async function fetchIfAgreed(
   context: CommandContext,
-  runtime: Runtime,
   member: ClassMember,
   offer: LabOffer,
   hasAgreed: boolean,
 ): Promise<boolean> {
   const t = getClassTranslator(context.globals.language);
+  const { runtime } = member.computer;
   const fingerprint = formatFingerprint(offer);
   printText(context, `${t("offer", { title: offer.title, fingerprint })}\n`);
   if (!hasAgreed && !(canRunWizard(context) && (await confirm(context, t("askLab"))))) return false;
@@ -60,7 +72,7 @@ export async function fetchIfAgreed(
 function noLabError(): StormLabError {
   return classLabError({
     what: { en: "the class hands out no lab", zh: "课堂没有分发实验" },
-    why: { en: "your teacher runs class serve without --lab", zh: "老师运行 class serve 时没有加 --lab" },
+    why: { en: "your teacher has not added one with class serve --lab", zh: "老师运行 class serve 时没有加 --lab" },
     hint: suggestCommand("storm-lab lab list"),
     exitCode: exitCodes.usage,
   });

@@ -1,4 +1,4 @@
-/** `storm-lab class forget` deletes the class that this machine has served, and all earlier ones. */
+/** `storm-lab class forget` deletes one or all of the teacher's classes. */
 
 import { suggest } from "../../../platform/base/index.ts";
 import { forgetClasses } from "../../../teaching/classroom/index.ts";
@@ -7,7 +7,7 @@ import type { SubcommandInput } from "../../define-command.ts";
 import type { classCommand } from "../class.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "../cluster/confirm.ts";
 import { printResult } from "../texts.ts";
-import { getServedClassFolder, openClassRuntime } from "./class-context.ts";
+import { getClassesHome, openClassRuntime } from "./class-context.ts";
 import { getClassTranslator } from "./texts.ts";
 
 export async function runForget(
@@ -16,7 +16,7 @@ export async function runForget(
 ): Promise<void> {
   const { stdout, globals } = context;
   const t = getClassTranslator(globals.language);
-  const folders = await forgetClasses(openClassRuntime(context), getServedClassFolder(), async (folders) => {
+  const folders = await forgetClasses(openClassRuntime(context), getClassesHome(), options.class, async (folders) => {
     if (options.yes) return;
     if (!canPrompt(context))
       throw needsYesError(folders.map((folder) => ({ en: `delete ${folder}`, zh: `删除 ${folder}` })));
@@ -32,6 +32,6 @@ export async function runForget(
   printResult(
     context,
     { v: 1, type: "class-forgotten", folders },
-    `${t(folders.length > 0 ? "allForgotten" : "nothingKept")}\n`,
+    `${t(folders.length > 0 ? "allForgotten" : "nothingKept", { count: folders.length })}\n`,
   );
 }

@@ -1,14 +1,18 @@
-/**
- * Reads the class for the dashboard. The teacher's machine sees everybody, and a student's machine only
- * the student's own row.
- */
+/** Reads the class for the dashboard. A teacher sees all rows, and a student only their own. */
 
 import type { Language } from "../../../platform/i18n/index.ts";
-import { getLabHome, type Runtime } from "../../../runtime/index.ts";
-import { ClassMember, ClassStore, createLocalStudent, toJoinCode } from "../../../teaching/classroom/index.ts";
-import { ProgressFile } from "../../../teaching/lab-engine/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import {
+  ClassStore,
+  createEmptyStudent,
+  getProfileFolder,
+  listClasses,
+  readSession,
+  readSyncState,
+} from "../../../teaching/classroom/index.ts";
 import { type ClassSnapshot, takeClassSnapshot } from "../../../tui/class/index.ts";
-import { createMemberContext, getServedClassFolder, loadBoardLabs } from "./class-context.ts";
+import { getComputer, openCurrentProgress } from "../lab/current-student.ts";
+import { getClassesHome, loadBoardLabs } from "./class-context.ts";
 
 const stuckMs = 5 * 60_000;
 
@@ -16,17 +20,36 @@ export async function createClassReader(
   runtime: Runtime,
   language: Language,
 ): Promise<() => Promise<ClassSnapshot | null>> {
-  const labs = await loadBoardLabs(runtime, language);
+  let labs = await loadBoardLabs(runtime, language);
   let store: ClassStore | null = null;
   return async () => {
     const nowMs = runtime.clock.nowMs();
-    if (store === null) store = await ClassStore.open(runtime, getServedClassFolder());
-    else await store.refresh();
+    const [served] = await listClasses(runtime, getClassesHome());
+    if (served?.folder === store?.folder) await store?.refresh();
+    else store = served === undefined ? null : await ClassStore.open(runtime, served.folder);
     if (store !== null) return takeClassSnapshot(store, labs, stuckMs, nowMs);
-    const membership = (await ClassMember.open(createMemberContext(runtime)))?.membership;
-    if (membership === undefined) return null;
-    const { progress } = await ProgressFile.open(runtime, `${getLabHome()}/labs`);
-    const joinCode = toJoinCode(membership.meeting) ?? "";
-    return { students: [createLocalStudent(membership, progress)], labs, joinCode, isServed: true, nowMs, stuckMs };
+    const { student, file } = await openCurrentProgress(runtime);
+    if (student === null) return null;
+    const { progress } = file;
+    // The student may have received a lab since the dashboard started.
+    if (progress.current !== null && !labs.some(({ id }) => id === progress.current))
+      labs = await loadBoardLabs(runtime, language);
+    const { receipts } = await readSyncState(runtime, getProfileFolder(getComputer(runtime), student));
+    const row = { ...createEmptyStudent(student.id, student), progress, receipts };
+    return {
+      name: student.className,
+      students: [row],
+      labs,
+      joinCode: "",
+      isServed: true,
+      isOwnRow: true,
+      nowMs,
+      stuckMs,
+    };
   };
+}
+
+/** Returns true if anybody has joined a class on this computer, even if they have signed out since. */
+export async function hasJoinedClass(runtime: Runtime): Promise<boolean> {
+  return (await readSession(getComputer(runtime))) !== null;
 }

@@ -26,7 +26,7 @@ export async function confirm(context: CommandContext, question: string, usual =
 
 /** Returns `usual` if nothing is typed, and null if the command is interrupted. */
 export async function promptLine(context: CommandContext, question: string, usual: string): Promise<string | null> {
-  const answer = (await readAnswer(context, `${question} [${usual}] `))?.trim() ?? null;
+  const answer = (await readAnswer(context, usual === "" ? `${question} ` : `${question} [${usual}] `))?.trim() ?? null;
   return answer === "" ? usual : answer;
 }
 

@@ -8,6 +8,7 @@ import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
 import { buildAlias, dashboardEnvironment, getProgramFile } from "../../shell.ts";
+import { promptSecret } from "./confirm.ts";
 import { findUiUrl } from "./open.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
@@ -64,7 +65,7 @@ export async function showDashboard(
   const url = await findUiUrl(provisionContext, layout);
   // Log in first, because the dashboard would overwrite the login prompts.
   await provisionContext.hosts.enter(layout.spec);
-  const [{ runDashboard }, { commandTable }, { createClassReader }] = await Promise.all([
+  const [{ runDashboard }, { commandTable }, { createClassReader, hasJoinedClass }] = await Promise.all([
     import("../../../tui/dashboard/index.ts"),
     import("../../command-table.ts"),
     import("../class/reader.ts"),
@@ -89,12 +90,21 @@ export async function showDashboard(
     alias: buildAlias(getProgramFile()),
     openLabs: async () => (await import("../lab/lab-source.ts")).openLabSource(context, layout.spec.name),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
+    hasJoinedClass: () => hasJoinedClass(provisionContext.runtime),
+    waitForEnter: (text) => promptSecret(context, text),
     commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
     environment: { ...dashboardEnvironment, ...(await import("./open-hosts.ts")).getSshPasswordEnv() },
     signal: context.interrupted,
     onOpen: createRestoreHook(context),
   });
   context.stdout.write(`${exitMessage}\n`);
+  if (!(await hasJoinedClass(provisionContext.runtime))) return;
+  const { openLabContext } = await import("../lab/lab-context.ts");
+  const { getClassTranslator } = await import("../class/texts.ts");
+  const labContext = await openLabContext(context, layout.spec.name);
+  await (await import("../lab/class-link.ts")).reportToClass(labContext);
+  if (labContext.student?.isShared === true)
+    context.stdout.write(`${getClassTranslator(context.globals.language)("leaveByCommand")}\n`);
 }
 
 /** Prints the parts of the cluster whenever one of them has changed, until the command is interrupted. */

@@ -1,112 +1,131 @@
 /**
- * Connects a lab with a class. With each lab command, and all the time while `lab start` runs,
- * the class gets the student's progress, and the student gets the teacher's messages.
- * A student without a class notices nothing, and nobody waits long for a teacher who is away.
+ * Connects the labs with the class. Each lab command, and each open lab screen, sends the student's work and receives
+ * the teacher's messages. Without a class nothing happens, and an unreachable class causes only a short delay.
  */
 
-import { findErrorJson, isStormLabError, pushAll } from "../../../platform/base/index.ts";
+import { findErrorJson, pushAll } from "../../../platform/base/index.ts";
 import { pause } from "../../../runtime/index.ts";
 import {
   type ClassFault,
   ClassMember,
   classFaults,
+  type DeliveryStatus,
+  describeDelivery,
+  describeSignedOut,
+  findCurrentStudent,
+  listUnsentLabs,
   type Note,
+  readSession,
   type SentNote,
 } from "../../../teaching/classroom/index.ts";
 import { runTool } from "../../../tools/index.ts";
-import { createMemberContext } from "../class/class-context.ts";
+import { isInDashboard } from "../../shell.ts";
+import { getComputer, openCurrentProgress } from "./current-student.ts";
 import { getCurrentSession, type LabContext, loadLabTexts, openCluster } from "./lab-context.ts";
 import { ProblemWatch } from "./problem-watch.ts";
 
-/** A command waits at most this long. */
-const timeoutMs = 700;
-const syncEveryMs = 1000;
-/** A fault for everybody is only for students who are there when the teacher sends it. */
+/** How long a command waits for each reply. A screen syncs in the background, so it can wait longer. */
+const commandTimeoutMs = 1000;
+const screenTimeoutMs = 3000;
+const syncEveryMs = 2000;
+/** A broadcast fault is only for the students who are present when it is sent. */
 const faultAgeMs = 60_000;
 const minuteMs = 60_000;
 
-/**
- * Sends the progress once, and shows the teacher's messages. By default they go to standard error, so they do not mix
- * with a command's output. A caller that repeats this passes `problems`.
- */
-export async function syncWithClass(
-  labContext: LabContext,
-  show = createNotePrinter(labContext),
-  problems?: ProblemWatch,
-): Promise<void> {
-  await using member = await ClassMember.open(createMemberContext(labContext.runtime));
-  if (member === null) return;
-  for (const received of await receiveNotes(labContext, member, show, problems)) {
-    const text = await handleNote(labContext, member, received);
-    if (text !== null) show(text);
+export interface ClassNews {
+  /** The teacher's new messages. */
+  readonly notes: readonly string[];
+  /** Null means that nobody has ever joined a class on this computer. */
+  readonly status: DeliveryStatus | null;
+}
+
+/** Sends the student's work once. A screen that repeats this passes `problems`. */
+export async function syncWithClass(labContext: LabContext, problems?: ProblemWatch): Promise<ClassNews> {
+  const { language } = labContext.context.globals;
+  const computer = getComputer(labContext.runtime);
+  await using member = await ClassMember.open(computer, problems === undefined ? commandTimeoutMs : screenTimeoutMs);
+  if (member === null) {
+    const previous = await readSession(computer);
+    return {
+      notes: [],
+      status: previous && describeSignedOut(previous, await listUnsentLabs(computer, previous), language),
+    };
   }
-  await member.keepNotes();
+  const delivery = await member.sync(problems?.poll(labContext));
+  const notes: string[] = [];
+  for (const received of member.session.id === labContext.student?.id ? await member.takeNotes() : []) {
+    const text = await handleNote(labContext, member, received);
+    if (text !== null) notes.push(text);
+  }
+  return { notes, status: describeDelivery(member.session, delivery, language) };
 }
 
-function createNotePrinter({ context }: LabContext): (text: string) => void {
-  return (text) => context.stderr.write(`\n${text}\n`);
+/**
+ * On a shared computer, the previous student may have forgotten to sign out. This asks the class whether that session
+ * has ended, before a command can show or change the student's labs.
+ */
+export async function confirmStudent(labContext: LabContext): Promise<LabContext> {
+  const { runtime, student } = labContext;
+  if (student?.isShared !== true) return labContext;
+  await using member = new ClassMember(getComputer(runtime), student, commandTimeoutMs);
+  await member.sync();
+  return { ...labContext, ...(await openCurrentProgress(runtime)) };
 }
 
-/** Runs while a lab is on the screen. */
+/** Syncs after a command. It prints to standard error, so as not to mix with the command's output. */
+export async function reportToClass(labContext: LabContext): Promise<void> {
+  const { stderr, globals } = labContext.context;
+  const { notes, status } = await syncWithClass(labContext);
+  for (const note of notes) stderr.write(`\n${note}\n`);
+  // The dashboard has its own line for the status.
+  if (status !== null && globals.output === "text" && !isInDashboard())
+    stderr.write(`\n${stderr.style(status.isComplete ? "dim" : "yellow", status.text)}\n`);
+}
+
+/** Syncs in the background while `lab start` shows a lab. */
 export class ClassLink implements AsyncDisposable {
-  readonly #labContext: LabContext;
-  readonly #notes: SentNote[] = [];
+  readonly #lines: string[] = [];
   readonly #closed = new AbortController();
   readonly #running: Promise<void>;
-  #member: ClassMember | null = null;
+  #hasEnded = false;
 
   constructor(labContext: LabContext) {
-    this.#labContext = labContext;
-    this.#running = this.#run();
+    this.#running = this.#run(labContext).finally(() => {
+      this.#hasEnded = true;
+    });
+    // Disposing reports the error.
+    this.#running.catch(() => {});
   }
 
-  /** Handles the teacher's new messages and returns them as text. */
-  async take(): Promise<string | null> {
-    const received = this.#notes.shift();
-    return received === undefined || this.#member === null
-      ? null
-      : handleNote(this.#labContext, this.#member, received);
+  /** True means that the lab must close: the student has signed out, another has signed in, or syncing has failed. */
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  /** Returns the next message of the teacher or change of status, or null. */
+  take(): string | null {
+    return this.#lines.shift() ?? null;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closed.abort();
-    await this.#member?.[Symbol.asyncDispose]();
     await this.#running;
-    await this.#member?.keepNotes();
   }
 
-  /** The student may also join a class while the lab runs. */
-  async #run(): Promise<void> {
+  async #run(labContext: LabContext): Promise<void> {
+    const { runtime, context, student } = labContext;
     const { signal } = this.#closed;
     const problems = new ProblemWatch();
-    const show = createNotePrinter(this.#labContext);
-    while (!signal.aborted) {
-      this.#member ??= await ClassMember.open(createMemberContext(this.#labContext.runtime));
-      if (this.#member !== null)
-        pushAll(this.#notes, await receiveNotes(this.#labContext, this.#member, show, problems));
-      await pause(this.#labContext.runtime.timers, syncEveryMs, signal);
+    let shown = "";
+    while (!signal.aborted && (await findCurrentStudent(getComputer(runtime)))?.id === student?.id) {
+      const { notes, status } = await syncWithClass(labContext, problems);
+      pushAll(this.#lines, notes);
+      if (status !== null && status.text !== shown)
+        this.#lines.push(context.stdout.style(status.isComplete ? "dim" : "yellow", status.text));
+      shown = status?.text ?? "";
+      await pause(runtime.timers, syncEveryMs, signal);
     }
   }
-}
-
-/** A lab goes on even if the class cannot be reached. */
-async function receiveNotes(
-  labContext: LabContext,
-  member: ClassMember,
-  show: (text: string) => void,
-  problems: ProblemWatch | undefined,
-): Promise<readonly SentNote[]> {
-  const { runtime, t } = labContext;
-  const response = await member.sync(timeoutMs, problems?.poll(labContext)).catch((error: unknown) => {
-    if (!isStormLabError(error)) throw error;
-    runtime.log.debug(`your progress was not sent to the class: ${error.message}`);
-    return null;
-  });
-  if (response?.kind === "refused" && response.why === "unknown") {
-    await member.end();
-    show(t("classOver"));
-  }
-  return response?.kind === "heard" ? response.notes : [];
 }
 
 /** Returns null if there is nothing to show. */
@@ -121,8 +140,8 @@ async function handleNote(
     context.stdout.style("cyan", t(minutes === 0 ? "teacherNow" : "teacherAgo", { text, minutes }));
   if (note.kind === "text") return formatNote(note.text);
   if (note.kind === "unlock") return applyUnlock(labContext, note, formatNote);
-  if (note.kind !== "fault" || !member.membership.takesFaults || ageMs > faultAgeMs) return null;
-  return (await member.claim(n)) ? formatNote(await injectFault(labContext, note.fault)) : null;
+  if (!member.session.takesFaults || ageMs > faultAgeMs) return null;
+  return (await member.claimFault(n)) ? formatNote(await injectFault(labContext, note.fault)) : null;
 }
 
 async function applyUnlock(

@@ -17,6 +17,7 @@ import {
 import { resolve } from "../../../platform/base/paths.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
+import type { Session } from "../../../teaching/classroom/index.ts";
 import type { LabCatalog } from "../../../teaching/homework/index.ts";
 import {
   findLabAt,
@@ -26,7 +27,7 @@ import {
   type LabEnvironment,
   LabSession,
   type LabTexts,
-  ProgressFile,
+  type ProgressFile,
   readLabTexts,
   toLabEnvironment,
 } from "../../../teaching/lab-engine/index.ts";
@@ -35,6 +36,7 @@ import type { CommandContext } from "../../command.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
 import { openProvisionContext, resolveCluster, resolveClusterName } from "../cluster/provision-context.ts";
 import { printResult } from "../texts.ts";
+import { openCurrentProgress } from "./current-student.ts";
 import { getLabsRoot, openLabCatalog } from "./open-catalog.ts";
 import type { Page } from "./pages.ts";
 import { type LabTranslator, labMessages } from "./texts.ts";
@@ -49,6 +51,8 @@ export interface LabContext {
   /** The package's folder `labs/`. */
   readonly root: string;
   readonly catalog: LabCatalog;
+  /** The student whose progress `file` is. Null means that nobody has joined a class. */
+  readonly student: Session | null;
   readonly file: ProgressFile;
 }
 
@@ -56,7 +60,6 @@ export async function openLabContext(context: CommandContext, cluster?: string):
   const { createZeromqLinks } = await import("../../../storm/transport/index.ts");
   const provisionContext = openProvisionContext(context, "lab", { links: createZeromqLinks(), sharesFiles: true });
   const { runtime } = provisionContext;
-  const file = await ProgressFile.open(runtime, `${provisionContext.home}/labs`);
   const t = createTranslator(labMessages, context.globals.language);
   return {
     context,
@@ -66,7 +69,7 @@ export async function openLabContext(context: CommandContext, cluster?: string):
     t,
     root: getLabsRoot(),
     catalog: await openLabCatalog(runtime),
-    file,
+    ...(await openCurrentProgress(runtime)),
   };
 }
 

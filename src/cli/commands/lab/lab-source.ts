@@ -1,32 +1,30 @@
 /** Provides the labs to the dashboard, which has its own screen. */
 
 import { stripVTControlCharacters } from "node:util";
-import { type LabText, ProgressFile } from "../../../teaching/lab-engine/index.ts";
+import type { LabText } from "../../../teaching/lab-engine/index.ts";
 import type { LabSource } from "../../../tui/dashboard/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { syncWithClass } from "./class-link.ts";
+import { confirmStudent, syncWithClass } from "./class-link.ts";
+import { openCurrentProgress } from "./current-student.ts";
 import { createSession, loadLabTexts, openLabContext } from "./lab-context.ts";
-import { getLabsHome, openLabCatalog } from "./open-catalog.ts";
+import { openLabCatalog } from "./open-catalog.ts";
 import { ProblemWatch } from "./problem-watch.ts";
 
 export async function openLabSource(context: CommandContext, cluster: string): Promise<LabSource> {
-  const labContext = await openLabContext(context, cluster);
+  const labContext = await confirmStudent(await openLabContext(context, cluster));
   const texts = new Map<string, Promise<LabText>>();
   const problems = new ProblemWatch();
   let { catalog } = labContext;
-  let catalogFor = labContext.file.progress.current;
-  // Reload, because other processes also update the progress, and `lab start` may add a teacher's lab.
+  // Reload, because other processes also update the progress, sign students in, and add a teacher's labs.
   const reopen = async () => {
-    const file = await ProgressFile.open(labContext.runtime, getLabsHome());
-    if (file.progress.current !== catalogFor) catalog = await openLabCatalog(labContext.runtime);
-    catalogFor = file.progress.current;
-    return { ...labContext, file, catalog };
+    const { student, file } = await openCurrentProgress(labContext.runtime);
+    if (await catalog.isOutdated()) catalog = await openLabCatalog(labContext.runtime);
+    return { ...labContext, student, file, catalog };
   };
   return {
     syncWithClass: async () => {
-      const notes: string[] = [];
-      await syncWithClass(await reopen(), (text) => notes.push(stripVTControlCharacters(text)), problems);
-      return notes;
+      const { notes, status } = await syncWithClass(await reopen(), problems);
+      return { notes: notes.map((text) => stripVTControlCharacters(text)), status };
     },
     read: async () => {
       const fresh = await reopen();
@@ -40,7 +38,7 @@ export async function openLabSource(context: CommandContext, cluster: string): P
         getSession: (each) => createSession(fresh, each),
         loadText: (each) => {
           // The cache key changes when the lab starts, because the text then gets its ports and addresses.
-          const key = `${each.id} ${each.in} ${labs.get(each.id)?.move}`;
+          const key = `${each.id} ${each.folder} ${each.in} ${labs.get(each.id)?.move}`;
           const text =
             texts.get(key) ?? loadLabTexts(fresh, each, "dashboard").then((all) => all[context.globals.language]);
           texts.set(key, text);

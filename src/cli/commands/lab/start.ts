@@ -56,7 +56,7 @@ export async function runStart(
     startLab(labContext.provisionContext, session, {
       root: labContext.root,
       folder: folder === undefined ? undefined : resolve(folder),
-      workingDirectory: resolve(),
+      workingDirectory: labContext.student?.workFolder ?? resolve(),
       isChosen: how === "chosen",
       prepareCluster: () => prepareCluster(labContext, lab, input.options.fetchJdk),
     });

@@ -132,10 +132,6 @@ Remove the reason above from the solution or the task, or leave this check out o
     en: "{command} was for everyone; you have no cluster now.",
     zh: "{command} 面向全班；你现在没有集群。",
   },
-  classOver: {
-    en: "The class that you had joined is over, or your row was removed. storm-lab class join CODE joins another.",
-    zh: "你加入的课堂已结束，或你的记录已被移除。用 storm-lab class join 口令 重新加入。",
-  },
   stateNew: { en: "not begun", zh: "未开始" },
   stateWorking: { en: "step {step} of {steps}", zh: "第 {step}/{steps} 步" },
   stateDone: { en: "finished", zh: "已完成" },

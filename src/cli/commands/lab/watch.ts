@@ -74,7 +74,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
   stdout.write(asksToWait ? `\n${stdout.style("dim", page.t("keysWait"))}\n` : "\n");
   for (;;) {
     const key = keys.take();
-    if (key === "q" || interrupted.aborted) {
+    if (key === "q" || interrupted.aborted || classLink.hasEnded) {
       print("");
       return false;
     }
@@ -88,7 +88,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
     }
     if (key !== null && !session.isDone && (await session.predict(key)))
       print(`${page.t("predicted", { answer: key })}\n`);
-    const note = await classLink.take();
+    const note = classLink.take();
     if (note !== null) print(`${note}\n`);
     const change = await findLastChangeMs(runtime, session.progress?.folder ?? "");
     const isDue = change !== changeMs || runtime.clock.monotonicMs() - checkedMs >= checkMs;

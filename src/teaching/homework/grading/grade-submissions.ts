@@ -24,7 +24,8 @@ import { gradeFolderError } from "./errors.ts";
 import { estimateRemainingMs, type Grade, getName } from "./grade.ts";
 import { GradeFolder } from "./grade-folder.ts";
 import { groupIdentical, hashChanges } from "./identical-changes.ts";
-import { applyRoster, type ListedSubmission, parseRoster, rosterError } from "./roster.ts";
+import { applyRoster, type ListedSubmission, type RosterEntry } from "./roster.ts";
+import { readRoster } from "./roster-file.ts";
 import { createPlainLauncher, describeIsolation, openSandbox } from "./sandbox.ts";
 import type { Submission } from "./submission-names.ts";
 import { listSubmissions, readSubmission } from "./submissions.ts";
@@ -35,6 +36,10 @@ export interface GradeOptions {
   readonly submissions: string;
   /** The absolute path of the class list. Null means that there is none. */
   readonly roster: string | null;
+  /** The students of a class, which replace `roster`. */
+  readonly students?: readonly RosterEntry[];
+  /** What a class has received, with paths in `submissions`. Default: the entries of that folder. */
+  readonly handIns?: readonly ListedSubmission[];
   /** The absolute path of the folder for the grades. */
   readonly output: string;
   /** storm-lab's home and version. A new version invalidates the saved judgements. */
@@ -272,12 +277,11 @@ async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Ho
 }
 
 async function listRows(runtime: Runtime, options: GradeOptions, homework: Homework): Promise<ListedSubmission[]> {
-  const { roster } = options;
+  const { roster, students, handIns } = options;
+  if (handIns !== undefined) return [...handIns];
   const submissions = await requireSubmissions(runtime, options, homework);
-  if (roster === null) return submissions;
-  if ((await runtime.fs.stat(roster))?.kind !== "file")
-    throw rosterError(roster, { en: "there is no such file", zh: "没有这个文件" });
-  return applyRoster(parseRoster(roster, await runtime.fs.readFile(roster)), submissions);
+  const entries = students ?? (roster === null ? null : await readRoster(runtime.fs, roster));
+  return entries === null ? submissions : applyRoster(entries, submissions);
 }
 
 async function requireSubmissions(

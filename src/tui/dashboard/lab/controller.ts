@@ -4,6 +4,7 @@
  */
 import { SerialQueue } from "../../../platform/base/index.ts";
 import { type Runtime, waitForAbort, withTimeout } from "../../../runtime/index.ts";
+import type { DeliveryStatus } from "../../../teaching/classroom/index.ts";
 import type { Evidence, LabSession } from "../../../teaching/lab-engine/index.ts";
 import { formatFailure } from "../error-line.ts";
 import type { LabAction } from "../key-result.ts";
@@ -39,6 +40,7 @@ export class LabController {
   #acting = Promise.resolve();
   #checking: Promise<void> | null = null;
   #newest: { readonly stepId: string; readonly evidence: Evidence | null } | null = null;
+  #classStatus: DeliveryStatus | null = null;
   #teacherNotes: readonly string[] = [];
 
   constructor(options: LabControllerOptions) {
@@ -51,8 +53,13 @@ export class LabController {
       poll(pollMs, () => this.#read()),
       poll(pollMs, (source) => this.#check(source)),
       poll(classMs, async (source) => {
-        const notes = await source.syncWithClass();
+        const { notes, status } = await source.syncWithClass().catch((error: unknown) => ({
+          notes: [],
+          status: { text: formatFailure(error, options.t.language), isComplete: false },
+        }));
+        this.#classStatus = status;
         this.#teacherNotes = [...this.#teacherNotes, ...notes].slice(-teacherNotesMax);
+        if (status !== null) await this.#read();
       }),
     ];
   }
@@ -119,7 +126,11 @@ export class LabController {
       this.#source ??= await openLabs();
       const labs = await this.#source.read();
       const evidence = labs.current === null ? null : this.#findEvidence(labs.current);
-      onSnapshot({ ...(await readLabSnapshot(runtime, labs, evidence, t.language)), teacherNotes: this.#teacherNotes });
+      onSnapshot({
+        ...(await readLabSnapshot(runtime, labs, evidence, t.language)),
+        teacherNotes: this.#teacherNotes,
+        classStatus: this.#classStatus,
+      });
     });
   }
 

@@ -3,6 +3,7 @@
 import { findMax } from "../../../platform/base/index.ts";
 import type { Language } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
+import type { DeliveryStatus } from "../../../teaching/classroom/index.ts";
 import {
   type Evidence,
   findLabLanguage,
@@ -18,8 +19,8 @@ import {
 
 export interface LabSource {
   read(): Promise<StudentLabs>;
-  /** Sends the progress to the student's class, if there is one. Resolves with the teacher's new messages. */
-  syncWithClass(): Promise<readonly string[]>;
+  /** Sends the student's work to the class, if there is one. `notes` are the teacher's new messages. */
+  syncWithClass(): Promise<{ readonly notes: readonly string[]; readonly status: DeliveryStatus | null }>;
 }
 
 /** The labs with the student's progress at one moment. */
@@ -34,6 +35,8 @@ interface StudentLabs {
 
 export interface LabSnapshot {
   readonly teacherNotes?: readonly string[];
+  /** What the teacher has received. Null or absent means that there is no class. */
+  readonly classStatus?: DeliveryStatus | null;
   /** The completion time of the most recently started lab, or null if it is unfinished. */
   readonly lastFinishedMs: number | null;
   /** Null means that no lab has been started. */

@@ -7,7 +7,7 @@ import {
   formatResultsCsv,
   formatStepsCsv,
 } from "../../../../src/teaching/classroom/index.ts";
-import { toSharedEvent } from "../../../../src/teaching/classroom/shared-event.ts";
+import { hideHome, sharedEvent } from "../../../../src/teaching/classroom/shared-event.ts";
 import { noProgress } from "../../../../src/teaching/lab-engine/index.ts";
 import {
   createBegunEvent,
@@ -90,14 +90,18 @@ describe("the class board", () => {
     assert.deepEqual(concerns, ["Eve not-begun 6", "Anna idle 3", "Fay silent 1"]);
   });
 
-  it("has results with one line for each student", () => {
-    assert.deepEqual(formatResultsCsv([bob, cleo, dan], [threeSteps], ({ name }) => name).split("\r\n"), [
-      "student,lab1_steps_done_of_3,lab1_minutes,lab1_hints,lab1_solutions_shown",
-      "Bob,1,4,1,0",
-      "Cleo,2,2,0,0",
-      "Dan,,,,",
-      "",
-    ]);
+  it("has results with one line for each student, also for a lab that is no longer installed", () => {
+    assert.deepEqual(
+      formatResultsCsv({ students: [bob, cleo, dan], labs: [threeSteps], isAnonymous: false }, new Map()).split("\r\n"),
+      [
+        "number,name,lab1_steps_done_of_3,lab1_minutes,lab1_hints,lab1_solutions_shown,lab1_handed_in," +
+          "word-count_steps_done,word-count_minutes,word-count_hints,word-count_solutions_shown,word-count_handed_in",
+        `${bob.number},Bob,1,4,1,0,,,,,,`,
+        `${cleo.number},Cleo,2,2,0,0,,,,,,`,
+        `${dan.number},Dan,,,,,,0,0,0,0,`,
+        "",
+      ],
+    );
   });
 
   it("counts the students at each step, and gives each step's median duration", () => {
@@ -111,7 +115,7 @@ describe("the class board", () => {
     const promises = new Map([["single", "one leader in an epoch"]]);
     const lab = { ...threeSteps, steps: threeSteps.steps.map((step) => ({ ...step, promises })) };
     const breaks = { v: 1, atMs: 0, lab: lab.id, ...createCheckedEvent("up", false), broken: "single" };
-    const events = [createBegunEvent("up"), toSharedEvent(breaks) ?? assert.fail(), createCheckedEvent("up", false)];
+    const events = [createBegunEvent("up"), sharedEvent.parse(breaks), createCheckedEvent("up", false)];
     const findBrokenAfter = (count: number) => {
       const student = createStudent(
         "Eva",
@@ -124,9 +128,13 @@ describe("the class board", () => {
 
   it("shows a check's result in both languages, without the student's home folder", () => {
     const texts = { seen: "no /students/eva/zoo.cfg", seenZh: "没有 /students/eva/zoo.cfg" };
-    const event = toSharedEvent(
-      { v: 1, atMs: 0, lab: threeSteps.id, ...createCheckedEvent("up", false), ...texts },
-      "/students/eva",
+    const event = sharedEvent.parse(
+      JSON.parse(
+        hideHome(
+          JSON.stringify({ v: 1, atMs: 0, lab: threeSteps.id, ...createCheckedEvent("up", false), ...texts }),
+          "/students/eva",
+        ),
+      ),
     );
     const student = createStudent("Eva", [
       [0, createBegunEvent("up")],
@@ -149,12 +157,12 @@ describe("the CSV export of a class", () => {
       [0, createBegunEvent("up")],
       [1, createCheckedEvent("up", true, 'a "b", c')],
     ]);
-    const lines = formatStepsCsv([anna, rude], [threeSteps], ({ name }) => name).split("\r\n");
+    const lines = formatStepsCsv({ students: [anna, rude], labs: [threeSteps], isAnonymous: false }).split("\r\n");
     assert.equal(lines.length, 1 + 2 + 1 + 1);
     assert.equal(
       lines[1],
-      "Anna,five-minutes,up,The step up,2026-01-12T09:00:00.000Z,2026-01-12T09:02:00.000Z,120,1,0,no,,,2 workers",
+      `${anna.number},Anna,five-minutes,up,The step up,2026-01-12T09:00:00.000Z,2026-01-12T09:02:00.000Z,120,1,0,no,,,2 workers`,
     );
-    assert.match(lines[3] ?? "", /^'=1\+1,.*,"a ""b"", c"$/);
+    assert.match(lines[3] ?? "", /^\d+,'=1\+1,.*,"a ""b"", c"$/);
   });
 });

@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { parseClassAddress, toJoinCode } from "../../../../src/teaching/classroom/index.ts";
-import { usualPort } from "../../../../src/teaching/classroom/join-code.ts";
+import { parseClassAddress, toJoinCode, usualPort } from "../../../../src/teaching/classroom/join-code.ts";
 
 const byte = fc.integer({ min: 0, max: 255 });
 const port = fc.oneof(fc.constant(usualPort), fc.integer({ min: 1, max: 65_535 }));

@@ -32,6 +32,10 @@ export function createStudent(name: string, studentEvents: readonly TimedEvent[]
     line: "joined",
     atMs: startMs,
     name,
+    number: String(1000 + (Number.parseInt(id.slice(0, 4), 16) % 9000)),
+    pinHash: "",
+    isShared: false,
+    note: 0,
     keyHash: "",
     takesFaults: true,
     from: "10.0.0.2",
@@ -44,7 +48,7 @@ export function createStudent(name: string, studentEvents: readonly TimedEvent[]
     ([minute, event]) => ({ v: 1, atMs: startMs + minute * minuteMs, lab, ...event }) as LabEvent,
   );
   const student = events.reduce<Student | null>(
-    (before, event, n) => applyStudentLine(id, before, { v: 1, line: "event", n, event }),
+    (before, event) => applyStudentLine(id, before, { v: 1, line: "event", id: "", event }),
     applyStudentLine(id, null, joined),
   );
   return student as Student;

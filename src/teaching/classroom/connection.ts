@@ -1,0 +1,61 @@
+/** Sends requests from a student's computer to the class, and validates the replies. */
+import type * as z from "zod";
+import { type RequestLink, type Runtime, stretchTimeout } from "../../runtime/index.ts";
+import { refusedError, unreachableError } from "./errors.ts";
+import { parseJson } from "./fields.ts";
+import { pieceBytes } from "./handout.ts";
+import type { ClassAddress } from "./join-code.ts";
+import { type Ask, messageBytes, protocolVersion, type ReplyTo, type RequestOf, refusal, replies } from "./messages.ts";
+import type { Session } from "./session.ts";
+
+/** A whole class joins in the same minute, and the teacher's disk may be slow. */
+const defaultTimeoutMs = 10_000;
+
+export class ClassConnection implements AsyncDisposable {
+  readonly #runtime: Runtime;
+  readonly #address: ClassAddress;
+  readonly #credentials: object;
+  readonly #timeoutMs: number;
+  #link: RequestLink | null = null;
+
+  /** `timeoutMs` applies to each request. */
+  constructor(
+    runtime: Runtime,
+    { address, classId, id, key }: Pick<Session, "address"> & Partial<Session>,
+    timeoutMs = defaultTimeoutMs,
+  ) {
+    this.#runtime = runtime;
+    this.#address = address;
+    this.#credentials = { classId, id, key: key ?? "" };
+    this.#timeoutMs = stretchTimeout(runtime.timers, timeoutMs);
+  }
+
+  /** Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  async call<A extends Ask>(
+    ask: A,
+    body: Omit<RequestOf<A>, "v" | "ask" | "classId" | "id" | "key">,
+  ): Promise<ReplyTo<A>> {
+    const { host, port } = this.#address;
+    this.#link ??= this.#runtime.links.request(`tcp://${host}:${port}`, messageBytes);
+    const request = JSON.stringify({ v: protocolVersion, ask, ...this.#credentials, ...body });
+    const frame = await this.#link.call(Buffer.from(request), this.#timeoutMs);
+    if (frame === null) throw unreachableError(this.#address);
+    const text = new TextDecoder().decode(frame);
+    const why = parseJson(refusal, text)?.why;
+    const reply = why === undefined ? parseJson(replies[ask] as z.ZodType, text) : null;
+    if (reply === null) throw refusedError(why ?? "unreadable");
+    return reply as ReplyTo<A>;
+  }
+
+  /** Returns a zip of at most about `size` bytes. The caller must verify it. Throws like `call`. */
+  async download(digest: string, size: number): Promise<Uint8Array> {
+    const pieces: Uint8Array[] = [];
+    for (let from = 0; from < size; from += pieceBytes)
+      pieces.push(Buffer.from((await this.call("download", { digest, from })).piece, "base64"));
+    return Buffer.concat(pieces);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#link?.close();
+  }
+}

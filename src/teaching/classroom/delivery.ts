@@ -1,0 +1,75 @@
+/** Compares a student's work on this computer with what the class has confirmed. This needs no network. */
+import { FsError, type Runtime } from "../../runtime/index.ts";
+import { hashFiles } from "../homework/index.ts";
+import { ProgressFile } from "../lab-engine/index.ts";
+import { parseJson, type Receipt } from "./fields.ts";
+import type { RefusalReason } from "./messages.ts";
+import { type Computer, getProfileFolder, readSyncState, type Session, type SyncState } from "./session.ts";
+import { sharedEvent } from "./shared-event.ts";
+import { readSources, type Sources } from "./source-files.ts";
+import { getLatestReceipts } from "./student.ts";
+
+/** What the teacher has received of a student's work, and what not. */
+export interface Delivery {
+  /** Why sending stopped. Null means that it did not. */
+  readonly failure: RefusalReason | "away" | null;
+  /** The ids of the labs with progress that the class has not confirmed. */
+  readonly unsentSteps: readonly string[];
+  /** The ids of the labs whose files differ from their latest receipt. */
+  readonly unsentFiles: readonly string[];
+  /** The paths that cannot be sent, each after its lab's id. */
+  readonly skipped: readonly string[];
+  /** The ids of the labs that have a receipt, but no files left on this computer. */
+  readonly lostFolders: readonly string[];
+  /** The latest receipt of each lab. */
+  readonly receipts: readonly Receipt[];
+}
+
+export interface LocalWork {
+  readonly file: ProgressFile;
+  /** By the lab's id. */
+  readonly labs: ReadonlyMap<string, Sources>;
+}
+
+export async function readLocalWork(runtime: Runtime, profile: string): Promise<LocalWork> {
+  const file = await ProgressFile.open(runtime, profile);
+  const labs = new Map<string, Sources>();
+  for (const [lab, { folder }] of file.progress.labs) {
+    const sources = await readSources(runtime.fs, folder).catch((error: unknown) => {
+      // An unreadable file must not look like a deleted one, so nothing of this lab is sent.
+      if (!(error instanceof FsError)) throw error;
+      return { files: new Map(), skipped: [`* (${error.code} ${error.path})`] };
+    });
+    labs.set(lab, sources);
+  }
+  return { file, labs };
+}
+
+export function compareWork({ file, labs }: LocalWork, { sent, receipts }: SyncState): Omit<Delivery, "failure"> {
+  return {
+    unsentSteps: [...new Set(file.lines.slice(sent).flatMap((line) => parseJson(sharedEvent, line)?.lab ?? []))],
+    unsentFiles: listChanged(labs, receipts).map(([lab]) => lab),
+    skipped: [...labs].flatMap(([lab, { skipped }]) => skipped.map((path) => `${lab}/${path}`)),
+    lostFolders: receipts
+      .map(({ lab }) => lab)
+      .filter((lab) => labs.get(lab)?.files.size === 0 && labs.get(lab)?.skipped.length === 0),
+    receipts,
+  };
+}
+
+/** Returns the ids of a student's labs that have unsent steps or files. */
+export async function listUnsentLabs(computer: Computer, student: Pick<Session, "id">): Promise<string[]> {
+  const { runtime } = computer;
+  const profile = getProfileFolder(computer, student);
+  const { unsentSteps, unsentFiles } = compareWork(
+    await readLocalWork(runtime, profile),
+    await readSyncState(runtime, profile),
+  );
+  return [...new Set([...unsentSteps, ...unsentFiles])];
+}
+
+/** An empty or missing folder is not a new version: the next join restores it. */
+export function listChanged(labs: ReadonlyMap<string, Sources>, receipts: readonly Receipt[]): [string, Sources][] {
+  const latest = getLatestReceipts(receipts);
+  return [...labs].filter(([lab, { files }]) => files.size > 0 && hashFiles(files) !== latest.get(lab)?.digest);
+}

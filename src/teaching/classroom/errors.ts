@@ -1,0 +1,134 @@
+/** The errors of a student's requests to the class. */
+import { defineError, exitCodes, suggest, suggestCommand } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { ClassAddress } from "./join-code.ts";
+import type { RefusalReason } from "./messages.ts";
+
+export const unreachableError = defineError({
+  code: "SL-CLASS-AWAY",
+  meaning: {
+    en: "The teacher's computer does not answer. Your work is saved on this computer, and is sent later.",
+    zh: "老师的电脑没有应答。你的实验已保存在本机，之后会补发。",
+  },
+  hint: {
+    en: "ask your teacher whether class serve is running and shows the same join code; the labs work without it",
+    zh: "问问老师 class serve 是否在运行、口令是否相同；没有它实验也照常进行",
+  },
+  exitCode: exitCodes.noCluster,
+  retriable: true,
+  describe: ({ host, port }: ClassAddress) => ({
+    what: { en: `no class answers at ${host}:${port}`, zh: `${host}:${port} 没有课堂应答` },
+    why: {
+      en: "class serve is not running there, this computer is on another network, or a firewall blocks the connection",
+      zh: "那里没有运行 class serve，或本机在另一个网络，或被防火墙挡住",
+    },
+  }),
+});
+
+const joinAgain = suggestCommand("storm-lab class join");
+const askForReset = {
+  en: "your teacher can reset the PIN (key p on the board), or undo somebody else's claim of your number (key d)",
+  zh: "老师可以重置 PIN（看板上按 p）；如果学号被别人占用了，老师可以撤销（按 d）",
+};
+const tellTeacher = { en: "tell your teacher, and keep a copy of your files", zh: "请告诉老师，并自己备份文件" };
+
+const refusals: Readonly<Record<RefusalReason, { readonly what: Text; readonly why: Text; readonly hint: Text }>> = {
+  unreadable: {
+    what: { en: "the class does not support this version of storm-lab", zh: "课堂不支持这个版本的 storm-lab" },
+    why: { en: "your teacher uses another version", zh: "老师用的是另一个版本" },
+    hint: { en: "install the same version as your teacher", zh: "安装和老师相同的版本" },
+  },
+  "other-class": {
+    what: { en: "another class is open at this address", zh: "这个地址上开放的是另一个课堂" },
+    why: { en: "your teacher has closed your class", zh: "老师已经关闭了你的课堂" },
+    hint: joinAgain,
+  },
+  "signed-out": {
+    what: { en: "you are signed out of the class", zh: "你已退出课堂" },
+    why: {
+      en: "the lesson is over, you joined on another computer, or your teacher reset your PIN or your number",
+      zh: "已经下课、你在另一台电脑上加入了，或老师重置了你的 PIN 或学号",
+    },
+    hint: joinAgain,
+  },
+  "not-listed": {
+    what: { en: "this student number is not on the roster", zh: "名单里没有这个学号" },
+    why: { en: "it is mistyped, or another class is open", zh: "学号输错了，或者现在开放的是另一个课堂" },
+    hint: { en: "check the number, or ask your teacher to add it to the roster", zh: "核对学号，或请老师把它加入名单" },
+  },
+  name: {
+    what: { en: "your name is missing", zh: "缺少姓名" },
+    why: { en: "the class has no name for this number", zh: "课堂里还没有这个学号的姓名" },
+    hint: { en: "join again, and add --name with your name", zh: "重新加入，并用 --name 写上你的姓名" },
+  },
+  pin: {
+    what: { en: "the PIN is wrong", zh: "PIN 不正确" },
+    why: { en: "another PIN was chosen when this number first joined", zh: "这个学号第一次加入时设置的是另一个 PIN" },
+    hint: askForReset,
+  },
+  locked: {
+    what: { en: "this number is locked for up to 10 minutes", zh: "这个学号已被锁定，最多 10 分钟" },
+    why: { en: "a wrong PIN was entered five times", zh: "PIN 已经输错了五次" },
+    hint: askForReset,
+  },
+  "reset-expired": {
+    what: { en: "the reset of your PIN has expired", zh: "PIN 的重置已过期" },
+    why: { en: "a new PIN must be chosen within 15 minutes", zh: "必须在 15 分钟内设置新的 PIN" },
+    hint: { en: "ask your teacher to reset it again", zh: "请老师再重置一次" },
+  },
+  full: {
+    what: { en: "the class is full", zh: "课堂人数已满" },
+    why: { en: "a class without a roster has at most 120 students", zh: "没有名单的课堂最多 120 人" },
+    hint: { en: "ask your teacher to remove a row, or to use a roster", zh: "请老师移除一条记录，或使用名单" },
+  },
+  address: {
+    what: { en: "too many students have joined from your address", zh: "从你的地址加入的学生太多了" },
+    why: { en: "one computer must not claim all numbers", zh: "一台电脑不能占用所有学号" },
+    hint: suggest(
+      { en: "ask your teacher to restart the class with   {0}", zh: "请老师重新运行   {0}" },
+      "storm-lab class serve --per-address 120",
+    ),
+  },
+  quota: {
+    what: { en: "your storage in the class is full", zh: "你在课堂里的存储空间已满" },
+    why: { en: "the class limits each student's files and events", zh: "课堂限制每名学生的文件大小和事件数量" },
+    hint: tellTeacher,
+  },
+  disk: {
+    what: { en: "the teacher's computer cannot read or save your work", zh: "老师的电脑无法读取或保存你的实验" },
+    why: { en: "its disk may be full", zh: "它的磁盘可能满了" },
+    hint: tellTeacher,
+  },
+  files: {
+    what: { en: "the transfer of your files failed", zh: "文件传输失败" },
+    why: { en: "they arrived incomplete, or exceed a limit", zh: "文件不完整，或超过了限制" },
+    hint: joinAgain,
+  },
+  missing: {
+    what: { en: "the class does not have the requested files", zh: "课堂里没有请求的文件" },
+    why: { en: "your teacher has replaced them", zh: "老师已经替换了它们" },
+    hint: joinAgain,
+  },
+};
+
+export const refusedError = defineError({
+  code: "SL-CLASS-REFUSED",
+  meaning: {
+    en: "The class refused the request: for example, the number or PIN is wrong, or you are signed out.",
+    zh: "课堂拒绝了请求：例如学号或 PIN 不正确，或你已退出课堂。",
+  },
+  hint: suggestCommand("storm-lab class join"),
+  exitCode: exitCodes.refused,
+  describe: (reason: RefusalReason) => ({ ...refusals[reason], details: { reason } }),
+});
+
+/** Returns why a request failed. Rethrows any error that is not from a request. */
+export function toFailure(error: unknown): RefusalReason | "away" {
+  if (refusedError.is(error)) return error.details?.reason as RefusalReason;
+  if (unreachableError.is(error)) return "away";
+  throw error;
+}
+
+export function describeRefusal(reason: RefusalReason): Text {
+  return refusals[reason].what;
+}

@@ -1,0 +1,122 @@
+/** Signs a student in on this computer: checks number and PIN, selects their profile, and restores their labs. */
+import { makeDurableDirectory } from "../../runtime/index.ts";
+import { ProgressFile } from "../lab-engine/index.ts";
+import { ClassConnection } from "./connection.ts";
+import { type Delivery, listUnsentLabs } from "./delivery.ts";
+import { toNumberKey } from "./identity.ts";
+import type { ClassAddress } from "./join-code.ts";
+import { ClassMember } from "./member.ts";
+import type { ReplyTo, RequestOf } from "./messages.ts";
+import { findFreePath, type RestoredLab, type RestoreOptions, restoreLabs } from "./restore.ts";
+import {
+  type Computer,
+  dropReceipts,
+  getProfileFolder,
+  readSession,
+  readSyncState,
+  type Session,
+  updateSyncState,
+  writeSession,
+} from "./session.ts";
+
+/** What the class says about a student number before the PIN is entered. */
+export type Lookup = ReplyTo<"lookup"> & { readonly address: ClassAddress };
+
+export interface JoinOptions extends Pick<RequestOf<"join">, "name" | "pinProof" | "isShared" | "takesFaults"> {
+  /** The student's folder is created here, unless this computer has one already. */
+  readonly workingDirectory: string;
+  /** Asks whether these lab folders, which belong to nobody in the class, are the student's own work. */
+  readonly confirmOwnWork: (folders: readonly string[]) => Promise<boolean>;
+  /** Asks whether the unsent changes in these labs are the student's own. Others can edit a shared computer's files. */
+  readonly confirmUnsent: (labs: readonly string[]) => Promise<boolean>;
+  /** Called before restoring, so that the caller can fetch the teacher's labs. */
+  readonly onSignedIn?: (member: ClassMember) => Promise<void>;
+  readonly findStarter: RestoreOptions["findStarter"];
+}
+
+export interface JoinResult {
+  readonly session: Session;
+  readonly restored: readonly RestoredLab[];
+  readonly delivery: Delivery;
+}
+
+/**
+ * Another number signs the previous student out of a shared computer at once, even if joining then fails.
+ * Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
+ */
+export async function lookUpStudent(computer: Computer, address: ClassAddress, number: string): Promise<Lookup> {
+  const previous = await readSession(computer);
+  if (previous?.isShared && toNumberKey(previous.number) !== toNumberKey(number))
+    await writeSession(computer, { ...previous, key: null });
+  await using connection = new ClassConnection(computer.runtime, { address });
+  return { ...(await connection.call("lookup", { number, previous: previous?.id ?? null })), address };
+}
+
+/**
+ * The session is saved only after the restore, so a half-restored folder is never handed in.
+ * An interrupted join can be repeated. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
+ */
+export async function joinClass(computer: Computer, lookup: Lookup, options: JoinOptions): Promise<JoinResult> {
+  const { runtime } = computer;
+  const { address, classId, className, number } = lookup;
+  const { name, pinProof, isShared, takesFaults } = options;
+  await using connection = new ClassConnection(runtime, { address, classId });
+  const { note, nowMs, ...account } = await connection.call("join", { number, name, pinProof, isShared, takesFaults });
+  const joinedMs = runtime.clock.nowMs();
+  const previous = await readSession(computer);
+  if (previous !== null) await writeSession(computer, { ...previous, key: null });
+  const profile = getProfileFolder(computer, account);
+  const unsent = isShared ? await listUnsentLabs(computer, account) : [];
+  // Without its profile, the computer restores everything into a new folder.
+  if (unsent.length > 0 && !(await options.confirmUnsent(unsent)))
+    await runtime.fs.rename(profile, await findFreePath(runtime.fs, `${profile}-rejected`));
+  const workFolder = await prepareWorkFolder(computer, profile, number, options.workingDirectory);
+  // All events are sent again, in case the teacher has restored the class from a backup.
+  await updateSyncState(runtime, profile, { sent: 0, note, workFolder });
+  if (previous !== null && isTransferable(previous, lookup)) await adoptWork(computer, previous, profile, options);
+  await adoptWork(computer, null, profile, options);
+  const session = { address, classId, className, number, ...account, isShared, joinedMs, workFolder };
+  await using member = new ClassMember(computer, session);
+  await options.onSignedIn?.(member);
+  const restored = await restoreLabs(member, { findStarter: options.findStarter, skewMs: nowMs - joinedMs });
+  await writeSession(computer, session);
+  return { session, restored, delivery: await member.sync() };
+}
+
+/** True after the teacher has undone a wrong claim, and when the same student joins another class. */
+function isTransferable(previous: Session, { classId, number, knowsPrevious }: Lookup): boolean {
+  return previous.classId === classId ? !knowsPrevious : toNumberKey(previous.number) === toNumberKey(number);
+}
+
+async function prepareWorkFolder(
+  { runtime }: Computer,
+  profile: string,
+  number: string,
+  directory: string,
+): Promise<string> {
+  const { workFolder } = await readSyncState(runtime, profile);
+  if (workFolder !== null && (await runtime.fs.stat(workFolder)) !== null) return workFolder;
+  // The terminal may still be in a lab of the previous student.
+  const parent = directory.replace(/\/student-[^/]+\/lab-.*$/, "").replace(/\/$/, "");
+  const folder = await findFreePath(runtime.fs, `${parent}/student-${number}`);
+  await makeDurableDirectory(runtime.fs, folder);
+  return folder;
+}
+
+/** Moves the progress of `owner` into `profile`, if the student says that it is theirs. The lab folders stay. */
+async function adoptWork(
+  computer: Computer,
+  owner: Session | null,
+  profile: string,
+  options: JoinOptions,
+): Promise<void> {
+  const { runtime } = computer;
+  const source = getProfileFolder(computer, owner);
+  const found = await ProgressFile.open(runtime, source);
+  const { labs } = found.progress;
+  if (labs.size === 0 || !(await options.confirmOwnWork([...labs.values()].map(({ folder }) => folder)))) return;
+  await dropReceipts(runtime, profile, [...labs.keys()]);
+  await (await ProgressFile.open(runtime, profile)).addLines(found.lines);
+  await runtime.fs.remove(found.path);
+  await runtime.fs.syncDirectory(source);
+}

@@ -1,0 +1,55 @@
+/** Connects a class with `grade`: lists what the students have handed in, and stores their marks. */
+import * as z from "zod";
+import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
+import { type ClassStore, getWorkPath } from "./class-store.ts";
+import { findByNumber } from "./identity.ts";
+import { readRecord, writeRecord } from "./record-file.ts";
+
+const labMarks = z.object({
+  maxPoints: z.number(),
+  /** `id` is the claim whose work was graded. Without points, `status` says why there are none. */
+  marks: z.array(z.object({ id: z.string(), number: z.string(), points: z.number().nullable(), status: z.string() })),
+});
+export type LabMarks = z.infer<typeof labMarks>;
+
+/** Returns each student's last version up to `untilMs`, as a submission in the class's folder. */
+export function listHandIns(store: ClassStore, lab: string, untilMs = Number.POSITIVE_INFINITY) {
+  return store.rows
+    .filter(({ number }) => number !== "")
+    .map(({ id, number, name, receipts }) => {
+      const receipt = receipts.findLast((each) => each.lab === lab && each.atMs <= untilMs);
+      return {
+        student: number,
+        rosterEntry: { number, name, siteId: findByNumber(store.info.roster ?? [], number)?.siteId ?? "" },
+        parts: receipt === undefined ? [] : [{ entry: getWorkPath(id, receipt.digest), name: `${number}.zip` }],
+      };
+    });
+}
+
+/** Students who are not in `graded` keep their earlier marks, unless the lab's maximum has changed. */
+export async function saveMarks(
+  runtime: Runtime,
+  store: ClassStore,
+  lab: string,
+  maxPoints: number,
+  graded: readonly Omit<LabMarks["marks"][number], "id">[],
+): Promise<void> {
+  const before = (await readMarks(runtime, store)).get(lab);
+  const known = [...graded, ...(before?.maxPoints === maxPoints ? before.marks : [])];
+  const marks = store.rows.flatMap(({ id, number }) => {
+    const mark = findByNumber(known, number);
+    return mark === undefined ? [] : [{ ...mark, id }];
+  });
+  await writeRecord(runtime, `${store.folder}/marks/${lab}.json`, { maxPoints, marks });
+}
+
+/** Returns the marks by the lab's id, without those of claims that the teacher has undone. */
+export async function readMarks(runtime: Runtime, store: ClassStore): Promise<Map<string, LabMarks>> {
+  const all = new Map<string, LabMarks>();
+  for (const name of await listFolderIfExists(runtime.fs, `${store.folder}/marks`)) {
+    const lab = name.endsWith(".json") ? await readRecord(runtime, `${store.folder}/marks/${name}`, labMarks) : null;
+    if (lab !== null)
+      all.set(name.replace(/\.json$/, ""), { ...lab, marks: lab.marks.filter(({ id }) => !store.isRemoved(id)) });
+  }
+  return all;
+}

@@ -1,0 +1,148 @@
+/** Brings a student's progress and files from the class to this computer. It overwrites and deletes nothing. */
+import { isDeepStrictEqual } from "node:util";
+import { dirname } from "../../platform/base/paths.ts";
+import { type FileSystem, makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
+import { type FileTree, hashFiles, writeFolder } from "../homework/index.ts";
+import { applyEvent, type LabProgress, ProgressFile } from "../lab-engine/index.ts";
+import { refusedError, toFailure } from "./errors.ts";
+import type { Receipt } from "./fields.ts";
+import type { ClassMember } from "./member.ts";
+import { type MergePlan, planMerge } from "./merge.ts";
+import { writeDurably } from "./record-file.ts";
+import { dropReceipts, readSyncState } from "./session.ts";
+import { backupFolder, isSourcePath, readSources, unpackSources, zipBytesMax } from "./source-files.ts";
+
+export interface Starter {
+  readonly folderName: string;
+  readonly files: FileTree;
+  /** Adds the type declarations for an editor to a new folder. */
+  readonly installTypes?: (folder: string) => Promise<void>;
+}
+
+export interface RestoreOptions {
+  /** Returns null if this computer does not have the lab. */
+  readonly findStarter: (lab: string, form: Pick<LabProgress, "isJava" | "move">) => Promise<Starter | null>;
+  /** The teacher's clock minus this computer's. */
+  readonly skewMs: number;
+}
+
+/** A lab whose folder was created or changed. */
+export interface RestoredLab {
+  readonly lab: string;
+  readonly folder: string;
+  /** The copies of the older version of files that were changed on two computers, relative to `folder`. */
+  readonly conflicts: readonly string[];
+  /** The folder to which outdated files were moved, or null. */
+  readonly backup: string | null;
+}
+
+/** Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+export async function restoreLabs(member: ClassMember, options: RestoreOptions): Promise<RestoredLab[]> {
+  const { runtime } = member.computer;
+  const file = await ProgressFile.open(runtime, member.profile);
+  const { labs, receipts } = await member.sendEvents(file);
+  const restored: RestoredLab[] = [];
+  for (const lab of labs) {
+    const { event } = await member.connection.call("progress", { lab });
+    const starter = (await options.findStarter(lab, event.saved)) ?? { folderName: `lab-${lab}`, files: new Map() };
+    const receipt = receipts.find((each) => each.lab === lab);
+    let folder = file.progress.labs.get(lab)?.folder;
+    // If refilling an emptied folder is interrupted, the files that are still missing must not count as deleted.
+    if (folder !== undefined && (await readSources(runtime.fs, folder)).files.size === 0)
+      await dropReceipts(runtime, member.profile, [lab]);
+    if (folder === undefined || (await runtime.fs.stat(folder)) === null) {
+      folder = await createFolder(member, starter, receipt);
+      restored.push({ lab, folder, conflicts: [], backup: null });
+    } else if (receipt !== undefined) {
+      const plan = await compareFolder(member, folder, starter, receipt, options.skewMs);
+      if (plan !== null) restored.push({ lab, folder, ...(await applyMerge(runtime, folder, plan)) });
+    }
+    const local = { ...event, lab, folder };
+    const after = applyEvent(file.progress, local);
+    const before = lab === labs.at(-1) ? file.progress : { ...file.progress, current: lab };
+    if (!isDeepStrictEqual(after, before)) await file.add(local);
+    if (receipt !== undefined) await member.saveReceipt(receipt);
+  }
+  return restored;
+}
+
+/** Returns `path`, or the first of `path-2`, `path-3`, … that does not exist. */
+export async function findFreePath(fs: FileSystem, path: string): Promise<string> {
+  for (let number = 1; ; number++) {
+    const candidate = number === 1 ? path : `${path}-${number}`;
+    if ((await fs.stat(candidate)) === null) return candidate;
+  }
+}
+
+/** The class keeps only source files, so the lab's data files come from the starter. */
+async function createFolder(member: ClassMember, starter: Starter, receipt: Receipt | undefined): Promise<string> {
+  const { runtime } = member.computer;
+  const sources = receipt === undefined ? starter.files : await downloadVersion(member, receipt);
+  const folder = await findFreePath(runtime.fs, `${member.session.workFolder}/${starter.folderName}`);
+  await writeFolder(runtime.fs, new Map([...starter.files].filter(([path]) => !isSourcePath(path))), folder);
+  for (const [path, bytes] of sources) await writeDurably(runtime, `${folder}/${path}`, bytes);
+  await starter.installTypes?.(folder);
+  return folder;
+}
+
+/** Returns null if the class has nothing that the folder lacks. */
+async function compareFolder(
+  member: ClassMember,
+  folder: string,
+  starter: Starter,
+  latest: Receipt,
+  skewMs: number,
+): Promise<MergePlan | null> {
+  const { runtime } = member.computer;
+  const { files: local } = await readSources(runtime.fs, folder);
+  const { receipts } = await readSyncState(runtime, member.profile);
+  const common = receipts.find(({ lab }) => lab === latest.lab);
+  if (latest.digest === common?.digest || latest.digest === hashFiles(local)) return null;
+  const remote = await downloadVersion(member, latest);
+  // Without a common version, an untouched starter file must still give way to real work.
+  let base: FileTree = new Map([...starter.files].filter(([path]) => local.has(path) && remote.has(path)));
+  try {
+    if (common !== undefined) base = await downloadVersion(member, common);
+  } catch (error) {
+    if (toFailure(error) !== "missing") throw error;
+  }
+  const newer = new Set<string>();
+  for (const path of local.keys())
+    if (((await runtime.fs.stat(`${folder}/${path}`))?.modifiedMs ?? 0) + skewMs > latest.atMs) newer.add(path);
+  const plan = planMerge({ local, remote, base, newer });
+  return plan.conflicts.size + plan.outdated.length + plan.incoming.size === 0 ? null : plan;
+}
+
+async function applyMerge(
+  runtime: Runtime,
+  folder: string,
+  plan: MergePlan,
+): Promise<Pick<RestoredLab, "conflicts" | "backup">> {
+  const { fs } = runtime;
+  const backup = await findFreePath(fs, `${folder}/${backupFolder}`);
+  const moveAside = async (path: string) => {
+    if ((await fs.stat(`${folder}/${path}`)) === null) return;
+    const target = await findFreePath(fs, `${backup}/${path}`);
+    await makeDurableDirectory(fs, dirname(target));
+    await fs.rename(`${folder}/${path}`, target);
+    await fs.syncDirectory(dirname(target));
+    await fs.syncDirectory(dirname(`${folder}/${path}`));
+  };
+  const write = async (files: FileTree) => {
+    for (const [path, bytes] of files) {
+      // A file that the scan has skipped, such as a very large one, may be in the way.
+      await moveAside(path);
+      await writeDurably(runtime, `${folder}/${path}`, bytes);
+    }
+  };
+  await write(plan.conflicts);
+  for (const path of plan.outdated) await moveAside(path);
+  await write(plan.incoming);
+  return { conflicts: [...plan.conflicts.keys()], backup: (await fs.stat(backup)) === null ? null : backup };
+}
+
+async function downloadVersion({ connection }: ClassMember, { digest, bytes }: Receipt): Promise<FileTree> {
+  const files = unpackSources(await connection.download(digest, Math.min(bytes, zipBytesMax)), digest);
+  if (files === null) throw refusedError("files");
+  return files;
+}

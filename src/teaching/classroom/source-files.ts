@@ -1,0 +1,106 @@
+/**
+ * Defines which files of a lab the class keeps. The same rules select the files on the student's computer, validate an
+ * upload on the server, and validate a download before it is written.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import { toSlashes } from "../../platform/base/paths.ts";
+import { type FileSystem, listFolderIfExists, readBytesIfExists } from "../../runtime/index.ts";
+import { type FileTree, hashFiles, readZip } from "../homework/index.ts";
+
+export interface Sources {
+  readonly files: FileTree;
+  /** Source files that cannot be sent: links, files beyond the limits, and names that Windows does not allow. */
+  readonly skipped: readonly string[];
+}
+
+/** Restoring moves outdated files into this folder of the lab. */
+export const backupFolder = "before-restore";
+
+const filesMax = 200;
+const fileBytesMax = 256 * 1024;
+const labBytesMax = 2 * 2 ** 20;
+/** Leaves room for the zip's headers. */
+export const zipBytesMax = labBytesMax + 512 * 1024;
+const pathLengthMax = 180;
+/** Maximum folders that one scan visits. A student may unpack a whole program into the lab's folder. */
+const foldersMax = 300;
+
+/** Data files count only in `src` and `resources`, since topologies write their output next to the sources. */
+const sourcePath =
+  /^(src|resources)\/|\.(java|[cm]?[jt]s|py|sh|sql|xml|ya?ml|properties|cfg|steps|md)(\.conflict-\w+)*$/i;
+const generatedFile = /\.(class|jar|pyc|log|tmp|swp)$|~$|(^|\/)(Thumbs\.db|desktop\.ini)$/i;
+/** Build output, copies, hidden files, and other labs that were started inside this one. */
+const excludedPath =
+  /^(target|out|build|dist|solution|before-(reset|restore)[^/]*|lab-[^/]*|student-[^/]*)\/|(^|\/)(\.|(node_modules|__MACOSX)(\/|$))/i;
+/** Source: "Naming Files, Paths, and Namespaces" in the Win32 documentation. `~1` could be an 8.3 short name. */
+const unportableName = /^$|[<>:"\\|?*\p{Cc}]|[. ]$|~\d|^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/iu;
+
+export function isSourcePath(path: string): boolean {
+  return sourcePath.test(path) && !generatedFile.test(path) && !excludedPath.test(path);
+}
+
+/** Paths with the same key are the same file on Windows and macOS. */
+export function toPathKey(path: string): string {
+  return path.normalize("NFC").toLowerCase();
+}
+
+/** Reads the source files of a lab's folder. A missing folder has none. Links are not followed. */
+export async function readSources(fs: FileSystem, folder: string): Promise<Sources> {
+  const files = new Map<string, Uint8Array>();
+  const skipped: string[] = [];
+  const root = toSlashes((await fs.realPath(folder)) ?? "");
+  const admit = createAdmission();
+  const prefixes = root === "" ? [] : [""];
+  for (const prefix of prefixes)
+    for (const name of await listFolderIfExists(fs, `${root}/${prefix}`)) {
+      const path = `${prefix}${name}`;
+      const full = `${root}/${path}`;
+      const stat = excludedPath.test(path) ? null : await fs.stat(full);
+      const isFolder = stat?.kind === "directory";
+      if (stat === null || (isFolder ? excludedPath.test(`${path}/`) : !isSourcePath(path))) continue;
+      const isLink = toSlashes((await fs.realPath(full)) ?? full) !== full;
+      if (!isLink && isFolder && prefixes.length < foldersMax) prefixes.push(`${path}/`);
+      else if (isLink || stat.kind !== "file" || !admit(path, stat.size)) skipped.push(path);
+      else {
+        const bytes = await readBytesIfExists(fs, full);
+        if (bytes !== null) files.set(path, bytes);
+      }
+    }
+  return { files, skipped };
+}
+
+export async function packSources(files: FileTree): Promise<Uint8Array> {
+  return (await import("../../platform/base/zip.ts")).zip(files);
+}
+
+/** Returns null if the zip is damaged or empty, breaks a rule, or holds other files than `digest` says. */
+export function unpackSources(zip: Uint8Array, digest: string): FileTree | null {
+  let bytes = 0;
+  try {
+    const files = readZip(zip, "upload", (size) => {
+      bytes += size;
+      if (bytes > zipBytesMax) throw new RangeError("the unpacked files are too large");
+    });
+    const admit = createAdmission();
+    const isValid = [...files].every(([path, { length }]) => isSourcePath(path) && admit(path, length));
+    return isValid && files.size > 0 && hashFiles(files) === digest ? files : null;
+  } catch (error) {
+    if (isStormLabError(error, "SL-LAB-FILES")) return null;
+    throw error;
+  }
+}
+
+/** The returned function accepts a file if it fits the limits, and can exist on any system beside the earlier ones. */
+function createAdmission(): (path: string, size: number) => boolean {
+  const keys: string[] = [];
+  let bytes = 0;
+  return (path, size) => {
+    const key = `${toPathKey(path)}/`;
+    if (keys.length >= filesMax || size > fileBytesMax || bytes + size > labBytesMax) return false;
+    if (path.length > pathLengthMax || path.split("/").some((name) => unportableName.test(name))) return false;
+    if (keys.some((other) => other.startsWith(key) || key.startsWith(other))) return false;
+    keys.push(key);
+    bytes += size;
+    return true;
+  };
+}

@@ -1,0 +1,10 @@
+/** Reads a roster from a file, for `grade` and `class serve`. */
+import type { FileSystem } from "../../../runtime/index.ts";
+import { parseRoster, type RosterEntry, rosterError } from "./roster.ts";
+
+/** Throws SL-GRADE-ROSTER. */
+export async function readRoster(fs: FileSystem, path: string): Promise<RosterEntry[]> {
+  if ((await fs.stat(path))?.kind !== "file")
+    throw rosterError(path, { en: "there is no such file", zh: "没有这个文件" });
+  return parseRoster(path, await fs.readFile(path));
+}

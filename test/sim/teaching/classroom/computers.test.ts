@@ -1,0 +1,219 @@
+/** Students who share a computer, and a student who uses several. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { describeDelivery } from "../../../../src/teaching/classroom/index.ts";
+import { type Desk, listDone, Room, starter } from "./room.ts";
+
+const own = { isShared: false };
+const yes = async () => true;
+const handedIn = { ...starter, "src/A.java": "first" };
+
+/** Student 1 has handed in one step and one change from `pc`, and is still signed in there. */
+function afterLesson(body: (room: Room, pc: Desk) => Promise<void>, isShared = true, seed = 1): Promise<void> {
+  return Room.run(async (room) => {
+    await room.serve({ name: "a" });
+    const pc = room.desk("pc");
+    await pc.join("1", { isShared });
+    await pc.start();
+    await pc.finishStep("one");
+    await pc.write(handedIn);
+    await pc.sync();
+    await body(room, pc);
+  }, seed);
+}
+
+async function readDone(desk: Desk): Promise<string[]> {
+  return listDone((await desk.openProgress()).progress);
+}
+
+/** Joins at a computer that has nothing, which therefore shows what the class has. */
+async function joinAt(room: Room, host: string, number = "1"): Promise<Desk> {
+  const desk = room.desk(host);
+  await desk.join(number);
+  return desk;
+}
+
+describe("a shared computer", () => {
+  it("starts empty for another number, outside the previous student's folder", () =>
+    afterLesson(async (_room, pc) => {
+      const { session, delivery } = await pc.join("2", {
+        workingDirectory: await pc.findFolder(),
+        confirmOwnWork: yes,
+      });
+      assert.deepEqual([session.workFolder, delivery.receipts, await readDone(pc)], ["/home/student-2", [], []]);
+    }));
+
+  const endings: Record<string, (room: Room) => Promise<unknown>> = {
+    "another class is served": (room) => room.serve({ name: "b" }),
+    "the teacher ends the lesson": async (room) => (await room.openClass()).store.postNote({ kind: "dismiss" }),
+    "the student joins elsewhere": (room) => joinAt(room, "other"),
+    "hours pass without a server": (room) => Promise.all([room.stop(), room.pass(5 * 3_600_000)]),
+  };
+  for (const [when, end] of Object.entries(endings))
+    it(`ends a forgotten session when ${when}`, () =>
+      afterLesson(async (room, pc) => {
+        await pc.write({ "src/A.java": "somebody else's" });
+        await end(room);
+        await pc.sync();
+        assert.deepEqual(await readDone(pc), []);
+        assert.equal((await room.openClass("a")).store.rows[0]?.receipts.length, 1);
+      }));
+
+  it("sets aside changes that the returning student has not made", () =>
+    afterLesson(async (_room, pc) => {
+      const path = `${await pc.findFolder()}/src/A.java`;
+      await pc.leave();
+      await pc.fs.writeFile(path, Buffer.from("foreign"));
+      await pc.join("1", { confirmUnsent: async () => false });
+      assert.deepEqual([await pc.read(), await readDone(pc)], [handedIn, ["sums/one"]]);
+      assert.equal(Buffer.from(await pc.fs.readFile(path)).toString(), "foreign");
+    }));
+
+  it("gives work from before joining only to the student who claims it, and an untouched starter replaces nothing", () =>
+    afterLesson(async (room) => {
+      const pc = room.desk("wiped");
+      await pc.start();
+      await pc.finishStep("early");
+      await pc.join("2");
+      assert.deepEqual(await readDone(pc), []);
+      await pc.join("1", { confirmOwnWork: yes });
+      assert.deepEqual(await readDone(pc), ["sums/early", "sums/one"]);
+      assert.deepEqual(await (await joinAt(room, "third")).read(), handedIn);
+      await pc.join("3", { confirmOwnWork: () => assert.fail("the work is offered twice") });
+    }));
+
+  it("moves work to the right number after the teacher has undone a wrong claim", () =>
+    afterLesson(async (room) => {
+      const pc = await joinAt(room, "second");
+      const { store } = await room.openClass();
+      await store.postNote({ kind: "remove", student: store.rows[0]?.id ?? "" });
+      await pc.join("7", { confirmOwnWork: yes });
+      await pc.join("1", { pin: "of the real owner" });
+      assert.deepEqual(await readDone(pc), []);
+      const moved = await joinAt(room, "third", "7");
+      assert.deepEqual([await moved.read(), await readDone(moved)], [handedIn, ["sums/one"]]);
+    }));
+});
+
+describe("a student's view", () => {
+  it("names what is unsent after the teacher's address has changed, until the next join", () =>
+    afterLesson(async (room, pc) => {
+      room.address = { ...room.address, port: 7900 };
+      await room.serve();
+      await pc.finishStep("two");
+      await pc.write({ "src/B.java": "new" });
+      const show = async () =>
+        describeDelivery({ number: "1", name: "A" }, (await pc.sync()) ?? assert.fail(), "en").text;
+      assert.match(await show(), /NOT received your latest steps \(sums\) and your latest files \(sums\).*class join/);
+      await pc.join("1");
+      assert.match(await show(), /has all your work/);
+    }));
+
+  it("gets no receipt while the teacher's disk is full", () =>
+    afterLesson(async (room, pc) => {
+      room.world.setDisk("teacher", { full: true });
+      await pc.write({ "src/B.java": "new" });
+      assert.partialDeepStrictEqual(await pc.sync(), { failure: "disk", unsentFiles: ["sums"] });
+      room.world.setDisk("teacher", { full: false });
+      assert.deepEqual((await pc.sync())?.unsentFiles, []);
+    }));
+
+  it("names the source files that cannot be sent, and sends no other files", () =>
+    afterLesson(async (room, pc) => {
+      await pc.write({
+        "src/a.java": "",
+        "src/Aux.java": "",
+        "src/big.txt": "x".repeat(300_000),
+        ".env": "",
+        "target/C.java": "",
+      });
+      await pc.fs.link(`${pc.computer.labsHome}/session.json`, `${await pc.findFolder()}/link.ts`);
+      assert.deepEqual((await pc.sync())?.skipped, [
+        "sums/link.ts",
+        "sums/src/Aux.java",
+        "sums/src/a.java",
+        "sums/src/big.txt",
+      ]);
+      assert.deepEqual(await (await joinAt(room, "other")).read(), handedIn);
+    }));
+});
+
+describe("a student with two computers", () => {
+  it("gets a deleted folder back, even if the first restore is interrupted", () =>
+    afterLesson(async (room, pc) => {
+      await pc.fs.remove("/home/student-1");
+      assert.deepEqual((await pc.sync())?.lostFolders, ["sums"]);
+      const firstFile = `${await pc.findFolder()}/src/A.java`;
+      const again = room.desk("pc");
+      void pc.join("1");
+      while ((await again.fs.stat(firstFile)) === null) await room.pass(0);
+      room.world.kill(pc.process.pid);
+      assert.equal(await again.fs.stat(firstFile.replace("A.", "B.")), null);
+      await again.join("1");
+      assert.deepEqual(await again.read(), handedIn);
+    }));
+
+  it("merges deletions and renames by case, and ignores changed line endings", () =>
+    afterLesson(async (room, laptop) => {
+      const pc = await joinAt(room, "other");
+      await pc.write({ "src/A.java": null, "src/a.java": "first", "src/B.java": null });
+      await pc.sync();
+      await laptop.write({ "src/B.java": "class B {}\r\n", "src/C.java": "home" });
+      await laptop.join("1", own);
+      assert.deepEqual(await laptop.read(), {
+        "before-restore/src/A.java": "first",
+        "before-restore/src/B.java": "class B {}\r\n",
+        "src/C.java": "home",
+        "src/a.java": "first",
+        "words.txt": "data",
+      });
+    }, false));
+
+  it("loses no newer step to a reset that arrives late", () =>
+    afterLesson(async (room, laptop) => {
+      await (await laptop.openProgress()).add({ lab: "sums", event: "lab-reset" });
+      await laptop.finishStep("one");
+      await room.pass(120_000);
+      const pc = await joinAt(room, "other");
+      await pc.finishStep("two");
+      await pc.sync();
+      await laptop.join("1", own);
+      assert.deepEqual(await readDone(laptop), ["sums/one", "sums/two"]);
+      assert.partialDeepStrictEqual((await laptop.openProgress()).progress.labs.get("sums"), {
+        step: "two",
+        isJava: true,
+      });
+    }, false));
+
+  it("keeps both versions of a file, with the newer one in use, wherever a power failure interrupts the join", async () => {
+    for (let operation = 1, isInterrupted = true; isInterrupted; operation += 7)
+      await afterLesson(
+        async (room, laptop) => {
+          await laptop.write({ "src/A.java": "older at home" });
+          const pc = await joinAt(room, "other");
+          await pc.write({ "src/A.java": "newer in class", "src/B.java": "older in class" });
+          await pc.sync();
+          await room.pass(5000);
+          await laptop.write({ "src/B.java": "newer at home" });
+          room.world.killAtOperation(laptop.process.pid, operation);
+          await Promise.race([laptop.join("1", own), room.pass(5000)]);
+          isInterrupted = !laptop.process.alive;
+          room.world.crashHost("pc");
+          await room.desk("pc").join("1", own);
+          const files = Object.entries(await (await joinAt(room, "third")).read());
+          assert.deepEqual(
+            files.map(([path, text]) => `${path.replace(/-\w{8}$/, "")}: ${text}`),
+            [
+              "src/A.java: newer in class",
+              "src/A.java.conflict: older at home",
+              "src/B.java: newer at home",
+              "src/B.java.conflict: older in class",
+              "words.txt: data",
+            ],
+          );
+        },
+        false,
+        operation,
+      );
+  });
+});

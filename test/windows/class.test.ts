@@ -1,0 +1,14 @@
+/** A student's work moves between Windows and Linux, through a class that is served on Linux. */
+import { it } from "node:test";
+import { playShortTerm } from "../e2e/class-term.ts";
+import { createTemporaryDirectory } from "../kit/index.ts";
+import { startWindows, stormLabCommand, windowsSkipped } from "./windows.ts";
+
+it("a short term keeps the steps and files of a student on Windows", { skip: windowsSkipped }, async () => {
+  await using windows = await startWindows();
+  await using root = await createTemporaryDirectory();
+  await playShortTerm(root.path, {
+    folder: windows.home,
+    start: (args, env) => windows.start([...stormLabCommand, ...args], { env: { ...env, STORM_LAB_LANG: "en" } }),
+  });
+});
