@@ -3,7 +3,7 @@
  * It repeats the rule of `detectLanguage`, since an old Node cannot load TypeScript.
  */
 
-/** `text` is `{ en, zh }`, or a string that is the same in both. */
+/** Returns the text in the user's language. `text` is `{ en, zh }`, or a string that is the same in both. */
 export function localize(text) {
   if (typeof text === "string") return text;
   const { env, argv } = process;

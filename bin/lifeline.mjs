@@ -1,6 +1,6 @@
 /**
- * Loaded first into every program that `relay` starts: dies with the process that started it, however that one
- * ended. The kernel closes what a dead process held open, and this end of the pipe sees it.
+ * Makes a program that `relay` started exit when its parent dies. It is preloaded into the program, and detects the
+ * parent's death because the kernel closes the pipe between them.
  */
 import { Socket } from "node:net";
 

@@ -1,6 +1,5 @@
 /**
- * Loaded by `storm-lab run` before the program of a student: what that imports from `storm-lab` is this package,
- * wherever the program lies.
+ * Resolves imports of `storm-lab` to this package from any folder. `storm-lab run` preloads it into the user's program.
  */
 import { registerHooks } from "node:module";
 

@@ -1,6 +1,6 @@
 /**
- * Runs a module in the place of this process: same terminal, same signals, same exit. Used where an older Node
- * hands over to a newer one, because Node 20 cannot replace its own image.
+ * Runs a module on a newer Node as a child process that shares this process's terminal, signals and exit status. A
+ * child is needed because Node 20 has no `execve`.
  */
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
@@ -9,20 +9,20 @@ import { lifelineVariable } from "./lifeline.mjs";
 const forwarded = ["SIGINT", "SIGTERM", "SIGQUIT", "SIGUSR2"];
 
 /**
- * Runs `args` (a module and its arguments) on the Node at `node`, and ends as that ended. `onFailure` is called
- * when it could not be started.
+ * Runs `args` (a module and its arguments) on the Node at `node`, and exits with the child's status. `onFailure` is
+ * called if the child cannot be started.
  *
- * Ctrl-C reaches both processes; this one waits for the other, which may have cleaning up to do. A signal that was
- * sent to this process alone is passed on. If this process is killed, the other ends too.
+ * Ctrl-C reaches both processes, and this process waits for the child to clean up. A signal sent only to this process
+ * is forwarded. If this process is killed, the child exits too.
  */
 export function relay(node, args, onFailure) {
   const child = spawn(node, ["--import", new URL("./lifeline.mjs", import.meta.url).href, ...args], {
     stdio: ["inherit", "inherit", "inherit", "pipe"],
     env: { ...process.env, [lifelineVariable]: String(process.pid) },
   });
-  // Windows gives each signal of the console to both processes, and `kill` would end the other one at once.
+  // Windows delivers console signals to both processes, and `kill` would terminate the child immediately.
   const forward = (signal) => process.platform !== "win32" && child.kill(signal);
-  // Node takes back what nohup asked for, so a hangup that does not concern the output is passed over here too.
+  // Node resets the SIGHUP setting that nohup made, so ignore SIGHUP unless the output is a terminal.
   const hangup = process.stdout.isTTY ? () => forward("SIGHUP") : () => {};
   for (const signal of forwarded) process.on(signal, () => forward(signal));
   process.on("SIGHUP", hangup);

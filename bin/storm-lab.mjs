@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-/** The command `storm-lab`. It loads the program at once if it can, since every module costs each command some time. */
+/** The `storm-lab` command. It loads the program directly if possible, because each extra module slows down startup. */
 import { wantsStacks } from "./wants-stacks.mjs";
 
-// modern-node.mjs has the same number.
+// Keep in sync with `oldestMajor` in modern-node.mjs.
 const isModern = Number.parseInt(process.versions.node, 10) >= 24;
 if (isModern && process.getBuiltinModule("node:fs").existsSync(new URL("../dist/cli.js", import.meta.url))) {
   if (wantsStacks()) process.setSourceMapsEnabled(true);

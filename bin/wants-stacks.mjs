@@ -1,6 +1,6 @@
 /**
- * Whether errors are to be traced back to the program's sources: only code that is loaded afterwards is,
- * and every stack costs more.
+ * Decides whether to enable source maps for stack traces. They apply only to code loaded later, and make each trace
+ * slower.
  */
 export function wantsStacks() {
   const asked = process.env.STORM_LAB_VERBOSE ?? "";

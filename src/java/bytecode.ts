@@ -11,7 +11,7 @@ import type { JarClasses } from "./jar-classes.ts";
 
 /**
  * Returns the path of `java`. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a
- * worker; null: it is unknown, or no node takes part. Throws SL-JAR-JAVA and SL-APACHE-JAVA.
+ * worker; null if unknown or if no nodes are involved. Throws SL-JAR-JAVA and SL-APACHE-JAVA.
  */
 export async function findCompatibleJava(
   runtime: Runtime,
@@ -22,7 +22,7 @@ export async function findCompatibleJava(
 ): Promise<string> {
   const facts = await readLocalJavaFacts(runtime, [storm]);
   if (typeof facts.java === "string") requireBytecode(jars, mainClass, onNodes ?? Infinity, true);
-  // An older Storm, which a user has named, runs with an older Java.
+  // An older Storm that the user selected can run on an older Java.
   const isOlderStorm = /(^|storm-)2\.[0-7]\.[^/]*$/.test(storm.source) || getSoftwareKind(storm.source) === "folder";
   const java = await requireJava(runtime, facts, facts.javaNeeded ?? (isOlderStorm ? 0 : javaMin));
   const oldest = Math.min(onNodes ?? Infinity, java.version);

@@ -1,4 +1,4 @@
-/** Defines what the functions for Java programs need, and what they report while they work. */
+/** Defines the context, options and progress events of the functions that build and run Java programs. */
 
 import type { Text } from "../platform/i18n/index.ts";
 import type { Runtime } from "../runtime/index.ts";
@@ -16,41 +16,41 @@ export interface JavaContext<Event = ProgramEvent> {
 
 /** A program in a jar, and how Java runs it. */
 export interface JarOptions {
-  /** The path of the jar; for a submission an absolute one. */
+  /** The path of the jar. It must be absolute for a submission. */
   readonly jar: string;
   /** The class with `main`, followed by its arguments. */
   readonly argv: readonly string[];
-  /** Further jars for the program and the workers, as absolute paths. Default: none. */
+  /** Additional jars for the program and the workers, as absolute paths. Default: none. */
   readonly jars?: readonly string[];
   /** Maven artifacts for the program and the workers. Default: none. */
   readonly artifacts?: readonly Artifact[];
-  /** Further repositories for `artifacts`. Default: none. */
+  /** Additional repositories for `artifacts`. Default: none. */
   readonly repositories?: readonly ArtifactRepository[];
   /**
    * Apache Storm's folder, archive or version. Absent or empty:
    * the cluster's version, or storm-lab's default without a cluster.
    */
   readonly stormHome?: string | undefined;
-  /** The folder in which `main` runs, an absolute path. Absent or null: this process's own. */
+  /** The absolute path of the working directory for `main`. Default: the current directory. */
   readonly workingFolder?: string | null;
-  /** Further options of `java`, as Storm's STORM_JAR_JVM_OPTS has them. Default: none. */
+  /** Additional JVM options, like Storm's STORM_JAR_JVM_OPTS. Default: none. */
   readonly jvmOptions?: readonly string[];
 }
 
-/** What happens while a program's jars are made to fit the running Storm. */
+/** The events emitted while a program's jars are adapted to the running Storm. */
 export type LinkEvent =
   | StormInstallEvent
-  /** Jars that storm-lab knows by their checksums are downloaded, without Maven. */
+  /** Jars with pinned checksums are being downloaded directly, without Maven. */
   | { readonly type: "librariesDownloadStarted"; readonly coordinates: readonly string[] }
-  /** The program starts, although something about its jar is wrong. */
+  /** The jar has a problem that does not prevent the program from starting. */
   | { readonly type: "jarWarning"; readonly text: Text }
   /**
-   * The program is for Storm 0.x or 1.x, and gets its behaviour.
-   * `builtFor` is null if the jar does not name the version.
+   * The program is for Storm 0.x or 1.x, and runs with that version's behaviour. `builtFor` is null if the jar does not
+   * name the version.
    */
   | { readonly type: "oldStormDetected"; readonly builtFor: string | null };
 
-/** What happens before the program starts. */
+/** The events emitted while a program is built. */
 export type BuildEvent =
   | LinkEvent
   | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
@@ -61,14 +61,14 @@ export type BuildEvent =
   /** The pom in this folder generates code, and its jar is missing or older than its sources. */
   | { readonly type: "mavenBuildStarted"; readonly folder: string };
 
-/** What happens up to the end of a program that talks to a cluster. */
+/** The events emitted while a program that uses a cluster is built and run. */
 export type ProgramEvent =
   | BuildEvent
   /** `main` uses an address for the first time. */
   | { readonly type: "connection"; readonly text: Text }
-  /** The program has given a topology to its LocalCluster, and the cluster has got it. */
+  /** A topology submitted to the program's LocalCluster was redirected to the real cluster. */
   | { readonly type: "localClusterRedirected" }
-  /** Such a program has not returned, and has submitted nothing further for a while. So storm-lab has ended it. */
+  /** storm-lab stopped a redirected program, because it neither returned nor submitted anything more for a while. */
   | { readonly type: "idleProgramEnded" }
   /** This machine has a JDK that its supervisors have not found yet. */
   | { readonly type: "waitingForJava" };

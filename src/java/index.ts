@@ -1,15 +1,15 @@
 /**
- * A user's program in Java, whichever command runs it. This module knows no cluster.
+ * Builds, adapts and launches a user's Java program for all commands. This module does not depend on a cluster.
  *
  * - `build/` compiles a source file or a folder into a jar. It is an entry point.
- * - `bridge/` makes the jars fit the running Storm.
+ * - `bridge/` adapts the jars to the running Storm.
  * - `needs/` finds the services and files that a program needs, and redirects its connections.
  * - `program/` has `openProgram`, which each command calls. `launch.ts` starts a JVM, with `jvm-options.ts`.
  * - `diagnose/` explains a failure. Its `java-exception.ts` reads stack traces, and is an entry point.
  * - `rewriter/` changes bytecode.
  * - `support/` compiles the classes of `src/jvm`, which run inside the JVM. `java-channel.ts` talks to them.
  *
- * `toolchain.ts` is the entry point for what needs no program, so that a supervisor loads little.
+ * `toolchain.ts` is the entry point for the parts that need no program, so that a supervisor loads less code.
  */
 export { ClassFile, type Reference } from "./bridge/class-file.ts";
 export { JarFile } from "./bridge/jar-file.ts";

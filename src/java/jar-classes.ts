@@ -1,6 +1,6 @@
 /**
- * Lists the classes in a jar with the Java that each needs.
- * It reads piece by piece, since jars of Java topologies are large.
+ * Lists the classes in a jar with the Java version that each needs. It reads in chunks, because topology jars are
+ * large.
  */
 
 import { exitCodes, type StormLabError } from "../platform/base/index.ts";
@@ -16,9 +16,12 @@ import type { Text } from "../platform/i18n/index.ts";
 import type { FileHandle, FileSystem } from "../runtime/index.ts";
 import { jarError } from "./jar-errors.ts";
 
-/** So many packed bytes hold the start of a class. */
+/** The number of compressed bytes to read to get a class file's header. */
 const classStartBytes = 1024;
-/** A class begins with its signature; its major version is that of its Java plus 44. Source: JVM specification, 4.1. */
+/**
+ * A class file starts with a magic number. Its major version is the Java version plus 44. Source: JVM specification,
+ * 4.1.
+ */
 const classFile = { signature: 0xcafebabe, majorOffset: 44 } as const;
 const classSuffix = ".class";
 /**
@@ -26,14 +29,14 @@ const classSuffix = ".class";
  */
 const notLoaded = /^META-INF\/|(^|\/)module-info\.class$/;
 /**
- * So much is read at once. One piece holds the longest header with its name and extra field, and the start of a class.
+ * The read size. A chunk must fit the longest zip entry header, with name and extra field, plus the start of a class.
  */
 const chunk = { bytes: 4 * 1024 * 1024, entryBytesMax: zipHeaderBytesMax + classStartBytes } as const;
 
-/** The oldest Java that runs each class, by full names: `org.example.WordCount` → 17. 0: the class does not tell. */
+/** The minimum Java version of each class, or 0 if unknown: `org.example.WordCount` → 17. */
 export type JarClasses = ReadonlyMap<string, number>;
 
-/** Throws SL-JAR. */
+/** Lists a jar's classes with their Java versions. Throws SL-JAR. */
 export async function listJarClasses(fs: FileSystem, path: string): Promise<JarClasses> {
   const file = await openJar(fs, path);
   try {
@@ -79,7 +82,9 @@ async function openJar(fs: FileSystem, path: string): Promise<FileHandle> {
   });
 }
 
-/** `bytes` begins with the header of a class. For a broken one, Java itself says later what is wrong. */
+/**
+ * Reads the Java version of the class whose zip header starts `bytes`. A corrupt class is left for the JVM to report.
+ */
 function readJavaVersion(bytes: Buffer, entry: ZipEntry): number {
   try {
     const start = readZipEntryStart(bytes, entry, classStartBytes);

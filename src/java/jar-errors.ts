@@ -31,8 +31,8 @@ export function requireClass(
   if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
   if (classes.has(mainClass) || mainClass === fluxMainClass) return mainClass;
   const hasPackage = mainClass.includes(".");
-  // A word such as word-count is the topology's name, even if a bolt's class has a similar one.
-  // Without a class to put before it, the similar one is the better guess.
+  // Treat a word such as word-count as a topology name, even if it resembles a bolt's class, unless no main class can
+  // be guessed. In that case, suggest the similar class.
   const looksLikeName = !/^[A-Z]/.test(mainClass) && guessMainClass(classes) !== undefined;
   const isArgument = !hasPackage && (looksLikeName || suggestClass(mainClass, classes) === undefined);
   if (isArgument) throw classNotFoundError(command, jar, rest, classes);
@@ -105,7 +105,10 @@ export const jarFailedError = defineError({
   exitCode: exitCodes.refused,
 });
 
-/** Nimbus ends the connection of a call that is too long, as Storm's does. So the program learns no reason. */
+/**
+ * Explains a dropped submission. Like Storm's nimbus, ours closes the connection on an oversized call without giving a
+ * reason.
+ */
 export function submissionBrokenError(callBytesMax: number): StormLabError {
   const limit = `${Math.round(callBytesMax / 1024)} kB (nimbus.thrift.max_buffer_size)`;
   return jarFailedError({
@@ -124,7 +127,7 @@ export function submissionBrokenError(callBytesMax: number): StormLabError {
   });
 }
 
-/** Whose Java the nodes run: this machine's, a copy of that in a container's image, or each host's own. */
+/** Where the nodes get their Java: from this machine, from a copy in a container image, or from each host. */
 export type JavaSource = "local" | "image" | "host";
 
 /** `versions`: which Java each node has. */
@@ -156,7 +159,7 @@ export function noJavaOnNodesError(versions: string, source: JavaSource): StormL
   });
 }
 
-/** Options of the program stand after two dashes, so that storm-lab takes none of them for its own. */
+/** Formats a command for a hint. The program's options go after `--`, so that storm-lab does not parse them. */
 export function formatCommand(command: JarCommand, program: readonly string[], args: readonly string[]): string {
   const dashes = args.some((arg) => arg.startsWith("-")) ? ["--"] : [];
   return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteTypedArg).join(" ")}`;

@@ -14,19 +14,19 @@ import {
 export interface JavaOptions<Local> extends Pick<SpawnOptions, "program" | "args" | "env" | "cwd" | "inSession"> {
   /** Only with `talk` does the JVM receive messages. Otherwise it sends events on its standard error. */
   readonly output: "talk" | "pipe" | "terminal";
-  /** They get the JVM's events, until `channel.listen` names others. */
+  /** The handlers for the JVM's events, until `channel.listen` replaces them. */
   readonly handlers: Local;
-  /** Gets each line that is no message. */
+  /** Called with each line of output that is not a channel message. */
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
 }
 
 const messageStart = '{"stormLab":"';
-/** A message may hold a whole tuple, or all maps of a bolt. */
+/** The limit is high because a message may contain a whole tuple, or all maps of a bolt. */
 const lineCharactersMax = 32_000_000;
 
 /**
- * Arguments must survive JSON. Calls reject when the JVM has ended. When the scope closes, it kills the JVM and waits
- * for its end. Throws SL-PROCESS-SPAWN.
+ * Starts a JVM with a channel. Call arguments must be JSON data, and calls reject once the JVM has exited. Closing the
+ * scope kills the JVM and waits for it to exit. Throws SL-PROCESS-SPAWN.
  */
 export async function spawnJava<Remote, Local extends object>(
   { processes }: Pick<Runtime, "processes">,
@@ -49,7 +49,7 @@ export async function spawnJava<Remote, Local extends object>(
     try {
       message = JSON.parse(line);
     } catch {
-      // A check whose record has a gap would give a wrong verdict.
+      // An unreadable message is fatal, because a check with missing events would give a wrong verdict.
       brokenLine = `storm-lab cannot read a message of ${line.length} characters: ${line.slice(0, 200)}`;
       child.signal("SIGKILL");
       return;
@@ -64,7 +64,7 @@ export async function spawnJava<Remote, Local extends object>(
   child.pipe?.handle({ data: lines.write, close: () => {} });
   child.onOutput((stream, line) => streams[stream].add(line));
   void child.exited.then(({ code, signal }) => {
-    // A message that only the JVM's end has cut off is no cause of that end.
+    // A message that was truncated by the JVM's exit is not reported as the cause of that exit.
     const cause = brokenLine;
     for (const each of [lines, streams.stdout, streams.stderr]) each.end();
     if (cause !== null) onOutput("stderr", cause);
@@ -77,7 +77,10 @@ export async function spawnJava<Remote, Local extends object>(
   return { child, channel };
 }
 
-/** Splits the lines of one stream. A message may come within a line of the program, whose parts are joined again. */
+/**
+ * Separates channel messages from the program's output. If a message interrupts a line of output, that line is
+ * rejoined.
+ */
 function createDemultiplexer(onMessage: (json: string) => void, onLine: (line: string) => void) {
   let unfinished = "";
   const flush = (): void => {

@@ -1,4 +1,6 @@
-/** The one list of options for the JVMs that run a user's program. The user's own options come later, and win. */
+/**
+ * Defines the options of all JVMs that run a user's program. The user's own options are appended, and take precedence.
+ */
 import { dirname } from "../platform/base/paths.ts";
 import type { FileSystem } from "../runtime/index.ts";
 import {
@@ -24,34 +26,34 @@ const laterQuickCompiler = [
 const noLogJmx = "-Dlog4j2.disableJmx=true";
 /** Netty would initialize Java Flight Recorder at its first connection, even if nothing is recorded. */
 const noNettyEvents = "-Dorg.apache.storm.shade.io.netty.jfr.enabled=false";
-/** For a JVM that lives for seconds, such as javac. A killed JVM would leave its file of counters behind. */
+/** Options for a short-lived JVM, such as javac. PerfData is off, because a killed JVM leaves its file behind. */
 const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
 
-/** Only speed and memory may differ between the roles. */
+/** The options for each role. They may affect only speed and memory, not behaviour. */
 const tuning: Readonly<Record<JvmRole, readonly string[]>> = {
   local: [quickCompiler, noLogJmx],
   client: [quickCompiler, noLogJmx],
   check: [...shortLivedOptions, ...laterQuickCompiler, noLogJmx],
-  // `listWorkerTuning` has those that depend on the conf.
+  // `listWorkerTuning` adds the options that depend on the conf.
   worker: [noLogJmx, noNettyEvents],
 };
 
-/** With this option, the exception of a connection names the address. */
+/** Makes connection exceptions include the address. */
 const addressesInExceptions = "-Djdk.includeInExceptions=hostInfo";
 
-/** Spring Boot would configure Storm's Log4j anew, or fail since Logback is not the logger that runs. */
+/** Stops Spring Boot from reconfiguring Storm's Log4j, or from failing because Logback is not the active logger. */
 const noSpringLogging = "-Dorg.springframework.boot.logging.LoggingSystem=none";
 
 /**
- * Java 8 let libraries look into its own classes. Old versions of Spring need that, and so does Kryo for a persistent
- * window. Java 17 allows it only for packages that are opened at its start.
+ * The JDK packages to open for reflection, which Java 8 allowed by default and Java 17 does not. Old Spring versions
+ * need them, as does Kryo for persistent windows.
  */
 const openPackages = [
   ...["java.lang", "java.lang.invoke", "java.lang.reflect", "java.io", "java.math", "java.net", "java.nio"],
   ...["java.text", "java.time", "java.util", "java.util.concurrent", "java.util.concurrent.atomic", "sun.nio.ch"],
 ];
 
-/** `java`: the path of that program. `isTerminal`: the JVM's standard output is the user's terminal. */
+/** `java`: the path of the `java` executable. `isTerminal`: the JVM's standard output is the user's terminal. */
 export async function listJvmOptions(
   fs: FileSystem,
   java: string,
@@ -73,14 +75,16 @@ export async function listJvmOptions(
 const localDateCall = /^java\/(text\/DateFormat\.get\w*Instance|util\/Date\.toLocaleString)/;
 
 /**
- * Returns the options for a program that was written for Java 8. `calls`: those of the program and its libraries.
- * Java 9 has changed the locales' formats of dates (JEP 252). The old ones are available up to Java 22.
+ * Returns the options that restore Java 8's date formats if the `calls` of the program or its libraries need them. Java
+ * 9 changed the formats (JEP 252); the old formats are available up to Java 22.
  */
 export function listJava8Options(calls: readonly string[]): string[] {
   return calls.some((call) => localDateCall.test(call)) ? ["-Djava.locale.providers=COMPAT,CLDR"] : [];
 }
 
-/** Java's compilers take half of a worker's start. With these thresholds, they only get code that stays hot. */
+/**
+ * Raises the JIT thresholds so that only hot code is compiled, because compiling takes half of a worker's startup time.
+ */
 const laterCompilers = [
   ...laterQuickCompiler,
   ...["-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000"],
@@ -94,8 +98,8 @@ const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m"];
 const smallHeapRangeMb = { min: 256, max: 1024 };
 
 /**
- * Returns the further options of a tuned worker. It leaves out those that would override or contradict the user's.
- * `childOptions`: those from the conf. `env`: the worker's variables.
+ * Returns a worker's tuning options, except any that conflict with the user's options in `childOptions` (from the conf)
+ * or `env`.
  */
 export function listWorkerTuning(childOptions: readonly string[], env: Environment): string[] {
   const given = listGivenOptions(env, childOptions);

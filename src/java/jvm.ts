@@ -4,7 +4,7 @@ import type { StormLabError } from "../platform/base/index.ts";
 import type { Runtime } from "../runtime/index.ts";
 import { apacheJavaError, describeJdkInstall, type Java } from "../tools/index.ts";
 
-/** Splits the options in a variable or a key, as a shell would: blanks within quotes stay, and the quotes go. */
+/** Splits a string of JVM options as a shell would, preserving quoted spaces and removing the quotes. */
 export function parseJavaOptions(text: unknown): string[] {
   const options = typeof text === "string" ? (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []) : [];
   return options.map((option) => option.replaceAll(/"([^"]*)"|'([^']*)'/g, "$1$2"));

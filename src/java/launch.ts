@@ -4,10 +4,10 @@ import { addStormLabToPath, formatLoggingFile, preferGivenCollector } from "../t
 import { type JavaOptions, spawnJava } from "./java-channel.ts";
 import { type JvmRole, listJvmOptions } from "./jvm-options.ts";
 
-/** What a JVM that runs spouts and bolts needs to use its temporary folder. */
+/** The options and environment that make a JVM use the run's temporary folder. */
 export interface RunFolder {
   readonly flags: readonly string[];
-  /** Its PATH lets a ShellBolt find `storm-lab`. */
+  /** The environment, with a PATH on which a ShellBolt finds `storm-lab`. */
   readonly env: Readonly<Record<string, string>>;
 }
 
@@ -31,7 +31,7 @@ export async function prepareRunFolder(runtime: Runtime, folder: string, logging
   await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
   return {
     flags: [
-      // On Windows, Storm puts the names of its folders right behind this path.
+      // The trailing slash is needed because, on Windows, Storm appends folder names without a separator.
       `-Djava.io.tmpdir=${folder}/tmp/`,
       `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
     ],

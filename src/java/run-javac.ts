@@ -1,4 +1,4 @@
-/** Starts the compiler of a JDK from 8 on, for a user's sources and for storm-lab's own. */
+/** Runs javac (JDK 8 or later) on a user's sources or on storm-lab's own. */
 import { delimiter, dirname } from "../platform/base/paths.ts";
 import { createTemporaryFolder, type FileSystem, listFiles, type Runtime } from "../runtime/index.ts";
 import { type Java, runTool } from "../tools/index.ts";
@@ -9,17 +9,17 @@ export interface JavacJob {
   /** The paths of files in UTF-8. No other source is compiled. */
   readonly sources: readonly string[];
   readonly classPath: readonly string[];
-  /** The Java that the classes are for. Null means the compiler's own. */
+  /** The target Java release, or null for the compiler's own version. */
   readonly release: number | null;
   readonly options: readonly string[];
   /** Options of the Java that runs the compiler. Default: none. */
   readonly jvmOptions?: readonly string[];
-  /** A running compiler, which is asked first. Default: none. */
+  /** A resident compiler to try first. Default: none. */
   readonly resident?: ResidentCompile | undefined;
 }
 
 export interface JavacCall {
-  /** The path of the program `java`. */
+  /** The path of the `java` executable. */
   readonly java: string;
   readonly jvmOptions: readonly string[];
   /** The compiler's own arguments. */
@@ -31,7 +31,7 @@ export interface JavacResult {
   readonly output: string;
 }
 
-/** Null means that the caller has to start a compiler of its own. */
+/** Compiles with a resident javac. A null result means that the caller must start its own compiler. */
 export type ResidentCompile = (call: JavacCall) => Promise<JavacResult | null>;
 
 export interface JavacRun {
@@ -41,14 +41,14 @@ export interface JavacRun {
   readonly lines: readonly string[];
 }
 
-/** The compiler runs as a class, because the Java of a container has it, but lacks the program `javac`. */
+/** The compiler is started by class name, because a container's Java has the class but no `javac` executable. */
 const compilerClass = "com.sun.tools.javac.Main";
 const plainOutput = [
   "-Duser.language=en",
   ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),
 ];
 
-/** Throws SL-APACHE-JAVA if this Java has no compiler. */
+/** Compiles the sources. Throws SL-APACHE-JAVA if this Java has no compiler. */
 export async function runJavac(
   runtime: Runtime,
   java: Java,
@@ -80,10 +80,10 @@ export async function runJavac(
   return { classes, lines };
 }
 
-/** Returns the arguments of `java` that start the compiler, and those of the compiler for this release. */
+/** Returns the `java` arguments that start the compiler, and the compiler's arguments for this release. */
 async function chooseCompiler(fs: FileSystem, home: string, release: number | null) {
   const target = release === null ? [] : ["-source", `${release}`, "-target", `${release}`];
-  // JDK 8 keeps its compiler in a jar, and its `java` may be that of its folder `jre`.
+  // JDK 8 keeps its compiler in tools.jar, and `home` may be its `jre` subfolder.
   for (const tools of [`${home}/lib/tools.jar`, `${dirname(home)}/lib/tools.jar`])
     if ((await fs.stat(tools)) !== null) return { start: ["-cp", tools, compilerClass], target };
   // `--release` needs this file, which describes the libraries of earlier Javas.

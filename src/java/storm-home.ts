@@ -1,4 +1,4 @@
-/** Gets Apache Storm for Java topologies onto this machine. */
+/** Installs Apache Storm on this machine for Java topologies. */
 
 import { resolve } from "../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, type Runtime } from "../runtime/index.ts";
@@ -18,7 +18,7 @@ import { stormTooOldError } from "./jar-errors.ts";
 export interface StormInstallation {
   /** The folder that contains `lib`. */
   readonly home: string;
-  /** The version in the names of Storm's jars. Null means that they do not tell. */
+  /** The version in the names of Storm's jars, or null if unknown. */
   readonly version: string | null;
 }
 

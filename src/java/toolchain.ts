@@ -1,4 +1,7 @@
-/** What each JVM needs, with or without a user's program: Apache Storm, storm-lab's own classes, class archives. */
+/**
+ * Exports the parts of this module that need no user program: Apache Storm, storm-lab's own classes, and class
+ * archives.
+ */
 export { parseJavaOptions } from "./jvm.ts";
 export { listJvmOptions, listWorkerTuning } from "./jvm-options.ts";
 export { openLocalArchive } from "./local-archive.ts";

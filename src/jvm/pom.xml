@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- It brings ASM, Kryo and Log4j. The classes may use nothing that is not among Storm's own jars. -->
+    <!-- Storm provides ASM, Kryo and Log4j. Our classes may depend only on Storm's own jars. -->
     <dependency>
       <groupId>org.apache.storm</groupId>
       <artifactId>storm-server</artifactId>
@@ -44,7 +44,7 @@
           <proc>none</proc>
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
-            <!-- These three are about the age of Java 8 and about Storm's jars, and not about the sources. -->
+            <!-- The three disabled warnings concern the Java 8 target and Storm's jars, not our sources. -->
             <arg>-Xlint:all,-options,-path,-classfile</arg>
           </compilerArgs>
         </configuration>

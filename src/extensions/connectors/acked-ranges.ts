@@ -1,4 +1,4 @@
-/** Tracks how far a source is done, although its ranges are acked in any order (docs/design/connectors.md). */
+/** Tracks a source's progress when its ranges are acked out of order (docs/design/connectors.md). */
 import type { SavedContent } from "../../storm/topology/index.ts";
 
 /** Bytes of a file, or offsets of a partition. `to` is not included. */
@@ -7,20 +7,20 @@ type Range = readonly [from: number, to: number];
 /** Everything before `position` is acked, except for the gaps. */
 export interface AckedPosition {
   readonly position: number;
-  /** In ascending order. Default: none. */
+  /** The unacked ranges, in ascending order. Default: none. */
   readonly gaps?: readonly Range[];
 }
 
-/** So many gaps take about 25 kB in ZooKeeper. */
+/** The maximum number of stored gaps. They take about 25 kB in ZooKeeper. */
 const gapsMax = 1000;
 
 export class AckedRanges {
   /** Everything before this position is acked. */
   position: number;
-  /** The acked ranges after it, by their beginnings and by their ends. No two of them touch. */
+  /** The acked ranges after `position`, indexed by start and by end. Adjacent ranges are merged. */
   private readonly ends = new Map<number, number>();
   private readonly beginnings = new Map<number, number>();
-  /** What was acked in an earlier run, and is not passed yet. The next range comes last. */
+  /** The ranges that an earlier run acked and this run has not reached yet, in descending order. */
   private readonly earlier: Range[];
 
   constructor(start: AckedPosition) {
@@ -45,7 +45,7 @@ export class AckedRanges {
     this.beginnings.set(end, beginning);
   }
 
-  /** True means that an earlier run has acked the range: `add` it, and do not emit it. Ask in ascending order. */
+  /** Returns true if an earlier run acked the range; then `add` it without emitting it. Call in ascending order. */
   wasAcked(from: number, to: number): boolean {
     for (let next = this.earlier.at(-1); next !== undefined; next = this.earlier.at(-1)) {
       if (next[1] >= to) return next[0] <= from;
@@ -62,14 +62,17 @@ export class AckedRanges {
       .filter(([beginning, end]) => beginning < end);
   }
 
-  /** Returns what a later run begins with. It ends before the gap that would exceed the limit. */
+  /** Returns the position to store for a later run, truncated to at most `gapsMax` gaps. */
   toStored(): AckedPosition {
     const { position, gaps } = this.findGaps();
     if (gaps.length === 0) return { position };
     return { position: gaps[gapsMax]?.[0] ?? position, gaps: gaps.slice(0, gapsMax) };
   }
 
-  /** Returns null if `toStored` leaves nothing out. `firstUnacked` names the record at `position`. */
+  /**
+   * Returns why a savepoint is impossible, or null if `toStored` is complete. `firstUnacked` describes the record at
+   * `position`.
+   */
   findRefusal(firstUnacked: string): SavedContent | null {
     if (this.findGaps().gaps.length <= gapsMax) return null;
     const why = {
@@ -90,7 +93,7 @@ export class AckedRanges {
   }
 }
 
-/** Returns where reading goes on. */
+/** Returns the position at which reading resumes. */
 export function findFirstUnacked({ position, gaps }: AckedPosition): number {
   return gaps?.[0]?.[0] ?? position;
 }

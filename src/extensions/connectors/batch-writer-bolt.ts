@@ -1,6 +1,6 @@
 /**
- * A bolt that writes tuples to a sink. While one batch is being written, the next one collects.
- * So batches grow when the sink is slow, and no tuple waits for others.
+ * A bolt that writes tuples to a sink in batches. The next batch accumulates during each write, so batches grow when
+ * the sink is slow, and no tuple waits for a batch to fill.
  */
 import {
   BaseRichBolt,
@@ -13,10 +13,10 @@ import {
   toSystemContext,
 } from "../../storm/topology/index.ts";
 
-/** In a bolt's conf: the address that it writes to. By it, a plan names the topologies that use a service. */
+/** The conf key for the address that a bolt writes to. Plans use it to list the topologies that depend on a service. */
 export const sinkAddressKey = "storm-lab.sink.address";
 
-/** A larger batch hardly saves time. While it is written, at most as many more tuples are taken. */
+/** The maximum number of tuples in a batch, and in the queue for the next batch. Larger batches are barely faster. */
 const batchMax = 1000;
 
 export interface Entry<T> {
@@ -24,7 +24,7 @@ export interface Entry<T> {
   readonly data: T;
 }
 
-/** `T` is what is written for one tuple. */
+/** The base class of bolts that write in batches. `T` is the record written for each tuple. */
 export abstract class BatchWriterBolt<T> extends BaseRichBolt {
   private context!: SystemContext;
   private collector!: OutputCollector;
@@ -41,7 +41,7 @@ export abstract class BatchWriterBolt<T> extends BaseRichBolt {
   /** Returns what to write for a tuple. An error fails the tuple. */
   protected abstract convert(tuple: Tuple): T;
 
-  /** Acks or fails each tuple, and never rejects. */
+  /** Writes the batch, and acks or fails each tuple. Never rejects. */
   protected abstract write(batch: readonly Entry<T>[]): Promise<void>;
 
   /**
@@ -55,7 +55,6 @@ export abstract class BatchWriterBolt<T> extends BaseRichBolt {
   }
 
   override execute(tuple: Tuple): void | Promise<void> {
-    // A tick has no data.
     if (isTick(tuple)) return;
     try {
       this.gathered.push({ tuple, data: this.convert(tuple) });
@@ -88,7 +87,7 @@ export abstract class BatchWriterBolt<T> extends BaseRichBolt {
     this.writing = null;
   }
 
-  /** Writes one half after the other. */
+  /** Splits the batch in two, and writes the halves in sequence. */
   protected async writeHalves(batch: readonly Entry<T>[]): Promise<void> {
     const half = batch.length >> 1;
     await this.write(batch.slice(0, half));

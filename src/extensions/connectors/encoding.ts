@@ -1,12 +1,12 @@
-/** Turns the bytes of a record or a line into what a spout emits, and changes none of them unnoticed. */
+/** Decodes the bytes of a record or line for a spout, and detects invalid bytes. */
 import { defineError, exitCodes, type Payload, toBytes } from "../../platform/base/index.ts";
 
-/** Returns undefined if the bytes are not valid in the encoding. */
+/** Decodes a payload. Returns undefined if the bytes are not valid in the encoding. */
 export type Decoder = (payload: Payload) => Payload | undefined;
 
 export const defaultEncoding = "utf-8";
 
-/** `encoding`: `bytes`, or a name that `TextDecoder` knows. Throws SL-ENCODING-NAME. */
+/** `encoding`: `bytes`, or a name that `TextDecoder` supports. Throws SL-ENCODING-NAME. */
 export function createDecoder(encoding: string): Decoder {
   if (encoding === "bytes") return toBytes;
   const decoder = openTextDecoder(encoding);

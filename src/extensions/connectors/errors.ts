@@ -1,4 +1,4 @@
-/** The errors of impossible sources and sinks. */
+/** The errors of misconfigured sources and sinks. */
 
 import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
 
@@ -26,7 +26,7 @@ export const missingAdditionalKeyError = defineError({
   }),
 });
 
-/** `files`: those of a savepoint, with the bytes that were read of each. */
+/** `files`: the files in the savepoint, each with the number of bytes read. */
 export const unmatchedFilesError = defineError({
   code: "SL-FILES-UNMATCHED",
   canHeal: false,

@@ -48,15 +48,14 @@ class EmittedLine {
 }
 
 /**
- * Emits `line` and `file`, its path, for each line of the files that a pattern names:
- * a folder, a path, or one with `*` and `?`.
+ * Emits `line` and `file` (the path) for each line of the files that match a pattern: a folder, a path, or a glob with
+ * `*` and `?`.
  *
- * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all
- * machines have. Renamed files are read to their end, and new ones are found within a second. A failed line is emitted
- * again, ever less often. ZooKeeper keeps which lines are acked, under the names of topology and spout.
- * A restarted worker, or a topology that is submitted again, continues there; `submit --fresh` starts anew.
- * `storm-lab local` ends when every file is read.
- * If a task comes to a host without these files, the whole topology moves back.
+ * The files are divided among the spout's tasks, so each task must see all of them: on one machine, or in a shared
+ * folder. Renamed files are read to their end, and new files are found within a second. A failed line is replayed with
+ * increasing delays. The acked positions are stored in ZooKeeper under the topology and spout names. A restarted worker
+ * or a resubmitted topology resumes from them; `submit --fresh` starts over. `storm-lab local` exits when every file is
+ * read. If a task moves to a host without these files, the whole topology moves back.
  *
  * @example
  * new TopologyBuilder().setSpout("lines", new FileSpout("/var/log/nginx/access.log*"), 2);
@@ -74,7 +73,7 @@ export class FileSpout extends BaseRichSpout {
   private unacked!: Unacked<EmittedLine>;
   private nextPollMs = 0;
 
-  /** A relative path starts at the folder where the topology is started or submitted. */
+  /** A relative path is resolved against the folder where the topology is started or submitted. */
   constructor(pattern: string, options: FileSpoutOptions = {}) {
     super();
     checkFileOptions("FileSpout", options);
@@ -86,7 +85,10 @@ export class FileSpout extends BaseRichSpout {
     return declarer.declare(["line", "file"]);
   }
 
-  /** Returns the conf keys by which `submit` knows the spout's files, and that it continues where it stopped. */
+  /**
+   * Returns the conf keys that tell `submit` which files the spout reads, and that the spout resumes from saved
+   * offsets.
+   */
   getComponentConfiguration(): Conf {
     return { [stateKeys.kind]: "position", [stateKeys.files]: [this.pattern] };
   }
@@ -175,7 +177,7 @@ export class FileSpout extends BaseRichSpout {
     if (typeof next === "object") {
       this.read = next;
       this.nextLine = 0;
-      // Gigabytes may be acked already behind a gap, and acks must not wait for them.
+      // Skip acked lines one read at a time: gigabytes of them may follow a gap, and would block incoming acks.
       if (next.lines.length === 0) this.context.wakeUp();
       else await this.nextTuple();
       return;

@@ -1,29 +1,32 @@
 /**
- * Limits the pending tuples of a spout's task by the rule of pace.ts, so that none times out in a queue.
+ * Adapts the maximum number of pending tuples of a spout task (see pace.ts), so that no tuple times out in a queue.
  *
- * It measures in rounds. A round begins with N tuples in flight, and ends after N acks or fails. A quick round at least
- * doubles the limit, and a slow one at least halves it. So no round takes much more than twice the target.
+ * Throughput is measured in rounds. A round begins with N tuples in flight, and ends after N acks or fails. A fast
+ * round at least doubles the limit, and a slow round at least halves it, so no round takes much more than twice the
+ * target time.
  *
- * A bolt may also hold its tuples until it has enough of them, or until its timer fires. A low limit would starve it.
- * So the limit rises, too, when no ack comes for longer than a slow or late sink would explain.
+ * A low limit would starve a bolt that buffers tuples until it has enough or until its timer fires. The limit therefore
+ * also rises when acks stop for longer than a slow sink would explain.
  */
 import type { Clock } from "../../runtime/index.ts";
 import { type Conf, isWindowed, type SystemContext, stateKeys } from "../../storm/topology/index.ts";
 import { computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "./pace.ts";
 
-/** True in the conf of a spout's `open` means that its caller decides how much is in flight. */
+/** A conf key for a spout's `open`. If true, the spout's caller limits the tuples in flight. */
 export const pacedByCallerKey = "storm-lab.spout.paced.by.caller";
 
-/** A round should take this share of the timeout. */
+/** The target duration of a round, as a fraction of the message timeout. */
 const targetShare = 1 / 4;
-/** After this share of the timeout without an ack, a bolt is taken to hold its tuples. */
+/** After this fraction of the timeout without an ack, a bolt is assumed to be buffering tuples. */
 const silenceShare = 2 / 3;
-/** The limit then doubles at intervals of this share of the timeout. */
+/** While a bolt buffers tuples, the limit doubles at this interval, as a fraction of the timeout. */
 const doublingShare = 1 / 30;
 const growthMax = 16;
-/** Rounds are long if acks wait for a checkpoint or a tick. So the first limit is higher: 500 by default. */
+/**
+ * The assumed time per record if acks wait for a checkpoint or tick. It raises the initial limit, to 500 by default.
+ */
 const periodicSinkRecordMs = 60;
-/** This many tuples share one reading of the clock, which is slow on some virtual machines. */
+/** The clock is read only once per this many tuples, because reading it is slow on some virtual machines. */
 const emitsPerReading = 16;
 
 interface Round {
@@ -34,7 +37,9 @@ interface Round {
   failed: number;
 }
 
-/** Returns null if the user has set a limit, nothing times out, or a window needs all tuples of its time. */
+/**
+ * Creates the limit, or returns null if the user has set one, timeouts are off, or a window keeps its tuples pending.
+ */
 export function createInFlightLimit(conf: Conf, context: SystemContext): InFlightLimit | null {
   const timeoutMs = getMessageTimeoutMs(conf);
   if (conf["topology.max.spout.pending"] != null || conf[pacedByCallerKey] === true) return null;
@@ -54,22 +59,25 @@ export class InFlightLimit {
   readonly #first: number;
   readonly #floorMin: number;
   #limit: number;
-  /** No slow round leads below it. It is above the first limit if a bolt holds its tuples. */
+  /** The minimum to which a slow round can lower the limit. It exceeds the initial limit if a bolt buffers tuples. */
   #floor: number;
-  /** The last floor near which a whole round was acked in time. A timeout leads back to it, and halves it. */
+  /**
+   * The last floor at which a whole round was acked in time. A timeout resets the floor to this value, then halves the
+   * value.
+   */
   #provenFloor: number;
   #floorLoweredMs = Number.NEGATIVE_INFINITY;
   #hasTimedOutSinceAck = false;
-  /** True if the last round has shown a bolt that holds its tuples, rather than a slow or late one. */
+  /** Whether the last round indicated a bolt that buffers tuples, rather than a slow bolt. */
   #isHeld = false;
   #lastRound = { acked: 0, tookMs: 0 };
   #emits = 0;
   #lastReadingMs = 0;
-  /** The most that the next round multiplies the limit by. It recovers slowly after a failure. */
+  /** The maximum factor by which the next round can raise the limit. It recovers slowly after a failure. */
   #growth = growthMax;
   #inFlight = 0;
   #round: Round | null = null;
-  /** When the limit doubles, unless an ack comes. Null means that the spout has not waited since the last ack. */
+  /** The time at which the limit doubles unless an ack arrives. Null if the spout has not waited since the last ack. */
   #doublingDueMs: number | null = null;
 
   constructor(clock: Clock, timeoutMs: number, first: number) {
@@ -90,7 +98,7 @@ export class InFlightLimit {
     this.#doublingDueMs ??= nowMs + this.#timeoutMs * (maySinkBeBusy ? silenceShare : targetShare);
     this.#round ??= this.#beginRound();
     if (nowMs < this.#doublingDueMs) return false;
-    // Tuples that have timed out may still fill the queues, which explains any silence.
+    // Timed-out tuples may still fill the queues, so missing acks do not indicate a buffering bolt.
     if (this.#hasTimedOutSinceAck && this.#inFlight >= this.#floor) return false;
     this.#doublingDueMs = nowMs + this.#timeoutMs * doublingShare;
     this.#limit = 2 * this.#inFlight;
@@ -98,7 +106,7 @@ export class InFlightLimit {
     return true;
   }
 
-  /** Returns the time to pass to `onFail`. It may be that of a slightly earlier tuple. */
+  /** Records an emit, and returns its approximate time, to be passed to `onFail`. */
   onEmit(): number {
     return this.#inFlight++ === 0 || ++this.#emits % emitsPerReading === 0 ? this.#readClock() : this.#lastReadingMs;
   }
@@ -125,7 +133,7 @@ export class InFlightLimit {
 
   #onTimeout(nowMs: number): void {
     this.#hasTimedOutSinceAck = true;
-    // Tuples that were emitted before the floor was lowered say nothing about the new one.
+    // Ignore timeouts of tuples that were emitted before the floor was lowered.
     if (nowMs - this.#floorLoweredMs < this.#timeoutMs) return;
     this.#floorLoweredMs = nowMs;
     this.#floor = this.#provenFloor;
@@ -149,7 +157,7 @@ export class InFlightLimit {
     const nowMs = this.#clock.monotonicMs();
     const tookMs = nowMs - startMs;
     const wasAckedAtOnce = nowMs - firstAckMs < this.#timeoutMs * doublingShare;
-    // A slow bulk write acks at once, too. Unlike a timer, it is quicker with fewer tuples, so a smaller round tells.
+    // Both a slow bulk write and a timer ack in bursts, but only the write gets faster in a smaller round.
     const isAsSlowWithFewer = acked < 0.7 * this.#lastRound.acked && tookMs > 0.9 * this.#lastRound.tookMs;
     this.#isHeld = wasAckedAtOnce && (this.#floor > this.#floorMin || (failed === 0 && isAsSlowWithFewer));
     this.#lastRound = { acked, tookMs };
@@ -159,9 +167,9 @@ export class InFlightLimit {
     const fitting = fitSize(acked, tookMs, targetMs, this.#growth);
     this.#growth = Math.min(growthMax, this.#growth + 1);
     const size = tookMs < targetMs ? Math.max(fitting, 2 * acked) : Math.min(fitting, halveSize(acked));
-    // A sink may refuse even as few tuples as the floor, so a quick round does not lead back to it.
+    // A fast round does not reset the limit to the floor, because the sink may reject even that many tuples.
     this.#limit = Math.max(size, tookMs < targetMs ? this.#limit : floor);
-    // Full queues may keep the spout below its limit. A sink that slows down must be noticed then, too.
+    // Also measure while full queues keep the spout below its limit, to detect a sink that slows down.
     this.#round = this.#inFlight > this.#floor ? this.#beginRound() : null;
   }
 }

@@ -9,7 +9,7 @@ import { getKafkaClients } from "./kafka/clients.ts";
 
 /** Where a KafkaBolt writes, and which fields. */
 export interface KafkaBoltConfig {
-  /** One or more brokers, `host:port` separated by commas. They know the others. */
+  /** One or more brokers, `host:port` separated by commas. The other brokers are discovered from them. */
   readonly bootstrapServers: string;
   /** The topic's name. A broker with `auto.create.topics.enable` creates it if it is missing. */
   readonly topic: string;
@@ -19,13 +19,13 @@ export interface KafkaBoltConfig {
   readonly messageField?: string;
 }
 
-/** A broker takes a megabyte for a partition at a time (`message.max.bytes`). A character has at most three bytes. */
+/** Keeps a request below Kafka's 1 MB per partition (`message.max.bytes`), at up to three bytes per character. */
 const requestCharactersMax = 300_000;
 
 /**
- * Writes a record for each tuple, and acks the tuple when Kafka has it. Texts, bytes and null are written as they are,
- * and other values as JSON. A key goes to the same partition as from Java. If Kafka does not take the record,
- * the tuple fails and SL-KAFKA-WRITE is reported. So a record may be written more than once.
+ * Writes a record for each tuple, and acks the tuple when Kafka has it. Strings, bytes and null are written as they
+ * are, and other values as JSON. A key goes to the same partition as from Java. If Kafka rejects the record, the tuple
+ * fails and SL-KAFKA-WRITE is reported. So a record may be written more than once.
  *
  * @example
  * new KafkaBolt({ bootstrapServers: "localhost:9092", topic: "counts", keyField: "word", messageField: "count" });
@@ -46,7 +46,7 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
     this.config = config;
   }
 
-  /** Returns the conf key by which the plans of `down` and `up` know that the topology uses these brokers. */
+  /** Returns the conf key that tells `down` and `up` that the topology uses these brokers. */
   getComponentConfiguration(): Conf {
     return { [sinkAddressKey]: this.config.bootstrapServers };
   }

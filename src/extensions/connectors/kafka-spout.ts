@@ -31,16 +31,16 @@ import { Unacked } from "./unacked.ts";
 
 /** Where a KafkaSpout reads, and how it keeps its progress. */
 export interface KafkaSpoutConfig extends KafkaSourceConfig {
-  /** Kafka remembers the progress under this name. No other consumer may use the group. */
+  /** The consumer group in which Kafka stores the offsets. No other consumer may use the group. */
   readonly groupId: string;
-  /** How often the progress is committed. After a crash, this much may be emitted again. Default 30,000. */
+  /** The interval between offset commits. A crash may replay the records of one interval. Default 30,000. */
   readonly offsetCommitPeriodMs?: number;
 }
 
 const commitMsDefault = 30_000;
-/** A record is reported from this failure on. Its replays have waited for four seconds by then. */
+/** A record is reported after this many failures, by which time its retry delays add up to four seconds. */
 const failuresMin = 12;
-/** Many records may fail for one reason, so a task names one in this time. */
+/** The minimum interval between a task's reports of failing records, because many may fail for the same reason. */
 const failureReportMs = 5000;
 
 /** An emitted record. It is the message id, which debugging shows as `words-0@42`. */
@@ -66,11 +66,11 @@ class EmittedRecord {
 }
 
 /**
- * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as `encoding` says, or null.
- * Like Storm's spout, it deals the partitions to its tasks, emits failed records again with growing delays,
- * and commits to Kafka how far all are acked. `storm-lab local` stays until Ctrl-C. The spout reports a missing topic
- * and records that Kafka has deleted, and reads on. A topic that was created anew is read from its start.
- * `submit --fresh` begins as if the group had committed nothing. The constructor throws SL-KAFKA-CONFIG.
+ * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, with key and value decoded by `encoding`, or
+ * null. Like Storm's spout, it divides the partitions among its tasks, replays failed records with increasing delays,
+ * and commits the first unacked offset. `storm-lab local` runs until Ctrl-C. The spout reports a missing topic and
+ * records that Kafka has deleted, and continues. A recreated topic is read from its start. `submit --fresh` begins as
+ * if the group had committed nothing. The constructor throws SL-KAFKA-CONFIG.
  *
  * @example
  * new KafkaSpout({ bootstrapServers: "localhost:9092", topics: ["words"], groupId: "word-count" });
@@ -82,7 +82,7 @@ export class KafkaSpout extends BaseRichSpout {
   private topics: TopicConsumer | null = null;
   private backoff!: RetryBackoff;
   private decoder!: RecordDecoder;
-  /** Set at a record that cannot be decoded. The worker stays, so that the records before it are processed once. */
+  /** Set when a record cannot be decoded. The worker keeps running, so that earlier records are not replayed. */
   private reportStop: (() => void) | null = null;
   private failureReportDueMs = 0;
   private unacked!: Unacked<EmittedRecord>;
@@ -99,15 +99,12 @@ export class KafkaSpout extends BaseRichSpout {
     return declarer.declare(["topic", "partition", "offset", "key", "value"]);
   }
 
-  /**
-   * Returns the conf keys by which the spout's lag is looked up, and by which `submit` knows that it
-   * continues where it stopped.
-   */
+  /** Returns the conf keys that are used to look up the spout's lag, and that tell `submit` that the spout resumes. */
   getComponentConfiguration(): Conf {
     return { ...createLagConf(this.config), ...createKafkaSourceConf(this.config), [stateKeys.kind]: "kafka" };
   }
 
-  /** Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */
+  /** Connects to Kafka. Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;
@@ -137,7 +134,7 @@ export class KafkaSpout extends BaseRichSpout {
     this.topics = consumer;
     this.context.savepoints.add({
       save: async () => {
-        // After `savepoint --kill`, a plain submit goes on from the group.
+        // After `savepoint --kill`, a plain submit resumes from the consumer group's offsets.
         await consumer.tryCommit();
         return consumer.findRefusal() ?? { kind: "kafka", entries: listPositions(consumer) };
       },
@@ -178,7 +175,7 @@ export class KafkaSpout extends BaseRichSpout {
     if (emitted.failures >= failuresMin) this.reportFailing(emitted.fetched);
   }
 
-  /** Commits, since a topology that replaces this one may open before this one has closed. */
+  /** Commits the offsets, because a replacement topology may start before this spout is closed. */
   override deactivate(): void {
     void this.topics?.tryCommit();
   }

@@ -1,5 +1,6 @@
 /**
- * Reports an error again for as long as its cause lasts. The diagnosis takes an error that does not recur as resolved.
+ * Repeats an error report while its cause persists, because the diagnosis treats an error that stops recurring as
+ * resolved.
  */
 import type { ReportableError } from "../../platform/base/index.ts";
 import { isLocalRun, type SystemContext } from "../../storm/topology/index.ts";
@@ -8,7 +9,7 @@ export type ErrorContext = Pick<SystemContext, "runtime" | "reportError" | "host
 
 /** Storm's `topology.error.throttle.interval.secs`. */
 const clusterRepeatMs = 10_000;
-/** A local run prints each report. */
+/** The interval is longer in a local run, which prints every report. */
 const localRepeatMs = 300_000;
 
 export class OngoingError {
@@ -19,7 +20,7 @@ export class OngoingError {
     this.#context = context;
   }
 
-  /** Call it each time that the cause is seen. */
+  /** Reports the error if a report is due. Call it each time the cause is observed. */
   report(error: ReportableError): void {
     const nowMs = this.#context.runtime.clock.monotonicMs();
     if (nowMs < this.#dueMs) return;

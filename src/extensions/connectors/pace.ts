@@ -1,10 +1,10 @@
 /**
- * The rule by which all sources of storm-lab follow their sinks: what is in flight must fit the timeout, and a failure
- * halves it. `InFlightLimit` applies it to tuples, and Trident's `BatchSizer` to batches. This code is pure.
+ * The flow control rule of storm-lab's sources: the records in flight must complete within the timeout, and a failure
+ * halves their limit. `InFlightLimit` applies it to tuples, and Trident's `BatchSizer` to batches. This code is pure.
  */
 import type { Conf } from "../../storm/topology/index.ts";
 
-/** Until a sink has been measured, it is given this long for each record. */
+/** The assumed time per record until the sink has been measured. */
 const unknownSinkRecordMs = 2000;
 
 /** Returns the time after which a tuple or a batch is replayed; infinity means never. */

@@ -4,15 +4,15 @@ import type { Tuple } from "../../storm/topology/index.ts";
 import { missingAdditionalKeyError } from "./errors.ts";
 import { DatabaseWriterBolt } from "./writer-bolt.ts";
 
-/** The types of Redis to which `RedisStoreBolt` can write. */
+/** The Redis data types to which `RedisStoreBolt` can write. */
 export type RedisDataType = "STRING" | "HASH" | "LIST" | "SET" | "SORTED_SET" | "HYPER_LOG_LOG" | "GEO";
 
-/** These types keep many entries under one key of Redis. The tuple's key names the entry. */
+/** The types that keep many entries under one Redis key. The tuple's key names the entry. */
 const withAdditionalKey: ReadonlySet<RedisDataType> = new Set(["HASH", "SORTED_SET", "GEO"]);
 
 /**
- * Names a type of Redis. `additionalKey` is the key in Redis of a `HASH`, `SORTED_SET` or `GEO`.
- * Throws SL-REDIS-MAPPER when it is missing.
+ * Describes a Redis data type. `additionalKey` is the Redis key of a `HASH`, `SORTED_SET` or `GEO`. Throws
+ * SL-REDIS-MAPPER when it is missing.
  *
  * @example
  * new RedisDataTypeDescription("HASH", "wordCount");
@@ -34,7 +34,7 @@ export class RedisDataTypeDescription {
   }
 }
 
-/** Says which parts of a tuple go where. */
+/** Maps a tuple to a Redis data type, key and value. */
 export interface RedisStoreMapper {
   /** Returns the Redis type to write, as in storm-redis. */
   getDataTypeDescription(): RedisDataTypeDescription;

@@ -1,11 +1,10 @@
-/** Writes tuples into a table of SQLite, which needs no server. Source: JdbcInsertBolt of storm-jdbc 2.8. */
+/** Writes tuples into an SQLite table, which needs no server. Source: JdbcInsertBolt of storm-jdbc 2.8. */
 import type { Statement } from "../../runtime/index.ts";
 import type { Tuple } from "../../storm/topology/index.ts";
 import { DatabaseWriterBolt } from "./writer-bolt.ts";
 
 /**
- * Inserts a row for each tuple into a file of SQLite.
- * A replayed tuple is inserted again, unless the query prevents that.
+ * Inserts a row for each tuple into an SQLite file. A replayed tuple is inserted again, unless the query prevents that.
  *
  * @example
  * new SqliteInsertBolt("sqlite:/data/counts.db").withTableName("counts");

@@ -7,7 +7,7 @@ const itemBytes = 100;
 
 interface Item {
   readonly bytes: number;
-  /** `Unacked` sets it at each emit, to tell a timeout from a bolt's `fail`. */
+  /** The time of the last emit. `Unacked` sets it to distinguish a timeout from a bolt's `fail`. */
   emittedMs: number;
 }
 
@@ -16,7 +16,7 @@ export class Unacked<T extends Item> {
   private readonly limit: InFlightLimit | null;
   private bytes = 0;
 
-  /** Without a `limit`, only the memory bounds what is in flight. */
+  /** If `limit` is null, only memory use limits the items in flight. */
   constructor(limit: InFlightLimit | null) {
     this.limit = limit;
   }
@@ -36,7 +36,7 @@ export class Unacked<T extends Item> {
     this.limit?.onAck();
   }
 
-  /** An item is not in flight while it waits for its `retry`, so a bad one holds up no others. */
+  /** Marks an item as failed. It does not count as in flight until its `retry`, so it does not block other items. */
   fail(item: T): void {
     this.limit?.onFail(item.emittedMs);
   }

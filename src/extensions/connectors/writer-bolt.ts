@@ -7,8 +7,8 @@ import { BatchWriterBolt, type Entry, sinkAddressKey } from "./batch-writer-bolt
 type Batch = readonly Entry<readonly Statement[]>[];
 
 /**
- * Acks a tuple when the database has it. If the database is away or refuses the tuple, the tuple fails and the error
- * is reported. So a tuple may be written more than once.
+ * Acks a tuple once it is written. If the database is unreachable or rejects the tuple, the tuple fails and the error
+ * is reported, so a tuple may be written more than once.
  */
 export abstract class DatabaseWriterBolt extends BatchWriterBolt<readonly Statement[]> {
   private readonly address: string;
@@ -20,7 +20,7 @@ export abstract class DatabaseWriterBolt extends BatchWriterBolt<readonly Statem
     this.address = address;
   }
 
-  /** Returns the conf key by which the plans of `down` and `up` know that the topology uses this database. */
+  /** Returns the conf key that tells `down` and `up` that the topology uses this database. */
   getComponentConfiguration(): Conf {
     return { [sinkAddressKey]: hidePassword(this.address) };
   }
@@ -39,14 +39,14 @@ export abstract class DatabaseWriterBolt extends BatchWriterBolt<readonly Statem
     } catch (error) {
       const refusals = findRefusedStatements(error);
       if (refusals !== null) return this.settlePartly(batch, refusals);
-      // Nothing was written. Most likely one tuple is to blame, so each half is tried by itself.
+      // Nothing was written. A single tuple is the likely cause, so retry each half separately.
       if (batch.length > 1 && isStormLabError(error, "SL-DATABASE-REFUSED")) return this.writeHalves(batch);
       return this.fail(batch, error);
     }
     this.ack(batch);
   }
 
-  /** The statements that were not refused are done. A second try would repeat them. */
+  /** Fails the rejected tuples and acks the rest. Retrying the batch would repeat the statements that succeeded. */
   private settlePartly(batch: Batch, refusals: ReadonlyMap<number, Error>): void {
     let start = 0;
     for (const entry of batch) {

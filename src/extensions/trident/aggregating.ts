@@ -22,8 +22,8 @@ export function aggregatePartitions(flow: Flow, spec: AggregateSpec): Flow {
 }
 
 /**
- * Storm calls the `init` of each combiner in an operation that adds the result's field to the stream.
- * So that field must be new.
+ * Adds the operations in which Storm calls each combiner's `init`. They append the result field, so its name must be
+ * unused.
  */
 function addCombinerInits(flow: Flow, specs: readonly AggregateSpec[]): Flow {
   const combiners = specs.filter(({ aggregator }) => isCombiner(aggregator));
@@ -91,7 +91,9 @@ function toPartialSpec({ aggregator, output }: AggregateSpec): AggregateSpec {
   return { input: output, aggregator: toPartialCombiner(aggregator as CombinerAggregator<unknown>), output };
 }
 
-/** Combines the results of partitions or batches. A null is no result, so the user's `combine` does not get it. */
+/**
+ * Combines the results of partitions or batches. Null results are skipped, and never passed to the user's `combine`.
+ */
 export function toPartialCombiner<T>(aggregator: CombinerAggregator<T>): CombinerAggregator<T> {
   return {
     init: (tuple) => tuple.getValue(0) as T,

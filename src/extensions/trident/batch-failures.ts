@@ -1,6 +1,6 @@
 /**
- * Tells the user why a batch fails, and at which input: the record of Kafka, or else the tuple and the batch's offsets.
- * All of it runs only after an error.
+ * Reports why a batch fails and which input caused it: the Kafka record, or else the tuple and the batch's offsets.
+ * This code runs only after an error.
  */
 import { inspect } from "node:util";
 import {
@@ -19,13 +19,15 @@ import type { GroupPlan } from "./plan/segment-plan.ts";
 import { KafkaTridentSpoutOpaque } from "./spout/kafka-trident-spout.ts";
 import type { FailedTuple } from "./steps/step.ts";
 
-/** A FailedException asks for a replay. It becomes an error when it has failed one batch so often in a task. */
+/**
+ * A FailedException only requests a replay. It is reported once it has failed the same batch this many times in a task.
+ */
 const failuresMin = 5;
-/** `status` calls an error recovered if it does not come again. */
+/** The interval at which an error is repeated, because `status` shows an error that stops recurring as recovered. */
 const reportMs = 5000;
-/** The failures of so many batches are counted. */
+/** The maximum number of batches whose failures are counted. */
 const batchesMax = 1024;
-/** An error waits this long for the offsets of its batch. */
+/** The timeout for reading a batch's offsets for an error message. */
 const readMsMax = 2000;
 const textLengthMax = 240;
 
@@ -40,9 +42,9 @@ export class BatchFailures {
     this.#plan = plan;
   }
 
-  /** Rejects with anything but a FailedException, which ends the worker. */
+  /** Handles a batch's error. Anything but a FailedException is rethrown, which terminates the worker. */
   async handle(txid: number, thrown: Error, tuple: FailedTuple | null): Promise<void> {
-    // Nobody replays a call of DRPC.
+    // DRPC calls are never replayed.
     const isReplayed = this.#plan.coordinator !== null;
     if (!isFailedException(thrown)) {
       if (!isReplayed || (tuple === null && isStormLabError(thrown))) throw thrown;
@@ -50,7 +52,7 @@ export class BatchFailures {
     }
     const { runtime, reportError } = this.#context;
     const isReported = thrown.name === "ReportedFailedException";
-    // Sources and states report their outages in this way, and no record is to blame for those.
+    // A reported failure without a tuple is an outage of a source or state, so it is not counted against a record.
     const failures = !isReplayed || (isReported && tuple === null) ? 0 : this.#count(txid);
     if (failures < failuresMin) {
       if (isReported) reportError(markRetried(thrown));

@@ -1,4 +1,4 @@
-/** Counts, in one task, what has come of each batch of a group, and what is still to come. */
+/** Tracks the received and expected messages of each batch of a batch group, within one task. */
 
 import type { Clock } from "../../runtime/index.ts";
 import { TimeCacheMap } from "../../storm/coordination/index.ts";
@@ -8,7 +8,9 @@ import type { Batch } from "./steps/step.ts";
 
 /** How many reports a task expects for each batch. */
 export interface ExpectedReports {
-  /** Reports before the commit: from tasks that do not wait for it, and from the coordinator where a stream begins. */
+  /**
+   * Reports due before the commit: from tasks that do not commit, and from the coordinator if this task is a source.
+   */
   readonly early: number;
   /** Reports from tasks that have committed. */
   readonly late: number;
@@ -18,7 +20,7 @@ export class BatchProgress implements Batch {
   readonly txid: number;
   readonly attempt: number;
   memory: unknown[] = [];
-  /** Tuples that have come; `announced` are those that reports have counted. */
+  /** The number of tuples received. `announced` is the number that the senders have reported. */
   received = 0;
   announced = 0;
   early = 0;
@@ -31,8 +33,8 @@ export class BatchProgress implements Batch {
   isOver = false;
   failure: Error | null = null;
   /**
-   * One message is acked only after everything has come. If the task dies and restarts meanwhile, this message fails,
-   * and the batch is replayed. Otherwise nobody would notice what the task has forgotten.
+   * A message whose ack is withheld until the batch is complete. If the task restarts and loses its partial results,
+   * this message times out, so the batch is replayed.
    */
   held: Tuple | null = null;
   /** Tuples sent to each task. */
@@ -79,7 +81,7 @@ export class BatchesInProgress {
     return begun;
   }
 
-  /** Ends the batch. It stays known, so that late tuples of an earlier attempt are recognized. */
+  /** Ends the batch. Its entry is kept, so that late tuples of an earlier attempt are recognized. */
   end(batch: BatchProgress): void {
     batch.isOver = true;
     batch.memory = [];

@@ -1,27 +1,27 @@
-/** What the coordinator records about a batch besides its metadata, and the pace that follows. This code is pure. */
+/** The plan that the coordinator records for each batch, and the batch interval derived from it. This code is pure. */
 import { findMax } from "../../platform/base/index.ts";
 import { type Conf, emitIntervalKey, isEmitIntervalSet } from "../../storm/topology/index.ts";
 import type { BatchDescription } from "../connectors/index.ts";
 
-/** A replay has the same plan, so it closes the same windows. */
+/** The coordinator's decisions about a batch. A replay reuses the plan, so it closes the same windows. */
 export interface BatchPlan {
-  /** See `ProcessingTime`. */
+  /** The batch's processing time; see `ProcessingTime`. */
   readonly processingMs: number;
   /** The limit that the sources were given. */
   readonly recordsMax: number;
-  /** By the ids of their streams. */
+  /** Each source's description of the batch, by stream id. */
   readonly sources: Readonly<Record<string, BatchDescription>>;
 }
 
-/** Stands in for the plan of a DRPC call, and of a batch that an earlier version has recorded. */
+/** The placeholder plan for DRPC calls, and for batches recorded by an earlier version. */
 export const noPlan: BatchPlan = { processingMs: 0, recordsMax: 0, sources: {} };
 
-/** While the stream keeps up, a batch begins at most this often. A result waits half of it. */
+/** The minimum interval between batches while there is no backlog. It adds half of this latency on average. */
 const intervalMs = 75;
-/** A smaller batch costs mostly its commit, so a longer interval follows it. */
+/** The cost of a small batch is mostly its commit, so the interval after it is longer. */
 const smallBatch = { records: 350, intervalMs: 300 };
 
-/** Returns the records of the largest source, since each has the whole limit. */
+/** Returns the record count of the largest source, because the limit applies to each source separately. */
 export function countRecords({ sources }: BatchPlan): number {
   return findMax(
     Object.values(sources).map(({ records = 0 }) => records),
@@ -34,7 +34,7 @@ export function isFull({ sources }: BatchPlan): boolean {
   return Object.values(sources).some(({ records = 0, hasBacklog }) => records > 0 && hasBacklog === true);
 }
 
-/** Returns the least time from the start of this batch to that of the next. */
+/** Returns the minimum time between the start of this batch and the start of the next. */
 export function getIntervalMs(plan: BatchPlan, conf: Conf): number {
   const configuredMs = conf[emitIntervalKey] as number;
   if (isEmitIntervalSet(conf)) return configuredMs;
@@ -43,7 +43,7 @@ export function getIntervalMs(plan: BatchPlan, conf: Conf): number {
   return countRecords(plan) < smallBatch.records ? smallBatch.intervalMs : intervalMs;
 }
 
-/** Describes an exhausted source's part of an empty batch. `last`: what it says of its last batch now. */
+/** Describes an exhausted source's part of an empty batch. `last`: its current description of its last batch. */
 export function describeEmptyBatch(last: BatchDescription = {}): BatchDescription {
   return { ...last, ...(last.records !== undefined && { records: 0 }), hasBacklog: false };
 }

@@ -1,33 +1,35 @@
 /**
- * Finds the size of the batches, by the rule of connectors/pace.ts. It grows while full batches are quick.
- * At 100,000 records a second, a backlog gets 500, 2,000, 8,000, 32,000, and then about 100,000. This code is pure.
+ * Adapts the batch size (see connectors/pace.ts). The size grows while full batches finish quickly: at 100,000 records
+ * a second, a backlog is read in batches of 500, 2,000, 8,000, 32,000, and then about 100,000. This code is pure.
  */
 import type { Conf } from "../../storm/topology/index.ts";
 import { type BatchLimit, computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "../connectors/index.ts";
 
 export const batchSizeKey = "topology.spout.max.batch.size";
 
-/** Storm's `max.poll.records`. A state that was written for Storm takes a batch of this size. */
+/** Storm's `max.poll.records`. A state that was written for Storm can handle a batch of this size. */
 const recordsCautious = 500;
 const recordsMax = 1_024_000;
-/** A stream without a combiner holds a whole batch in memory. */
+/** Limits memory use, because a stream without a combiner holds a whole batch in memory. */
 const bytesMax = 128 * 1024 * 1024;
-/** A full batch should take about this long. That is far from the message timeout, and a commit costs little of it. */
+/** The target duration of a full batch: far below the message timeout, and long enough to amortize the commit. */
 const targetMs = 1000;
 const growthMax = 4;
 /** After a failure, the size does not grow for this many batches, since the sink may refuse larger ones. */
 const batchesAfterFailure = 8;
 
 export class BatchSizer {
-  /** The user's size. Only a timeout lowers it, for a while. */
+  /** The size that the user configured. Only a timeout lowers it, temporarily. */
   readonly configured: number | null;
   readonly #timeoutMs: number;
-  /** Only a failure leads below it. */
+  /** The initial size. The size drops below it only after a failure. */
   readonly #first: number;
   readonly #max: number;
   #records: number;
   #batchesUntilGrowth = 0;
-  /** The time of the quickest full batch. No smaller batch would save it, as with a distant database. */
+  /**
+   * The duration of the fastest full batch. It estimates the fixed cost per batch, such as a remote database's latency.
+   */
   #overheadMs = Number.POSITIVE_INFINITY;
 
   /** `hasUserState`: the batches go to a sink whose limits are unknown, and which cannot undo a failed attempt. */
@@ -43,7 +45,7 @@ export class BatchSizer {
     return { records: this.#records, bytes: bytesMax };
   }
 
-  /** `isFull`: the batch has left a backlog. */
+  /** Adjusts the size after a commit. `isFull`: the batch has left a backlog. */
   onCommit(records: number, tookMs: number, isFull: boolean): void {
     const factorMax = this.#batchesUntilGrowth-- > 0 ? 1 : growthMax;
     if (!isFull || this.#records === this.configured) return;
@@ -54,7 +56,9 @@ export class BatchSizer {
     this.#records = Math.min(this.#max, Math.max(fitting, Math.min(this.#records, this.#first)));
   }
 
-  /** A timeout leads back to the first size at once, since each further attempt would take as long. */
+  /**
+   * Shrinks the size. A timeout resets it to the initial size, because halving would cost a full timeout per attempt.
+   */
   onFailure(records: number, tookMs: number): void {
     const isTimeout = tookMs >= this.#timeoutMs;
     if (records === 0 || (this.configured !== null && !isTimeout)) return;

@@ -17,13 +17,13 @@ import { declareStreams, groupStreams } from "./group-streams.ts";
 import type { Calls } from "./plan/node.ts";
 import type { SegmentPlan } from "./plan/segment-plan.ts";
 
-/** The messages of one call that are on their way. */
+/** The pending messages of one call. */
 interface Call {
   readonly messageId: unknown;
   left: number;
 }
 
-/** Each task may number this many calls. A transaction id has 53 bits; the upper ones name the task. */
+/** The number of call ids per task. A transaction id has 53 bits, and the upper bits identify the task. */
 const callsOfTask = 2 ** 32;
 
 export class CallSpout extends BaseRichSpout {

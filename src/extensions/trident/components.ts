@@ -1,4 +1,4 @@
-/** The components that the planner makes, for `storm-lab check`, which runs them in its own wrappers. */
+/** Exports the planner's components for `storm-lab check`, which runs them in its own wrappers. */
 export { BatchBolt } from "./batch-bolt.ts";
 export { batchSizeKey } from "./batch-sizer.ts";
 export { CallSpout } from "./call-spout.ts";

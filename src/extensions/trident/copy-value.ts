@@ -24,7 +24,7 @@ export function markImmutable<T extends object>(value: T): T {
   return value;
 }
 
-/** `copies`: the objects that are copied already, since a value may hold one twice, or hold itself. */
+/** `copies` maps originals to their copies, to handle shared and circular references. */
 function copyPart(value: unknown, copies: Map<object, unknown>): unknown {
   if (typeof value !== "object" || value === null) return value;
   const known = copies.get(value);
@@ -52,7 +52,7 @@ function copyShallow(value: object): object {
   if (prototype === Date.prototype) return new Date(value as Date);
   if (ArrayBuffer.isView(value) || value instanceof ArrayBuffer || value instanceof RegExp)
     return copyComponent(value, "value");
-  // A function in a copy may still change the original.
+  // A closure would still refer to the original, so objects that hold functions are not copied.
   if (Object.values(value).some((member) => typeof member === "function")) return value;
   if (prototype === Object.prototype) return { ...value };
   return prototype === null || isCopyable(prototype)
@@ -60,7 +60,7 @@ function copyShallow(value: object): object {
     : value;
 }
 
-/** Returns false if the instances of this class have state that nobody else can read. */
+/** Returns false if the instances of this class have private state that cannot be copied. */
 function isCopyable(prototype: object): boolean {
   if (!isCopyableByPrototype.has(prototype)) {
     try {

@@ -15,8 +15,7 @@ export const tridentFieldError = defineError({
 });
 
 /**
- * ZooKeeper holds another coordinator's text: this worker was taken for dead, or a second topology
- * reads the same stream.
+ * Another coordinator has overwritten the record: this worker was presumed dead, or two topologies share the stream.
  */
 export const coordinatorReplacedError = defineError({
   code: "SL-TRIDENT-COORDINATOR",

@@ -1,4 +1,4 @@
-/** A flow is a place in the user's plan where tuples come out, and where further operations can be added. */
+/** Defines a flow: an output in the user's operation graph, to which further operations can be attached. */
 import { findNearest, type StormLabError } from "../../platform/base/index.ts";
 import {
   copyComponent,
@@ -42,7 +42,7 @@ function addNode(nodes: Node[], inputs: readonly Edge[], draft: Draft): Node {
 }
 
 export function withRepartition(flow: Flow, repartition: Repartition): Flow {
-  // The tuples pass a task between two repartitionings, as in Storm.
+  // As in Storm, two consecutive repartitionings need a task between them.
   return { ...(flow.repartition === null ? flow : addPassThrough(flow)), repartition };
 }
 
@@ -56,7 +56,7 @@ export function addPassThrough(flow: Flow): Flow {
   });
 }
 
-/** Storm lets a call leave out the input fields. The operation then stands in their place. Throws SL-TRIDENT-FIELD. */
+/** Returns the input field names. Throws SL-TRIDENT-FIELD if the caller omitted them, which Storm's Java API allows. */
 export function toInputNames(inputFields: FieldList): readonly string[] {
   const names = toFieldNames(inputFields);
   if (Array.isArray(names)) return names;
@@ -76,7 +76,7 @@ export function toInputNames(inputFields: FieldList): readonly string[] {
   });
 }
 
-/** Throws SL-FIELD-UNKNOWN. */
+/** Selects fields of a flow. Throws SL-FIELD-UNKNOWN. */
 export function select({ node }: Flow, selected: readonly string[]): Selection {
   const unknown = selected.find((field) => !node.fields.includes(field));
   if (unknown === undefined) return new Selection(node.fields, selected);

@@ -1,4 +1,4 @@
-/** These groupings are Trident's own. Source: IdentityGrouping and IndexHashGrouping of Storm 2.8. */
+/** Trident's internal groupings. Source: IdentityGrouping and IndexHashGrouping of Storm 2.8. */
 import type { CustomStreamGrouping } from "../../storm/topology/index.ts";
 
 /** Keeps tuples in their partition: the first task sends to the first task, the second to the second, and so on. */
@@ -32,8 +32,7 @@ export function chooseBatchPartition(txid: number, partitions: number): number {
 }
 
 /**
- * Gives a user's grouping the values that it gets in Storm: the attempt at the batch is one value,
- * and the stream's fields follow.
+ * Wraps a custom grouping so that it receives Storm's value layout: the transaction attempt, then the stream's fields.
  */
 export function adaptCustomGrouping(grouping: CustomStreamGrouping): CustomStreamGrouping {
   const { refreshLoad } = grouping;

@@ -1,28 +1,25 @@
 /**
- * A window by time is completed by the first batch after its end. Storm's sources go on with empty batches, and ours
- * stop when they are exhausted. So the coordinator begins empty batches itself, for as long as a window may be open.
- * Windows in event time get one empty batch after each of their idle timeouts, and the last one of a local run.
+ * Schedules empty batches to close open windows. A time window is completed by the first batch after its end, but our
+ * sources, unlike Storm's, produce no batches once exhausted. Event-time windows get one empty batch after each idle
+ * timeout, and a final batch at the end of a local run.
  */
 import type { Clock } from "../../runtime/index.ts";
 import type { TupleHolder } from "../../storm/topology/index.ts";
 
-/**
- * A batch that no source is asked for. `last` also completes the windows whose time is not over:
- * a local run ends with it.
- */
+/** A batch that reads from no source. `last` ends a local run, and also completes the windows that are not yet due. */
 export type EmptyBatch = "empty" | "last";
 
-/** The windows that the batches of a coordinator pass. */
+/** The windows downstream of a coordinator. */
 export interface PassedWindows {
-  /** The length of each window by the clock. */
+  /** The length of each processing-time window. */
   readonly lengthsMs: readonly number[];
   /** True means that there are windows in event time. */
   readonly isOpenUntilEnd: boolean;
-  /** The times after which those windows stop waiting for a partition. */
+  /** The idle timeouts of the event-time windows. */
   readonly idleTimeoutsMs: readonly number[];
 }
 
-/** The coordinator rests this long before each empty batch, so that a local run can see that nothing else moves. */
+/** The delay before each empty batch, which lets a local run detect that the topology is otherwise idle. */
 const restMs = 250;
 
 export class OpenWindows implements TupleHolder {
@@ -30,8 +27,8 @@ export class OpenWindows implements TupleHolder {
   readonly #passed: PassedWindows;
   readonly #longestMs: number;
   /**
-   * The number of windows by the clock that may still hold tuples.
-   * One may feed the next, so they are waited for one after the other.
+   * The number of processing-time windows that may still hold tuples. They are awaited in sequence, as they may be
+   * chained.
    */
   #timed = 0;
   #needsLastBatch = false;
@@ -69,7 +66,7 @@ export class OpenWindows implements TupleHolder {
     return "empty";
   }
 
-  /** `kind` is undefined for a batch of the sources. `processingMs` is that of its plan. */
+  /** `kind` is undefined for a regular batch. `processingMs` comes from the batch's plan. */
   onCommit(kind: EmptyBatch | undefined, processingMs: number): void {
     this.#idleDueMs =
       kind === undefined

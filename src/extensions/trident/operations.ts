@@ -13,7 +13,7 @@ export interface TridentCollector {
    * The batch is tracked as a whole, so there are no anchors.
    */
   emit(values: Values): void;
-  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task continues, and no tuple fails. */
   reportError(error: Error): void;
 }
 
@@ -34,15 +34,15 @@ export interface TridentFunction extends Operation {
   execute(tuple: TridentTuple, collector: TridentCollector): MaybeAsync;
 }
 
-/** Says which tuples stay in the stream. */
+/** Decides which tuples stay in the stream. */
 export interface Filter extends Operation {
   /** Returns true to keep the tuple, and false to drop it. */
   isKeep(tuple: TridentTuple): boolean;
 }
 
 /**
- * Makes a value of each tuple, and combines two values into one.
- * Each partition combines its own values before it sends anything.
+ * Maps each tuple to a value, and combines two values into one. Each partition combines its own values before it sends
+ * anything.
  */
 export interface CombinerAggregator<T> {
   /** Returns the value of a single tuple, such as 1 for a count. */
@@ -56,7 +56,7 @@ export interface CombinerAggregator<T> {
   zero(): T;
 }
 
-/** Adds one tuple after the other to a value. All tuples go to one task for that. */
+/** Folds tuples into a value, one at a time. All tuples are sent to a single task. */
 export interface ReducerAggregator<T> {
   /** Returns the value before the first tuple. */
   init(): T;

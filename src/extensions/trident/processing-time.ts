@@ -1,10 +1,10 @@
 /**
- * Measures for how long a stream has been watching its sources. Idle timeouts run by this time. It stands still while
- * the topology is down, the machine sleeps or a source does not answer, since a partition is not idle then.
+ * The clock for idle timeouts, which measures how long a stream has been polling its sources. It pauses while the
+ * topology is down, the machine sleeps or a source is unreachable, because none of those make a partition idle.
  */
 import type { Clock } from "../../runtime/index.ts";
 
-/** A longer time between two looks counts as this much, besides the interval of the batches. */
+/** The time counted between two polls is capped at this value plus the batch interval. */
 const gapMsMax = 2000;
 
 export class ProcessingTime {
@@ -13,7 +13,7 @@ export class ProcessingTime {
   #elapsedMs: number;
   #lookedMs: number;
 
-  /** `elapsedMs`: where the coordinator before this one has stopped. */
+  /** `elapsedMs`: the time that the previous coordinator had reached. */
   constructor(clock: Clock, elapsedMs: number, intervalMs: number) {
     this.#clock = clock;
     this.#stepMsMax = gapMsMax + intervalMs;
@@ -21,7 +21,9 @@ export class ProcessingTime {
     this.#lookedMs = clock.monotonicMs();
   }
 
-  /** Call it when the sources have a batch, or are exhausted. Returns the time in whole milliseconds. */
+  /**
+   * Advances the clock, and returns it in whole milliseconds. Call it when the sources have a batch or are exhausted.
+   */
   advance(): number {
     const nowMs = this.#clock.monotonicMs();
     this.#elapsedMs += Math.min(nowMs - this.#lookedMs, this.#stepMsMax);

@@ -1,14 +1,17 @@
-/** Lets a task of Trident wait for ZooKeeper. An error would end its worker, and with it each state in memory. */
+/**
+ * Lets a Trident task wait out a ZooKeeper outage, because an error would kill the worker and lose its in-memory
+ * states.
+ */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 
-/** This is enough to restart the servers' machines. */
+/** The maximum outage to wait for: long enough to reboot the ZooKeeper machines. */
 const outageMsMax = 600_000;
 const retryMs = 500;
 
 /**
- * Calls `work` until ZooKeeper answers it, so it must be idempotent.
- * Rejects with any other error, and when the outage lasts too long.
+ * Retries `work` while ZooKeeper is unavailable, so `work` must be idempotent. Rejects with any other error, and when
+ * the outage lasts too long.
  */
 export async function retryDuringOutage<T>(
   { clock, log, timers }: Pick<Runtime, "clock" | "log" | "timers">,

@@ -1,6 +1,6 @@
 /**
- * Works out what the copies of a program's jars need, to run on today's Storm:
- * new names, the bridge, and no Storm of their own.
+ * Computes the changes that let a program's jars run on the current Storm: renaming packages, adding the bridge, and
+ * removing any bundled Storm.
  */
 import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
 import { listAdapters, listBridgeRedirects, listOldStormRedirects, misreadMethods } from "./bridge.ts";
@@ -12,21 +12,21 @@ import { listUnshadingReplacements } from "./unshaded-libraries.ts";
 
 export interface AdaptedJar {
   readonly jar: JarFile;
-  /** The new content of files by name; null leaves one out. Empty: the jar needs no copy. */
+  /** The new content of each changed file, or null to remove the file. If the map is empty, the jar needs no copy. */
   readonly changes: ReadonlyMap<string, Buffer | null>;
-  /** The jar's classes that may name Storm, after the changes. */
+  /** The jar's classes that may reference Storm, after the changes. */
   readonly classes: readonly ClassFile[];
 }
 
-/** A jar with those of its classes that may name Storm. */
+/** A jar and its classes that may reference Storm. */
 export interface ProgramJar {
   readonly jar: JarFile;
   readonly classes: readonly ClassFile[];
 }
 
 /**
- * Storm refuses a second defaults.yaml. The rest belongs to the logging and the serializer, of which an old Storm
- * brings old versions.
+ * Files removed along with a bundled Storm: defaults.yaml, which Storm allows only once, and old logging and
+ * serialization libraries.
  */
 const bundledWithStorm = [
   /^(defaults\.yaml|log4j2\.xml|storm-\w+-version-info\.properties|META-INF\/log4j-provider\.properties)$/,
@@ -34,9 +34,9 @@ const bundledWithStorm = [
   /^META-INF\/services\/(org\.apache\.logging|org\.slf4j)\./,
 ];
 const kryoService = "org.apache.storm.serialization.SerializationRegister";
-/** A signature does not hold for a changed jar. */
+/** Signature files, which become invalid when the jar changes. */
 export const signature = /^META-INF\/[^/]+\.(SF|RSA|DSA|EC)$/;
-/** A class that names Storm has one of these texts. */
+/** A class that references Storm contains one of these strings. */
 const stormMarks = ["storm/", "storm.", "thrift7/"];
 /** These classes never call Storm. */
 const unrelatedClass = /^(META-INF|org\/apache\/storm\/shade|clojure)\//;
@@ -46,7 +46,7 @@ export function hasStorm(jar: JarFile): boolean {
   return jar.has("org/apache/storm/Config.class") || jar.has("backtype/storm/Config.class");
 }
 
-/** Reads the jar's classes that may name Storm. `storm`: the jars of the Storm that will run it. */
+/** Reads the jar's classes that may reference Storm. `storm`: the jars of the Storm that will run it. */
 export function readProgramJar(jar: JarFile, storm: readonly JarFile[]): ProgramJar {
   const classPath = new ClassPath(storm, []);
   const classes = [...jar.names].flatMap((name) => {
@@ -59,8 +59,8 @@ export function readProgramJar(jar: JarFile, storm: readonly JarFile[]): Program
 }
 
 /**
- * True if the program was built for Storm 0.x or 1.x: its jar says so, or it has names or calls that only those had.
- * `builtFor`: the version that the jar names, or null.
+ * Returns true if the program was built for Storm 0.x or 1.x, judging by `builtFor` (the version that the jar declares,
+ * or null) or by its use of APIs that only those versions had.
  */
 export function isForOldStorm(
   { classes }: ProgramJar,
@@ -122,7 +122,7 @@ function needsRewrite(file: ClassFile, redirects: CallRedirects): boolean {
   return hasOldNames(file) || hasCall(file, redirects);
 }
 
-/** `needsRegister`: the jar gets CheckpointKryoRegister.java as a service. */
+/** `needsRegister`: whether to register CheckpointKryoRegister.java as a service in the jar. */
 function collectChanges(
   { jar, classes }: ProgramJar,
   rewritten: readonly ClassFile[],
@@ -144,8 +144,8 @@ function collectChanges(
 }
 
 /**
- * Storm's own class comes first on each class path, so a copy of it never runs.
- * A program may have packages below `storm.trident`.
+ * Returns whether a file is part of a bundled Storm, which the running Storm would shadow anyway. The package alone
+ * does not decide, because programs may have their own packages below `storm.trident`.
  */
 function belongsToStorm(path: string, jar: JarFile, storm: ClassPath): boolean {
   const name = path.replace(/\.class$/, "");

@@ -1,6 +1,6 @@
 /**
- * Says which calls of Storm 0.x and 1.x go to the package `stormlab.bridge`, and which classes get an adapter.
- * This code is pure.
+ * Decides which Storm 0.x and 1.x calls are redirected to the package `stormlab.bridge`, and which classes get an
+ * adapter. This code is pure.
  */
 import { type CallRedirects, formatCall } from "../rewriter/rewrite-classes.ts";
 import { accessFlags, type ClassFile, type Member, type Reference } from "./class-file.ts";
@@ -11,7 +11,7 @@ type Redirect = readonly [call: Reference, target: Reference];
 
 const oldStorm = "stormlab/bridge/OldBehavior";
 
-/** JStorm has a constructor for strings. Storm's own takes the same array. */
+/** JStorm's `Values` has a constructor for strings. Storm's constructor accepts the same array. */
 const values = { owner: "org/apache/storm/tuple/Values", name: "<init>" };
 const constructors: ReadonlyArray<[string, Reference]> = [
   [
@@ -21,14 +21,14 @@ const constructors: ReadonlyArray<[string, Reference]> = [
 ];
 
 /**
- * In storm-kafka 1.1 and 1.2, this method takes the coordinator's data.
- * Storm 2 would call it with the partitions, which are a list, too. Storm's default method deals them in the same way.
+ * In storm-kafka 1.1 and 1.2, this method takes the coordinator's data. Storm 2 would call it with the partitions,
+ * which are a list, too. Storm's default method distributes the partitions in the same way.
  */
 export const misreadMethods = [
   "org/apache/storm/kafka/trident/TridentKafkaEmitter$1.getPartitionsForTask:(IILjava/util/List;)Ljava/util/List;",
 ];
 
-/** Returns the calls that RemovedMethods.java has, and that the Storm of `classPath` lacks. */
+/** Returns redirects for the methods that RemovedMethods.java provides and the Storm on `classPath` lacks. */
 export function listBridgeRedirects(classPath: ClassPath, bridge: readonly ClassFile[]): CallRedirects {
   const missing = listRedirects("stormlab/bridge/RemovedMethods", classPath, bridge).filter(
     ([call]) => classPath.findMember(call) === null,
@@ -36,7 +36,7 @@ export function listBridgeRedirects(classPath: ClassPath, bridge: readonly Class
   return new Map([...constructors, ...missing.map(([call, target]) => [formatCall(call), target] as const)]);
 }
 
-/** Returns the calls and casts that behave differently since Storm 2. Only old code gets them. */
+/** Returns redirects for the calls and casts whose behaviour changed in Storm 2. They apply only to old code. */
 export function listOldStormRedirects(classPath: ClassPath, bridge: readonly ClassFile[]): CallRedirects {
   const calls = listRedirects(oldStorm, classPath, bridge).filter(([call]) => classPath.findMember(call) !== null);
   const casts = ["Long", "Double"].map(
@@ -49,8 +49,7 @@ export function listOldStormRedirects(classPath: ClassPath, bridge: readonly Cla
 }
 
 /**
- * Returns the interface of Adapters.java that a class needs, by the name of that class.
- * `classPath` has the program's jars.
+ * Maps each class name to the interface of Adapters.java that the class needs. `classPath` includes the program's jars.
  */
 export function listAdapters(
   classPath: ClassPath,
@@ -76,14 +75,16 @@ export function listAdapters(
   return adapters;
 }
 
-/** The class `ForX` in `outer` has the methods that take the place of those of Storm's class `X`. */
+/**
+ * Lists the redirects to `outer`, whose nested class `ForX` contains the replacements for methods of Storm's class `X`.
+ */
 function listRedirects(outer: string, classPath: ClassPath, bridge: readonly ClassFile[]): Redirect[] {
   const prefix = `${outer}$For`;
   const redirects: Redirect[] = [];
   for (const file of bridge.filter(({ name }) => name.startsWith(prefix)))
     for (const owner of classPath.findStormClasses(file.name.slice(prefix.length)))
       for (const { name, descriptor } of [...file.members.values()].filter((member) => member.name !== "<init>")) {
-        // The object of an instance method comes first.
+        // The replacement for an instance method takes the receiver as its first parameter.
         const call = { owner, name, descriptor: descriptor.replace(`(L${owner};`, "(") };
         redirects.push([call, { owner: file.name, name, descriptor }]);
       }

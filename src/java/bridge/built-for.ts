@@ -10,7 +10,7 @@ export const compiledMark = "META-INF/storm-lab/compiled";
 
 const stormArtifact = /^storm-(core|client|server)$/;
 
-/** Returns null if the jar does not tell, or if its poms name several versions. */
+/** Returns the Storm version that the jar was built for, or null if it declares none or several. */
 export async function readBuiltFor(jar: JarFile): Promise<string | null> {
   const readText = (name: string) => jar.read(name)?.toString() ?? "";
   if (jar.has(builtForFile)) return readText(builtForFile);
@@ -25,7 +25,10 @@ export async function readBuiltFor(jar: JarFile): Promise<string | null> {
   return versions.size === 1 ? ([...versions][0] ?? null) : null;
 }
 
-/** A jar with its libraries has many poms, and few of them name Storm. A broken pom tells nothing. */
+/**
+ * Returns the Storm version in a pom, or null if the pom is invalid or, like most poms in a fat jar, does not mention
+ * Storm.
+ */
 async function parseStormVersion(bytes: Buffer | null): Promise<string | null> {
   if (!bytes?.includes("storm-")) return null;
   const pom = await parseXml(bytes);

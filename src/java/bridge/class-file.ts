@@ -17,14 +17,14 @@ export interface Member {
   /** The types, such as `(Ljava/lang/Object;)V`. */
   readonly descriptor: string;
   readonly flags: number;
-  /** Where the content of its Code attribute begins. Null means that it has no code. */
+  /** The offset of the content of the member's Code attribute, or null if it has no code. */
   readonly codeAt: number | null;
 }
 
 /** A class, or a member of it. Class names have slashes, as in `org/apache/storm/Config`. */
 export interface Reference {
   readonly owner: string;
-  /** Empty for the class itself, like `descriptor`. */
+  /** The member's name. Both `name` and `descriptor` are empty in a reference to the class itself. */
   readonly name: string;
   readonly descriptor: string;
 }
@@ -36,7 +36,9 @@ export interface Instruction {
   readonly index: number;
 }
 
-/** The bytes of each constant behind its tag, by the tag. A text has its own length. */
+/**
+ * The size of each kind of constant, excluding its tag byte, indexed by tag. UTF-8 constants store their own length.
+ */
 const constantBytes = [0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2];
 const ldc = 18;
 const ldcWide = 19;
@@ -44,7 +46,7 @@ const increment = 132;
 const tableSwitch = 170;
 const lookupSwitch = 171;
 const wide = 196;
-/** The length of each instruction by its opcode, twenty in a row. 0: it varies. */
+/** The length of each instruction by opcode, twenty per row. 0 means a variable length. */
 const instructionBytes = [
   ...["11111111111111112323", "32222211111111111111", "11111111111111222221", "11111111111111111111"],
   ...["11111111111111111111", "11111111111111111111", "11111111111131111111", "11111111111113333333"],
@@ -59,23 +61,23 @@ const classOpcodes = new Set([187, 189, 192, 193, 197]);
 export class ClassFile {
   readonly bytes: Buffer;
   readonly name: string;
-  /** Null for `java/lang/Object`. */
+  /** The superclass, or null for `java/lang/Object`. */
   readonly superclass: string | null;
   readonly interfaces: readonly string[];
   readonly flags: number;
   /** Fields and methods by name and descriptor. */
   readonly members = new Map<string, Member>();
-  /** Where each constant begins, by its index. */
+  /** The offset of each constant, by constant pool index. */
   readonly constants: number[] = [];
   /** Where the constant pool ends. */
   readonly constantsEnd: number;
-  /** The constants that each bootstrap method gets, such as the body of a lambda. */
   /** The name of its source file, without a folder. Null means that the compiler has left it out. */
   readonly sourceFile: string | null;
+  /** The constants passed to each bootstrap method, such as the body of a lambda. */
   readonly #bootstrapArgs: number[][] = [];
   #at = 8;
 
-  /** Throws a RangeError if the bytes are no class. */
+  /** Throws a RangeError if the bytes are not a class file. */
   constructor(bytes: Buffer) {
     this.bytes = bytes;
     this.#readConstants();
@@ -101,7 +103,7 @@ export class ClassFile {
     return at === undefined ? 0 : this.bytes.readUInt8(at);
   }
 
-  /** Returns what a constant refers to. A lambda refers to its body. Numbers and texts refer to nothing. */
+  /** Returns what a constant refers to. A lambda refers to its body. Numbers and strings refer to nothing. */
   listReferences(index: number): Reference[] {
     const tag = this.getTag(index);
     if (tag === tags.class) return [{ owner: this.#getClassName(index), name: "", descriptor: "" }];
@@ -141,14 +143,14 @@ export class ClassFile {
     return types.filter((type) => type !== 0).map((type) => this.#getClassName(type));
   }
 
-  /** Returns null for a constant that is no string. */
+  /** Returns null for a constant that is not a string. */
   getString(index: number): string | null {
     return this.getTag(index) === tags.string ? this.#getText(this.#read(index, 1)) : null;
   }
 
   /**
-   * Returns a string, or the constant parts of a concatenation.
-   * Since Java 9, those are one string with U+0001 for each other part.
+   * Returns a string constant, or the constant parts of a concatenation, which Java 9+ stores as one string with U+0001
+   * placeholders.
    */
   listStrings(index: number): string[] {
     const isDynamic = this.getTag(index) === tags.invokeDynamic;
@@ -157,11 +159,11 @@ export class ClassFile {
     );
   }
 
-  /** Returns where the code of each line begins, in the order of the code. `at` is that of an instruction. */
+  /** Returns the instruction offset (`at`) at which each source line begins, in code order. */
   listLines(member: Member): { readonly at: number; readonly line: number }[] {
     const { codeAt } = member;
     if (codeAt === null) return [];
-    // The attributes of the code come after its handlers.
+    // Skip the exception table, which precedes the attributes of the code.
     this.listCaught(member);
     this.#at = this.#findAttribute("LineNumberTable") ?? 0;
     if (this.#at === 0) return [];
@@ -197,7 +199,7 @@ export class ClassFile {
     return { flags, name, descriptor, codeAt: this.#findAttribute("Code") };
   }
 
-  /** Reads a list of attributes, and returns where the content of this one begins. */
+  /** Reads a list of attributes, and returns the offset of the named attribute's content. */
   #findAttribute(name: string): number | null {
     const starts = this.#readList(() => {
       const isWanted = this.#getText(this.#next()) === name;
@@ -228,7 +230,7 @@ export class ClassFile {
     return this.bytes.toString("utf8", start, start + this.#read(index, 1));
   }
 
-  /** An array keeps its descriptor, such as `[I`. */
+  /** Returns a class constant's name. For an array, that is a descriptor such as `[I`. */
   #getClassName(index: number): string {
     return this.#getText(this.#read(index, 1));
   }
@@ -248,7 +250,7 @@ export function getSignature({ name, descriptor }: Pick<Member, "name" | "descri
   return `${name}:${descriptor}`;
 }
 
-/** Returns null for a broken class. Java itself says what is wrong with it, if the program ever loads it. */
+/** Returns null for a corrupt class. The JVM reports the problem if the program ever loads that class. */
 export function parseClass(bytes: Buffer | null): ClassFile | null {
   try {
     return bytes === null ? null : new ClassFile(bytes);

@@ -10,7 +10,9 @@ export interface FoundMember {
   readonly member: Member;
 }
 
-/** Java's own classes are not read. These are the members of those that Storm's classes often extend. */
+/**
+ * The members of the JDK classes that Storm's classes often extend. They are listed because JDK classes are not read.
+ */
 const javaMembers: Readonly<Record<string, readonly string[]>> = {
   "java/lang/Object": "clone equals finalize getClass hashCode notify notifyAll toString wait".split(" "),
   "java/io/Serializable": [],
@@ -43,18 +45,18 @@ export class ClassPath {
     return paths.filter((path) => !path.includes("/shade/")).map((path) => path.slice(0, -".class".length));
   }
 
-  /** True if Storm has a class in the package of this one. */
+  /** True if Storm has a class in the same package as `name`. */
   isStormPackage(name: string): boolean {
     const folder = name.slice(0, name.lastIndexOf("/") + 1);
     return folder.startsWith("org/apache/storm/") && this.#storm.some((jar) => jar.has(folder));
   }
 
-  /** Lets a changed or new class take the place of the one in the jars. */
+  /** Adds a class, overriding any class of the same name in the jars. */
   define(file: ClassFile): void {
     this.#classes.set(file.name, file);
   }
 
-  /** Returns null for a class of Java itself, and for a missing one. */
+  /** Loads a class. Returns null for JDK classes and missing classes. */
   load(name: string): ClassFile | null {
     let file = this.#classes.get(name);
     if (file === undefined) {
@@ -76,7 +78,7 @@ export class ClassPath {
     return [...names];
   }
 
-  /** Returns the member that a class has or inherits. An implementation comes before an abstract method. */
+  /** Returns the member that a class has or inherits. An implementation takes precedence over an abstract method. */
   findMember({ owner, ...wanted }: Reference): FoundMember | null {
     const found = (wanted.name === "<init>" ? [owner] : this.listHierarchy(owner)).flatMap((name) => {
       const file = this.load(name);

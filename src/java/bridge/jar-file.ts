@@ -10,7 +10,7 @@ import {
 import type { FileSystem } from "../../runtime/index.ts";
 import { readJar } from "../jar-classes.ts";
 
-/** No class or pom is larger. */
+/** The maximum size of an entry to read, which exceeds any real class or pom. */
 const fileBytesMax = 64 * 1024 * 1024;
 
 export class JarFile {
@@ -18,7 +18,7 @@ export class JarFile {
   readonly #bytes: Buffer;
   readonly #entries: ReadonlyMap<string, ZipEntry>;
 
-  /** Throws SL-JAR. */
+  /** Reads a jar into memory. Throws SL-JAR. */
   static async open(fs: FileSystem, path: string): Promise<JarFile> {
     const { bytes, entries } = await readJar(fs, path);
     return new JarFile(path, bytes, entries);
@@ -38,7 +38,7 @@ export class JarFile {
     return this.#entries.has(name);
   }
 
-  /** Returns null if the file is missing or broken. */
+  /** Returns a file's content, or null if it is missing or corrupt. */
   read(name: string): Buffer | null {
     const entry = this.#entries.get(name);
     if (entry === undefined) return null;
@@ -50,8 +50,8 @@ export class JarFile {
   }
 
   /**
-   * Returns a new archive. `changes`: the new content of files by name; null leaves one out.
-   * Other files are not packed anew.
+   * Returns a modified archive. `changes` maps file names to new content, or to null for removal. Other files are not
+   * recompressed.
    */
   copy(changes: ReadonlyMap<string, Buffer | null>): Buffer {
     const files = new Map<string, PackedFile>();

@@ -1,4 +1,6 @@
-/** Says what of a jar does not link, which Storm the jar was built for, and what to write. This code is pure. */
+/**
+ * Explains what fails to link in a jar, which Storm the jar was built for, and how to fix the code. This code is pure.
+ */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
@@ -9,13 +11,13 @@ import { findChange } from "./storm-changes.ts";
 
 export interface LinkFacts {
   readonly jar: string;
-  /** The Storm that the jar's pom names. Null means that the jar does not tell. */
+  /** The Storm version in the jar's pom, or null if unknown. */
   readonly builtFor: string | null;
-  /** The Storm that will run it. */
+  /** The Storm version that will run the jar. */
   readonly stormVersion: string;
 }
 
-/** With the value `warn`, nothing is refused. */
+/** Setting this environment variable to `warn` turns link errors into warnings. */
 export const linkCheckVariable = "STORM_LAB_LINK_CHECK";
 
 const problemsShownMax = 5;
@@ -24,7 +26,6 @@ const primitives: Readonly<Record<string, string>> = {
   ...{ I: "int", J: "long", S: "short", Z: "boolean" },
 };
 
-/** Returns SL-JAR-LINK. */
 export const linkError = defineError({
   code: "SL-JAR-LINK",
   meaning: {
@@ -59,7 +60,7 @@ export const linkError = defineError({
   },
 });
 
-/** For problems in code that may never run. */
+/** Formats the warning for link problems in code that may never run. */
 export function formatLinkWarning({ jar, stormVersion }: LinkFacts, problems: readonly LinkProblem[]): Text {
   const file = basename(jar);
   const list = formatProblems(problems);
@@ -85,7 +86,7 @@ function formatBuiltFor({ builtFor, stormVersion }: LinkFacts, problems: readonl
   return { en: `Storm ${last} or older`, zh: `Storm ${last} 或更早的版本` };
 }
 
-/** One problem stands for all that have the same cause. */
+/** Picks one example problem for each cause. */
 function pickExamples(problems: readonly LinkProblem[]): LinkProblem[] {
   const groups = Map.groupBy(problems, (problem) => findChange(problem) ?? formatReference(problem.target));
   return [...groups.values()].flatMap((group) => group.slice(0, 1));
@@ -106,7 +107,7 @@ function formatProblem({ kind, className, method, target }: LinkProblem): Text {
   return { en: `${place} has ${name}, which Storm never calls`, zh: `${place} 实现的 ${name} 不会被 Storm 调用` };
 }
 
-/** Returns null if the compiler says it best. */
+/** Returns advice for a problem, or null if recompiling would give a clearer message. */
 function advise(problem: LinkProblem): Text | null {
   const change = findChange(problem);
   const [, library] = /^org\/apache\/storm\/shade\/(.+)$/.exec(problem.target.owner) ?? [];
@@ -118,7 +119,7 @@ function advise(problem: LinkProblem): Text | null {
   };
 }
 
-/** Writes a class with its package, and a member as in `Utils.getInt(Object)`. */
+/** Formats a class with its package, and a member as in `Utils.getInt(Object)`. */
 function formatReference({ owner, name, descriptor }: Reference): string {
   if (name === "") return owner.replaceAll(/[/$]/g, ".");
   const simplify = (type: string) => type.slice(type.lastIndexOf("/") + 1).replaceAll("$", ".");

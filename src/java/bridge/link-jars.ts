@@ -1,7 +1,7 @@
 /**
- * Makes a program's jars fit the Storm that will run them, or says why they cannot.
- * A jar that needs a change gets a temporary copy, which the program runs and uploads.
- * So workers need nothing further, on either engine. See docs/design/java.md.
+ * Adapts a program's jars to the Storm that will run them, or reports why that is impossible. A jar that needs a change
+ * gets a temporary copy, which the program runs and uploads, so workers need no special support on either engine. See
+ * docs/design/java.md.
  */
 
 import { must } from "../../platform/base/index.ts";
@@ -26,31 +26,31 @@ import { findChange } from "./storm-changes.ts";
 type LinkContext = JavaContext<LinkEvent>;
 
 export interface LinkOptions {
-  /** The program's jar, and then further ones. */
+  /** The program's jar, followed by any additional jars. */
   readonly jars: readonly string[];
   /** Jars that the program uses as they are. Default: none. */
   readonly artifacts?: readonly string[];
   readonly mainClass: string;
-  /** The path of the program `java`. */
+  /** The path of the `java` executable. */
   readonly java: string;
   /** The folder that contains Storm's `lib`. */
   readonly stormHome: string;
   readonly stormVersion: string;
 }
 
-/** Disposing removes the copies. */
+/** The adapted jars. Disposing of this object removes the temporary copies. */
 export interface LinkedJars extends AsyncDisposable {
-  /** What Java gets in place of `jars`, in the same order. */
+  /** The paths to use instead of `jars`, in the same order. */
   readonly paths: readonly string[];
-  /** These jars must come before them on the class path. Workers do not need them. */
+  /** These jars must come before `paths` on the class path. Workers do not need them. */
   readonly front: readonly string[];
   /** True means that the program was written for Storm 0.x or 1.x, and so for Java 8 or older. */
   readonly isOld: boolean;
 }
 
 /**
- * Storm's jar of shaded libraries has 40 MB, and few programs need it.
- * It has Thrift, too, whose classes the generated ones extend.
+ * Detects code that needs Storm's jar of shaded libraries (40 MB, so rarely opened). That includes users of Storm's
+ * generated classes, which extend the shaded Thrift.
  */
 const shadedUse =
   /storm\/(shade|thrift|guava|commons|curator|generated\/(?!StormTopology|\w+Exception))|thrift7|shade\/storm/;
@@ -70,7 +70,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
     open((options.artifacts ?? []).filter((path) => path.endsWith(".jar"))),
   ]);
   const [first] = jars;
-  // Java itself says what is wrong with such a Storm.
+  // Skip linking if the Storm installation is broken; the JVM will report the problem.
   if (first === undefined || !storm.some(hasStorm))
     return { paths: options.jars, front: flux, isOld: false, [Symbol.asyncDispose]: async () => {} };
   const addShaded = async () => storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
@@ -104,7 +104,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count), isOld };
 }
 
-/** Lets the program use its own version of a library, where Storm's does not fit. */
+/** Lets the program use its own version of a library, if Storm's version is incompatible. */
 async function keepOwnLibraries(
   context: LinkContext,
   options: LinkOptions,
@@ -120,10 +120,12 @@ async function keepOwnLibraries(
   );
 }
 
-/** A program for the cluster often has a branch with a LocalCluster, so the jars of the daemons always count. */
+/**
+ * Opens Storm's jars. The daemons' jars are always included, because cluster programs often have a LocalCluster branch.
+ */
 export async function openStormJars(fs: FileSystem, home: string, names: RegExp): Promise<JarFile[]> {
   const paths = (await findStormJars(fs, home)).filter((path) => names.test(basename(path)));
-  // Best effort: Java, too, passes over a jar that it cannot open.
+  // Best effort: the JVM also skips jars that it cannot open.
   const jars = paths.map((path) => JarFile.open(fs, path).catch(() => null));
   return (await Promise.all(jars)).filter((jar) => jar !== null);
 }
@@ -132,7 +134,7 @@ function usesShaded({ classes }: ProgramJar): boolean {
   return classes.some(({ bytes }) => shadedUse.test(bytes.toString("latin1")));
 }
 
-/** An old Storm 2 has no ASM that fits, so that of the default Storm serves. */
+/** Returns the rewriter. Early Storm 2 releases lack a suitable ASM, so the default Storm's ASM is used for them. */
 async function requireRewriter(context: LinkContext, { java, stormHome }: LinkOptions): Promise<Rewriter> {
   const own = await findRewriter({ ...context, java, stormHome });
   if (own !== null) return own;
@@ -141,15 +143,15 @@ async function requireRewriter(context: LinkContext, { java, stormHome }: LinkOp
 }
 
 /**
- * Libraries have many branches that a program never takes, and Storm calls many methods of its interfaces
- * only in special cases.
+ * Returns whether a problem is sure to occur. It may not in a library, which has many unused branches, or in an
+ * interface method that Storm calls only in special cases.
  */
 function isCertain(problem: LinkProblem, mainClass: string): boolean {
   const { className, kind } = problem;
   return !isLibrary(className, mainClass) && (kind !== "unimplemented" || findChange(problem) !== undefined);
 }
 
-/** A library is a package such as `org/example` that the main class is not in. Both names have slashes. */
+/** Returns whether a class is outside the main class's top package, such as `org/example`. Both names use slashes. */
 export function isLibrary(className: string, mainClass: string): boolean {
   const getGroup = (name: string) =>
     /^(org\/apache\/storm\/\w+|org\/apache\/\w+|(com|org|net|io|storm)\/\w+)\//.exec(name)?.[1];
@@ -166,7 +168,7 @@ async function writeCopies(
     for (const [index, { jar, changes }] of adapted.entries()) {
       paths.push(changes.size === 0 ? jar.path : `${folder}/${index}/${basename(jar.path)}`);
       if (changes.size === 0) continue;
-      // A jar may hold passwords.
+      // Keep the folder private, because a jar may contain passwords.
       await fs.makeDirectory(`${folder}/${index}`, 0o700);
       await fs.writeFile(`${folder}/${index}/${basename(jar.path)}`, jar.copy(changes));
     }

@@ -11,7 +11,7 @@ export interface LinkProblem {
   readonly kind: "missing" | "unimplemented" | "neverCalled";
   /** The program's class. */
   readonly className: string;
-  /** The method that has the reference. Null means that the problem is one of the whole class. */
+  /** The method that contains the reference, or null if the problem concerns the whole class. */
   readonly method: Member | null;
   readonly target: Reference;
 }
@@ -27,7 +27,7 @@ const hookStart = (context: string) => ({
   descriptor: `(Ljava/util/Map;Lorg/apache/storm/task/${context};)V`,
 });
 
-/** Returns the problems in the code that `main` may reach. `files`: the program's classes that name Storm. */
+/** Returns the problems in the code that `main` may reach. `files`: the program's classes that reference Storm. */
 export function findLinkProblems(classPath: ClassPath, files: readonly ClassFile[], mainClass: string): LinkProblem[] {
   const problems = files.flatMap((file) => [...checkReferences(classPath, file), ...checkOverrides(classPath, file)]);
   if (problems.length === 0) return [];
@@ -44,7 +44,7 @@ function checkReferences(classPath: ClassPath, file: ClassFile): LinkProblem[] {
       .filter((target) => target !== null)
       .map((target) => ({ kind: "missing" as const, className: file.name, method, target }));
   const toReference = (owner: string) => ({ owner, name: "", descriptor: "" });
-  // Most classes lack nothing, and their code need not be read.
+  // Check the constant pool first: most classes have no missing references, so their code need not be read.
   const all = file.constants.flatMap((_, index) => file.listReferences(index));
   if (findMissing(null, all).length === 0) return [];
   return [
@@ -84,7 +84,7 @@ function checkOverrides(classPath: ClassPath, { name: className }: ClassFile): L
       if (isAbstract && !classPath.mayInherit({ ...target, owner: className }))
         problems.push({ kind: "unimplemented", className, method: null, target });
     }
-  // The new `start` has an empty default, so Java notices nothing.
+  // The new `start` has an empty default implementation, so overriding the old signature causes no linkage error.
   const before = hookStart("WorkerTopologyContext");
   const now = hookStart("WorkerUserContext");
   if (

@@ -1,6 +1,6 @@
 /**
- * Finds the code that a program may run, from its `main` on (rapid type analysis). It does not follow reflection.
- * This code is pure.
+ * Finds the code that is reachable from a program's `main` (rapid type analysis). It does not follow reflection. This
+ * code is pure.
  */
 import { type ClassFile, getSignature, type Member, opcodes, type Reference } from "./class-file.ts";
 import type { ClassPath } from "./class-path.ts";
@@ -8,14 +8,14 @@ import type { ClassPath } from "./class-path.ts";
 export interface Reachable {
   /** The classes that Java may load. */
   readonly loaded: ReadonlySet<string>;
-  /** The classes of which the program makes objects. */
+  /** The classes that the program instantiates. */
   readonly created: ReadonlySet<string>;
   readonly methods: ReadonlySet<Member>;
 }
 
-/** Java's own classes call these, in threads and while a component is deserialized. */
+/** Methods that the JDK calls, in threads or while deserializing a component. */
 const callbacks = ["run:()V", "call:()Ljava/lang/Object;", "readObject:(Ljava/io/ObjectInputStream;)V"];
-/** A method that catches one of these expects that something is missing. */
+/** A method that catches one of these errors is assumed to handle missing classes and members. */
 const linkageError = /^java\/lang\/(Linkage|NoClassDefFound|NoSuchMethod|NoSuchField|IncompatibleClassChange)Error$/;
 
 /** `skipped` matches the names of classes whose methods will not run. Each method of `roots` may run, too. */
@@ -27,7 +27,7 @@ export function findReachable(
 ): Reachable {
   const analysis = new Analysis(classPath, skipped);
   analysis.follow({ owner: mainClass, name: "main", descriptor: "([Ljava/lang/String;)V" });
-  // What `main` reaches comes first.
+  // Analyze `main` before the other roots.
   const ofMain = analysis.finish();
   for (const { name: owner, members } of roots)
     for (const { name, descriptor } of members.values()) analysis.follow({ owner, name, descriptor });
@@ -40,7 +40,7 @@ class Analysis {
   readonly #loaded = new Set<string>();
   readonly #created = new Set<string>();
   readonly #methods = new Map<Member, ClassFile>();
-  /** The signatures that are called on objects, by the type in the call. */
+  /** The signatures of virtual calls, by the declared type of the receiver. */
   readonly #calls = new Map<string, Map<string, Reference>>();
   /** The created classes, by each of their supertypes. */
   readonly #subtypes = new Map<string, string[]>();
@@ -56,7 +56,7 @@ class Analysis {
   }
 
   finish(): Reachable {
-    // The map grows while it is read.
+    // The map is a worklist: it grows during iteration.
     for (const [member, file] of this.#methods)
       for (const { opcode, index } of file.listInstructions(member))
         for (const reference of file.listReferences(index)) this.#execute(opcode, reference, member);
@@ -65,11 +65,11 @@ class Analysis {
 
   #execute(opcode: number, reference: Reference, caller: Member): void {
     const { owner, name } = reference;
-    // A class literal, such as that of a logger, runs nothing of its class.
+    // A class literal, as passed to a logger, runs no code of the class.
     if (name === "") return;
     this.follow(reference);
     const isDirect = opcode === opcodes.invokeSpecial || opcode === opcodes.invokeStatic;
-    // A constructor calls that of its superclass, which creates no further object.
+    // A call to the superclass constructor does not instantiate the superclass.
     const isSuper = caller.name === "<init>" && this.#methods.get(caller)?.superclass === owner;
     if (name === "<init>" && !isSuper) this.#create(owner);
     if (isDirect || name === "<init>" || !reference.descriptor.startsWith("(")) return;
@@ -87,7 +87,7 @@ class Analysis {
     }
   }
 
-  /** Storm may call each method of its own types. */
+  /** Marks a class as instantiated. Storm may then call any method that the class inherits from a Storm type. */
   #create(owner: string): void {
     if (this.#created.has(owner) || this.#classPath.isInStorm(owner)) return;
     this.#created.add(owner);

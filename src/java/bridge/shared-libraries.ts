@@ -1,6 +1,6 @@
 /**
- * Storm's libraries come first on each class path. If a program needs its own version of one, the copies of its jars
- * have that version in another package, as maven-shade-plugin would make it. docs/design/java.md says why.
+ * Relocates a library in the copies of a program's jars, like maven-shade-plugin, if the program needs its own version.
+ * Storm's version would otherwise shadow it on the class path. docs/design/java.md says why.
  */
 import { basename, dirname } from "../../platform/base/paths.ts";
 import type { Replacement, RewriteJob } from "../rewriter/rewrite-classes.ts";
@@ -10,8 +10,8 @@ import { ClassPath } from "./class-path.ts";
 import type { JarFile } from "./jar-file.ts";
 
 /**
- * The libraries of Storm 2.8 of which a program may have its own version: the names of their jars, by their packages.
- * Logging, Kryo and Metrics are not among them, since Storm and the program exchange their objects.
+ * The libraries of Storm 2.8 that may be relocated, as a map from package to jar name. Logging, Kryo and Metrics are
+ * excluded, because Storm and the program exchange their objects.
  */
 export const sharedLibraries: Readonly<Record<string, RegExp>> = {
   "org/yaml/snakeyaml": /^snakeyaml-/,
@@ -34,7 +34,7 @@ export const sharedLibraries: Readonly<Record<string, RegExp>> = {
 };
 
 const prefix = "relocated";
-/** Such files may name classes. */
+/** Text resources that may contain class names. */
 const textFile = /\.(properties|xml|ya?ml|factories|imports)$|^META-INF\/services\/./;
 
 /** Returns the packages of the libraries that these jars have, and Storm may have in another version. */
@@ -49,8 +49,8 @@ export function listSharedPackages(jars: readonly JarFile[], stormJars: readonly
 }
 
 /**
- * Relocates those of `packages` whose version in `storm` lacks something that the jars use.
- * `rewrite` is called at most once.
+ * Relocates each library in `packages` if Storm's version lacks something that the jars use. Calls `rewrite` at most
+ * once.
  */
 export async function relocateLibraries(
   adapted: readonly AdaptedJar[],
@@ -94,14 +94,14 @@ function findConflicts(
     const constants = reference.name === "" ? [...own.members.values()].filter(isPublicField) : [];
     return isMissing(reference) || constants.some((field) => isMissing({ ...field, owner: own.name }));
   };
-  // What the library's hidden classes use of each other does not matter.
+  // Ignore references among the library's own shadowed classes.
   const references = users
     .filter(({ name }) => !stormFolders.has(dirname(name)))
     .flatMap((file) => file.constants.flatMap((_, index) => file.listReferences(index)));
   return packages.filter((folder) => references.some((each) => each.owner.startsWith(`${folder}/`) && isBroken(each)));
 }
 
-/** Returns the classes that name one of these packages. */
+/** Returns the classes that reference one of these packages. */
 function readClasses(adapted: AdaptedJar, packages: readonly string[]): ClassFile[] {
   const marks = listMarks(packages);
   return listNames(adapted).flatMap((name) => {

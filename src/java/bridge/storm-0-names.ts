@@ -1,8 +1,10 @@
-/** Storm 0.x and JStorm had other package names. These are the rules that turn them into today's. This code is pure. */
+/** The rules that rename the packages of Storm 0.x and JStorm to the current names. This code is pure. */
 import type { Replacement } from "../rewriter/rewrite-classes.ts";
 import type { ClassFile } from "./class-file.ts";
 
-/** The first entry that fits counts. The later ones are libraries, which each Storm keeps under names of its own. */
+/**
+ * Old and new package names; the first match wins. The later entries are libraries that each Storm shades differently.
+ */
 const packages: ReadonlyArray<readonly [before: string, now: string]> = [
   ["backtype/storm/", "org/apache/storm/"],
   ["storm/trident/", "org/apache/storm/trident/"],
@@ -14,13 +16,16 @@ const packages: ReadonlyArray<readonly [before: string, now: string]> = [
   ["shade/storm/", "org/apache/storm/shade/"],
 ];
 
-/** A name begins a text, or follows the `L` of a descriptor. So a package such as `com.example.storm.trident` stays. */
+/**
+ * Matches the start of a name, or the `L` before it in a descriptor, so that `com.example.storm.trident` is not
+ * renamed.
+ */
 const nameStart = String.raw`(?<![\w$./])((?:[BCDFIJSZ]*L)?)`;
 const anyOldName = new RegExp(
   `${nameStart}(?:${packages.map(([before]) => before.replaceAll("/", "[./]")).join("|")})`,
 );
 
-/** Returns today's name of a class or file, with slashes. Returns null if it is in none of the old packages. */
+/** Returns the current name of a class or file, with slashes. Returns null if it is in none of the old packages. */
 export function findNewName(name: string): string | null {
   const [before, now] = packages.find(([prefix]) => name.startsWith(prefix)) ?? [];
   return before === undefined ? null : now + name.slice(before.length);
@@ -31,7 +36,7 @@ export function hasOldNames(file: ClassFile): boolean {
   return file.listTexts().some((text) => anyOldName.test(text));
 }
 
-/** `kept`: the program's own classes in those packages, with slashes. They keep their names. */
+/** `kept`: the program's own classes in the old packages, with slashes. They keep their names. */
 export function listStorm0Replacements(kept: readonly string[]): Replacement[] {
   const names = kept.map((name) => name.replaceAll("$", String.raw`\$`).replaceAll("/", "[./]"));
   const unlessKept = names.length === 0 ? "" : String.raw`(?!(?:${names.join("|")})(?![\w$]))`;

@@ -1,5 +1,5 @@
 /**
- * What newer Storms have removed, and what to write. docs/java-programs.md has the same list.
+ * Lists the APIs that newer Storm versions removed, and their replacements. docs/java-programs.md has the same list.
  * Source: the jars on Maven Central.
  */
 import type { Text } from "../../platform/i18n/index.ts";
@@ -8,7 +8,7 @@ import type { LinkProblem } from "./link-problems.ts";
 export interface StormChange {
   /** Matches `class.member` of a problem's target, with dots. */
   readonly pattern: RegExp;
-  /** The newest Storm that has the old form. */
+  /** The last Storm version with the old API. */
   readonly lastVersion: string;
   readonly advice: Text;
 }
@@ -55,7 +55,7 @@ const changes: readonly StormChange[] = [
   },
 ];
 
-/** Returns undefined for a change that is not listed. */
+/** Returns the known Storm change that causes a problem, or undefined. */
 export function findChange({ target }: LinkProblem): StormChange | undefined {
   const name = `${target.owner.replaceAll(/[/$]/g, ".")}.${target.name}`;
   return changes.find(({ pattern }) => pattern.test(name));

@@ -1,13 +1,13 @@
 /**
- * Storm 1 had copies of some libraries below its own package, and IDEs offered them for import. Today's Storm lacks
- * them, so a program gets the original libraries in their place. This code is pure.
+ * Maps the libraries that Storm 1 shaded back to their original packages. IDEs offered the shaded classes for import,
+ * but the current Storm no longer has them. This code is pure.
  */
 import type { Replacement } from "../rewriter/rewrite-classes.ts";
 import type { JarFile } from "./jar-file.ts";
 
 const removedPackages = ["org.json.simple", "org.joda.time", "org.apache.commons.collections"];
 
-/** Returns the names by which code may know a library's package: its own, and that of Storm's former copy. */
+/** Returns a library's original package name and its shaded name in Storm 1. */
 export function listPackageNames(packageName: string): string[] {
   return removedPackages.includes(packageName) ? [packageName, `org.apache.storm.shade.${packageName}`] : [packageName];
 }

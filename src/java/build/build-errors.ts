@@ -30,7 +30,7 @@ export function noSourceError(path: string): StormLabError {
   });
 }
 
-/** A hint is one line. More commands are printed above the error. */
+/** The maximum number of commands in the one-line hint. A longer list is printed above the error. */
 export const commandsInHintMax = 3;
 
 /** `commands`: one for each class with a `main` that could be meant. */
@@ -60,7 +60,7 @@ function adviseCommands(commands: readonly string[]): Text {
   };
 }
 
-/** For a folder in a language that storm-lab does not compile. */
+/** The error for a project in a language that storm-lab does not compile. */
 export function otherLanguageError({ command, path }: ProgramName, language: "Scala" | "Clojure"): StormLabError {
   const build = language === "Scala" ? "sbt assembly" : "lein uberjar";
   const run = `storm-lab ${command} JAR CLASS`;
@@ -81,21 +81,21 @@ export function otherLanguageError({ command, path }: ProgramName, language: "Sc
   });
 }
 
-/** True if a library or a generated source may mend the error. */
+/** True if a library or a generated source may fix the error. */
 export function isMissingCode({ message }: CompileError): boolean {
   return /^(package \S+ does not exist|cannot find symbol|cannot access )/.test(message);
 }
 
-/** Later errors mostly follow from the first ones. */
+/** The number of errors to show. Later errors are mostly caused by earlier ones. */
 const errorsShown = 5;
 
-/** Returns the lines to print above `compileFailedError`: none if its one sentence says all. */
+/** Returns the lines to print above `compileFailedError`, or none if the error itself is sufficient. */
 export function formatCompileErrors(folder: string, errors: readonly CompileError[]): string[] {
   if (errors[0] !== undefined && describeTypingMistake(errors[0])?.isOfSyntax) return [];
   return errors.slice(0, errorsShown).flatMap((error) => formatCompileError(folder, error));
 }
 
-/** Returns javac's lines, with the path of the user's own file from `folder` on. */
+/** Returns javac's output for an error, with the original file's path relative to `folder`. */
 function formatCompileError(folder: string, { source, line, message, details }: CompileError): string[] {
   return [`${source === null ? "" : `${relative(folder, source.path)}:${line}: `}error: ${message}`, ...details];
 }
@@ -112,11 +112,11 @@ const javaCompileError = defineError({
   },
 });
 
-/** `errors` has at least one. Paths are shown from `folder` on. */
+/** `errors` must not be empty. Paths are shown relative to `folder`. */
 export function compileFailedError(folder: string, errors: readonly CompileError[]): StormLabError {
   const [first = { source: null, line: 0, message: "", details: [] }] = errors;
   const file = first.source === null ? basename(folder) : relative(folder, first.source.path);
-  // An error is one line, in which a mark would point at nothing.
+  // Drop javac's caret, which is meaningless once the message is joined into one line.
   const said = formatCompileError(folder, first)
     .map((line) => line.trim().replace(/ +/g, " "))
     .filter((line) => line !== "^");

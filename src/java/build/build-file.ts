@@ -1,22 +1,22 @@
-/** What storm-lab takes from a build file, whichever tool it is for: folders and libraries. This code is pure. */
+/** The folders and libraries of a build file, independent of the build tool. This code is pure. */
 import { type Artifact, type ArtifactName, buildPom, hasName, type Poms } from "../../tools/index.ts";
 
 export interface BuildFile {
-  /** Null means that it names no Storm. That of JStorm is its own number, such as 2.2.1. */
+  /** The declared Storm version, or null. For JStorm, this is JStorm's own version, such as 2.2.1. */
   readonly stormVersion: string | null;
-  /** The Java that it compiles for. Null means that it names none. */
+  /** The target Java release, or null if none is declared. */
   readonly release: number | null;
-  /** The libraries besides Storm, without those for tests. A version is empty if the file does not tell it. */
+  /** The dependencies, excluding Storm and test libraries. A version is empty if the file does not specify it. */
   readonly dependencies: readonly Artifact[];
-  /** What Maven resolves. For another build tool, this is a pom with its `dependencies`. */
+  /** The poms for Maven to resolve. For other build tools, a pom is generated from `dependencies`. */
   readonly poms: Poms;
-  /** Libraries that it names by their paths. Like all paths here, they count from its folder. */
+  /** Libraries declared by path. All paths in this interface are relative to the build file's folder. */
   readonly jars: readonly string[];
   /** Folders of resources besides the usual ones. */
   readonly resources: readonly ResourceFolder[];
-  /** Null means that it names none. */
+  /** The declared main class, or null. */
   readonly mainClass: string | null;
-  /** True means that a plugin of Maven may write sources, which only `mvn package` can do. */
+  /** Whether a Maven plugin may generate sources, which requires `mvn package`. */
   readonly generatesCode: boolean;
 }
 
@@ -26,7 +26,7 @@ export interface ResourceFolder {
   readonly target?: string;
   /** Patterns such as `*.yaml`. Default: all files. */
   readonly includes?: readonly string[];
-  /** Patterns of files that stay out. Default: none. */
+  /** Patterns of files to exclude. Default: none. */
   readonly excludes?: readonly string[];
   /** True means that Maven puts the pom's properties into the files. Default: false. */
   readonly isFiltered?: boolean;
@@ -43,7 +43,7 @@ export const emptyBuildFile: BuildFile = {
   generatesCode: false,
 };
 
-/** Each of these is Storm itself. storm-lab has its own for the compiler and for the run. */
+/** The artifacts of Storm itself, which storm-lab replaces with its own copy for compiling and running. */
 export const stormItself: readonly ArtifactName[] = [
   ...["storm-core", "storm-client", "storm-server", "storm"].map((artifact) => ({
     group: "org.apache.storm",
@@ -56,7 +56,10 @@ export const stormItself: readonly ArtifactName[] = [
   })),
 ];
 
-/** The running Storm has these, and comes first on each class path. Parts of another version would not fit them. */
+/**
+ * Libraries that the running Storm provides first on the class path. Mixing in parts of another version would break
+ * them.
+ */
 const ofRunningStorm = [
   /^(org\.slf4j:(?!slf4j-ext|jul-).*|org\.apache\.logging\.log4j:log4j-(api|core|slf4j.*|to-slf4j)|ch\.qos\.logback:.*)$/,
   /^(com\.esotericsoftware[\w.]*:(kryo|minlog|reflectasm)|org\.apache\.storm:(storm-)?shaded-deps)$/,
@@ -64,7 +67,10 @@ const ofRunningStorm = [
   /^org\.apache\.storm:storm-clojure$/,
 ];
 
-/** storm-lab has its own Lombok. Spring Boot's tools would end `main` with an exception, and start it again. */
+/**
+ * Tools that are left out: storm-lab provides its own Lombok, and Spring Boot's devtools would abort and restart
+ * `main`.
+ */
 const developmentTools = ["org.projectlombok:lombok", "org.springframework.boot:spring-boot-devtools"];
 
 /** False for Storm itself, for its logging and its serializer, and for the tools of an IDE. */
@@ -82,7 +88,7 @@ export function splitDependencies(declared: readonly Artifact[]): Pick<BuildFile
   return { stormVersion: declared.find(isStorm)?.version || null, dependencies: declared.filter(isProgramLibrary) };
 }
 
-/** Returns the build file of another tool than Maven. `urls`: those of its repositories. */
+/** Creates the `BuildFile` for a tool other than Maven. `urls`: the URLs of its repositories. */
 export function createBuildFile(declared: readonly Artifact[], urls: readonly string[]): BuildFile {
   const split = splitDependencies(declared);
   const artifacts = split.dependencies.filter(({ version }) => version !== "");

@@ -1,17 +1,17 @@
 /**
- * Reads libraries from the build scripts of Gradle and Leiningen. Both are programs, so only their plain forms
- * are understood: a library whose name and version stand in one place. This code is pure.
+ * Reads libraries from the build scripts of Gradle and Leiningen. Both are programs, so only their plain forms are
+ * understood: a library whose name and version are written together. This code is pure.
  */
 import type { Artifact } from "../../tools/index.ts";
 import { type BuildFile, createBuildFile } from "./build-file.ts";
 
 const gradleConfiguration =
   /(?:^|[{;])[ \t]*(?:compile|runtime|provided|implementation|api|shadow)\w*[ \t(]+((?:[,(]\s*|[^\r\n;])*)/gm;
-/** A string comes first, since a pattern of files may look like the start of a comment. */
+/** Strings are matched first, because a glob in a string may look like the start of a comment. */
 const gradleStringOrComment = /("[^"\n]*"|'[^'\n]*')|\/\*[\s\S]*?\*\/|\/\/.*/g;
 const gradleVariable = /(\w+)\s*=\s*["']?([\w.-]+)["']?\s*;?\s*$/gm;
 
-/** `script`: build.gradle or build.gradle.kts. `properties`: the text of gradle.properties, or an empty one. */
+/** `script`: build.gradle or build.gradle.kts. `properties`: the text of gradle.properties, or an empty string. */
 export function parseGradleScript(script: string, properties: string): BuildFile {
   const text = script.replace(gradleStringOrComment, "$1");
   const variables = new Map(
@@ -60,7 +60,7 @@ export function parseLeiningenScript(script: string): BuildFile {
   };
 }
 
-/** Returns the string, vector or map behind each key. */
+/** Returns the string, vector or map that follows each key. */
 function listValues(text: string, key: RegExp): string[] {
   return [...text.matchAll(key)].map(({ index, 0: name }) => {
     const rest = text.slice(index + name.length);

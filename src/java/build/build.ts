@@ -1,4 +1,4 @@
-/** Compiles Java sources into a jar. The jar is kept under a checksum of all that it was made from. */
+/** Compiles Java sources into a jar, which is cached under a checksum of all its inputs. */
 
 import { createHash } from "node:crypto";
 import { basename, dirname, resolve } from "../../platform/base/paths.ts";
@@ -28,27 +28,27 @@ import { SourceTree } from "./source-tree.ts";
 export interface BuildOptions extends ProgramName {
   /** Apache Storm's folder, archive or version. Absent or empty: storm-lab's default. */
   readonly stormHome?: string | undefined;
-  /** Further jars for the compiler, as absolute paths. Default: none. */
+  /** Additional jars for the compiler, as absolute paths. Default: none. */
   readonly jars?: readonly string[];
-  /** Further Maven artifacts for the compiler. Default: none. */
+  /** Additional Maven artifacts for the compiler. Default: none. */
   readonly artifacts?: readonly Artifact[];
-  /** Further repositories for `artifacts`. Default: none. */
+  /** Additional repositories for `artifacts`. Default: none. */
   readonly repositories?: readonly ArtifactRepository[];
 }
 
 export interface JavaBuild {
-  /** An absolute path. */
+  /** The absolute path of the built jar. */
   readonly jar: string;
   /** The libraries besides Storm, as absolute paths. The program needs them on its class path. */
   readonly jars: readonly string[];
   readonly mainClass: string;
   /** `argv` without the name of the class. */
   readonly args: readonly string[];
-  /** The folder in which the program runs, an absolute path. Null means the user's own. */
+  /** The absolute path of the program's working directory, or null for the current directory. */
   readonly workingFolder: string | null;
 }
 
-/** The cache keeps so many jars. */
+/** The number of jars to keep in the cache. */
 const buildsKept = 30;
 
 /**
@@ -120,7 +120,7 @@ async function buildJar(
   return jar;
 }
 
-/** A library that scans a package, as Spring and MyBatis do, finds it by the entry of its folder. */
+/** Adds directory entries, which libraries such as Spring and MyBatis need to scan a package. */
 function addFolders(files: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Array> {
   const folders = [...files.keys()].flatMap((path) =>
     [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1)),
@@ -129,12 +129,12 @@ function addFolders(files: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Ar
 }
 
 /**
- * The program runs in its project's folder, but the user may have named a file of the shell's.
- * A plain word may be a topology's name.
+ * Keeps a path argument valid when the program runs in its project's folder instead of the shell's. A plain word is
+ * left alone, because it may be a topology name.
  */
 async function keepMeaning(fs: FileSystem, arg: string, workingFolder: string | null): Promise<string> {
   if (workingFolder === null || workingFolder === resolve(".")) return arg;
-  // Best effort: the argument may be any text.
+  // Best effort: the argument may not be a valid path.
   const kind = (await fs.stat(resolve(arg)).catch(() => null))?.kind;
   const isPath = kind !== undefined && /[./\\]/.test(arg);
   return isPath ? resolve(arg) : arg;

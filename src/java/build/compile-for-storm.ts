@@ -1,6 +1,6 @@
 /**
- * Compiles sources against the Storm that they were written for.
- * Their jar then runs on today's Storm, as any old jar does.
+ * Compiles sources against the Storm that they were written for. Their jar then runs on the current Storm, as any old
+ * jar does.
  */
 
 import { basename } from "../../platform/base/paths.ts";
@@ -22,36 +22,34 @@ export interface Tools {
 }
 
 export interface StormCompilation extends Compilation {
-  /** The version of Storm that the sources were written for. Null means that nothing says that it is an old one. */
+  /** The version of Storm that the sources were written for. Null if nothing indicates an old version. */
   readonly builtFor: string | null;
 }
 
-/** `running` is the Storm that will run the program. */
+/** The Storm to compile against. `running` is the Storm that will run the program. */
 type Target = "storm09" | "storm010" | "jstorm" | "storm1" | "running";
 
-/** What is known of the code's version if no build file tells it. JStorm has the API of Storm 0.9. */
+/** The Storm version to assume for each target if no build file declares one. JStorm has the API of Storm 0.9. */
 const versions = { storm09: "0.x", storm010: "0.x", jstorm: "0.x", storm1: "1.x", running: null };
 
 const storm1Packages = ["tuple", "topology", "task", "spout", "trident"].map((name) => `org.apache.storm.${name}`);
 
-/** Today's Storm has newer versions of these. They run old classes, but the compiler refuses their sources. */
+/** Old library versions to compile against. Current versions are binary compatible, but not source compatible. */
 const oldLibraries: Readonly<Record<string, PinnedLibrary>> = {
   "org.apache.commons.io": "commonsIo",
   "com.esotericsoftware.kryo": "kryo",
 };
 
-/** These versions read the program's classes themselves, and do not know those of Java 17. */
+/** Spring versions that parse class files themselves, and cannot read the Java 17 format. */
 const oldSpring = /\/spring-core-([2-4]|5\.[0-2])\.[^/]*$/;
 
-/** No other Storm mends an error of syntax, or a package that is not Storm's. */
+/** Errors that another Storm version cannot fix: syntax errors, and missing packages outside Storm. */
 const notOfStorm = [
   / expected$|^(illegal |unclosed |reached end of file|not a statement)/,
   /^package (?!org\.apache\.(storm|thrift)|backtype|storm\.trident|shade)/,
 ];
 
-/**
- * Tries the likeliest Storm first. If all fail, the one with the fewest errors is taken to be the one that was meant.
- */
+/** Tries each Storm version, the likeliest first. If all fail, returns the result with the fewest errors. */
 export async function compileForAnyStorm(
   context: JavaContext<BuildEvent>,
   sources: readonly SourceFile[],
@@ -75,7 +73,7 @@ export async function compileForAnyStorm(
   let best = await compileFor(first);
   for (const target of others) {
     if (best.errors.every(({ message }) => notOfStorm.some((pattern) => pattern.test(message)))) break;
-    // Without a network, the user's own error is the better one.
+    // If another Storm cannot be downloaded, report the compile error rather than the network error.
     const next = await compileFor(target).catch(() => best);
     if (next.errors.length < best.errors.length) best = next;
   }
@@ -83,22 +81,22 @@ export async function compileForAnyStorm(
 }
 
 /**
- * Downloads all that a build may need besides the libraries of a build file, for a build that has no network.
- * Throws SL-APACHE-MAVEN.
+ * Downloads everything that an offline build may need, except the build file's own dependencies. Throws
+ * SL-APACHE-MAVEN.
  */
 export async function installCompilerLibraries(context: JavaContext<BuildEvent>): Promise<void> {
   await installStorm1(context);
   await installLibraries(context, Object.keys(pinnedLibraries) as PinnedLibrary[]);
 }
 
-/** True for a library of Storm's of which the project's own version counts. */
+/** Returns true for a library in Storm that the project may override with its own version. */
 function isShared(path: string): boolean {
   return Object.values(sharedLibraries).some((file) => file.test(basename(path)));
 }
 
 function listTargets(sources: readonly SourceFile[], declared: string | null): [Target, ...Target[]] {
   if (usesPackage(sources, "com.alibaba.jstorm") || usesPackage(sources, "shade.storm")) return ["jstorm", "storm09"];
-  // A program may have packages of its own below `storm.trident`, but none does without `backtype.storm`.
+  // Test for `backtype.storm`, which all Storm 0.x code uses; `storm.trident` may be the program's own package.
   if (usesPackage(sources, "backtype.storm"))
     return declared?.startsWith("0.10") === true
       ? ["storm010", "storm09", "jstorm"]
@@ -107,7 +105,10 @@ function listTargets(sources: readonly SourceFile[], declared: string | null): [
   return isStorm1 ? ["storm1", "running"] : ["running", "storm1"];
 }
 
-/** Code for Storm 1.2 may compile only against today's Storm, and is old all the same. */
+/**
+ * Infers the sources' Storm version. Code for Storm 1.2 is still old even if it compiles only against the current
+ * Storm.
+ */
 function chooseVersion(sources: readonly SourceFile[], target: Target, declared: string | null): string | null {
   if (target === "running" && declared === null && sources.some(hasStorm1Signatures)) return versions.storm1;
   const version = versions[target];
@@ -115,7 +116,7 @@ function chooseVersion(sources: readonly SourceFile[], target: Target, declared:
   return isSameMajor ? declared : version;
 }
 
-/** The other libraries are those that the program finds when it runs. */
+/** Returns the target Storm's jars, plus the libraries that the program will have at run time. */
 async function listStormJars(
   context: JavaContext<BuildEvent>,
   sources: readonly SourceFile[],
@@ -128,7 +129,7 @@ async function listStormJars(
   if (target === "storm1" || storm1Packages.some((name) => usesPackage(sources, name)))
     core.push(await installStorm1(context));
   const used = Object.entries(oldLibraries).flatMap(([name, library]) => (usesPackage(sources, name) ? library : []));
-  // Most code compiles against the newer ones too, so a room without a network can do without them.
+  // Tolerate a failed download when offline, because most code also compiles against the newer libraries.
   const old = await installLibraries(context, used).catch((): string[] => []);
   return [...core, ...old, ...running.filter((path) => !/\/storm-[^/]*$/.test(path))];
 }

@@ -1,6 +1,5 @@
 /**
- * Finds the Flux files of a project in Java.
- * Such a project has no `main`: Storm's Flux builds the topology from the file.
+ * Finds the Flux files of a Java project. Such a project has no `main`: Storm's Flux builds the topology from the file.
  */
 import { join, relative, resolve } from "../../platform/base/paths.ts";
 import { readTextIfExists } from "../../runtime/index.ts";
@@ -13,12 +12,12 @@ import { listClassNames, parseSourceFile } from "./source-file.ts";
 import type { SourceTree } from "./source-tree.ts";
 
 const yamlName = /\.ya?ml$/;
-/** A file that is only included has no name, or no spouts. */
+/** The keys of a complete Flux topology. An included fragment lacks the name or the spouts. */
 const topologyKeys = [/^name\s*:/m, /^(spouts|topologySource|includes)\s*:/m];
 
 /**
- * Returns Flux as the program if the first argument names a Flux file of the folder, or if the folder has one and no
- * other program with a topology. Returns null otherwise. Throws SL-JAR-CLASS if it has several.
+ * Returns Flux as the program if the first argument names a Flux file of the folder, or if a Flux file is the folder's
+ * only topology. Returns null otherwise. Throws SL-JAR-CLASS if there are several Flux files.
  */
 export async function findFluxProgram(
   tree: SourceTree,
@@ -43,7 +42,7 @@ export async function findFluxProgram(
     const commands = files.map((file) => formatCommand(name.command, getWords(file), name.argv));
     throw mainClassError(name.path, true, commands);
   }
-  // The build starts from a source without code that names the same classes. Those of included files count, too.
+  // The build starts from a synthetic source that references the classes in the Flux file and its includes.
   const used = [...texts].filter(([each]) => each === path || !files.includes(each));
   const literals = used.flatMap(([, text]) => listClassNames(text)).map((className) => `"${className}"`);
   const source = { ...parseSourceFile(path, new Uint8Array()), name: "Flux", literals };

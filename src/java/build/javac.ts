@@ -11,33 +11,36 @@ export interface CompileOptions {
   readonly java: Java;
   readonly sources: readonly SourceFile[];
   readonly classPath: readonly string[];
-  /** The Java that the classes are for; at most that of `java`. */
+  /** The target Java release, at most the version of `java`. */
   readonly release: number;
-  /** Default: false. */
+  /** Whether to pass `-parameters` to javac. Default: false. */
   readonly keepsParameterNames?: boolean;
-  /** The jar of Lombok, which writes methods while javac works. Null: the sources do not use it. */
+  /** The jar of the Lombok annotation processor, or null if the sources do not use it. */
   readonly lombok: string | null;
 }
 
 export interface CompileError {
-  /** Null: the error is in no source, such as a damaged jar. */
+  /** The source with the error, or null for other errors, such as a corrupt jar. */
   readonly source: SourceFile | null;
   readonly line: number;
   readonly message: string;
-  /** The further lines of javac: the code, a mark below it, and often the symbol. */
+  /** The remaining lines of javac's message: the code, the caret, and often the symbol. */
   readonly details: readonly string[];
 }
 
-/** `classes` has the files by their paths in a jar. It is empty if there are errors. */
+/** The result of javac. `classes` maps jar paths to class files, and is empty if there are errors. */
 export interface Compilation {
   readonly classes: ReadonlyMap<string, Uint8Array>;
   readonly errors: readonly CompileError[];
 }
 
-/** javac loads this class when it writes its first method, so not for sources with errors. */
+/** javac loads this class only when it generates code, and therefore not for sources with errors. */
 const generatorClass = "com/sun/tools/javac/jvm/Code$State";
 
-/** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
+/**
+ * Compiles UTF-8 copies of the sources, under the file names that javac requires. Throws SL-APACHE-JAVA if this Java
+ * has no compiler.
+ */
 export async function compile(
   { runtime, labHome, residentCompile }: Omit<JavaContext, "onEvent">,
   { java, sources, classPath, release, lombok, keepsParameterNames = false }: CompileOptions,
@@ -70,7 +73,7 @@ export async function compile(
       "1000",
     ],
     jvmOptions: archive?.flags ?? ["--add-modules=ALL-SYSTEM"],
-    // Lombok changes the compiler's own classes, and the archive is made from the list of a plain javac.
+    // Skip the resident compiler with Lombok, which patches javac, and while recording the class list for the archive.
     resident: archive?.isListing === false ? residentCompile : undefined,
   }).finally(() => archive?.finish());
   if (classes !== null) return { classes, errors: [] };

@@ -1,5 +1,5 @@
 /**
- * Gets the libraries that a program needs: those of its build files, and those that old Storms or Java 8 brought along.
+ * Resolves a program's libraries: the declared dependencies, and libraries that old Storm versions or Java 8 included.
  */
 import { basename, dirname } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
@@ -20,8 +20,9 @@ import { type Libraries, resolveArtifacts } from "./resolve-artifacts.ts";
 import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";
 
 /**
- * These serve where no pom brings them: for single files, for finished jars, and for a Storm that is gone.
- * `file` matches the name of a jar that has the package, too, and `neededBy` that of one which takes it for granted.
+ * Libraries to add when no pom provides them: for single files, prebuilt jars, and Storm versions that are no longer
+ * available. `file` matches jars that already contain the package, and `neededBy` matches jars that implicitly depend
+ * on it.
  */
 const implied: ReadonlyArray<{
   packageName: string;
@@ -43,31 +44,36 @@ const implied: ReadonlyArray<{
   { packageName: "com.alibaba.jstorm", file: /^jstorm-core-/, libraries: ["jstorm"] },
 ];
 
-/** Storm 0.x and 1.x bring this for their UI. It comes last, since it would hide the one of a program's web server. */
+/**
+ * The servlet API of the UI in Storm 0.x and 1.x. It goes last, so that it does not shadow the API of a program's web
+ * server.
+ */
 const oldServletApi = /\/servlet-api-2[^/]*$/;
 
-/** Other jars are not read, since Kafka and Scala alone have 10,000 classes. */
+/**
+ * The names of jars that may be connectors. Only these are scanned, because Kafka and Scala alone have 10,000 classes.
+ */
 const connectorFile = /storm|trident|spout|bolt/i;
-/** In a jar with all its libraries, the connectors of Storm 0.x have these packages. */
+/** In a fat jar, the connectors of Storm 0.x have these packages. */
 const connectorClass = /^(storm|backtype\/storm\/contrib)\/.*\.class$/;
 
 /**
- * Java, Storm and its logging have these packages.
- * Connectors such as `org.apache.storm.kafka` are told by their libraries.
+ * Packages provided by Java, Storm and its logging. Connectors such as `org.apache.storm.kafka` are recognized by
+ * library name.
  */
 const presentPackage =
   /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
 
-/** For these, Maven need not find out what an old Storm has brought along. */
+/** Packages that the running Storm provides, so Maven need not resolve an old Storm's dependencies for them. */
 const ofRunningStorm =
   /^(javax?\.(?!servlet)|org\.apache\.commons\.(lang|io|codec|logging)|org\.yaml|com\.(esotericsoftware|codahale))/;
 
-/** The group is the first word below one of Storm's packages. */
+/** Captures the first name segment below one of Storm's packages. */
 const belowStorm = /^(?:org\.apache\.storm|backtype\.storm|storm\.trident)\.(\w+)/;
 
 /**
- * Maven runs only if the code names a package that is not there without it.
- * So a library that no needed file uses cannot stop it.
+ * Finds the program's libraries. Maven runs only if the code uses a package that is otherwise missing, so an unused
+ * dependency cannot block the program.
  */
 export async function findLibraries(context: JavaContext<BuildEvent>, files: ProgramFiles): Promise<Libraries> {
   const { sources } = files;
@@ -108,8 +114,8 @@ export async function findLibraries(context: JavaContext<BuildEvent>, files: Pro
 }
 
 /**
- * Returns the libraries that the connectors in a program's finished jars take for granted, and that these jars lack.
- * Such a jar is built without Storm, and so without what its Storm brought along. Throws SL-APACHE-MAVEN.
+ * Returns the missing libraries that the connectors in prebuilt jars implicitly depend on. Such jars exclude Storm, and
+ * therefore also Storm's dependencies. Throws SL-APACHE-MAVEN.
  */
 export async function findImpliedLibraries(
   context: JavaContext<BuildEvent>,
@@ -128,13 +134,16 @@ export async function findImpliedLibraries(
   );
 }
 
-/** A library for Storm takes for granted what its Storm brought along, as storm-kafka 0.9 does with json-simple. */
+/**
+ * Reads the classes of connectors, which may rely on an old Storm's dependencies, as storm-kafka 0.9 does on
+ * json-simple.
+ */
 async function readConnectorClasses(fs: FileSystem, jars: readonly string[]): Promise<Buffer[]> {
   const paths = jars.filter((path) => connectorFile.test(basename(path)));
   return (await openWithoutStorm(fs, paths)).flatMap((jar) => readClasses(jar, /\.class$/));
 }
 
-/** Leaves out a jar that contains Storm, and a broken one. The link step says what is wrong with these. */
+/** Opens the jars, skipping corrupt jars and jars that contain Storm. The link step reports both. */
 async function openWithoutStorm(fs: FileSystem, paths: readonly string[]): Promise<JarFile[]> {
   // Best effort: the link step opens these jars again.
   const opened = await Promise.all(paths.map((path) => JarFile.open(fs, path).catch(() => null)));
@@ -156,7 +165,7 @@ export function installLibraries(context: JavaContext<BuildEvent>, names: readon
   );
 }
 
-/** True if the code names this package, or one below it. */
+/** True if the code uses this package or a subpackage. */
 export function usesPackage(sources: readonly SourceFile[], packageName: string): boolean {
   return sources.some((source) => [...listPackages(source)].some((each) => `${each}.`.startsWith(`${packageName}.`)));
 }
@@ -166,24 +175,27 @@ function createRequest(
   { projects, sources }: ProgramFiles,
 ): ArtifactRequest {
   const excluded = [
-    // The sources of a sibling are compiled with the program.
+    // The sources of a sibling module are compiled with the program.
     ...projects.slice(1).flatMap(({ artifactId }) => (artifactId === null ? [] : { group: "*", artifact: artifactId })),
     // Many poms name JUnit without the scope `test`.
     ...(sources.some(({ code }) => /\bjunit\./.test(code)) ? [] : [{ group: "junit", artifact: "junit" }]),
-    // The running Storm has all of this, and RocksDB alone is 70 MB.
+    // Exclude what the running Storm already provides; RocksDB alone is 70 MB.
     ...(stormVersion === apacheStormVersion ? stormItself : [{ group: "org.rocksdb", artifact: "rocksdbjni" }]),
   ];
   return { poms, excluded, artifacts: dependencies.filter((each) => !excluded.some((name) => hasName(each, name))) };
 }
 
-/** True if the code may use a library that comes with the project's own Storm, or from a parent. */
+/** True if the code may use a library that comes with the project's own Storm, or from a parent pom. */
 function mayInheritLibraries({ poms, stormVersion }: BuildFile, packages: readonly string[]): boolean {
   const isSupplied = (name: string) =>
     ofRunningStorm.test(name) || implied.some(({ packageName }) => name.startsWith(packageName));
   return poms.length > 0 && stormVersion !== apacheStormVersion && !packages.every(isSupplied);
 }
 
-/** Of two versions of a library the first one counts. Maven keeps a jar in `ARTIFACT/VERSION/`. */
+/**
+ * Joins class paths, keeping the first version of each library. Libraries are identified by Maven's `ARTIFACT/VERSION/`
+ * layout.
+ */
 function joinClassPaths(first: readonly string[], second: readonly string[]): readonly string[] {
   const present = new Set(first.map((path) => dirname(dirname(path))));
   return [...first, ...second.filter((path) => !present.has(dirname(dirname(path))))];
@@ -205,6 +217,6 @@ export function listLibraryPackages(sources: readonly SourceFile[], libraries: r
   const shared = [...own].filter((name) =>
     connectors.includes(/^(?:org\.apache\.)?storm\.(\w+)/.exec(name)?.[1] ?? ""),
   );
-  // No import names the driver of a database.
+  // Database drivers are never imported, so `java.sql` counts as a library package.
   return [...new Set([...named.filter((name) => name === "java.sql" || isForeign(name)), ...shared])].sort();
 }

@@ -1,11 +1,11 @@
-/** Decides which class of some sources runs. This code is pure. */
+/** Chooses the main class among Java sources. This code is pure. */
 import { join, relative, resolve } from "../../platform/base/paths.ts";
 import { formatCommand } from "../jar-errors.ts";
 import { commandsInHintMax, mainClassError } from "./build-errors.ts";
 import type { ProgramName } from "./program.ts";
 import type { SourceFile } from "./source-file.ts";
 
-/** What a path holds. */
+/** The candidate programs at the path that the user gave. */
 export interface Programs {
   /** The file, or all sources of the folder. */
   readonly sources: readonly SourceFile[];
@@ -13,34 +13,31 @@ export interface Programs {
   readonly given: string | null;
   /** The main class that the build file names. Null means that there is none, or there are several projects. */
   readonly usual: string | null;
-  /** The sources around a file that has no `main`. */
+  /** The neighbouring sources, if the given file has no `main`. */
   readonly neighbours: readonly SourceFile[];
 }
 
 export interface MainClass {
   readonly source: SourceFile;
-  /** An empty string means that the source has a `main` that is in no class, so it will hardly compile. */
+  /** The main class. It is empty if `main` is outside any class, in which case the source is unlikely to compile. */
   readonly mainClass: string;
   /** The program's own arguments. */
   readonly args: readonly string[];
 }
 
-/** A program, and the words that run it. */
+/** A program, and the command line that runs it. */
 export interface ProgramChoice extends ProgramName {
-  /** The name of its class, or the path of its file if another class has the same name. */
+  /** The program's class name, or its file path if another class has the same name. */
   readonly title: string;
 }
 
-/**
- * Projects also have a `main` to try a helper, or to make data.
- * One that has a topology names one, or a class that submits.
- */
+/** Distinguishes a `main` that runs a topology from one that tests a helper or generates data. */
 const topologyWord = /Topolog|StormSubmitter|LocalCluster/;
 
 /**
- * The first argument may name the class, as after a jar, also without its package.
- * Otherwise it is the one of the file, or the only one of the folder that has a topology or that the build file names.
- * Throws SL-JAR-CLASS. `onLongList` gets the commands before, if they are too many for the error's one line.
+ * Chooses the main class. The first argument may name it, with or without its package. Otherwise it is the file's main
+ * class, or the folder's only main class that has a topology or is declared in the build file. Throws SL-JAR-CLASS,
+ * after passing the candidate commands to `onLongList` if they do not fit in the error.
  */
 export function chooseMainClass(
   name: ProgramName,
@@ -50,7 +47,7 @@ export function chooseMainClass(
   const candidates = listCandidates(name, programs);
   const [only] = candidates;
   if (only !== undefined && candidates.length === 1) return only;
-  // A missing brace may hide `main`. Then the compiler's error says more.
+  // A missing brace may hide `main`. The compiler's error is then more helpful.
   const broken = programs.sources.find(({ code }) => /\bvoid\s+main\s*\(/.test(code));
   if (only === undefined && broken !== undefined) return { source: broken, mainClass: "", args: name.argv };
   const shown = only === undefined ? preferTopologies(listMains(programs.neighbours, name.argv)) : candidates;
@@ -83,7 +80,7 @@ function listCandidates({ command, argv }: ProgramName, { sources, given, usual 
   const named = exact.length > 0 ? exact : similar;
   if (named.length > 0 && !isArgument) return named.map((main) => ({ ...main, args: rest }));
   if (given === null) return all.slice(0, 1);
-  // A build file's main class is often left over from the first program, so it hides no other.
+  // A build file's main class is often left over from the first program, so it does not exclude other candidates.
   const isUsual = ({ mainClass }: MainClass) => mainClass === usual;
   if (command === "run") return all.every(hasTopology) ? all : all.filter((main) => !hasTopology(main));
   const topologies = all.filter(hasTopology);

@@ -36,14 +36,16 @@ export async function buildWithMaven(
   return jar;
 }
 
-/** A build may leave a jar with the libraries and one without. The one that it has written last is the complete one. */
+/**
+ * Finds the newest jar with the main class. If a build produces both a thin and a fat jar, it writes the fat jar last.
+ */
 async function findJar(fs: FileSystem, target: string, mainClass: string): Promise<string | null> {
   const names = (await listFolderIfExists(fs, target)).filter((name) => /^(?!original-).*\.jar$/.test(name));
   const jars = await Promise.all(
     names.map(async (name) => ({ path: join(target, name), stat: await fs.stat(join(target, name)) })),
   );
   for (const { path } of jars.sort((a, b) => (b.stat?.modifiedMs ?? 0) - (a.stat?.modifiedMs ?? 0))) {
-    // Best effort: a broken jar of an earlier build may lie beside the right one.
+    // Best effort: the folder may also contain a corrupt jar from an earlier build.
     if ((await listJarClasses(fs, path).catch(() => null))?.has(mainClass) === true) return path;
   }
   return null;

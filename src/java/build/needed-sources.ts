@@ -1,6 +1,6 @@
 /**
- * Finds the sources that a program needs, by the names in its code.
- * So a neighbour may be broken, or have a class of the same name.
+ * Finds the sources that a program references, so that unrelated files with errors or duplicate class names are not
+ * compiled.
  */
 import { dirname, join, relative } from "../../platform/base/paths.ts";
 import {
@@ -13,17 +13,17 @@ import {
 } from "./source-file.ts";
 import type { SourceTree } from "./source-tree.ts";
 
-/** Where a package is searched if it is not where its name leads. Null means nowhere. */
+/** Where to search for a package that is not in its expected folder. A null field disables that search. */
 export interface SearchScope {
   readonly project: string | null;
-  /** A folder with further projects. */
+  /** A folder that contains other projects. */
   readonly repository: string | null;
 }
 
-/** A repository may hold a copy of these, which the program of another project does not mean. */
+/** Packages that are never taken from another project, even if the repository contains a copy of their sources. */
 const foreignPackage = /^(javax?|backtype\.storm|storm\.trident|org\.apache)(\.|$)/;
 
-/** Spring finds its beans by their annotations, so no code names them. */
+/** Detects Spring, which finds beans by annotation, so they are needed although no code references them. */
 const springContext = /\b(SpringApplication(Builder)?|\w+(Xml|Config)ApplicationContext)\b/;
 const beanAnnotations = [
   ...["Component", "Service", "Repository", "(SpringBoot)?Configuration", "(Rest)?Controller(Advice)?"],
@@ -38,11 +38,11 @@ const scannedPackages = new RegExp(
   "gi",
 );
 
-/** What leads a framework to classes that no code names. */
+/** The inputs from which a framework finds classes that no code references. */
 export interface FrameworkInput {
-  /** The texts of the program's settings. */
+  /** The contents of the program's configuration files. */
   readonly settings: readonly string[];
-  /** The folders of the projects on its class path. */
+  /** The folders of the projects on the program's class path. */
   readonly folders: readonly string[];
 }
 
@@ -76,7 +76,7 @@ export async function collectNeeded(
   };
   for (const name of new Set(settings.flatMap(listClassNames))) await addByName(first, name);
   for (const text of settings) await addScanned(text);
-  // The set grows while it is read.
+  // The set is a worklist: it grows during iteration.
   for (const source of needed) {
     const identifiers = listIdentifiers(source);
     // An import hides the class of that name in the file's own package.
@@ -84,7 +84,8 @@ export async function collectNeeded(
     await add(source, source.packageName, new Set([...identifiers].filter((name) => !imported.has(name))));
     for (const packageName of listWildcardImports(source)) await add(source, packageName, identifiers);
     for (const [packageName, types] of listQualifiedNames(source)) await add(source, packageName, types);
-    // A simple name in a string is more often that of a component, unless the code loads classes.
+    // A simple name in a string is usually a component id, so treat it as a class only if the code loads classes by
+    // name.
     if (identifiers.has("forName") || identifiers.has("loadClass"))
       await add(source, source.packageName, new Set(source.literals.map((literal) => literal.slice(1, -1))));
     for (const name of source.literals.flatMap(listClassNames)) await addByName(source, name);
@@ -94,7 +95,7 @@ export async function collectNeeded(
   return [...needed];
 }
 
-/** Each pattern matches the name of a package, and those below it. */
+/** Returns patterns for the packages that a framework scans, including their subpackages. */
 function listScannedPackages(text: string): RegExp[] {
   return [...text.matchAll(scannedPackages)]
     .flatMap(([, names = ""]) => names.match(/[\w.*]+/g) ?? [])
@@ -122,7 +123,8 @@ class TypeFinder {
     if (packageName !== "" && !foreignPackage.test(packageName)) {
       const isKnown = groups.flat().length > 0;
       const members = await this.#listMembers(this.#scope.repository, packageName);
-      // Chapters repeat their packages, so another project only adds to one whose class is imported by name.
+      // A book's chapters reuse package names, so another project extends a known package only with explicitly imported
+      // classes.
       groups.push(members.filter((each) => !isKnown || from.code.includes(`${packageName}.${each.name}`)));
     }
     const found = new Map<string, SourceFile>();
@@ -143,13 +145,13 @@ class TypeFinder {
   }
 }
 
-/** A folder with a `main` among its files without a package line is a separate program. */
+/** Excludes folders whose default-package files contain a `main`, because they are separate programs. */
 function excludePrograms(sources: readonly SourceFile[]): SourceFile[] {
   const folders = Map.groupBy(sources, ({ path }) => dirname(path));
   return [...folders.values()].filter((files) => files.every(({ mainClasses }) => mainClasses.length === 0)).flat();
 }
 
-/** A package is in the source's own folder, or where its name leads from there. */
+/** Returns the candidate folders of a package: the source's own folder, and the folder implied by the package name. */
 function listPackageFolders({ path, packageName: own }: SourceFile, packageName: string): Set<string> {
   const toPath = (name: string) => `/${name.replaceAll(".", "/")}`;
   const folder = dirname(path);

@@ -14,7 +14,7 @@ import {
 } from "../../tools/index.ts";
 import { type BuildFile, type ResourceFolder, splitDependencies } from "./build-file.ts";
 
-/** Plugins that write sources, or compile another language. */
+/** Plugins that generate sources, or compile another language. */
 const generator = /protoc|protobuf|thrift|avro|antlr|jaxb|xjc|javacc|cxf|scala|kotlin|groovy|templating|generat|2pojo/;
 
 export function parsePom(poms: Poms): BuildFile {
@@ -43,21 +43,21 @@ export function parsePom(poms: Poms): BuildFile {
   };
 }
 
-/** Returns undefined if the poms do not define it. */
+/** Returns a property's value, or undefined if the poms do not define it. */
 export function readPomProperty(poms: Poms, name: string): string | undefined {
   const reference = `\${${name}}`;
   const value = createPomReader(poms)(createXml("value", reference));
   return value === reference ? undefined : value;
 }
 
-/** Returns null unless the poms inherit from Spring Boot's parent, which has settings for the build. */
+/** Returns the version of Spring Boot's parent pom, or null if the poms do not inherit from it. */
 export function readBootVersion(poms: Poms): string | null {
   const read = createPomReader(poms);
   const child = poms.find((pom) => read(pom, "parent", "artifactId") === "spring-boot-starter-parent");
   return (child && read(child, "parent", "version")) ?? null;
 }
 
-/** True if javac gets `-parameters`. That decides by which names a statement of MyBatis finds its arguments. */
+/** Returns true if the poms pass `-parameters` to javac, which affects how MyBatis statements name their arguments. */
 export function keepsParameterNames(poms: Poms): boolean {
   const read = createPomReader(poms);
   const asksForThem = (element: XmlElement): boolean =>
@@ -92,7 +92,7 @@ function readResources(element: XmlElement, read: PomReader): ResourceFolder {
   const target = read(element, "targetPath");
   return {
     folder: read(element, "directory") ?? "src/main/resources",
-    // A path with a property, or one that leads upwards, means a place outside of the jar.
+    // A target path that has a property or `..`, or is absolute, points outside the jar.
     ...(target === undefined || /\$\{|\.\.|^\//.test(target) ? {} : { target }),
     ...(includes.length === 0 ? {} : { includes }),
     ...(excludes.length === 0 ? {} : { excludes }),
@@ -100,7 +100,7 @@ function readResources(element: XmlElement, read: PomReader): ResourceFolder {
   };
 }
 
-/** Each plugin has the element at another depth. */
+/** Searches recursively, because each plugin declares the main class at a different depth. */
 function findMainClasses(element: XmlElement, read: PomReader): string[] {
   if (element.name === "mainClass" || element.name === "start-class")
     return [read(element) ?? ""].filter((name) => name !== "");

@@ -12,39 +12,36 @@ import { findProject, listOwnJars, listResources, type Project } from "./project
 import type { SourceFile } from "./source-file.ts";
 import { isSourcePath, SourceTree } from "./source-tree.ts";
 
-/** What the user has typed. */
+/** A program as the user specified it on the command line. */
 export interface ProgramName {
-  /** The command that hints name. */
+  /** The command to show in hints. */
   readonly command: JarCommand;
-  /** A file `.java` or a folder, as the user has written it. */
+  /** A `.java` file or a folder, as the user typed it. */
   readonly path: string;
   /** The program's arguments. The first may name the main class. */
   readonly argv: readonly string[];
-  /** Options that a command in a hint must have, too. Default: none. */
+  /** Options to include in the commands shown in hints. Default: none. */
   readonly options?: readonly string[];
 }
 
-/** All paths are absolute. */
+/** The files that a program needs. All paths are absolute. */
 export interface ProgramFiles {
   /** The project of the main class, and then the others whose sources it needs. */
   readonly projects: readonly [Project, ...Project[]];
-  /** That of the main class comes first. */
+  /** The sources to compile, starting with the main class's source. */
   readonly sources: readonly SourceFile[];
-  /** The path of each further file, by its path in the jar. */
+  /** Maps each resource's path in the jar to its path on disk. */
   readonly resources: ReadonlyMap<string, string>;
-  /** The libraries that lie in the projects. */
+  /** The library jars stored in the projects. */
   readonly jars: readonly string[];
 }
 
 /** The languages that storm-lab does not compile, by the file of their build tool. */
 const otherLanguages = { "build.sbt": "Scala", "project.clj": "Clojure" } as const;
-/** Frameworks read the names of classes from such resources. */
+/** Configuration files from which frameworks read class names. */
 const settingsFile = /\.(properties|ya?ml|xml|factories)$|^META-INF\/services\//;
 
-/**
- * Returns true for a file `.java`, and for a folder with Java sources, or with the build file of a program
- * for Java's platform.
- */
+/** Returns true for a `.java` file, and for a folder with Java sources or with the build file of a JVM project. */
 export async function isJavaSource(fs: FileSystem, path: string): Promise<boolean> {
   if (path.endsWith(".java")) return true;
   if ((await fs.stat(path))?.kind !== "directory") return false;
@@ -73,14 +70,14 @@ export async function listJavaSources(fs: FileSystem, path: string): Promise<str
   ];
 }
 
-/** Returns the programs among which the user has to choose. It is empty if there is no need to. */
+/** Returns the programs that the user must choose from, or an empty list if the program is unambiguous. */
 export async function listProgramChoices(fs: FileSystem, name: ProgramName): Promise<ProgramChoice[]> {
   return listChoices(name, await readPrograms(new SourceTree(fs), name.path));
 }
 
 /**
- * Returns the folder in which the program runs.
- * Returns null if that is the user's own, or the build will say what is wrong.
+ * Returns the program's working directory. Returns null for the current directory, or on an error that the build will
+ * report.
  */
 export async function findWorkingFolder(fs: FileSystem, name: ProgramName): Promise<string | null> {
   const tree = new SourceTree(fs);
@@ -88,12 +85,12 @@ export async function findWorkingFolder(fs: FileSystem, name: ProgramName): Prom
   return found && getWorkingFolder(await findProject(tree, found.source.path, found.given));
 }
 
-/** Relative paths count from the project's folder, as in an IDE. */
+/** Returns the project's folder, so that relative paths resolve as in an IDE, or null for a standalone file. */
 export function getWorkingFolder({ folder, isLoose }: Project): string | null {
   return isLoose ? null : folder;
 }
 
-/** Throws SL-FILE-MISSING and SL-JAR-CLASS. `given`: the folder that the user has named; null for a file. */
+/** Finds a program's files. `given`: the user's folder, or null for a file. Throws SL-FILE-MISSING and SL-JAR-CLASS. */
 export async function findProgram(
   tree: SourceTree,
   name: ProgramName,
@@ -120,7 +117,7 @@ export async function readProgramFiles(
   const repository = given !== null && given.length < project.root.length ? given : project.root;
   const scope = project.isLoose ? { project: null, repository: null } : { project: project.folder, repository };
   const others: Project[] = [];
-  // The settings and beans of a further project may need further sources.
+  // Repeat until nothing is added, because each added project's settings and beans may need more sources.
   while (true) {
     const lists = await Promise.all([...others, project].map((each) => listResources(tree, each)));
     const resources = new Map(lists.flatMap((each) => [...each]));
@@ -140,10 +137,10 @@ export async function readProgramFiles(
   }
 }
 
-/** Returns the modules of the same parent on which these projects depend. One may have only beans or settings. */
+/** Returns the sibling modules that these projects depend on, even if they contain only beans or settings. */
 async function findModules(tree: SourceTree, projects: ProgramFiles["projects"]): Promise<Project[]> {
   const [{ folder, root, build }] = projects;
-  // A chapter may have the name of the library that it teaches, such as storm-kafka.
+  // Compare group ids too, because a module may be named after the library that it demonstrates, such as storm-kafka.
   const ownGroup = readPomProperty(build.poms, "project.groupId");
   const declared = projects.flatMap((each) => each.build.dependencies).filter(({ group }) => group === ownGroup);
   if (root === folder || declared.length === 0) return [];
@@ -169,7 +166,7 @@ async function readPrograms(tree: SourceTree, path: string): Promise<Programs> {
   return { sources, given, usual, neighbours: file === undefined ? [] : await readNeighbours(tree, file) };
 }
 
-/** A user who names a bolt's file is shown the programs around it. */
+/** Reads the sources near a file without `main`, such as a bolt, so that their programs can be suggested. */
 async function readNeighbours(tree: SourceTree, { path }: SourceFile): Promise<SourceFile[]> {
   const { folder, isLoose } = await findProject(tree, path, null);
   return isLoose ? tree.readFolder(folder) : tree.readBelow(folder);

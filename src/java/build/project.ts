@@ -8,36 +8,33 @@ import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
 import { parsePom } from "./pom.ts";
 import type { SourceTree } from "./source-tree.ts";
 
-/** All paths are absolute. */
+/** A Java project. All paths are absolute. */
 export interface Project {
   readonly folder: string;
-  /**
-   * True means that the user has named a file that belongs to no project.
-   * `folder` is then the file's own, and may hold anything.
-   */
+  /** Whether the user gave a standalone file. `folder` is then the file's folder, and may contain unrelated files. */
   readonly isLoose: boolean;
-  /** The folder with the projects that it may use: that of its outermost parent, or its own. */
+  /** The root of the modules that this project may use: the outermost parent pom's folder, or else `folder`. */
   readonly root: string;
-  /** The name by which a sibling depends on it. Null means that it has no pom. */
+  /** The id that sibling modules use to depend on this project, or null without a pom. */
   readonly artifactId: string | null;
   readonly build: BuildFile;
   /** The files from which `build` comes. */
   readonly buildFiles: readonly string[];
 }
 
-/** The first that a folder has counts. Old copies of storm-starter have m2-pom.xml. */
+/** Build file names in order of precedence. Old copies of storm-starter use m2-pom.xml. */
 const buildFileNames = ["pom.xml", "build.gradle", "build.gradle.kts", "m2-pom.xml", "project.clj"];
 /** Eclipse and IntelliJ IDEA mark a project's folder with these. */
 const ideFileNames = [".classpath", ".idea"];
-/** Poms that name each other as parents end here. */
+/** The maximum depth of parent poms, which guards against cycles. */
 const parentsMax = 8;
 
-/** `given`: the folder that the user has named. Null means that it was a file. Throws SL-MAVEN-FILE. */
+/** Finds a source's project. `given` is the folder that the user gave, or null for a file. Throws SL-MAVEN-FILE. */
 export async function findProject(tree: SourceTree, source: string, given: string | null): Promise<Project> {
   const { fs } = tree;
   const own = dirname(source);
   const aboveSrc = /^(.*)\/src(?:\/|$)/.exec(own)?.[1];
-  // A build file that lies far above may have nothing to do with the source.
+  // Limit the upward search, because a build file in a distant ancestor may be unrelated.
   const top = [own, aboveSrc, given].reduce<string>((a, b) => (b && b.length < a.length ? b : a), own);
   for (let folder = own; ; folder = dirname(folder)) {
     const files = await tree.list(folder).then(
@@ -54,13 +51,13 @@ export async function findProject(tree: SourceTree, source: string, given: strin
   return { folder, isLoose, root: folder, artifactId: null, build: emptyBuildFile, buildFiles: [] };
 }
 
-/** Returns the absolute path of each further file, by its path in the jar. */
+/** Returns a map from each resource's path in the jar to its absolute path on disk. */
 export async function listResources(tree: SourceTree, project: Project): Promise<Map<string, string>> {
   const resources = new Map<string, string>();
   for (const each of listResourceFolders(project)) {
     const { folder, target = "", includes = [] } = each;
     const from = resolve(project.folder, folder);
-    // A stranger's pom must not send other files of this machine to a cluster.
+    // An untrusted pom must not upload files from outside the project to a cluster.
     if (relative(project.root, from).startsWith("..")) continue;
     const isFlat = includes.length > 0 && includes.every((pattern) => !pattern.includes("/"));
     for (const path of isFlat ? (await tree.list(from)).files : await listBelow(tree, project, from)) {
@@ -71,13 +68,13 @@ export async function listResources(tree: SourceTree, project: Project): Promise
   return resources;
 }
 
-/** `name`: a file's path below the folder. */
+/** Applies a folder's include and exclude patterns to the relative path `name`. */
 export function includesResource({ includes = [], excludes = [] }: ResourceFolder, name: string): boolean {
   const isIncluded = includes.length === 0 || includes.some((pattern) => matches(name, pattern));
   return isIncluded && !name.endsWith(".java") && !excludes.some((pattern) => matches(name, pattern));
 }
 
-/** Returns the libraries that lie in the project, as in those of Eclipse. Storm itself and its logging are left out. */
+/** Returns the jars stored in the project, as is common with Eclipse, except for Storm and its logging. */
 export async function listOwnJars(tree: SourceTree, { folder, isLoose, build }: Project): Promise<string[]> {
   const folders = isLoose ? [] : await Promise.all(["lib", "libs"].map((name) => tree.listBelow(join(folder, name))));
   const named = build.jars.map((path) => resolve(folder, path));
@@ -87,10 +84,7 @@ export async function listOwnJars(tree: SourceTree, { folder, isLoose, build }: 
   return [...paths].filter((path) => path.endsWith(".jar") && !ofStorm.test(basename(path)));
 }
 
-/**
- * In a folder of resources any name counts, also `.env` or `node_modules`.
- * The project's own folder also holds what tools have made.
- */
+/** Lists a resource folder, including `.env` or `node_modules`. If it is the project's root, tool output is skipped. */
 async function listBelow(tree: SourceTree, project: Project, folder: string): Promise<string[]> {
   if (`${project.folder}/`.startsWith(`${folder}/`)) return tree.listBelow(folder);
   return (await listFiles(tree.fs, folder, ".git")).map((name) => join(folder, name)).sort();
@@ -108,12 +102,12 @@ function listResourceFolders({ isLoose, build, buildFiles }: Project): ResourceF
   return [...(buildFiles.length === 0 ? ofEclipse : []), ...usual, ...build.resources];
 }
 
-/** Maven reads a pattern that ends with a slash as all below that folder. */
+/** As in Maven, a pattern that ends with a slash matches everything below that folder. */
 function matches(name: string, pattern: string): boolean {
   return posix.matchesGlob(name, pattern.replace(/\/$/, "/**"));
 }
 
-/** A folder `src` alone is no sign of a project, since many people keep all their code in one. */
+/** A `src` folder alone does not indicate a project, because many people keep all their code in such a folder. */
 async function isProjectFolder(fs: FileSystem, folder: string, own: string, given: string | null): Promise<boolean> {
   if (given !== null && folder.length >= given.length) return true;
   if (`${own}/`.startsWith(`${folder}/src/main/`)) return true;
@@ -140,7 +134,7 @@ async function readProject(fs: FileSystem, buildFile: string): Promise<Project> 
   return { ...project, root, artifactId, buildFiles, build: parsePom([...poms.values()]) };
 }
 
-/** Returns a pom and the parents that lie on this machine, by their paths. */
+/** Returns a pom and its local parent poms, by path. */
 async function readParents(fs: FileSystem, first: string, pom: XmlElement): Promise<Map<string, XmlElement>> {
   const poms = new Map([[first, pom]]);
   for (const [path, child] of poms) {

@@ -1,4 +1,4 @@
-/** Keeps one javac for all runs of `dev`. A new JVM needs several times as long for the same sources. */
+/** Keeps javac running between the builds of `dev`, because a cold JVM compiles several times more slowly. */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { delimiter } from "../../platform/base/paths.ts";
 import { type Channel, Scope } from "../../runtime/index.ts";
@@ -14,7 +14,7 @@ interface CompilerJvm {
   compile(args: readonly string[]): JavacResult;
 }
 
-/** Java would otherwise fill a 64th of the machine's memory before it collects. */
+/** A small initial heap. By default, Java fills 1/64 of the machine's memory before it collects garbage. */
 const firstHeap = "-Xms48m";
 
 /**
@@ -46,7 +46,7 @@ export function openResidentCompiler(
       try {
         return started.java === call.java ? await (await started.channel).call.compile(call.args) : null;
       } catch (error) {
-        // Best effort: the run then starts a javac of its own, which explains a lasting fault.
+        // Best effort: the build falls back to a new javac process, which reports the error if it persists.
         runtime.log.debug(`The resident compiler has failed: ${getErrorMessage(error)}`);
         return null;
       }

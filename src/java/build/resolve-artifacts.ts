@@ -1,4 +1,4 @@
-/** Gets the class path of a pom from Maven, takes Storm out of it, and keeps the result for later builds. */
+/** Resolves a pom's class path with Maven, removes Storm from it, and caches the result. */
 import { createHash } from "node:crypto";
 import type { StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
@@ -18,15 +18,15 @@ import { isProgramLibrary } from "./build-file.ts";
 export interface Libraries {
   /** Absolute paths, in the order of the class path. */
   readonly jars: readonly string[];
-  /** Why a library is missing. Null means that none is. It matters only if the program does not compile. */
+  /** Why a library is missing, or null if all were resolved. It matters only if the program does not compile. */
   readonly failure: StormLabError | null;
-  /** Call it when the program has compiled. Later builds then take the same jars, without Maven. */
+  /** Caches the jars, so that later builds skip Maven. Call it once the program has compiled. */
   remember(): Promise<void>;
 }
 
 interface Resolution {
   readonly jars: readonly string[];
-  /** What the user is told about. */
+  /** The missing artifacts to report to the user. */
   readonly missing: readonly MissingArtifact[];
 }
 
@@ -38,10 +38,10 @@ const incomplete = {
 export const noLibraries: Libraries = { jars: [], failure: null, remember: async () => {} };
 
 /**
- * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries.
- * A list that lacks an artifact is kept only for code with the same ones, since other code may need what is missing.
- * It is not kept if Maven or the network was missing, since the program may need a driver when it runs.
- * The artifacts of a `LibrarySet` need no Maven.
+ * Resolves the artifacts and their dependencies as far as possible. `packages` are the library packages that the code
+ * uses. An incomplete result is cached only for the same `packages`, because other code may need the missing artifact.
+ * It is not cached if Maven or the network was unavailable, because the program may need a driver at run time. A
+ * `LibrarySet` is resolved without Maven.
  */
 export async function resolveArtifacts(
   { runtime, labHome, onEvent }: JavaContext<BuildEvent>,
@@ -74,10 +74,10 @@ export async function resolveArtifacts(
     const [group = "", artifact = ""] = coordinates.split(":");
     return path.endsWith(".jar") && isProgramLibrary({ group, artifact }) ? path : [];
   });
-  // A program that compiles all the same may lack a driver.
+  // Even if the program compiles, it may lack a driver at run time.
   if (failure !== null)
     return { jars, failure, remember: async () => onEvent({ type: "jarWarning", text: incomplete }) };
-  // Old Storms need libraries for their UI that Maven Central lacks, so only those that the pom names are reported.
+  // Report only direct dependencies, because the UI of old Storms depends on libraries that Maven Central lacks.
   const resolution = { jars, missing: missing.filter((each) => request.artifacts.some((one) => hasName(one, each))) };
   const write = async (path: string) => {
     await fs.makeDirectory(dirname(path));

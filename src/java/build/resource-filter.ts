@@ -1,4 +1,4 @@
-/** Puts the properties of a pom into resources. Source: Maven Resources Plugin, "Filtering". */
+/** Substitutes the properties of a pom into resources. Source: Maven Resources Plugin, "Filtering". */
 import { relative, resolve } from "../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { createPomReader, findXml } from "../../tools/index.ts";
@@ -7,7 +7,7 @@ import { readBootVersion, readPomProperty } from "./pom.ts";
 import { includesResource, type Project } from "./project.ts";
 
 const textFile = /\.(properties|ya?ml|xml|conf|cfg|ini|json|txt)$/;
-/** Spring Boot's parent pom filters these. */
+/** The resources that Spring Boot's parent pom filters. */
 const bootSettings = /\/application[^/]*\.(properties|ya?ml)$/;
 
 /** Returns the file as Maven would pack it. An unknown property stays as it is written. */
@@ -17,7 +17,7 @@ export async function readResource(fs: FileSystem, projects: readonly Project[],
   if (project === undefined) return bytes;
   const { poms } = project.build;
   const filters = await readFilters(fs, project);
-  // Spring Boot leaves the other form to Spring.
+  // With Spring Boot, Maven replaces only `@name@`, and leaves the dollar placeholders to Spring.
   const placeholder = readBootVersion(poms) === null ? /@[\w.-]+@|\$\{[\w.-]+\}/g : /@[\w.-]+@/g;
   // Latin-1 keeps each byte, whichever encoding the file has.
   const text = Buffer.from(bytes).toString("latin1");
@@ -44,7 +44,7 @@ async function readFilters(fs: FileSystem, { folder, root, build: { poms } }: Pr
     .flatMap((pom) => findXml(pom, "build", "filters", "filter"))
     .flatMap((element) => read(element) || [])
     .map((path) => resolve(folder, path))
-    // A stranger's pom must not send other files of this machine to a cluster.
+    // An untrusted pom must not upload files from outside the project to a cluster.
     .filter((path) => path.startsWith(`${root}/`));
   const texts = await Promise.all(paths.map((path) => readTextIfExists(fs, path)));
   return parseProperties(texts.join("\n"));

@@ -1,13 +1,13 @@
-/** Reads what a build must know of a Java source file, without a compiler. This code is pure. */
+/** Extracts the package, types and imports of a Java source file without a compiler. This code is pure. */
 import { decodeText } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 
 export interface SourceFile {
-  /** An absolute path. */
+  /** The absolute path of the file. */
   readonly path: string;
-  /** What javac gets. It has the lines of the file. */
+  /** The cleaned text that is passed to javac. Its line numbers match the file. */
   readonly text: string;
-  /** The text with blanks for comments and literals. */
+  /** The text with comments and literals replaced by spaces. */
   readonly code: string;
   /** The string literals, with their quotes. */
   readonly literals: readonly string[];
@@ -15,15 +15,15 @@ export interface SourceFile {
   readonly packageName: string;
   /** The simple names of its top-level types. */
   readonly types: readonly string[];
-  /** The name that javac demands for the file, without `.java`. */
+  /** The name that javac requires for the file, without `.java`. */
   readonly name: string;
   /** The binary names of its classes with a `main`, top-level ones first. */
   readonly mainClasses: readonly string[];
 }
 
-/** Source: The Java Language Specification, 3.7 and 3.10. */
+/** Matches Java's comments and literals. Source: The Java Language Specification, 3.7 and 3.10. */
 const commentOrLiteral = /\/\/.*|\/\*[\s\S]*?\*\/|"""(?:\\[\s\S]|[^\\])*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'/g;
-/** Web pages indent code with these blanks, which javac refuses. */
+/** Unicode spaces that appear in code copied from web pages, and that javac rejects. */
 const webBlank = /[\u00a0\u2000-\u200b\u202f\u3000\ufeff]/g;
 const identifier = String.raw`[\p{L}_$][\p{L}\p{N}_$]*`;
 const anyIdentifier = new RegExp(identifier, "gu");
@@ -49,10 +49,7 @@ export function parseSourceFile(path: string, bytes: Uint8Array): SourceFile {
   return { path, text, code, literals, packageName, types, name: publicType ?? basename(path, ".java"), mainClasses };
 }
 
-/**
- * An editor leaves such imports behind, often of classes that only its own Java or an old Storm had.
- * Blanks take their place.
- */
+/** Replaces unused imports with spaces. Editors often leave imports of classes that only an old Java or Storm had. */
 function removeUnusedImports(text: string, code: string): Pick<SourceFile, "text" | "code"> {
   const used = new Set(code.replace(typeImport, "").match(anyIdentifier));
   const unused = [...code.matchAll(typeImport)].filter(([, type = ""]) => !used.has(type));
@@ -68,7 +65,7 @@ function removeUnusedImports(text: string, code: string): Pick<SourceFile, "text
 function readTypes(code: string) {
   const types: string[] = [];
   const mains: string[] = [];
-  /** The type of each open brace. Null means another block. */
+  /** For each open brace, the name of the type that it declares, or null for other blocks. */
   const open: (string | null)[] = [];
   let declared: string | null = null;
   let publicType: string | null = null;
@@ -96,13 +93,10 @@ export function listIdentifiers({ code }: SourceFile): Set<string> {
   return new Set(code.match(anyIdentifier));
 }
 
-/**
- * Returns the packages that the code names, in imports or in full names.
- * Only a type's name usually begins with a capital.
- */
+/** Returns the packages in imports and qualified names, assuming that only type names are capitalized. */
 export function listPackages({ code }: SourceFile): Set<string> {
   const names = [...code.matchAll(/(?<![\w.])((?:[a-z_]\w*\.)+)(?:[A-Z]|\*)|\bimport\s+((?:\w+\.)+)[\w*]+\s*;/g)];
-  // The import of a nested class has the outer class behind the package.
+  // In the import of a nested class, the outer class follows the package and must be removed.
   return new Set(names.map(([, named, imported]) => (named ?? imported ?? "").slice(0, -1).replace(outerClasses, "")));
 }
 
@@ -122,7 +116,7 @@ export function listQualifiedNames({ code }: SourceFile): Map<string, Set<string
   return names;
 }
 
-/** Returns the packages, or classes, all of whose types the code imports. */
+/** Returns the packages and classes that the code imports with a wildcard. */
 export function listWildcardImports({ code }: SourceFile): string[] {
   return [...code.matchAll(wildcardImport)].map(([, name = ""]) => name);
 }
@@ -143,7 +137,7 @@ export function listClassNames(text: string): string[] {
   return text.match(/(?<![\w.])(?:[a-z_]\w*\.)+[A-Z]\w*/g) ?? [];
 }
 
-/** The constructor of LocalCluster has a checked exception from Storm 2 on. */
+/** Detects Storm 1 code by its use of LocalCluster, whose constructor throws a checked exception since Storm 2. */
 export function looksLikeStorm1({ code }: SourceFile): boolean {
   const handlesAll = /\b(?:throws|catch)\b[^{;]*\b(?:Exception|Throwable)\b/.test(code);
   return /\bnew\s+LocalCluster\s*\(/.test(code) && !handlesAll;

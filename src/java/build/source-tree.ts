@@ -9,17 +9,17 @@ interface Entries {
   readonly folders: readonly string[];
 }
 
-/** These folders hold what tools have made, or tests. The paths count from the folder that is searched. */
+/** Folders of build output and tests, relative to the folder being searched. */
 const skipped = /(^|\/)(node_modules|src\/test|target)$|^(build|out)$/;
 /** A lab writes copies of the project beside its `src`. */
 const labCopies = /^(solution|before-reset(-\d+)?)$/;
 /** Below this folder, each folder is a package. */
 const inStandardFolder = /\/src\/main\/java(\/|$)/;
-/** A search ends here, so that it ends soon in a home folder, too. */
+/** The maximum number of folders to search, so that searching a home folder stays fast. */
 const foldersMax = 5000;
 const noEntries: Entries = { files: [], folders: [] };
 
-/** All paths are absolute. */
+/** A cache of folder listings and parsed sources. All paths are absolute. */
 export class SourceTree {
   readonly fs: FileSystem;
   readonly #entries = new Map<string, Promise<Entries>>();
@@ -29,7 +29,7 @@ export class SourceTree {
     this.fs = fs;
   }
 
-  /** Leaves out names with a dot in front, under which editors keep locks and copies. A missing folder is empty. */
+  /** Lists a folder without dotfiles, such as editors' lock and backup files. A missing folder is treated as empty. */
   list(folder: string): Promise<Entries> {
     const entries = this.#entries.get(folder) ?? this.#readEntries(folder);
     this.#entries.set(folder, entries);
@@ -50,7 +50,7 @@ export class SourceTree {
     return this.#readAll((await this.listBelow(root)).filter(isSourcePath));
   }
 
-  /** Returns all files, without tests and what was built. */
+  /** Returns all files except tests and build output. */
   async listBelow(root: string): Promise<string[]> {
     const hasOwnSources = (await this.list(root)).folders.includes(join(root, "src"));
     const isSearched = (path: string) => {
@@ -67,7 +67,7 @@ export class SourceTree {
     return found.sort();
   }
 
-  /** Reads one after the other, since a repository may have more files than a process may open. */
+  /** Reads files sequentially, so that a large repository does not exceed the open file limit. */
   async #readAll(paths: readonly string[]): Promise<SourceFile[]> {
     const sources: SourceFile[] = [];
     for (const path of paths) sources.push(await this.read(path));
@@ -89,7 +89,7 @@ export class SourceTree {
       return (await this.fs.stat(path))?.kind;
     } catch (error) {
       if (isSourcePath(path)) throw error;
-      // Windows tells nothing about some files of its own, such as pagefile.sys.
+      // `stat` fails for some Windows system files, such as pagefile.sys.
       return undefined;
     }
   }

@@ -1,16 +1,16 @@
-/** Says in the user's language what javac's messages about mistyped code mean. This code is pure. */
+/** Explains javac's errors about typos in the user's language. This code is pure. */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { CompileError } from "./javac.ts";
 
 export interface TypingMistake {
   readonly what: Text;
-  /** Default: to correct the line. */
+  /** The hint to show. By default, the user is told to correct the line. */
   readonly hint?: Text;
-  /** True means that javac's further errors follow from this one. */
+  /** Whether this is a syntax error, which causes javac's later errors. */
   readonly isOfSyntax: boolean;
 }
 
-/** What a Chinese input method types for these keys. Unicode's normalization knows the full-width forms. */
+/** Maps the punctuation of Chinese input methods to ASCII. Unicode normalization handles the other full-width forms. */
 const keys: Readonly<Record<string, string>> = {
   "。": ".",
   "“": '"',
@@ -24,7 +24,7 @@ const keys: Readonly<Record<string, string>> = {
 };
 const kinds: Readonly<Record<string, string>> = { class: "类", method: "方法", variable: "变量" };
 
-/** Returns undefined for any other error. */
+/** Explains an error that a typo caused. Returns undefined for other errors. */
 export function describeTypingMistake({ message, details }: CompileError): TypingMistake | undefined {
   const code = /^illegal character: '\\u([0-9a-f]{4})'/.exec(message)?.[1];
   if (code !== undefined) return describeCharacter(String.fromCharCode(Number.parseInt(code, 16)));

@@ -1,4 +1,4 @@
-/** Explains the exceptions whose cause lies in a library, and not in the program. This code is pure. */
+/** Explains the exceptions caused by a library rather than by the program. This code is pure. */
 
 import { findOtherService } from "../needs/clients.ts";
 import type { JavaException } from "./java-exception.ts";
@@ -7,11 +7,11 @@ import { type Advice, adviseOtherService } from "./need-advice.ts";
 /** Java 17 words the message as `'void a.B.m()'`, or as `a.B: method 'void <init>()' not found`. */
 const missingMethod = /^(?:'\S+ ([\w$.]+)\.[\w$<>]+\(|([\w$.]+): method )/;
 const missingClass = /^(NoClassDefFoundError|ClassNotFoundException)$/;
-/** Since Java 17, a library cannot look into Java's own classes. Some of those are gone, and String has changed. */
+/** Errors of libraries that use JDK internals, which Java 17 has made inaccessible, removed or (for String) changed. */
 const refusedByJava =
   /does not ("opens|export) |^sun[./](misc|reflect)[./]|AppClassLoader cannot be cast|\[B cannot be cast to class \[C/;
 
-/** Apache Storm 2.8 has these libraries under their own names, and before the program's. */
+/** Libraries that Apache Storm 2.8 includes unshaded, ahead of the program's jars on the class path. */
 const librariesOfStorm: Readonly<Record<string, RegExp>> = {
   SnakeYAML: /^org\.yaml\.snakeyaml\./,
   Jackson: /^com\.fasterxml\.jackson\.(core|databind|annotation)\./,
@@ -22,7 +22,7 @@ const librariesOfStorm: Readonly<Record<string, RegExp>> = {
 /** The last release of each line of Storm before 2. */
 const lastReleases = ["0.9.7", "0.10.2", "1.0.6", "1.1.3", "1.2.4"];
 
-/** Returns undefined unless a class or a method of a library is missing, or a library needs an older Java. */
+/** Advises on a missing library class or method, or a library that needs an older Java. Otherwise returns undefined. */
 export function adviseLibraryConflict(
   { type, message, frames }: JavaException,
   isOwn: (frame: string) => boolean,
@@ -62,15 +62,17 @@ export function adviseLibraryConflict(
   };
 }
 
-/** Returns undefined unless the exception comes from the client of a service that storm-lab does not provide. */
+/**
+ * Advises on an exception from the client of a service that storm-lab does not provide. Otherwise returns undefined.
+ */
 export function adviseOtherClient(
   chain: readonly JavaException[],
   isOwn: (frame: string) => boolean,
 ): Advice | undefined {
-  // The first has its own advice, and the second is the answer of a server that has been reached.
+  // Skip ClassNotFoundException, which has its own advice, and SQL errors, which show that the server was reached.
   if (/^ClassNotFoundException$|SQL/.test(chain.at(-1)?.type ?? "")) return undefined;
   const [name] = chain.toReversed().flatMap(({ message, frames }) => {
-    // Such a client may also call the program, whose exception is then its own.
+    // The client may call back into the program; an exception thrown there is not the client's fault.
     const ownIndex = frames.findIndex(isOwn);
     const signs = [...frames.slice(0, ownIndex < 0 ? undefined : ownIndex), ...message.split(" ").slice(-1)];
     return signs.flatMap((sign) => findOtherService(sign) ?? []);
@@ -78,7 +80,7 @@ export function adviseOtherClient(
   return name === undefined ? undefined : adviseOtherService(name);
 }
 
-/** For a stack without a frame of the program. Returns undefined unless a library has thrown the exception. */
+/** Explains a stack trace without program frames. Returns undefined unless a library threw the exception. */
 export function adviseLibraryFault(
   chain: readonly JavaException[],
   findLibrary: (className: string) => string | null,

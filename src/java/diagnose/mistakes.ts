@@ -1,4 +1,7 @@
-/** Names a beginner's mistake in one sentence, from the exception of Storm 2.8 that it causes. This code is pure. */
+/**
+ * Recognizes common beginner mistakes from the Storm 2.8 exceptions they cause, and explains each in one sentence. This
+ * code is pure.
+ */
 import { defineError, exitCodes, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ClassFile } from "../bridge/class-file.ts";
@@ -6,7 +9,7 @@ import type { JavaException } from "./java-exception.ts";
 import { type Declaration, outlineProgram, type ProgramOutline } from "./program-outline.ts";
 
 interface Mistake {
-  /** `File.java:line`. Default: where the program has thrown. */
+  /** The location of the mistake, as `File.java:line`. Default: where the program threw. */
   readonly site?: string | undefined;
   readonly what: Text;
   readonly why: Text;
@@ -14,9 +17,9 @@ interface Mistake {
 }
 
 interface Rule {
-  /** Matches `Type: message`, followed by the frames without Java's own, one a line. */
+  /** Matches `Type: message`, followed by the non-JDK stack frames, one per line. */
   readonly pattern: RegExp;
-  /** `groups` are those of the pattern. `className` is the program's class that has thrown. */
+  /** `groups`: the pattern's capture groups. `className`: the program's class that threw. */
   describe(groups: readonly string[], outline: ProgramOutline, className: string): Mistake;
 }
 
@@ -33,7 +36,7 @@ export const javaMistakeError = defineError({
   exitCode: exitCodes.refused,
 });
 
-/** Returns undefined for any other exception. `frame` is the innermost one of the program. */
+/** Returns the error for a known mistake, or undefined. `frame` is the program's innermost stack frame. */
 export function findMistakeError(
   chain: readonly JavaException[],
   frame: string | undefined,
@@ -176,7 +179,7 @@ const rules: readonly Rule[] = [
     }),
   },
   {
-    // An Integer in place of a Long may be a change of Storm 2.
+    // An Integer read as a Long is excluded, because a change in Storm 2 may be the cause.
     pattern:
       /^ClassCastException: (?!.*Integer cannot .*\.Long\b)class \S*?(\w+) cannot be cast .*\n\S+\.TupleImpl\.(get\w+)\(/,
     describe: ([type, method]) => ({
@@ -244,7 +247,7 @@ function describeMissingField(field: string, list: string): Text {
   };
 }
 
-/** Lists the fields of these components, each with its class. If one of them is unknown, it lists those of all. */
+/** Lists the fields of these components, each with its class. If any is unknown, lists the fields of all components. */
 function listFields(outline: ProgramOutline, sources: readonly string[], missing: string): string {
   const known = sources.flatMap((id) => findDeclaration(outline, id) ?? []);
   const isKnown = known.length > 0 && known.length === sources.length;

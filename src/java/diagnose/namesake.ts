@@ -1,12 +1,14 @@
-/** A program often names a file by its path on the author's machine, while the project has that file. */
+/**
+ * Finds a missing file in the project by its name, because programs often hard-code a path on their author's machine.
+ */
 import { relative } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { SourceTree } from "../build/source-tree.ts";
 import type { UnmetNeed } from "./unmet-need.ts";
 
 /**
- * Returns the file below `folder` whose path ends most like `wanted`, as a path from `folder`.
- * `wanted` may be a path of Windows.
+ * Returns the relative path of the file in `folder` whose path suffix best matches `wanted`, which may be a Windows
+ * path.
  */
 export async function findNamesake(fs: FileSystem, folder: string, wanted: string): Promise<string | undefined> {
   const paths = (await new SourceTree(fs).listBelow(folder)).map((path) => relative(folder, path));
@@ -15,7 +17,7 @@ export async function findNamesake(fs: FileSystem, folder: string, wanted: strin
   return endings.flatMap((ending) => paths.filter((path) => `/${path}`.endsWith(ending)))[0];
 }
 
-/** Returns `need` with the namesake of its missing file. `folder`: that of the project; null if there is none. */
+/** Adds to `need` a project file with the same name as the missing file. `folder`: the project's folder, or null. */
 export async function addNamesake(fs: FileSystem, folder: string | null, need: UnmetNeed): Promise<UnmetNeed> {
   if (need.kind !== "file" || folder === null) return need;
   return { ...need, namesake: await findNamesake(fs, folder, need.path) };

@@ -1,4 +1,4 @@
-/** Says what a program could not reach, and what to do about it. This code is pure. */
+/** Explains what a program could not reach, and what to do about it. This code is pure. */
 import { suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
@@ -12,7 +12,7 @@ export interface Advice {
   readonly hint: Text;
 }
 
-/** The word after `--with` that starts each server. */
+/** The `--with` value that starts each server. */
 const services: Readonly<Record<string, Service>> = {
   ...Object.fromEntries(allServices.map((service) => [serviceTitles[service], service])),
   ZooKeeper: "kafka",
@@ -25,13 +25,13 @@ export function adviseNeed(need: UnmetNeed, command: JarCommand): Advice {
   return { why: describeServer(need, failureReasons[need.kind]), hint: suggestServer(need, command) };
 }
 
-/** Returns the same as one sentence, for a run that goes on or has ended well. */
+/** Formats the advice for an unmet need as a warning, for a run that continues or has succeeded. */
 export function formatNeedWarning(need: UnmetNeed, command: JarCommand): Text {
   const { why, hint } = adviseNeed(need, command);
   return { en: `${why.en}. To mend that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
 }
 
-/** Returns the reason with a further sentence, if there is one. */
+/** Appends `sentence`, if there is one, to the reason. */
 export function appendSentence(reason: Text, sentence: Text | null): Text {
   if (sentence === null) return reason;
   return {
@@ -40,7 +40,7 @@ export function appendSentence(reason: Text, sentence: Text | null): Text {
   };
 }
 
-/** `name`: that of a service that storm-lab does not provide. */
+/** Returns the advice for a service that storm-lab does not provide. */
 export function adviseOtherService(name: string): Advice {
   return {
     why: {
@@ -76,7 +76,7 @@ function suggestServer({ kind, host, server }: MissingServer, command: JarComman
     };
   if (service === undefined) return kind === "refused" ? startServer : correctAddress;
   const option = `--with ${service}`;
-  // A check reads a Kafka that runs already.
+  // A check does not start Kafka; it reads from a running broker.
   const startsIt = command === "local" || (command === "check" && service !== "kafka");
   if (kind === "blocked") {
     const starter = command === "local" || command === "check" ? command : "up";

@@ -20,11 +20,11 @@ export interface ProgramRun {
   readonly args: readonly string[];
   /** The version of Apache Storm that has run the program. */
   readonly stormVersion: string;
-  /** Says what was found missing before the start. Default: nothing was. */
+  /** A description of anything found missing before the program started. Default: none. */
   readonly foreseen?: Text | null;
   /** Returns the file name of the library with a class or its package, or null. Default: the libraries are unknown. */
   readonly findLibrary?: (className: string) => string | null;
-  /** They tell where the components and their fields are declared. Default: none. */
+  /** The program's classes, used to locate the declarations of components and fields. Default: none. */
   readonly ownClasses?: readonly ClassFile[];
 }
 
@@ -36,20 +36,17 @@ const taskFailed = "[ERROR] Async loop died!\n";
 const slotFailed = "[ERROR] Error when processing event\n";
 /** Storm logs this before the exception that has ended any other thread. */
 const threadFailed = "[ERROR] Received error in thread ";
-/** Storm logs this before it ends Java, also after an error of its own. */
+/** Storm logs this before it halts the JVM, including after internal errors. */
 const stormHalted = "[ERROR] Halting process: ";
-/** A deep stack trace with several causes fits into this. */
+/** The amount of error output to keep, which is enough for a deep stack trace with several causes. */
 const errorCharactersMax = 64_000;
-/** How the StormSubmitter of Storm 2.8, those of older versions, and nimbus refuse a name. */
+/** The messages with which StormSubmitter (2.8 and older) and nimbus reject a topology name. */
 const refusedNames = [
   /^Topology name (.+) is either not allowed or it already exists/,
   /^Topology with name `(.+)` already exists/,
   /^(\S+) is already (?:active|alive)/,
 ];
-/**
- * A link error that is about a member of Storm's, or about one of its interfaces.
- * Any method may have a parameter of Storm's.
- */
+/** Matches a linkage error about a Storm member or interface, but not one that only has a Storm type as a parameter. */
 const stormMember = /(^|[' ])org[./]apache[./]storm[\w$./]+\(|(interface|class|Class) org\.apache\.storm\./;
 const localCluster = /org[./]apache[./]storm[./]LocalCluster\b/;
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
@@ -68,7 +65,7 @@ export class ErrorOutput {
 
 /**
  * Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`.
- * `need` and `firstException`: the first ones in all of its output.
+ * `need` and `firstException`: the first unmet need and exception in the whole output.
  */
 export function programFailedError(
   run: ProgramRun,
@@ -93,7 +90,7 @@ export function programFailedError(
       : { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` };
   const what = { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` };
   const advice = chooseAdvice(run, chain, known?.advice, need);
-  // Programs often print an exception and go on, and then fail for a reason that says nothing.
+  // Programs often print the real exception, continue, and later fail with an unhelpful error.
   const isEarlier =
     firstException !== null && !chain.some((each) => firstException.includes(formatJavaException(each)));
   if (!isEarlier || known !== undefined || need !== null) return jarFailedError({ what, ...advice });
@@ -104,7 +101,7 @@ export function programFailedError(
   return jarFailedError({ what, why: appendSentence(advice.why, earlier), hint: advice.hint });
 }
 
-/** `known`: the advice for the exception's own usual cause. */
+/** `known`: the advice for the exception's usual cause, if it has one. */
 function chooseAdvice(
   run: ProgramRun,
   chain: readonly JavaException[],
@@ -116,7 +113,8 @@ function chooseAdvice(
   const frame = findOwnFrame(chain, run);
   const ofNeed = need === null ? undefined : adviseEarlierNeed(need, run, frame);
   const ofClient = adviseOtherClient(chain, isOwn);
-  // Without its server, it does not help to mend such a client. HBase's client first misses its ZooKeeper.
+  // Report an unavailable service first, because fixing its client would not help. HBase's client fails first on
+  // ZooKeeper.
   if (ofClient !== undefined)
     return need !== null && "server" in need && need.server !== "ZooKeeper" ? (ofNeed ?? ofClient) : ofClient;
   const ofLibrary = frame !== undefined && isOwn(frame) ? undefined : adviseLibraryFault(chain, findLibrary);
@@ -125,7 +123,10 @@ function chooseAdvice(
   return { why: appendSentence(why, foreseen), hint };
 }
 
-/** The program is blamed only if its own code has thrown the exception, by itself or in a call of Java or Storm. */
+/**
+ * Advises on an unrecognized exception. It blames the program only if its code threw, directly or through a JDK or
+ * Storm call.
+ */
 function adviseUnknown(chain: readonly JavaException[], frame: string | undefined, run: ProgramRun): Advice {
   if (frame === undefined && isThrownInStorm(chain)) return insideStorm;
   const ofForeseen = run.foreseen == null ? undefined : provideFirst;
@@ -163,20 +164,20 @@ export function hasFailedToClose(errors: string): boolean {
   return /\.(close|cleanup)\(.*\norg\.apache\.storm\.executor\.ExecutorShutdown\./.test(frames.join("\n"));
 }
 
-/** Returns the innermost frame of the program. That of a library counts only if there is none. */
+/** Returns the program's innermost stack frame, falling back to a library's frame. */
 function findOwnFrame(chain: readonly JavaException[], run: ProgramRun): string | undefined {
   const frames = chain.toReversed().flatMap((exception) => exception.frames);
   const candidates = frames.filter((frame) => isOwnFrame(frame, run.mainClass));
   return candidates.find((frame) => isProgramFrame(frame, run)) ?? candidates[0];
 }
 
-/** A group is the first two words of a package, such as `org.example`. */
+/** Returns whether a frame shares its first two package segments, such as `org.example`, with the main class. */
 function isInGroupOf(frame: string, mainClass: string): boolean {
   const getGroup = (name: string) => /^([a-z]\w*\.){0,2}/.exec(name)?.[0];
   return getGroup(frame) === getGroup(mainClass);
 }
 
-/** A program may have a package below Storm's own. */
+/** Returns whether a frame belongs to the program, whose package may be below Storm's. */
 export function isOwnFrame(frame: string, mainClass: string): boolean {
   const ownPackage = mainClass.slice(0, mainClass.lastIndexOf(".") + 1);
   const isBelowStorm = /^org\.apache\.storm\.\w+\./.test(ownPackage);
@@ -188,8 +189,8 @@ function isThrownInStorm(chain: readonly JavaException[]): boolean {
 }
 
 /**
- * Returns the exception of `main`, or else of the first failed task, or else Storm's reason to halt.
- * Others were only logged.
+ * Returns the exception of `main`, or else of the first failed task, or else Storm's reason to halt. Other exceptions
+ * are not fatal.
  */
 function readFatalException(errors: string): JavaException[] {
   if (errors.startsWith(mainFailed)) return readJavaException(errors);
@@ -199,7 +200,7 @@ function readFatalException(errors: string): JavaException[] {
   return start === undefined ? [] : readJavaException(errors.slice(start));
 }
 
-/** Returns undefined for an exception that has no usual cause. */
+/** Returns advice for an exception with a well-known cause, or undefined. */
 function advise({ type, message, frames }: JavaException, run: ProgramRun): Advice | undefined {
   const name = refusedNames.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
   const isRefusal = type === "AlreadyAliveException" || frames[0]?.startsWith("org.apache.storm.") === true;
@@ -210,13 +211,13 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (type === "NoSuchMethodException" && message.startsWith(`${run.mainClass}.main(`)) return noMain;
   if (message.startsWith("No DRPC servers configured") && run.command === "local") return noDrpcServer;
   if (type === "InvalidTopologyException") return invalidTopology;
-  // Only the tuples of ackers belong there.
+  // A spout's executor should receive only tuples from ackers.
   if (frames.find((frame) => !/^(java|jdk)\./.test(frame))?.includes(".SpoutExecutor.tupleActionFn(")) return wrongTask;
   const changed = adviseStorm2Change({ type, message, frames }) ?? adviseTakenPort({ type, message, frames });
   if (changed !== undefined) return changed;
   const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
-  // The stand-in for LocalCluster can only submit and kill, and a client gets none.
+  // The replacement LocalCluster supports only submit and kill, and a client has no LocalCluster at all.
   const isOfLocalCluster = isLinkError
     ? localCluster.test(message)
     : frames[0]?.startsWith("stormlab.submit.Submitter.openCluster(") === true;
@@ -235,7 +236,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   return undefined;
 }
 
-/** The exception may have another cause than the need, so its place is named, too. */
+/** Advises on an earlier unmet need. The exception may be unrelated, so its location is shown too. */
 function adviseEarlierNeed(need: UnmetNeed, { command }: ProgramRun, frame: string | undefined): Advice {
   const { why, hint } = adviseNeed(need, command);
   if (frame === undefined) return { why, hint };

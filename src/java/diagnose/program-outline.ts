@@ -9,9 +9,9 @@ export interface ProgramOutline {
   readonly components: readonly Component[];
 }
 
-/** A method `declareOutputFields`. Each `site` is `File.java:line`, or undefined in a class without lines. */
+/** A `declareOutputFields` method. Each `site` is `File.java:line`, or undefined if the class has no line numbers. */
 export interface Declaration {
-  /** As Java prints it: `org.example.Main$Split`. */
+  /** The binary class name, such as `org.example.Main$Split`. */
   readonly className: string;
   readonly site: string | undefined;
   /** The constants of each `new Fields`. */
@@ -64,7 +64,7 @@ function listComponents(steps: readonly Step[]): Component[] {
     if (!isAdding && !(owner.endsWith("Declarer") && name.endsWith("Grouping"))) continue;
     const since = steps.slice(start, at);
     start = at + 1;
-    // What stands in earlier lines belongs to other statements.
+    // Instructions on earlier lines belong to other statements.
     const args = since.filter((step) => step.line >= line);
     const className = args.findLast((step) => step.name === "<init>")?.owner;
     if (isAdding) components.push({ id: args[0]?.text ?? undefined, className, site, inputs: [] });

@@ -1,4 +1,4 @@
-/** Collects from a JVM's output what explains its failure. This code is pure. */
+/** Collects the parts of a JVM's output that explain its failure. This code is pure. */
 import { parseConnection } from "../needs/connections.ts";
 import { formatJavaException, readJavaException } from "./java-exception.ts";
 import { ErrorOutput, mainFailed } from "./program-failure.ts";
@@ -7,11 +7,11 @@ import { findUnmetNeed, NeedReader, type UnmetNeed } from "./unmet-need.ts";
 export interface ProgramEnd {
   /** Null means that a signal has ended the program. */
   readonly exitCode: number | null;
-  /** The text of its `ErrorOutput`. */
+  /** The text that `ErrorOutput` collected. */
   readonly errors: string;
-  /** The first server, file or table that it has missed, or null. */
+  /** The first server, file or table that the program could not reach, or null. */
   readonly need: UnmetNeed | null;
-  /** The first exception that it has printed, as `Type: message`, or null. */
+  /** The first exception that the program printed, as `Type: message`, or null. */
   readonly firstException: string | null;
 }
 
@@ -20,7 +20,7 @@ export class ProgramOutput {
   readonly needs = new NeedReader();
   firstException: string | null = null;
 
-  /** Takes any line. A caller that filters the output may feed the three parts separately instead. */
+  /** Passes a line to all three collectors. A caller that filters the output may feed them separately instead. */
   add(line: string): void {
     this.needs.add(line);
     if (parseConnection(line) !== null) return;
@@ -34,7 +34,7 @@ export class ProgramOutput {
       this.firstException ??= readJavaException(line).map(formatJavaException)[0] ?? null;
   }
 
-  /** For a JVM that has sent the `trace` of its fatal exception through its channel, instead of printing it. */
+  /** Summarizes a JVM that sent the `trace` of its fatal exception through the channel instead of printing it. */
   summarizeThrow(trace: string): ProgramEnd {
     return { ...this.summarize(1), errors: `${mainFailed}${trace}`, need: this.needs.first ?? findUnmetNeed(trace) };
   }

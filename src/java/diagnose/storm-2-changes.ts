@@ -1,6 +1,6 @@
 /**
- * Explains the exceptions of programs that Storm 1 ran. storm-lab gives code the old behaviour if it can tell that the
- * code is old; these are for the rest. This code is pure.
+ * Explains exceptions caused by behaviour changes between Storm 1 and 2. They occur when storm-lab cannot detect that
+ * code is old, and so does not emulate Storm 1. This code is pure.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { JavaException } from "./java-exception.ts";
@@ -9,7 +9,7 @@ interface Change {
   readonly type: string;
   /** Matches the exception's message, or else its first frame. */
   readonly pattern: RegExp;
-  /** Matches the frames, one a line. A message alone may come from anywhere. */
+  /** Matches the stack frames, one per line, because the message alone is ambiguous. */
   readonly thrownAt: RegExp;
   readonly why: Text;
   readonly hint: Text;
@@ -83,7 +83,7 @@ const changes: readonly Change[] = [
   },
 ];
 
-/** Returns undefined for any other exception. */
+/** Returns advice if a change in Storm 2 caused the exception, and otherwise undefined. */
 export function adviseStorm2Change({ type, message, frames }: JavaException): Pick<Change, "why" | "hint"> | undefined {
   const isChange = (change: Change) =>
     change.type === type &&

@@ -6,14 +6,14 @@ import { isFailureLine, isOwnFrame } from "./program-failure.ts";
 const frameLine = /^\s+at (?:[\w.@-]*\/+)?(\S+\(.*)/;
 const omittedFramesLine = /^\s+\.\.\. \d+ more$/;
 const stormErrorLine = /^\S+ (Utils|ReportError\w*) \[ERROR\]/;
-/** A program that prints more after its failure is not about to end. */
+/** The maximum number of lines to buffer. A program that prints more after a failure is assumed to keep running. */
 const heldLinesMax = 500;
 
 export class TraceFilter {
   readonly #mainClass: string;
   readonly #isVerbose: boolean;
   readonly #print: (line: string) => void;
-  /** The lines from the exception that ends the program on. One sentence may take the place of its trace. */
+  /** The lines buffered since the fatal exception, whose trace may be replaced by a one-sentence explanation. */
   readonly #held: string[] = [];
   #isExplained = false;
 
@@ -37,7 +37,7 @@ export class TraceFilter {
     else if (this.#held.push(line) > heldLinesMax) this.flush();
   }
 
-  /** Takes the error that the command will show. */
+  /** Records the error that the command will show. */
   noteError(error: unknown): void {
     this.#isExplained = javaMistakeError.is(error);
   }
@@ -48,7 +48,9 @@ export class TraceFilter {
   }
 }
 
-/** StormSubmitter logs a refusal before it throws. */
+/**
+ * Returns whether a line starts a fatal error. That includes the rejection that StormSubmitter logs before it throws.
+ */
 function beginsFailure(line: string): boolean {
   return isFailureLine(line) || line.includes(" Topology submission exception: ");
 }

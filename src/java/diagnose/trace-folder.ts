@@ -1,22 +1,22 @@
 /** Shows each stack trace once, since a bolt may print the same one for each tuple. This code is pure. */
 import { readJavaException } from "./java-exception.ts";
 
-/** The lines that have followed a line in earlier traces. */
+/** A trie of the lines of earlier traces. */
 type Followers = Map<string, Followers>;
 
 const frameLine = /^\s+at \S+\(/;
 const innerLine = /^(\s+\.\.\. \d+ |\s*(Caused by|Suppressed): )/;
-/** So many different lines are remembered. Further traces are shown each time. */
+/** The maximum number of distinct lines to remember. Beyond it, new traces are shown every time. */
 const linesMax = 20_000;
 
 export class TraceFolder {
   /** True once a trace has been left out. */
   hasFolded = false;
   readonly #starts: Followers = new Map();
-  /** The first lines of the traces so far. A trace with a new message keeps that line. */
+  /** The first lines of earlier traces. If a repeated trace has a new message, that line is still shown. */
   readonly #heads = new Set<string>();
   #lineCount = 0;
-  /** Null means that the last line belongs to no trace. */
+  /** The current node in the trie, or null if the last line was not part of a trace. */
   #followers: Followers | null = null;
   /** The lines of the current trace, as long as it equals an earlier one. */
   #held: string[] = [];
@@ -26,7 +26,7 @@ export class TraceFolder {
     const isInner = frameLine.test(line) || innerLine.test(line);
     if (isInner && this.#followers !== null) return this.#follow(this.#followers, line, line);
     const before = this.end();
-    // Frames come first if the exception's message has several lines.
+    // After a multi-line message, the trace appears to start with a frame.
     const key = isInner ? line : readJavaException(line)[0]?.type;
     if (key === undefined) return [...before, line];
     const isKnown = isInner || this.#heads.has(line);

@@ -1,6 +1,6 @@
 /**
- * Finds in Java's output the first server, file or table that a program could not reach.
- * Programs often print that exception and go on, and then fail for a reason that says nothing. This code is pure.
+ * Finds in Java's output the first server, file or table that a program could not reach. Programs often print that
+ * exception and continue, and later fail with an unhelpful error. This code is pure.
  */
 import { splitLines } from "../../platform/base/index.ts";
 import { servicePorts } from "../../services/index.ts";
@@ -18,16 +18,16 @@ export interface MissingTable {
 export interface MissingServer {
   /** `clientBug`: ZooKeeper's client 3.4.14 resolves no address at all since Java 14. */
   readonly kind: keyof typeof failureReasons | "clientBug";
-  /** Null means that the output does not say. The same holds for the next two. */
+  /** `host`, `port` and `server` are each null if the output does not show them. */
   readonly host: string | null;
   readonly port: number | null;
-  /** Such as `Kafka` or `HBase`. */
+  /** The kind of server, such as `Kafka` or `HBase`. */
   readonly server: string | null;
 }
 
 export interface MissingFile {
   readonly kind: "file";
-  /** As the program has it. */
+  /** The path as the program specified it. */
   readonly path: string;
   /** True means that the program wanted to write it, so its folder is missing. */
   readonly isWritten: boolean;
@@ -37,7 +37,7 @@ export interface MissingFile {
 
 type Server = keyof typeof servers;
 
-/** Kafka's old clients call ZooKeeper's, so that comes before them. */
+/** The servers, in matching order. ZooKeeper precedes Kafka, because old Kafka clients call ZooKeeper's client. */
 const servers = {
   Redis: { port: servicePorts.redis, client: /\bredis\.clients\.|\bio\.lettuce\./ },
   MySQL: { port: servicePorts.mysql, client: /\bcom\.mysql\.|\borg\.mariadb\./ },
@@ -45,12 +45,12 @@ const servers = {
   Kafka: { port: servicePorts.kafka, client: /bootstrap\.servers|\bkafka\.(clients|common|network)\./ },
 } as const;
 
-/** Java writes `name/address:port`, and leaves out a name that it does not have. */
+/** Java prints `name/address:port`, and omits the name if it is unknown. */
 const socketAddress = String.raw`(?<name>[\w.-]*)/(?<address>[\d.]+|\[[\w:%]+\]):(?<port>\d+)`;
 const hostAndPort = String.raw`(?<name>[\w.-]+):(?<port>\d+)`;
 /**
- * The system words a refusal in its own language, so these patterns rely on the exception's class.
- * The first that matches counts.
+ * These patterns rely on exception classes, because the operating system's messages are localized. The first match
+ * wins.
  */
 const serverLines = (
   [
@@ -72,12 +72,14 @@ const fileLines = [
   /NoSuchFileException: (.+)/,
   /^(\S+) \((?:No such file or directory|The system cannot find the \w+ specified|系统找不到指定的..。)\)$/,
 ];
-/** This is tried on each line that a program prints, so it is quick. */
+/** A cheap prefilter that runs on every line of output. */
 const suspectLine = /Exception|refused|timed out|unreachable|DNS res|No such file|cannot find|doesn't exist|找不到/;
 const traceLine = /^(\s+at |\s+\.\.\. \d+ more|\s*(Caused by|Suppressed): )/;
-/** The frames of a client library come within so many lines. */
+/** The number of trace lines to search for a client library's frames. */
 const traceLinesMax = 40;
-/** An address is near the start of its line. Patterns are slow on a long one. */
+/**
+ * Lines are truncated to this length, because the patterns are slow on long lines and addresses appear near the start.
+ */
 const lineCharactersMax = 1000;
 
 export class NeedReader {
@@ -85,13 +87,13 @@ export class NeedReader {
   /** The line that shows a need, and the stack below it so far. */
   #trace: string[] = [];
 
-  /** What the agent has reported. It limits their addresses. */
+  /** The connections that the agent reported. The agent limits their number. */
   readonly #connections = new Map<string, Connection>();
 
-  /** What the agent has observed comes before what the program has printed. Null means that neither shows one. */
+  /** The first unmet need, or null. The agent's observations take precedence over the program's output. */
   get first(): UnmetNeed | null {
     const connections = [...this.#connections.values()];
-    // A client goes on to the next address of its server.
+    // A client may fail on one address of a server, and then succeed on the next.
     const isReached = (server: string | null) =>
       server !== null &&
       server in servers &&
@@ -101,7 +103,7 @@ export class NeedReader {
     );
     const observed = failed.find(({ port }) => port !== null) ?? failed[0];
     const printed = addAddress(this.#found ?? parseNeed(this.#trace), connections);
-    // An unknown server may be one that a library only asks for updates.
+    // A connection to an unknown server may just be a library's update check.
     const isSideIssue = observed?.server === null && printed !== null && !("host" in printed);
     return isSideIssue ? printed : (observed ?? printed);
   }
@@ -128,7 +130,7 @@ export function findUnmetNeed(output: string): UnmetNeed | null {
   return reader.first;
 }
 
-/** An exception may lack its address. If the program has used only one unknown server, it is that one. */
+/** Fills in an address that the exception lacks, if the program used exactly one unknown server. */
 function addAddress(need: UnmetNeed | null, connections: readonly Connection[]): UnmetNeed | null {
   const [only, ...others] = connections.filter(({ server }) => server === null);
   const isUnnamed = need !== null && "host" in need && need.host === null && need.server === null;
@@ -138,9 +140,9 @@ function addAddress(need: UnmetNeed | null, connections: readonly Connection[]):
 function parseNeed(trace: readonly string[]): UnmetNeed | null {
   if (trace.length === 0) return null;
   const text = trace.join("\n");
-  // Libraries ask for this machine's own name, and do without it.
+  // Libraries look up the local host name, and tolerate a failure.
   if (text.includes("InetAddress.getLocalHost(")) return null;
-  // A wrapper may repeat only a part of its cause's message.
+  // A wrapping exception may repeat only a part of its cause's message.
   const needs = trace
     .map((line) => parseFile(line, text) ?? parseTable(line) ?? parseServer(line, text))
     .filter((need) => need !== null);
@@ -162,7 +164,7 @@ function parseServer(line: string, trace: string): MissingServer | null {
   const known = serverLines.find(({ pattern }) => pattern.test(line));
   if (known === undefined) return null;
   const { name, address, port: digits } = known.pattern.exec(line)?.groups ?? {};
-  // A client that tries `localhost` with IPv6 goes on to IPv4.
+  // A client that tries `localhost` with IPv6 falls back to IPv4.
   if (name === "localhost" && address?.startsWith("[") === true) return null;
   const host = name || address || null;
   const port = digits === undefined ? null : Number(digits);

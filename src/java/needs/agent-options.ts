@@ -2,7 +2,7 @@
 import { writeAgentJar } from "../support/agent-jar.ts";
 import type { Toolchain } from "../support/support-classes.ts";
 
-/** Writes the agent's jar if it is missing. `clusterHosts` count as this machine does. */
+/** Returns the agent's JVM options, and writes its jar if needed. `clusterHosts` are treated like the local machine. */
 export async function listAgentOptions(toolchain: Toolchain, clusterHosts: readonly string[] = []): Promise<string[]> {
   return [await writeAgentJar(toolchain, "services-agent"), `-Dstorm-lab.cluster.hosts=${clusterHosts.join(",")}`];
 }

@@ -1,4 +1,4 @@
-/** Looks whether the services and files that a program needs are there, and says so. */
+/** Checks that the services and files that a program needs are available, and reports any that are missing. */
 
 import { dirname } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -9,17 +9,17 @@ import { findNamesake } from "../diagnose/namesake.ts";
 import type { FileNeed, Needs } from "./find-needs.ts";
 
 export interface NeedsReport {
-  /** Each names a missing file, or a service that storm-lab does not provide. */
+  /** Warnings about missing files, and about services that storm-lab does not provide. */
   readonly warnings: readonly Text[];
   /** The services that the program uses, and that storm-lab could add. */
   readonly wanted: readonly Service[];
-  /** The project's files with SQL, as absolute paths, if the program uses MySQL. */
+  /** The project's SQL files, as absolute paths, if the program uses MySQL. */
   readonly sqlFiles: readonly string[];
 }
 
 const sqlFilesMax = 3;
 
-/** `present`: the services that are there. `folder`: that of the project; null if there is none. */
+/** `present`: the available services. `folder`: the project's folder, or null. */
 export async function checkNeeds(
   runtime: Runtime,
   needs: Needs,
@@ -39,7 +39,7 @@ export async function listNeedWarnings(runtime: Runtime, needs: Needs, folder: s
   return [...needs.others.map(describeOther), ...files.filter((text) => text !== null)];
 }
 
-/** Returns the absolute paths of a project's first files with SQL. */
+/** Returns the absolute paths of a project's first few SQL files. */
 export async function listSqlFiles({ fs }: Runtime, folder: string): Promise<string[]> {
   const paths = await new SourceTree(fs).listBelow(folder);
   return paths.filter((path) => path.endsWith(".sql")).slice(0, sqlFilesMax);
@@ -52,13 +52,13 @@ function describeOther(name: string): Text {
   };
 }
 
-/** Returns null if nothing is known to be wrong. */
+/** Returns a warning about a missing file or folder, or null. */
 async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder: string | null): Promise<Text | null> {
   const slashed = systemFeatures.hasDrives || use === "writes" ? path.replaceAll("\\", "/") : path;
-  // Best effort: the program cannot use a path that cannot be looked at, whatever the reason is.
+  // Best effort: if `stat` fails for any reason, the program cannot use the path either.
   const exists = async (each: string) => (await fs.stat(each).catch(() => null)) !== null;
   if (await exists(use === "writes" ? dirname(slashed) : slashed)) return null;
-  // Elsewhere, a path of Windows with backslashes is the name of one file in the working folder.
+  // Outside Windows, a path with backslashes is just a file name in the working directory.
   if (use === "writes" && !systemFeatures.hasDrives && !path.includes("/")) return null;
   if (use === "writes")
     return {

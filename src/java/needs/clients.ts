@@ -1,4 +1,4 @@
-/** Tells a service by the classes of its client. All names of classes have dots here. This code is pure. */
+/** Identifies a service by its client's classes. Class names in this file use dots. This code is pure. */
 import { type Server, tabulateServices } from "../../services/index.ts";
 
 /** The clients of the servers that storm-lab provides. */
@@ -8,7 +8,7 @@ export const serverClients: Readonly<Record<Server, RegExp>> = {
 };
 
 const jdbcLibraries = "mchange|zaxxer|druid|jdbc|ibatis|mybatis|baomidou|hibernate|dbcp2?|dbutils|activerecord";
-/** The same calls serve every database. */
+/** Matches JDBC calls, which do not identify a particular database. */
 export const jdbcClient = new RegExp(
   String.raw`^(javax?\.sql\.(?!Date|Time)|(com|org)\.(\w+\.)*(${jdbcLibraries})\.|cn\.hutool\.db\.)`,
 );
@@ -48,7 +48,7 @@ export function findOtherService(sign: string, port = 0): string | null {
   return found?.[0] ?? null;
 }
 
-/** True for a class of a provided service's client, or of what that needs. */
+/** Returns true for a class in the client of a provided service, or in that client's dependencies. */
 export function isClientClass(name: string): boolean {
   return name.startsWith("scala.") || [jdbcClient, ...Object.values(serverClients)].some((client) => client.test(name));
 }

@@ -8,17 +8,17 @@ import { describeMovedPort } from "./web-port.ts";
 
 export interface Connection {
   readonly host: string;
-  /** Null means that the program has only looked the host up. */
+  /** The port, or null if the program only resolved the host name. */
   readonly port: number | null;
-  /** Such as `Kafka` or `HBase`. Null means that neither the client nor the port tells it. */
+  /** The kind of server, such as `Kafka` or `HBase`, or null if neither the client nor the port identifies it. */
   readonly server: string | null;
-  /** `mapped`: it leads to storm-lab's service. `direct`: it stays as it is. With the others it has failed. */
+  /** `mapped`: redirected to storm-lab's service. `direct`: not redirected. The other values are failures. */
   readonly outcome: "mapped" | "direct" | "blocked" | "refused" | "unreachable" | "unknownHost";
 }
 
 const connectionLine = /storm-lab: connection to (.*):(\d+) \((\w+)\) by (\S+): (\w+)$/;
 
-/** Returns null for any other line. */
+/** Parses the agent's report of a connection. Returns null for other lines. */
 export function parseConnection(line: string): Connection | null {
   const [, host, port, server = "", caller = "", outcome] = connectionLine.exec(line.trimEnd()) ?? [];
   if (host === undefined) return null;
@@ -26,7 +26,7 @@ export function parseConnection(line: string): Connection | null {
   return { host, port: Number(port) || null, server: title, outcome: outcome as Connection["outcome"] };
 }
 
-/** Names as much of a server as is known, such as "Kafka at node1:9092". */
+/** Describes a server with the details that are known, such as "Kafka at node1:9092". */
 export function describeTarget({
   host,
   port,
@@ -43,7 +43,7 @@ export function describeTarget({
     : { en: `${server} at ${address}`, zh: `${address} 上的 ${server}` };
 }
 
-/** Returns what the user reads for a line of the agent. Returns null for any other line. */
+/** Converts a line from the agent to a message for the user. Returns null for other lines. */
 export function describeAgentLine(line: string): Text | null {
   const connection = parseConnection(line);
   return connection === null ? describeMovedPort(line) : describeConnection(connection);

@@ -1,23 +1,26 @@
 /** Lists the constant strings of a class with the calls that take them. This code is pure. */
 import type { ClassFile, Member } from "../bridge/class-file.ts";
 
-/** Constants that go to one call, or one field. */
+/** The constants passed to one call or assigned to one field. */
 export interface Constants {
-  /** Such as `java/io/FileReader.<init>`, or `example/Words.PATH`. */
+  /** The method or field, such as `java/io/FileReader.<init>`, or `example/Words.PATH`. */
   readonly target: string;
   readonly values: readonly string[];
-  /** `file:line`, or less if the class has no lines. */
+  /** The location as `file:line`, or less precise if the class has no line numbers. */
   readonly site: string;
 }
 
-/** Such a file may have the URL of a database. Libraries in a jar have files with their defaults. */
+/** Matches configuration files that may contain a database URL, but not the default settings of bundled libraries. */
 export const settingsFile =
   /^(?!META-INF\/|.*(log4j|logback|-default\.|pom\.xml)).*\.(properties|ya?ml|xml|conf|cfg|ini)$/;
 
 /** These calls only wrap a constant, or join it with others. */
 const wrapper =
   /^java\/(lang\/(StringBuilder\.|\w+\.valueOf)|util\/Arrays\.asList|io\/File\.<init>|nio\/file\/(Paths\.get|Path\.of))/;
-/** Source: JVM specification, 6.5. These are putstatic, putfield, and the four kinds of calls. */
+/**
+ * The opcodes that consume a constant: putstatic, putfield and the four invoke instructions. Source: JVM specification,
+ * 6.5.
+ */
 const takingOpcodes = new Set([179, 181, 182, 183, 184, 185]);
 
 export function listClassConstants(file: ClassFile): Constants[] {

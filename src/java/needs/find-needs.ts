@@ -1,6 +1,6 @@
 /**
- * Finds which clients a program calls, and which files and databases it names. It may miss or add something.
- * Addresses are not searched: the agent observes them. This code is pure.
+ * Finds which clients a program calls, and which files and databases it names. The analysis is heuristic. It ignores
+ * addresses, which the agent observes at run time. This code is pure.
  */
 
 import type { Server } from "../../services/index.ts";
@@ -17,7 +17,7 @@ export interface FileNeed {
 
 export interface Needs {
   readonly servers: readonly Server[];
-  /** The names in the URLs for MySQL. */
+  /** The database names in the program's MySQL URLs. */
   readonly databases: readonly string[];
   readonly files: readonly FileNeed[];
   /** The names of services that storm-lab does not provide. */
@@ -28,16 +28,16 @@ export interface ProgramFacts {
   /** The calls of the program's own code, such as `java/net/Socket.<init>:()V`. */
   readonly calls: readonly string[];
   readonly constants: readonly Constants[];
-  /** Returns what `resolveSettings` does. Is called only if the program uses JDBC or Spring. */
+  /** Returns the result of `resolveSettings`. Called only if the program uses JDBC or Spring. */
   readonly readSettings: () => readonly string[];
   readonly hasMysqlDriver: boolean;
 }
 
 const jdbcUrl = /jdbc:\w+:[^\s"'<]*/g;
-/** The group is the database. */
+/** Captures the database name of a MySQL URL. */
 const mysqlUrl = /^jdbc:(?:p6spy:|log4jdbc:)?(?:mysql|mariadb):(?:\/\/[^/]*\/([\w-]+))?/;
 const absolutePath = /^(?:[A-Za-z]:[\\/]|\/(?:home|Users|root|opt|usr|var|tmp|mnt|data|export)\/)[^\p{Cc}*?]*$/u;
-/** Other paths may be those of znodes, or of HDFS. */
+/** Matches paths that are probably local files, rather than znodes or HDFS paths. */
 const likelyFile = /\.\w{1,10}$|^[A-Za-z]:|^\/(home|Users)\//;
 const readingCall =
   /^java\/(io\/File(Reader|InputStream)\.|nio\/file\/Files\.(read|lines|newBufferedR|newIn))|FileUtils\.(read|list)|File\.list/;
@@ -48,7 +48,7 @@ export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: Pr
   const names = calls.map((call) => call.replaceAll("/", "."));
   const uses = (client: RegExp) => names.some((name) => client.test(name));
   const strings = constants.flatMap(({ values }) => values);
-  // Spring makes its connections from the settings alone.
+  // Spring can connect using only its settings, with no JDBC call in the program.
   const texts = uses(jdbcClient) || uses(springClass) ? [...strings, ...readSettings()] : [];
   const urls = texts.flatMap((text) => text.replaceAll("\\:", ":").match(jdbcUrl) ?? []);
   const mysqlUrls = urls.map((url) => mysqlUrl.exec(url)).filter((url) => url !== null);

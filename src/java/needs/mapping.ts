@@ -5,13 +5,16 @@ import { type ExternalServer, getServiceAddress, type Service } from "../../serv
 export interface Mapping {
   /** The services that storm-lab provides. Without any, connections are only reported. */
   readonly services: readonly Service[];
-  /** The loopback ports of those that are private. Not even an allowed host bypasses them. Default: none. */
+  /**
+   * The loopback ports of private service instances. Even connections to allowed hosts are redirected to them. Default:
+   * none.
+   */
   readonly privatePorts?: Readonly<Partial<Record<Service, number>>>;
   /** The user's own servers. Only their usual ports on loopback are redirected to them. Default: none. */
   readonly external?: readonly Pick<ExternalServer, "name" | "address">[];
   /** The `host:port` of Kafka's ZooKeeper. Default: the usual port of this machine. */
   readonly zooKeeper?: string | undefined;
-  /** Connections to these hosts stay as they are. */
+  /** Connections to these hosts are not redirected. */
   readonly allowedHosts: readonly string[];
   /** True means that storm-lab has started MySQL, so a missing database may be created. */
   readonly ownsMysql: boolean;
@@ -25,7 +28,7 @@ export function listMappingOptions(mapping: Mapping): string[] {
     ...(services.includes("kafka") ? [`service.zookeeper=${zooKeeper ?? getServiceAddress("zookeeper")}`] : []),
     ...external.map(({ name, address }) => `external.${name}=${address}`),
     `allowed.hosts=${allowedHosts.join(",")}`,
-    // An allowed host may have a MySQL of the user's.
+    // Create no databases if hosts are allowed, because one of them may run the user's own MySQL.
     `mysql.create=${ownsMysql && allowedHosts.length === 0}`,
   ].map((property) => `-Dstorm-lab.${property}`);
 }

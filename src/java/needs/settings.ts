@@ -1,28 +1,28 @@
-/** Reads a program's files with settings as Spring would: with its profiles and placeholders. This code is pure. */
+/** Reads a program's configuration files as Spring would: with its profiles and placeholders. This code is pure. */
 import { isMap, isSeq, parseDocument } from "../../platform/base/yaml.ts";
 
 export interface SettingsFile {
-  /** Its path in the jar. */
+  /** The file's path in the jar. */
   readonly name: string;
   readonly text: string;
 }
 
-/** A file, or one document of a file in YAML. */
+/** A file, or one document of a YAML file. */
 interface Section {
   readonly text: string;
   readonly values: ReadonlyMap<string, string>;
-  /** Undefined means that it counts in each profile. */
+  /** The profile that the section applies to, or undefined for all profiles. */
   readonly profile: string | undefined;
 }
 
 const commentedText = /<!--[\s\S]*?-->|^\s*[#!;].*/gm;
 const activeKey = "spring.profiles.active";
-/** Only the tools of a build read these, such as MyBatis Generator. */
+/** Files that only build tools, such as MyBatis Generator, read. */
 const toolFile = /generator[^/]*$/i;
 
 /**
- * Returns the texts without comments, and with the values of their placeholders. Those of the active profiles come
- * first, and those of other profiles last. `args`: those of `main`, which may choose the profile.
+ * Returns the files' contents with comments removed and placeholders resolved, the active profiles first and inactive
+ * ones last. `args`: the arguments of `main`, which may select the profile.
  */
 export function resolveSettings(files: readonly SettingsFile[], args: readonly string[]): string[] {
   const sections = files.filter(({ name }) => !toolFile.test(name)).flatMap(splitSections);
@@ -37,7 +37,7 @@ export function resolveSettings(files: readonly SettingsFile[], args: readonly s
   return ordered.map(({ text }) => expand(text, ordered));
 }
 
-/** Reads the lines `key=value` and `key: value`. It knows no escapes. */
+/** Reads the lines `key=value` and `key: value`. Escapes are not supported. */
 export function parseProperties(text: string): Map<string, string> {
   const lines = [...text.matchAll(/^[ \t]*([\w.-]+)[ \t]*[=:](.*)/gm)];
   return new Map(lines.map(([, key = "", value = ""]) => [key, value.trim()]));
@@ -62,7 +62,7 @@ function splitSections({ name, text: whole }: SettingsFile): Section[] {
   });
 }
 
-/** Returns the values below a node of YAML, by keys such as `spring.datasource.url`. */
+/** Returns the values below a YAML node, by keys such as `spring.datasource.url`. */
 function flatten(node: unknown, path: readonly unknown[]): [string, string][] {
   if (isMap(node)) return node.items.flatMap(({ key, value }) => flatten(value, [...path, key]));
   return [[path.join("."), isSeq(node) ? node.items.join() : String(node)]];

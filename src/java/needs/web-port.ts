@@ -4,12 +4,12 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { JavaException } from "../diagnose/java-exception.ts";
 import type { Advice } from "../diagnose/need-advice.ts";
 
-/** The default of Spring Boot, and of a cluster's page. */
+/** The default port of both Spring Boot and a cluster's web page. */
 const sharedPort = "8080";
-/** WebServerHooks.java writes this. */
+/** The line that WebServerHooks.java prints when it moves a web server to another port. */
 const movedLine = /storm-lab: port (\d+) is taken; the web server listens at (\d+)/;
 
-/** Returns null for any other line than the agent's about a web server. */
+/** Converts the agent's line about a moved web server to a message for the user. Returns null for other lines. */
 export function describeMovedPort(line: string): Text | null {
   const [, wanted, port] = movedLine.exec(line) ?? [];
   if (wanted === undefined) return null;
@@ -20,7 +20,7 @@ export function describeMovedPort(line: string): Text | null {
   };
 }
 
-/** Returns undefined unless Spring Boot says that its web server could not listen. */
+/** Returns advice if Spring Boot's web server could not listen on its port, or undefined. */
 export function adviseTakenPort({ type, message }: JavaException): Advice | undefined {
   const [, port] = (/^(PortInUse|ConnectorStartFailed)Exception$/.test(type) && /port (\d+)/i.exec(message)) || [];
   if (port === undefined) return undefined;

@@ -23,26 +23,28 @@ import { ProgramCode } from "./program-code.ts";
 
 export interface ProgramRequest extends JarOptions {
   readonly command: JarCommand;
-  /** Is called once the jar has been checked. Default: the program runs without a cluster. */
+  /**
+   * Describes the target cluster. Called once the jar has been checked. Default: the program runs without a cluster.
+   */
   readonly describeCluster?: () => Promise<TargetCluster>;
-  /** Matches the names of classes whose code does not count, because the command replaces them. Default: none. */
+  /** Matches the names of classes to exclude from the analysis, because the command replaces them. Default: none. */
   readonly skippedClasses?: RegExp;
 }
 
 /** The cluster whose workers will run the program. */
 export interface TargetCluster {
-  /** The folder, archive or version of its Apache Storm. */
+  /** The folder, archive or version of the cluster's Apache Storm. */
   readonly stormSource: string;
   readonly stormVersion: string;
-  /** The oldest major version of Java on its nodes. Null means that it is unknown. */
+  /** The oldest major Java version on the cluster's nodes, or null if unknown. */
   readonly oldestJava: number | null;
-  /** True means that its nodes see this machine's files. */
+  /** Whether the cluster's nodes share this machine's file system. */
   readonly isLocal: boolean;
 }
 
-/** Disposing removes its temporary files. */
+/** A program that is ready to run. Disposing of it removes its temporary files. */
 export interface Program extends AsyncDisposable {
-  /** The path of the program `java`. */
+  /** The path of the `java` executable. */
   readonly java: string;
   /** The folder of Apache Storm. */
   readonly home: string;
@@ -50,17 +52,17 @@ export interface Program extends AsyncDisposable {
   /** The folder in which the program runs. */
   readonly workingFolder: string;
   readonly linked: LinkedJars;
-  /** The files of the Maven artifacts that a cluster gets, by coordinates. Without a cluster, `linked` has them. */
+  /** The artifact files to upload to a cluster, by Maven coordinates. Without a cluster, they are in `linked`. */
   readonly artifacts: Readonly<Record<string, string>>;
   readonly code: ProgramCode;
   readonly needs: Needs;
-  /** What each JVM that runs this program needs, besides the options of its role. */
+  /** The JVM options that this program needs in addition to the options of the JVM's role. */
   readonly jvmOptions: readonly string[];
-  /** What an error says about the program. */
+  /** The details of the program that error messages use. */
   readonly run: ProgramRun;
   /** Returns SL-JAR-FAILED, SL-JAVA-MISTAKE or SL-JAR-CLASS, with advice. */
   explain(end: ProgramEnd): Promise<StormLabError>;
-  /** Returns the warning for a program that has missed a server, a file or a table, and has gone on. */
+  /** Returns the warning for a program that continued after failing to reach a server, file or table. */
   describeNeed(need: UnmetNeed): Promise<Text>;
 }
 
@@ -73,7 +75,8 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
   const { fs } = runtime;
   const { command, jar, argv, jars = [], workingFolder = null } = request;
   const found = new Map([[jar, await listJarClasses(fs, jar)]]);
-  // Reading all libraries takes time. It is needed only for the main class, and for nodes with another Java.
+  // Scanning all libraries is slow, so do it only to find the main class or to check the Java version of a cluster's
+  // nodes.
   if (request.describeCluster !== undefined || !found.get(jar)?.has(argv[0] ?? ""))
     for (const path of jars) found.set(path, await listJarClasses(fs, path));
   const classes = new Set([...found.values()].flatMap((each) => [...each.keys()]));

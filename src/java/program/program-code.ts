@@ -1,6 +1,6 @@
 /**
- * The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some
- * of them go elsewhere.
+ * Analyzes the calls that are reachable from a program's `main`, and creates copies of its jar with some calls
+ * redirected.
  */
 
 import { basename, dirname, resolve } from "../../platform/base/paths.ts";
@@ -26,7 +26,7 @@ export interface LocatedCall {
   readonly name: string;
   /** The constant strings that the code has loaded since its last call. */
   readonly strings: readonly string[];
-  /** `file:line`. Undefined means that the class has no lines. */
+  /** The location as `file:line`, or undefined if the class has no line numbers. */
   readonly site: string | undefined;
 }
 
@@ -38,10 +38,10 @@ export class ProgramCode {
   readonly #ownClasses: ClassFile[] = [];
   readonly #jars: readonly JarFile[];
   readonly #jar: JarFile | undefined;
-  /** True for a class that may have been packed into the jar with its library. */
+  /** Returns true for a class that may belong to a library bundled in the jar. */
   readonly #mayBePacked: (name: string) => boolean;
 
-  /** `skipped` matches the names of classes whose code does not count. Throws SL-JAR. */
+  /** `skipped` matches the names of classes to exclude from the analysis. Throws SL-JAR. */
   static async read(
     fs: FileSystem,
     { home, linked, run }: { home: string; linked: LinkedJars; run: { mainClass: string } },
@@ -67,7 +67,7 @@ export class ProgramCode {
         (isCompiled ? !name.startsWith("stormlab/") : !isLibrary(name, mainClass)) &&
         this.#jar?.has(`${name}.class`) === true;
       if (isOwn) this.#ownClasses.push(file);
-      // Storm creates some classes by their names, so each method of the program's own classes counts.
+      // Storm instantiates some classes by reflection, so treat all methods of the program's own classes as reachable.
       for (const member of [...file.members.values()].filter((each) => isOwn || methods.has(each)))
         for (const { index } of file.listInstructions(member))
           for (const call of file.listReferences(index))
@@ -102,16 +102,16 @@ export class ProgramCode {
     );
   }
 
-  /** `args`: those of `main`. They may name files with settings, from the program's working `folder`. */
+  /** `args`: the arguments of `main`, which may name configuration files relative to the working directory `folder`. */
   async findNeeds(fs: FileSystem, args: readonly string[], folder: string): Promise<Needs> {
     const paths = args
       .filter((arg) => settingsFile.test(arg) && !arg.endsWith(".xml"))
       .map((arg) => resolve(folder, arg));
-    // Best effort: an argument may be any text.
+    // Best effort: an argument may not be a valid path.
     const given = await Promise.all(
       paths.map(async (name) => ({ name, text: (await readTextIfExists(fs, name).catch(() => null)) ?? "" })),
     );
-    // A jar may contain the clients, and not all of their packages look like a library's.
+    // Exclude clients bundled in the jar, whose packages are not always recognized as libraries.
     const classes = this.#ownClasses.filter(
       ({ name }) => !this.#mayBePacked(name) || !isClientClass(name.replaceAll("/", ".")),
     );
@@ -130,8 +130,8 @@ export class ProgramCode {
   }
 
   /**
-   * Returns the file name of the library that has this class, or else its package, such as `jedis-2.9.0.jar`.
-   * Null means that none has.
+   * Returns the jar, such as `jedis-2.9.0.jar`, that contains this class or else its package. Returns null if there is
+   * none.
    */
   findLibrary(className: string): string | null {
     const file = `${className.replaceAll(".", "/")}.class`;
@@ -142,7 +142,8 @@ export class ProgramCode {
   }
 
   /**
-   * Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM.
+   * Returns a copy of the program's first jar with the calls redirected, or null if it makes none of them or Storm has
+   * no ASM.
    */
   async redirect(toolchain: Toolchain, redirects: CallRedirects): Promise<Buffer | null> {
     const classes = this.#ownClasses.filter((file) => hasCall(file, redirects));

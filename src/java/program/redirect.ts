@@ -1,4 +1,4 @@
-/** The one way to redirect a program's connections: ServicesAgent.java. docs/design/services.md says how it works. */
+/** Redirects a program's connections with ServicesAgent.java. docs/design/services.md says how it works. */
 
 import { listAgentOptions } from "../needs/agent-options.ts";
 import { serverClients } from "../needs/clients.ts";
@@ -9,10 +9,10 @@ import { startsSpring } from "./spring.ts";
 
 const networkCall =
   /^(javax?\/net\/(Socket(Factory)?\.|HttpURLConnection\.getResponseCode|http\/)|java\/nio\/channels\/SocketChannel\.)/;
-/** Libraries also read their own resources in this way. */
+/** Opening a URL does not always mean a connection: libraries also read their own resources this way. */
 const urlCall = /^java\/net\/URL\.open/;
 
-/** Returns the options of Java. There are none for a program that has no services and opens no connection. */
+/** Returns the agent's JVM options. There are none for a program that has no services and opens no connection. */
 export async function listRedirectOptions(program: Program, mapping: Mapping): Promise<string[]> {
   // Without servers the agent only reports. It needs ASM, which an old Storm lacks.
   const hasAgent = hasServers(mapping) || (mayConnect(program) && (await findRewriter(program.toolchain)) !== null);

@@ -1,4 +1,4 @@
-/** Tells from a program's own classes where it starts Spring. This code is pure. */
+/** Analyzes where a program's classes start Spring. This code is pure. */
 import { type ClassFile, getSignature, type Member, opcodes, type Reference } from "../bridge/class-file.ts";
 
 const springStart = /^org\/springframework\/.*(SpringApplication(Builder)?\.run|ApplicationContext\.<init>)$/;
@@ -16,7 +16,7 @@ export function startsSpring(file: ClassFile): boolean {
 
 /**
  * True if the program was written for a LocalCluster, only its `main` starts Spring, and the components take beans or
- * settings from static fields that this has set.
+ * settings from static fields that `main` has initialized.
  */
 export function sharesSpringWithMain(classes: readonly ClassFile[]): boolean {
   if (!classes.some(startsSpring)) return false;
@@ -51,7 +51,7 @@ function findWorkerMethods(classes: readonly ClassFile[], uses: ReadonlyMap<Memb
   };
   for (const { name, members } of classes)
     for (const signature of members.keys()) if (workerMethod.test(signature)) enter(name, signature);
-  // The set grows while it is read.
+  // The set is a worklist: it grows during iteration.
   for (const member of methods)
     for (const use of uses.get(member) ?? []) if (use.name !== "") enter(use.owner, getSignature(use));
   return methods;

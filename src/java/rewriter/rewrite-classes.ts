@@ -1,6 +1,6 @@
 /**
- * The one way in which storm-lab changes bytecode.
- * Rewriter.java does the work with ASM, which is among Apache Storm's own libraries. docs/design/java.md says why.
+ * Rewrites class files. Rewriter.java does the work with ASM, which is among Apache Storm's own libraries.
+ * docs/design/java.md says why.
  */
 
 import { exitCodes, type StormLabError, verbatim } from "../../platform/base/index.ts";
@@ -14,26 +14,27 @@ import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 
 /**
- * The static method that takes the place of each call, by a key of `formatCall`. It takes the object of an instance
- * method first. A constructor can only get another descriptor. The key of a class itself stands for each cast to it.
+ * Maps each call (a `formatCall` key) to the static method that replaces it, which takes any receiver as its first
+ * parameter. A constructor can only be given another descriptor. A key for a class itself replaces each cast to that
+ * class.
  */
 export type CallRedirects = ReadonlyMap<string, Reference>;
 
 /**
- * Applies to each name, descriptor, signature and string of a class. `pattern` must mean the same in Java.
- * `to` may contain `$1`.
+ * A regular expression replacement for each name, descriptor, signature and string of a class. `pattern` must mean the
+ * same in Java. `to` may contain `$1`.
  */
 export interface Replacement {
   readonly pattern: RegExp;
   readonly to: string;
 }
 
-/** Names are replaced first, so `redirects` has the new ones. */
+/** A set of changes to classes. Names are replaced first, so `redirects` must use the new names. */
 export interface RewriteJob {
   readonly classes: readonly ClassFile[];
   readonly replacements?: readonly Replacement[];
   readonly redirects?: CallRedirects;
-  /** A further interface for a class, by the name of that class. */
+  /** An interface to add to each class, by class name. */
   readonly interfaces?: ReadonlyMap<string, string>;
   /** Methods to remove, as `formatCall` writes them. */
   readonly removals?: readonly string[];
@@ -44,7 +45,7 @@ export interface Rewriter extends Toolchain {
   readonly asm: string;
 }
 
-/** Returns null if this Storm has no ASM 9 or later, as before Storm 2.6. */
+/** Returns the rewriter, or null if this Storm lacks ASM 9 or later, as before Storm 2.6. */
 export async function findRewriter(toolchain: Toolchain): Promise<Rewriter | null> {
   const jars = await findStormJars(toolchain.runtime.fs, toolchain.stormHome);
   const asm = jars.find((path) => /^asm-(9|\d\d)\.[\d.]*jar$/.test(basename(path)));
@@ -111,7 +112,7 @@ function encodeTexts(...texts: readonly string[]): Buffer {
   return Buffer.concat(texts.map((text) => encodeBytes(Buffer.from(text))));
 }
 
-/** A list begins with the number of its items, and bytes with their number. */
+/** Encodes a list, prefixed with its length. Byte arrays are length-prefixed too. */
 function encodeList<Item>(items: readonly Item[], encode: (item: Item) => Buffer): Buffer {
   return Buffer.concat([encodeCount(items.length), ...items.map(encode)]);
 }

@@ -43,14 +43,15 @@ export async function writeRewrittenStorm(toolchain: Toolchain, role: keyof type
   for (const { name, bytes } of copies.flat()) classes.set(`${name}.class`, bytes);
   const { zip } = await import("../../platform/base/zip.ts");
   await fs.makeDirectory(dirname(file));
-  // Another supervisor may have been faster. Its worker has the jar open, and a class archive depends on its time.
+  // Keep a jar that another supervisor has just written: its worker has it open, and a class archive depends on its
+  // mtime.
   if ((await fs.stat(file)) === null) await replaceFile(fs, file, zip(classes), `.${random.uint32()}`);
   return file;
 }
 
 /**
- * `jars`: those of Storm. Throws SL-JAVA-REWRITE if the version that the table describes lacks a target.
- * For another version, such a row is left out.
+ * Plans the rewrites of Storm's `jars`. A missing target throws SL-JAVA-REWRITE in the table's version, and is skipped
+ * in others.
  */
 export async function planRewrites(
   fs: FileSystem,

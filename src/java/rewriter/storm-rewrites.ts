@@ -1,6 +1,6 @@
 /**
- * The one table of Apache Storm's classes that storm-lab replaces by changed copies. A row is here only because no
- * setting of Storm does the same. docs/design/java.md and docs/design/security.md say why. This code is pure.
+ * Lists the Apache Storm classes that storm-lab patches, in each case because no Storm setting has the same effect.
+ * docs/design/java.md and docs/design/security.md say why. This code is pure.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { ClassFile, Reference } from "../bridge/class-file.ts";
@@ -11,7 +11,7 @@ export interface StormRewrite {
   readonly jar: string;
   /** The class, below `org/apache/storm`. */
   readonly path: string;
-  /** A new text for each class name or string. The types of fields and methods stay. */
+  /** Replacements for class names and strings. The types of fields and methods are not changed. */
   readonly names?: Readonly<Record<string, string>>;
   /** True means that `names` changes the types of fields, too. They must be private. Default: false. */
   readonly changesFields?: boolean;
@@ -32,7 +32,7 @@ const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/Loopback
 type RewriteGroup = "waits" | "quick-start" | "short-sleeps" | "loopback";
 
 export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[]>> = {
-  /** A worker's threads block until they have work. */
+  /** Makes a worker's threads block until they have work. */
   waits: [
     {
       jar: "storm-client",
@@ -76,7 +76,7 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       ],
     },
   ],
-  /** The local mode starts sooner. Storm's loops poll once a second, and each closed ZooKeeper client sleeps 100 ms. */
+  /** Speeds up local mode, where Storm's loops poll once a second and each closed ZooKeeper client sleeps 100 ms. */
   "short-sleeps": [
     { jar: "storm-client", path: "StormTimer$StormTimerTask", calls: [redirectSleep("sleepInTimer")] },
     { jar: "storm-server", path: "daemon/supervisor/Slot", calls: [redirectSleep("sleepInSlot")] },
@@ -87,7 +87,9 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       calls: [redirectSleep("sleepAfterClose", "java/lang/Thread")],
     },
   ],
-  /** Storm's own LocalCluster listens only on loopback. loopback-jar.ts tries these rows on other versions, too. */
+  /**
+   * Makes Storm's own LocalCluster listen only on loopback. loopback-jar.ts tries these rows on other versions, too.
+   */
   loopback: [
     { jar: "storm-server", path: "zookeeper/Zookeeper", names: loopback },
     {
@@ -95,7 +97,7 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       path: "thrift/transport/TServerTransport$AbstractServerTransportArgs",
       names: loopback,
     },
-    // Where this name also means ::1, ZooKeeper's clients would try that address, and wait up to a second.
+    // If `localhost` also resolves to ::1, ZooKeeper's clients would try that address, and wait up to a second.
     { jar: "storm-server", path: "LocalCluster", names: { localhost: localAddress } },
   ],
 };

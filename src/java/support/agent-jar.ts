@@ -9,7 +9,7 @@ const premainClasses = {
   "progress-agent": "stormlab.progress.ProgressAgent",
 } as const;
 
-/** Returns the option of Java that starts the agent. Its jar stays, since a worker may start again at any time. */
+/** Returns the JVM option that starts the agent. The jar is never removed, because a worker may restart at any time. */
 export async function writeAgentJar(toolchain: Toolchain, agent: keyof typeof premainClasses): Promise<string> {
   const { fs, random } = toolchain.runtime;
   const file = `${toolchain.labHome}/java/${(await findSupportSources(fs, agent)).id}.jar`;

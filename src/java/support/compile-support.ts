@@ -7,7 +7,8 @@ import { javaMin } from "../../tools/index.ts";
 import { runJavac } from "../run-javac.ts";
 
 /**
- * Returns the jar. `java`: the path of that program. Throws SL-APACHE-JAVA if it has no compiler, and SL-JAVA-SUPPORT.
+ * Returns the jar. `java`: the path of the `java` executable. Throws SL-APACHE-JAVA if it has no compiler, and
+ * SL-JAVA-SUPPORT.
  */
 export async function compileSupportJar(
   runtime: Runtime,

@@ -1,4 +1,4 @@
-/** Loads the classes that take the place of Storm's daemons, for `local`, `check` and `submit`. */
+/** Loads the classes that replace Storm's daemons, for `local`, `check` and `submit`. */
 import { must } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { replaceFile } from "../../runtime/index.ts";
@@ -12,7 +12,7 @@ export async function loadWithStandIns(
   jar: "local-mode" | "submitter" | "check-agent",
 ): Promise<Map<string, Buffer>> {
   const classes = await loadSupportClasses(toolchain, jar);
-  // The class lacks most methods of its interfaces. The compiler refuses that, but Java does not.
+  // LocalCluster omits most methods of its interfaces. Only javac rejects that, so clear `abstract` after compiling.
   const localCluster = must(classes.get("org/apache/storm/LocalCluster.class"), "the stand-in for LocalCluster");
   const { flags, constantsEnd } = new ClassFile(localCluster);
   localCluster.writeUInt16BE(flags & ~accessFlags.abstract, constantsEnd);

@@ -17,7 +17,7 @@ import { findSupportSources, type SupportJar } from "./support-sources.ts";
 
 /** The Java and the Storm that will run the classes. */
 export interface Toolchain extends Pick<JavaContext, "runtime" | "labHome"> {
-  /** The path of the program `java`. */
+  /** The path of the `java` executable. */
   readonly java: string;
   /** The folder that contains Storm's `lib`. */
   readonly stormHome: string;
@@ -32,7 +32,7 @@ export async function loadSupportClasses(toolchain: Toolchain, jar: SupportJar):
   const { fs } = toolchain.runtime;
   const { paths, id, releasedJar } = await findSupportSources(fs, jar);
   const stormJars = await findStormJars(fs, toolchain.stormHome);
-  // The names of Storm's jars have their versions.
+  // Hashing the names of Storm's jars is enough, because they include the versions.
   const storm = createHash("sha256").update(stormJars.map((path) => basename(path)).join());
   const cachedJar = `${toolchain.labHome}/apache/support/${id}-${storm.digest("hex").slice(0, 8)}.jar`;
   for (const path of [releasedJar, cachedJar]) {
@@ -59,8 +59,8 @@ function unpack(path: string, bytes: Buffer | null): Map<string, Buffer> | null 
 }
 
 /**
- * Another Storm may lack something that the sources name but do not need there.
- * The default Storm then serves the compiler.
+ * Compiles the support classes. Falls back to compiling against the default Storm if another version lacks an optional
+ * API.
  */
 async function compile(
   toolchain: Toolchain,
@@ -79,8 +79,8 @@ async function compile(
 }
 
 /**
- * Two commands may write the same jar, so each renames a whole file of its own.
- * Windows can refuse the second one, and a sandbox both.
+ * Writes a jar atomically, because two commands may race. Failure is tolerated: Windows may reject the second rename,
+ * and a sandbox any write.
  */
 async function writeCache({ fs, random, log }: Runtime, path: string, bytes: Buffer): Promise<void> {
   const suffix = `.${random.uint32()}`;

@@ -47,9 +47,9 @@ export type SupportJar = keyof typeof supportJars;
 
 export interface SupportSources {
   readonly paths: readonly string[];
-  /** The jar's name with a digest of the sources, so that a jar of other sources is never taken. */
+  /** The jar's name with a digest of the sources, so that a stale jar is never used. */
   readonly id: string;
-  /** A release has the jar there. */
+  /** The path of the prebuilt jar in a release. */
   readonly releasedJar: string;
 }
 

@@ -1,11 +1,11 @@
-/** Stores how far files were read, for the process that comes after this one. */
+/** Stores the read offsets of files, so that a restarted spout can resume. */
 import type { TransactionalState } from "../../../storm/topology/index.ts";
 import type { AckedPosition } from "../acked-ranges.ts";
 
 export interface Offset extends AckedPosition {
   /** The last known path of the file. */
   readonly path: string;
-  /** A mark of the text before the position, made by `markAt`. */
+  /** A checksum of the bytes just before the position, from `markAt`. */
   readonly mark: string;
   /** The host that has read the file. It is absent in a local run. */
   readonly host?: string;
@@ -18,7 +18,7 @@ export class FileOffsets {
   /** The last written offset of each file, by inode. */
   private readonly kept = new Map<string, Offset>();
 
-  /** `host`: it is written with each offset. Null means a local run. */
+  /** `host` is stored with each offset. It is null in a local run. */
   constructor(state: TransactionalState, folder: string, host: string | null) {
     this.host = host === null ? {} : { host };
     this.state = state;

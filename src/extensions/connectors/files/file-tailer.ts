@@ -16,7 +16,7 @@ interface FileTailerOptions {
   readonly offsets: FileOffsets;
   /** Decides by inode which of all files belong to this task. */
   readonly isMine: (inode: string) => boolean;
-  /** Gets the number of files for all tasks after each search. */
+  /** Called after each scan with the total number of files for all tasks. */
   readonly onFound: (count: number) => void;
 }
 
@@ -27,7 +27,7 @@ export interface ReadLines {
 
 export class FileTailer {
   private readonly options: FileTailerOptions;
-  /** The files by inode. The one that was read last comes last. Only `next` closes a file. */
+  /** The open files by inode, least recently read first. Only `next` closes a file. */
   private readonly files = new Map<string, TailedFile>();
   private readonly done = new Set<string>();
   /** The inodes of the files whose error is in the log. */
@@ -39,7 +39,7 @@ export class FileTailer {
     this.options = options;
   }
 
-  /** `kept`: the loaded offsets. */
+  /** Starts following the files from the stored offsets. */
   async begin(kept: ReadonlyMap<string, Offset>): Promise<void> {
     const { runtime } = this.options;
     await this.find(kept);
@@ -50,7 +50,7 @@ export class FileTailer {
     });
   }
 
-  /** True means that the stored offsets are those of the acked lines. */
+  /** Whether the stored offsets are up to date with the acked lines. */
   get isStored(): boolean {
     const { offsets } = this.options;
     return (
@@ -59,7 +59,7 @@ export class FileTailer {
     );
   }
 
-  /** Returns null if a savepoint can hold the offsets of all files. */
+  /** Returns why a savepoint cannot hold the file offsets, or null if it can. */
   findRefusal(): SavedContent | null {
     const files = [...this.files.values()];
     return files.flatMap(({ path, acked }) => acked.findRefusal(`${path}:${acked.position}`) ?? [])[0] ?? null;
@@ -99,7 +99,7 @@ export class FileTailer {
     this.round = null;
   }
 
-  /** The work fails when a file was closed meanwhile or ZooKeeper is away. The next round repeats it. */
+  /** Runs `work` and tolerates a failure (a closed file, a ZooKeeper outage), because the next round retries it. */
   private async tryToKeep(work: () => Promise<void>): Promise<void> {
     try {
       await work();
@@ -130,7 +130,7 @@ export class FileTailer {
     return file;
   }
 
-  /** A new file that cannot be read must not hold the others back. Each round tries it again. */
+  /** Starts following a new file. An unreadable file is retried each round, and does not block the others. */
   private async tailNew(found: FoundFile): Promise<void> {
     try {
       await this.tail(found, null);
@@ -142,7 +142,7 @@ export class FileTailer {
     }
   }
 
-  /** Finds a file that was renamed while nobody looked, so that the pattern no longer matches. */
+  /** Finds a file that was renamed while the spout was stopped, and no longer matches the pattern. */
   private async tailRenamed(inode: string, offset: Offset): Promise<void> {
     const { runtime, offsets } = this.options;
     const found = await findRenamed(runtime.fs, offset.path, inode);
@@ -151,12 +151,12 @@ export class FileTailer {
       file.isLeft = true;
       return;
     }
-    // Another file has the inode by now.
+    // The inode has been reused by another file.
     if (file !== null) await this.release(file);
     else await offsets.forget(inode);
   }
 
-  /** Reads an emptied file from the start. Lines that were read before and are not acked stay in memory. */
+  /** Rereads a truncated file from the start. Its unacked lines stay in memory. */
   private async beginAnew(file: TailedFile): Promise<void> {
     await this.release(file);
     const found = await findFiles(this.options.runtime.fs, file.path);

@@ -4,8 +4,8 @@ import type { Offset } from "./file-offsets.ts";
 import { reopenFile } from "./reopen-file.ts";
 
 /**
- * `offsets`: by inode. At least one file that another host has read must be here, as in a shared folder.
- * A copy is not the same file: it has another inode, and nobody writes to it. Throws SL-DATA-ELSEWHERE.
+ * Throws SL-DATA-ELSEWHERE unless this host has at least one of the files that another host was reading, as in a shared
+ * folder. A copy does not count, because it has another inode and does not grow. `offsets` is keyed by inode.
  */
 export async function requireFilesHost(context: SystemContext, offsets: ReadonlyMap<string, Offset>): Promise<void> {
   const { host, runtime } = context;

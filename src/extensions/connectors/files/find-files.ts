@@ -9,15 +9,12 @@ export interface FoundFile {
   readonly modifiedMs: number;
 }
 
-/**
- * A last line without an end counts as a line when the file has not changed for this long.
- * Before that, its end may still come.
- */
+/** An unterminated last line is treated as complete once the file has not changed for this long. */
 export const quietMs = 5000;
-/** A program that writes to a renamed file may take this long to notice. */
+/** How long to keep following a renamed file, because its writer may not reopen the path immediately. */
 export const leftMs = 60_000;
 
-/** Compressed files were read before they were rotated away, and their bytes are no lines. */
+/** Compressed files are skipped: they are binary, and their lines were read before log rotation. */
 const compressed = /\.(gz|bz2|xz|zst|zip)$/;
 
 /**
@@ -43,7 +40,7 @@ export async function findRenamed(fs: FileSystem, path: string, inode: string): 
   return others.find((other) => other.inode === inode);
 }
 
-/** Returns null when another file has this name by now, or none. */
+/** Opens the file. Returns null if the path no longer exists or now refers to another file. */
 export async function openFound(
   fs: FileSystem,
   { path, inode }: Pick<FoundFile, "path" | "inode">,

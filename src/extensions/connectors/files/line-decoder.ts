@@ -1,4 +1,7 @@
-/** Decodes the lines of both spouts for files. Logs often have a damaged line, so one is only reported. */
+/**
+ * Decodes lines for FileSpout and FileBatchSpout. A corrupt line is reported but not fatal, because logs often have
+ * some.
+ */
 import { defineError, type Payload, requireKnownOptions, toBytes } from "../../../platform/base/index.ts";
 import { createDecoder, type Decoder, defaultEncoding, unknownEncodingError } from "../encoding.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
@@ -13,11 +16,11 @@ export interface FileSpoutOptions {
   readonly encoding?: string;
 }
 
-/** Throws SL-OPTION-UNKNOWN and SL-ENCODING-NAME. */
+/** Validates a file spout's options. Throws SL-OPTION-UNKNOWN and SL-ENCODING-NAME. */
 export function checkFileOptions(owner: string, options: FileSpoutOptions): void {
   requireKnownOptions(owner, options, { encoding: true });
   const { encoding = defaultEncoding } = options;
-  // Lines are split at this single byte.
+  // Lines are split at the byte 0x0A, so the encoding must represent a newline as that single byte.
   if (createDecoder(encoding)("\n") === undefined) throw unknownEncodingError(encoding);
 }
 

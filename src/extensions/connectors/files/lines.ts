@@ -4,14 +4,14 @@ import { type Payload, readPayload } from "../../../platform/base/index.ts";
 import type { FileHandle } from "../../../runtime/index.ts";
 
 export interface Line {
-  /** The text without its end, LF or CR LF. */
+  /** The text without its line ending (LF or CR LF). */
   readonly text: Payload;
-  /** The position of its first byte, and of the first byte after it. */
+  /** The line's byte range in the file; `to` is exclusive. */
   readonly from: number;
   readonly to: number;
 }
 
-/** Longer lines come in pieces. */
+/** Longer lines are split. */
 const lineBytesMax = 1024 * 1024;
 
 const lineFeed = 10;
@@ -19,20 +19,17 @@ const carriageReturn = 13;
 
 /** The mark of a position covers this many bytes before it. Lines of logs contain their time, so the mark is unique. */
 const markBytes = 64;
-/** A fingerprint covers this many bytes at each end of the text, so that a large log does not hold a savepoint up. */
+/** A fingerprint covers this many bytes at each end of the text, so that a large log does not delay a savepoint. */
 const fingerprintBytes = 4 * 1024 * 1024;
 
 export interface ReadOptions {
-  /** The most bytes to read, unless the next line is longer. Default 1 MiB. */
+  /** The maximum number of bytes to read, unless the next line is longer. Default 1 MiB. */
   readonly bytes?: number;
-  /** True means that the text after the last line end is a line, too, since nobody will continue it. */
+  /** Whether unterminated text at the end of the file counts as a line. */
   readonly takesRest: boolean;
 }
 
-/**
- * Returns the end of the last complete line that can be read from `from` on, where a line begins.
- * Returns `from` when there is none.
- */
+/** Returns the end of the last complete line within one read, or `from` if there is none. `from` must start a line. */
 export async function endOfLines(file: FileHandle, from: number, options: ReadOptions): Promise<number> {
   const { bytes: bytesMax = lineBytesMax, takesRest } = options;
   const left = Math.max(0, (await file.size()) - from);
@@ -46,12 +43,12 @@ export async function endOfLines(file: FileHandle, from: number, options: ReadOp
   return bytes.length < lineBytesMax ? from : start + findLastCharacter(bytes);
 }
 
-/** Returns all lines between two such positions. */
+/** Returns all lines between two line boundaries. */
 export async function readLines(file: FileHandle, from: number, to: number): Promise<Line[]> {
   return splitLines(await readBytes(file, from, to - from), from);
 }
 
-/** Counts the lines between two such positions, but at most `linesMax`. `to` is the end of the last counted one. */
+/** Counts up to `linesMax` lines between two line boundaries. The returned `to` is the end of the last counted line. */
 export async function countLines(
   file: FileHandle,
   range: { readonly from: number; readonly to: number },
@@ -64,14 +61,17 @@ export async function countLines(
   return { lines, to: range.from + end };
 }
 
-/** Returns a short text for what stands before a position. If it differs later, the file was replaced or emptied. */
+/** Returns a checksum of the bytes just before a position. If it changes, the file was replaced or truncated. */
 export async function markAt(file: FileHandle, position: number): Promise<string> {
   const from = Math.max(0, position - markBytes);
   const bytes = await readBytes(file, from, position - from);
   return createHash("sha256").update(bytes).digest("hex").slice(0, 16);
 }
 
-/** Returns a hash of the text before a position. It tells a copy of a file from another file that has the same mark. */
+/**
+ * Returns a hash of the text before a position. It distinguishes a copy of a file from another file that has the same
+ * mark.
+ */
 export async function fingerprintAt(file: FileHandle, position: number): Promise<string> {
   const headEnd = Math.min(position, fingerprintBytes);
   const tailStart = Math.max(headEnd, position - fingerprintBytes);
@@ -79,7 +79,7 @@ export async function fingerprintAt(file: FileHandle, position: number): Promise
   return hash.update(await readBytes(file, tailStart, position - tailStart)).digest("hex");
 }
 
-/** `bytes` begin at `at` in their file. */
+/** Splits bytes into lines. `at` is the file position of the first byte. */
 function splitLines(bytes: Buffer, at: number): Line[] {
   const lines: Line[] = [];
   let start = 0;
@@ -93,13 +93,13 @@ function splitLines(bytes: Buffer, at: number): Line[] {
   return lines;
 }
 
-/** Editors on Windows begin a file with a byte order mark, which is no text. */
+/** Decodes a line, skipping the byte order mark that Windows editors put at the start of a file. */
 function decodeText(bytes: Buffer, start: number, end: number, at: number): Payload {
   const text = readPayload(bytes, start, end);
   return at + start === 0 && typeof text === "string" && text.startsWith("\ufeff") ? text.slice(1) : text;
 }
 
-/** Returns where the last character begins. It may continue after these bytes. */
+/** Returns the index at which the last, possibly incomplete, character begins. */
 function findLastCharacter(bytes: Buffer): number {
   let start = bytes.length - 1;
   while (start > 0 && (bytes[start]! & 0xc0) === 0x80) start--;

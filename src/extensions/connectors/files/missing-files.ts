@@ -1,4 +1,4 @@
-/** Reports a pattern that matches no file, for as long as it lasts: nothing else tells why no tuple flows. */
+/** Repeatedly reports a pattern that matches no file, so that the user can see why no tuples are emitted. */
 import { noFilesError } from "../errors.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 
@@ -13,8 +13,7 @@ export class MissingFiles {
   }
 
   /**
-   * Takes the number of files after each search.
-   * The first file ends the reports, since a rotation may leave none for a moment.
+   * Call after each scan. Reports stop for good once a file is found, because log rotation may briefly leave no files.
    */
   check(fileCount: number): void {
     this.hasSeenFile ||= fileCount > 0;

@@ -1,6 +1,6 @@
 /**
- * Saves in a savepoint how far files were read, and finds these files again by their content,
- * also as copies (docs/design/state.md).
+ * Saves file offsets in a savepoint, and on restore identifies the files or their copies by content
+ * (docs/design/state.md).
  */
 import { basename } from "../../../platform/base/paths.ts";
 import { type FileHandle, type FileSystem, isLoopback } from "../../../runtime/index.ts";
@@ -18,11 +18,11 @@ import { reopenFile } from "./reopen-file.ts";
 
 interface SavedFile extends Offset {
   readonly inode: string;
-  /** Made by `fingerprintAt`. */
+  /** The hash from `fingerprintAt`. */
   readonly fingerprint: string;
   /** True means that the file was renamed, so that the pattern no longer found it. */
   readonly isLeft: boolean;
-  /** True means that it had no gap, and nothing after `position`. */
+  /** Whether the whole file was read and acked. */
   readonly isRead: boolean;
 }
 
@@ -34,7 +34,7 @@ const preferences: readonly ((saved: SavedFile, found: FoundFile) => boolean)[] 
   () => true,
 ];
 
-/** `offsets`: by inode. A file that is gone or was emptied needs no entry. */
+/** Yields the savepoint entries for `offsets` (keyed by inode), skipping deleted and truncated files. */
 export async function* saveFiles(fs: FileSystem, pattern: string, offsets: Iterable<[string, Offset]>): SavedEntries {
   const inodes = new Set((await findFiles(fs, pattern)).map(({ inode }) => inode));
   for (const [inode, offset] of offsets) {
@@ -50,8 +50,8 @@ export async function* saveFiles(fs: FileSystem, pattern: string, offsets: Itera
 }
 
 /**
- * Returns the offsets of the files that are here, by their inodes. The first task reports SL-FILES-UNMATCHED for
- * the others. Throws SL-DATA-ELSEWHERE if another host has read the files, and none of them is here.
+ * Returns the offsets of the saved files found on this host, by inode. The first task reports SL-FILES-UNMATCHED for
+ * missing files. Throws SL-DATA-ELSEWHERE if another host read the files and none of them is found.
  */
 export async function restoreFiles(
   context: SystemContext,
@@ -74,7 +74,9 @@ export async function restoreFiles(
   );
 }
 
-/** A cluster on one machine shares no host with another cluster. */
+/**
+ * Returns whether the topology could move to `dataHost`. A single-machine cluster shares no host with other clusters.
+ */
 function canMoveTo(dataHost: string, host: string | null): boolean {
   return host !== null && !isLoopback(host) && !isLoopback(dataHost) && dataHost !== host;
 }
@@ -86,7 +88,7 @@ async function matchFiles(
 ): Promise<Map<SavedFile, FoundFile>> {
   const matches = new Map<SavedFile, FoundFile>();
   const free = new Set(await findFiles(fs, pattern));
-  // A short file may be the beginning of a long one.
+  // Match long files first, because a short file may be a prefix of a long one.
   const longestFirst = saved.toSorted((a, b) => b.position - a.position);
   const listUnmatched = () => longestFirst.filter((file) => !matches.has(file));
   for (const isPreferred of preferences) {
@@ -117,7 +119,7 @@ async function hasContent(
   return (await readFile(fs, { ...found, position, mark }, (file) => fingerprintAt(file, position))) === fingerprint;
 }
 
-/** Returns null where `reopenFile` does. */
+/** Returns null if the file is gone or has changed; see `reopenFile`. */
 async function readFile<T>(
   fs: FileSystem,
   offset: Offset & { readonly inode: string },

@@ -6,16 +6,16 @@ import { endOfLines, type Line, markAt, readLines } from "./lines.ts";
 
 export type PollResult =
   | { readonly lines: readonly Line[] }
-  /** `pending`: nothing more until somebody writes. `unended`: the last line may be incomplete. */
+  /** `pending`: no new data yet. `unended`: the last line may be incomplete. */
   | "pending"
   | "unended"
-  /** The file was emptied and begins anew. */
+  /** The file was truncated. */
   | "emptied";
 
 export class TailedFile {
   readonly inode: string;
   path: string;
-  /** True means that no name that the pattern finds leads to the file any more. */
+  /** Whether the file was renamed or deleted, so that it no longer matches the pattern. */
   isLeft = false;
   readonly acked: AckedRanges;
   readonly handle: FileHandle;
@@ -24,7 +24,7 @@ export class TailedFile {
   private mark: string;
   /** When the file last changed, on the monotonic clock. */
   private changedMs: number;
-  /** The size at the last look. Null means that there was none. */
+  /** The size at the last check, or null before the first check. */
   private size: number | null = null;
 
   private constructor(runtime: Runtime, found: FoundFile, handle: FileHandle, acked: AckedRanges, mark: string) {
@@ -38,7 +38,7 @@ export class TailedFile {
     this.changedMs = runtime.clock.monotonicMs() - Math.max(0, runtime.clock.nowMs() - found.modifiedMs);
   }
 
-  /** Returns null when the file has another name by now. `before`: the earlier reader's offset and mark. */
+  /** Opens the file, or returns null if it has been renamed. `before`: the previous reader's offset and mark. */
   static async open(
     runtime: Runtime,
     found: FoundFile,
@@ -73,7 +73,7 @@ export class TailedFile {
     return { lines: unacked };
   }
 
-  /** True when no name leads to the file, all of it is acked, and nobody has written to it for a while. */
+  /** Whether the file no longer matches the pattern, is fully acked, and has not changed for a while. */
   get isDone(): boolean {
     if (!this.isLeft || this.acked.position !== this.position || this.size !== this.position) return false;
     return this.runtime.clock.monotonicMs() - this.changedMs >= leftMs;

@@ -1,4 +1,4 @@
-/** Gives spouts and bolts their clients of Kafka. A check puts others in their place, which reach no broker. */
+/** Provides the Kafka clients of spouts and bolts. `storm-lab check` replaces them with fakes that need no broker. */
 import type { Runtime } from "../../../runtime/index.ts";
 import type { KafkaReader, KafkaReaderOptions } from "../../../services/kafka/client/index.ts";
 import { type KafkaWriter, loadKafkaReader, loadKafkaWriter } from "../../../services/kafka/client/index.ts";
@@ -15,7 +15,7 @@ export function getKafkaClients(runtime: Runtime): KafkaClients {
   return replaced.get(runtime) ?? realClients;
 }
 
-/** All components that run on this runtime then get these clients. */
+/** Makes all components on this runtime use the given clients. */
 export function replaceKafkaClients(runtime: Runtime, clients: KafkaClients): void {
   replaced.set(runtime, clients);
 }

@@ -5,7 +5,7 @@ import { hasDurableLosses, type LossCount, LossCounter, type SystemContext } fro
 import { offsetOutOfRangeError } from "./errors.ts";
 import type { OffsetRange } from "./offset-range.ts";
 
-/** A replay goes back only over the batches under way, so it meets no older range. */
+/** The number of ranges to remember. A replay covers only the batches in flight, so older ranges cannot recur. */
 const rangesMax = 256;
 
 export class DeletedRecords {
@@ -13,13 +13,13 @@ export class DeletedRecords {
   readonly #streamId: string | null;
   readonly #counters = new Map<string, LossCounter>();
 
-  /** `streamId`: that of a Trident stream. Null means an ordinary spout. */
+  /** `streamId`: the id of the Trident stream, or null for an ordinary spout. */
   constructor(context: SystemContext, streamId: string | null) {
     this.#context = context;
     this.#streamId = streamId;
   }
 
-  /** The spout may pass the range once this has resolved. Rejects with ZooKeeper's errors, and may be repeated. */
+  /** Counts a deleted range; await this before skipping it. Rejects with ZooKeeper's errors, and is safe to retry. */
   async add(range: OffsetRange): Promise<void> {
     const context = this.#context;
     const name = [this.#streamId, formatPartition(range), range.topicId].filter(Boolean).join(":");
@@ -31,7 +31,7 @@ export class DeletedRecords {
       return countRange(before, Math.max(range.from, emittedTo), range.to);
     });
     const error = offsetOutOfRangeError(formatPartition(range), range.from, range.to);
-    // The count already shows the loss.
+    // If the stored count of lost records already shows the loss to the user, logging the error is enough.
     if (hasDurableLosses(context)) context.runtime.log.error(error.message);
     else context.reportError(error);
   }

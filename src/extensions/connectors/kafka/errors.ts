@@ -1,4 +1,4 @@
-/** What the spouts and the bolt for Kafka throw or report. */
+/** The errors of the Kafka spouts and KafkaBolt. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 
 export const invalidOptionError = defineError({
@@ -57,7 +57,7 @@ export const failingRecordError = defineError({
   }),
 });
 
-/** `partition`: its name. The spout wanted to read at `offset`, and continues at `earliest`. */
+/** `partition` is the partition's name. The spout tried to read at `offset`, and continues at `earliest`. */
 export const offsetOutOfRangeError = defineError({
   code: "SL-KAFKA-OFFSET",
   canHeal: false,

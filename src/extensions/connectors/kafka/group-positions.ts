@@ -1,6 +1,6 @@
 /**
- * Stores the positions of a KafkaSpout, and finds where it goes on. Its consumer group has the first unacked offset.
- * ZooKeeper has the rest: the topic's id, and what is acked after that offset (docs/design/connectors.md).
+ * Stores and loads the positions of a KafkaSpout. The consumer group holds the first unacked offset. ZooKeeper holds
+ * the topic's id and the acked ranges after that offset (docs/design/connectors.md).
  */
 
 import {
@@ -20,11 +20,11 @@ import {
 import { type AckedPosition, findFirstUnacked } from "../acked-ranges.ts";
 
 export interface KafkaPosition extends AckedPosition {
-  /** Absent if the broker has no ids. */
+  /** Absent if the broker does not support topic ids. */
   readonly topicId?: string | undefined;
 }
 
-/** By `formatPartition`. */
+/** Positions keyed by the result of `formatPartition`. */
 export type KafkaPositions = ReadonlyMap<string, KafkaPosition>;
 
 export class GroupPositions {
@@ -39,7 +39,10 @@ export class GroupPositions {
     this.#folder = resolveStatePath(context, path);
   }
 
-  /** Leaves out the partitions that begin anew. A position may be one in a former topic of the same name. */
+  /**
+   * Loads the positions, omitting partitions that start over. A position may belong to a deleted topic of the same
+   * name.
+   */
   async load(partitions: readonly PartitionInfo[]): Promise<KafkaPositions> {
     const { transactional, conf } = this.#context;
     const committed = await this.#reader.fetchCommitted(partitions);
@@ -48,18 +51,18 @@ export class GroupPositions {
       const name = formatPartition(partition);
       const text = await transactional.get(`${this.#folder}/${name}`);
       const stored = text ? (JSON.parse(text) as KafkaPosition) : null;
-      // The group's offset is from before `--fresh`.
+      // Ignore the group's offset, because it was committed before `--fresh`.
       if (stored === null && conf[stateKeys.resetsOffsets] === true && getStateGeneration(conf) > 0) continue;
       const offset = committed.get(name);
       if (stored !== null && (isOtherTopic(stored.topicId, partition.topicId) || findFirstUnacked(stored) === offset))
         positions.set(name, stored);
-      // An offset that somebody else has committed wins, as in Storm.
+      // An offset committed by another client takes precedence, as in Storm.
       else if (offset !== undefined) positions.set(name, { position: offset });
     }
     return positions;
   }
 
-  /** Kafka comes first, since a node in ZooKeeper says that the group's offset is of this topic and generation. */
+  /** Commits to Kafka first, because the znode asserts that the group's offset belongs to this topic and generation. */
   async store(positions: readonly (readonly [Partition, KafkaPosition])[]): Promise<void> {
     await this.#reader.commit(
       positions.map(([{ topic, partition }, position]) => ({ topic, partition, offset: findFirstUnacked(position) })),

@@ -1,12 +1,12 @@
-/** Tells a missing topic from a broker that has just started, which calls every topic unknown for a moment. */
+/** Lists the partitions of topics. It tolerates a restarted broker, which briefly reports every topic as unknown. */
 import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import type { KafkaReader, PartitionInfo } from "../../../services/kafka/client/index.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import { missingTopicsError } from "./errors.ts";
 
-/** A topic that was there counts as deleted when Kafka has called it unknown for this long. */
+/** A previously seen topic counts as deleted once Kafka has reported it as unknown for this long. */
 const deletedMs = 30_000;
-/** At the start, Kafka is asked this often for the topics. A broker learns of a new topic a moment late. */
+/** The number of attempts to find the topics at startup, because a new topic takes a moment to reach all brokers. */
 const startAttemptsMax = 4;
 const startRetryMs = 1000;
 
@@ -18,7 +18,7 @@ export class KnownPartitions {
   #reported: readonly string[] = [];
   readonly #unknownSinceMs = new Map<string, number>();
 
-  /** `context` gets SL-KAFKA-TOPIC while a topic is missing. Of several tasks, only one `reports` it. */
+  /** If `reports` is true (for one task only), SL-KAFKA-TOPIC is reported to `context` while a topic is missing. */
   constructor(context: ErrorContext, topics: readonly string[], reports = true) {
     this.#runtime = context.runtime;
     this.#topics = [...new Set(topics)].sort();
@@ -40,8 +40,8 @@ export class KnownPartitions {
   }
 
   /**
-   * Returns the partitions in order. Those of a topic that has just become unknown have no leader.
-   * Throws the client's errors.
+   * Returns the sorted partitions. If a topic has just become unknown, its partitions have no leader. Throws the
+   * client's errors.
    */
   async fetch(reader: KafkaReader): Promise<readonly PartitionInfo[]> {
     return this.#update(await reader.listPartitions());

@@ -1,6 +1,5 @@
 /**
- * Tells how far a Kafka spout is behind its topics. Source of the keys and the form:
- * storm-kafka-monitor and TopologySpoutLag, 2.8.
+ * Computes the lag of a Kafka spout. Source of the keys and the format: storm-kafka-monitor and TopologySpoutLag, 2.8.
  */
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import {
@@ -17,7 +16,7 @@ interface PartitionLag {
   /** −1: the group has committed nothing yet. */
   readonly consumerCommittedOffset: number;
   readonly logHeadOffset: number;
-  /** Without a commit, it counts from the first offset that Kafka still has. */
+  /** If nothing is committed, the lag is counted from the earliest available offset. */
   readonly lag: number;
 }
 
@@ -32,15 +31,15 @@ export interface LagSource extends KafkaSource {
   readonly protocol?: string;
 }
 
-/** Returns the offset after the last committed record, by `formatPartition`. */
+/** Returns the offset after the last committed record of each partition, keyed by `formatPartition`. */
 export type OffsetReader = KafkaReader["fetchCommitted"];
 
 const clientId = "storm-lab-ui";
 const keys = { topics: "config.topics", group: "config.groupid", servers: "config.bootstrap.servers" } as const;
-/** Clients of the UI wait ten seconds for an answer. */
+/** Must be below the ten-second timeout of the UI's clients. */
 const timeoutMs = 5000;
 
-/** Returns the component conf by which a UI, Storm's too, finds the topics and the group of a spout. */
+/** Returns the component conf from which our UI and Storm UI read a spout's topics and group. */
 export function createLagConf({
   topics,
   groupId,
@@ -49,7 +48,7 @@ export function createLagConf({
   return { [keys.topics]: topics.join(","), [keys.group]: groupId, [keys.servers]: bootstrapServers };
 }
 
-/** `conf` is the conf of a spout, in any language. Returns null if it is no Kafka spout. */
+/** Reads the lag settings from a spout's conf, in any language. Returns null if it is not a Kafka spout. */
 export function readLagConf(conf: Conf): LagSource | null {
   const { [keys.topics]: topics, [keys.group]: groupId, [keys.servers]: bootstrapServers } = conf;
   if (typeof topics !== "string" || typeof groupId !== "string" || typeof bootstrapServers !== "string") return null;
@@ -57,7 +56,10 @@ export function readLagConf(conf: Conf): LagSource | null {
   return { bootstrapServers, topics: topics.split(","), groupId, protocol };
 }
 
-/** `readOffsets` is for a source with offsets outside of Kafka. Default: its group has them. Never rejects. */
+/**
+ * Fetches the lag; never rejects. `readOffsets` reads offsets stored outside Kafka. Default: the consumer group's
+ * offsets.
+ */
 export async function fetchKafkaLag(
   { timers }: Pick<Runtime, "timers">,
   { bootstrapServers, topics, groupId = clientId, protocol = "PLAINTEXT" }: LagSource,
@@ -84,7 +86,7 @@ async function fetchLags(
   try {
     const partitions = await reader.listPartitions();
     if (partitions.length === 0) throw missingTopicsError(options.topics);
-    // The head is read last, so that no commit lies beyond it.
+    // Read the committed offsets before the end offsets, so that the lag cannot be negative.
     const committed = await (readOffsets?.(partitions) ?? reader.fetchCommitted(partitions));
     const uncommitted = partitions.filter((partition) => !committed.has(formatPartition(partition)));
     const earliest = uncommitted.length === 0 ? null : await reader.listOffsets("earliest", uncommitted);

@@ -1,20 +1,18 @@
-/** The offsets of a batch, and how a backlog is cut to the size of one. This code is pure. */
+/** Defines the offset ranges of a batch, and cuts a backlog down to the batch size. This code is pure. */
 import type { Partition } from "../../../services/kafka/client/index.ts";
 
 /** The offsets of one partition in a batch. */
 export interface OffsetRange extends Partition {
-  /** See `PartitionInfo`. */
+  /** The id of the topic; see `PartitionInfo`. */
   readonly topicId?: string | undefined;
-  /** Kafka has deleted the offsets from here to before `from` unread. Absent means that there is no such gap. */
+  /** If present, Kafka deleted the offsets in [`deletedFrom`, `from`) before they were read. */
   readonly deletedFrom?: number;
   readonly from: number;
   /** The first offset of the next batch. */
   readonly to: number;
 }
 
-/**
- * It has a range for each partition that was ever seen, also an empty one. Null means that the stream has not begun.
- */
+/** One range, possibly empty, for each partition seen so far. Null before the stream's first batch. */
 export type BatchRanges = readonly OffsetRange[] | null;
 
 export function countRecords(ranges: readonly OffsetRange[]): number {
@@ -22,8 +20,8 @@ export function countRecords(ranges: readonly OffsetRange[]): number {
 }
 
 /**
- * Takes the same share of each range, so partitions of different densities stay close in time. Each gives at least
- * one record, and at most `recordsMax`.
+ * Cuts each range to the same fraction, so that partitions with different rates stay close in time. Each range keeps
+ * between one record and `recordsMax`.
  */
 export function cutRanges(ranges: readonly OffsetRange[], share: number, recordsMax: number): OffsetRange[] {
   return ranges.map((range) => {

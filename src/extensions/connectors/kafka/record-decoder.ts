@@ -1,4 +1,4 @@
-/** Makes the tuple of a record, for both spouts. */
+/** Converts a Kafka record to tuple values, for the plain spout and the Trident spout. */
 
 import { formatPartition, type KafkaRecord, type Partition } from "../../../services/kafka/client/index.ts";
 import { createDecoder, type Decoder, defaultEncoding } from "../encoding.ts";
@@ -16,7 +16,7 @@ export class RecordDecoder {
     this.#decodeValue = createDecoder(encoding);
   }
 
-  /** Throws SL-KAFKA-ENCODING. */
+  /** Decodes a record into tuple values. Throws SL-KAFKA-ENCODING. */
   toValues(source: Partition, record: KafkaRecord): unknown[] {
     const key = record.key === null ? null : this.#decodeKey(record.key);
     const value = record.value === null ? null : this.#decodeValue(record.value);

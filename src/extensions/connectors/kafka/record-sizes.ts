@@ -1,10 +1,10 @@
-/** Estimates the bytes of a range from a sample of its topic. Kafka tells only offsets without a fetch. */
+/** Estimates the size of an offset range from a sample of its topic, because Kafka's metadata has no byte counts. */
 import type { Clock } from "../../../runtime/index.ts";
 import { formatPartition, type KafkaReader, type PartitionInfo } from "../../../services/kafka/client/index.ts";
 import type { OffsetRange } from "./offset-range.ts";
 
 const sampleRecords = 200;
-/** A sample serves for this long. */
+/** How long a sample is reused. */
 const sampleMs = 5000;
 
 export class RecordSizes {

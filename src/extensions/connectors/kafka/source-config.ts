@@ -1,4 +1,4 @@
-/** What both spouts for Kafka are given. */
+/** The options shared by the plain Kafka spout and the Trident Kafka spout. */
 
 import type { OptionKeys } from "../../../platform/base/index.ts";
 import type { IsolationLevel } from "../../../services/kafka/client/index.ts";
@@ -8,7 +8,7 @@ import type { FirstPollOffsetStrategy } from "./topic-consumer.ts";
 
 /** Which records of Kafka a spout reads. */
 export interface KafkaSourceConfig {
-  /** One or more brokers, `host:port` separated by commas. They know the others. */
+  /** One or more brokers, `host:port` separated by commas. The other brokers are discovered from them. */
   readonly bootstrapServers: string;
   /** The names of the topics to read. The spout throws SL-KAFKA-TOPIC if none of them exists. */
   readonly topics: readonly string[];
@@ -24,7 +24,7 @@ export interface KafkaSourceConfig {
    * SL-KAFKA-ENCODING at a record that is not valid in it. Default `utf-8`.
    */
   readonly encoding?: string;
-  /** The same for the keys. Default: `encoding`. */
+  /** The encoding of the keys. Default: `encoding`. */
   readonly keyEncoding?: string;
 }
 
@@ -37,7 +37,9 @@ export const sourceConfigKeys: OptionKeys<KafkaSourceConfig> = {
   keyEncoding: true,
 };
 
-/** JavaScript and YAML have no types that would catch a wrong value. Throws SL-KAFKA-CONFIG and SL-ENCODING-NAME. */
+/**
+ * Validates the options, which may come from untyped JavaScript or YAML. Throws SL-KAFKA-CONFIG and SL-ENCODING-NAME.
+ */
 export function checkSourceConfig({
   isolationLevel,
   firstPollOffsetStrategy,

@@ -26,14 +26,18 @@ import { KnownPartitions } from "./known-partitions.ts";
 
 /** How often new partitions are looked for: Storm's `partition.refresh.period.ms`. */
 const refreshMs = 2000;
-/** After an error, Kafka is asked again after this time. */
+/** The delay before a failed request is retried. */
 const retryMs = 1000;
-/** Deleting a topic, creating it and filling it takes longer than this, so fetches without such a break notice it. */
+/**
+ * A topic cannot be deleted, recreated and filled within this time, so only a longer gap between fetches can hide that.
+ */
 const fetchBreakMs = 50;
-/** The log names a partition that cannot be read for this long. Transactions and elections usually take much less. */
+/**
+ * A partition is logged once it has been unreadable for this long. Transactions and elections usually take much less.
+ */
 const stalledMs = 10_000;
 
-/** Where a KafkaSpout begins. `UNCOMMITTED_…`: there only if the group has not committed anything yet. */
+/** Where a KafkaSpout starts reading. The `UNCOMMITTED_…` values apply only if the group has no committed offset. */
 export type FirstPollOffsetStrategy = "UNCOMMITTED_EARLIEST" | "UNCOMMITTED_LATEST";
 
 interface AssignedPartition extends PartitionInfo {
@@ -43,16 +47,16 @@ interface AssignedPartition extends PartitionInfo {
   /** The last stored position, as JSON. Null means that this task has stored none. */
   committed: string | null;
   isAtEnd: boolean;
-  /** Null means that it is not fetched until the next refresh. */
+  /** The leader's broker id. While it is null, the partition is not fetched until the next refresh. */
   leader: number | null;
-  /** Why no records come, although there may be some. */
+  /** Why the partition currently cannot be read, if it is stalled. */
   stall: { readonly reason: string; readonly sinceMs: number; isLogged: boolean } | null;
 }
 
 export interface FetchedRecord {
   readonly source: AssignedPartition;
   readonly record: KafkaRecord;
-  /** The first offset that this record completes. Where Kafka has removed records, there are gaps. */
+  /** The first offset covered by this record's ack. It is below the record's offset if Kafka has removed records. */
   readonly from: number;
   readonly to: number;
 }
@@ -64,14 +68,14 @@ interface TopicConsumerOptions {
   readonly strategy: FirstPollOffsetStrategy;
   readonly commitMs: number;
   readonly group: GroupPositions;
-  /** The positions of a savepoint. At the start they take the place of all that the group has. */
+  /** The positions from a savepoint. At startup they override all of the group's offsets. */
   readonly restored: KafkaPositions | null;
-  /** Decides by a partition's place among all partitions whether it belongs to this task. */
+  /** Returns whether the partition at this index of the full list belongs to this task. */
   readonly isMine: (index: number) => boolean;
   readonly deleted: DeletedRecords;
   /** Called when there are records. */
   readonly onRecords: () => void;
-  /** Gets the errors that the user must learn of. Reading goes on. */
+  /** Receives the non-fatal errors to report to the user. */
   readonly context: ErrorContext;
 }
 
@@ -103,11 +107,11 @@ export class TopicConsumer {
     this.requestError = new OngoingError(options.context);
   }
 
-  /** Throws SL-KAFKA-TOPIC if no topic exists, SL-KAFKA-GROUP, and the client's errors. */
+  /** Starts consuming. Throws SL-KAFKA-TOPIC if no topic exists, SL-KAFKA-GROUP, and the client's errors. */
   async begin(): Promise<void> {
     await this.assign(await this.known.fetchFirst(this.options.reader, this.closed.signal));
-    // When reading begins at the latest records, that place must be committed: a later process must not begin after it.
-    // The commit also shows at once whether the group is in use.
+    // Commit the start position, so that a restart with a "latest" strategy skips no records. The commit also detects
+    // immediately whether the group is in use.
     await this.commit();
     // The worker may have failed meanwhile.
     if (this.closed.signal.aborted) return;
@@ -120,7 +124,7 @@ export class TopicConsumer {
     ];
   }
 
-  /** Returns undefined when there is no record yet; more are being fetched. */
+  /** Returns the next fetched record, or undefined while more are being fetched. */
   take(): FetchedRecord | undefined {
     if (this.next === this.records.length) {
       this.records = this.ready;
@@ -134,7 +138,7 @@ export class TopicConsumer {
     return record;
   }
 
-  /** True when everything that was there at the last look has been taken. */
+  /** Whether all records available at the last fetch have been taken. */
   get isAtEnd(): boolean {
     if (this.next < this.records.length || this.ready.length > 0) return false;
     return [...this.partitions.values()].every(({ isAtEnd }) => isAtEnd);
@@ -144,13 +148,13 @@ export class TopicConsumer {
     return new Map(Array.from(this.partitions, ([name, source]) => [name, toPosition(source)]));
   }
 
-  /** Returns null if a savepoint can hold the positions of all partitions. */
+  /** Returns why a savepoint cannot hold the partition positions, or null if it can. */
   findRefusal(): SavedContent | null {
     const sources = [...this.partitions];
     return sources.flatMap(([name, { acked }]) => acked.findRefusal(`${name}@${acked.position}`) ?? [])[0] ?? null;
   }
 
-  /** Never rejects: the next period repeats a commit that has failed. */
+  /** Commits the positions. Never rejects, because a failed commit is retried in the next period. */
   async tryCommit(): Promise<void> {
     if (!this.closed.signal.aborted) await this.tryRequest("commit", () => this.commit());
   }
@@ -180,7 +184,7 @@ export class TopicConsumer {
         const outOfRange: AssignedPartition[] = [];
         for (const fetched of await this.fetchChecked(leader, positions)) {
           const source = sources.get(formatPartition(fetched));
-          // Otherwise another task has the partition by now, or its new leader has answered first.
+          // Skip a stale response: the partition has moved to another task, or its new leader has already responded.
           if (source === undefined || !this.isCurrent(source) || source.next !== fetched.offset) continue;
           if (fetched.kind === "records") this.add(source, fetched);
           else if (fetched.kind === "out of range") outOfRange.push(source);
@@ -198,7 +202,9 @@ export class TopicConsumer {
     this.fetching.delete(leader);
   }
 
-  /** A fetch names its topics without their ids. So these are compared if the answer may be from a new topic. */
+  /**
+   * Fetches records. A fetch identifies topics only by name, so their ids are checked if one may have been recreated.
+   */
   private async fetchChecked(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]> {
     const { reader, runtime } = this.options;
     const isAfterBreak = runtime.clock.monotonicMs() - (this.answeredMs.get(leader) ?? -Infinity) > fetchBreakMs;
@@ -261,18 +267,20 @@ export class TopicConsumer {
     if (added.length === 0) return;
     const isRunning = this.timers.length > 0;
     await this.startPartitions(added, isRunning || restored === null ? await group.load(added) : restored);
-    // The topic's id is stored at once, so that a later topic of this name is told from it.
+    // Store the topic's id immediately, so that a recreated topic can be detected.
     if (isRunning) await this.tryCommit();
   }
 
-  /** Partitions without a position begin as the strategy says, if they are there at the start. */
+  /**
+   * Starts reading partitions. The offset strategy applies to those that exist at startup and have no stored position.
+   */
   private async startPartitions(partitions: readonly PartitionInfo[], positions: KafkaPositions): Promise<void> {
     const { reader, strategy, restored, context } = this.options;
     const recreated = partitions.filter((each) =>
       isOtherTopic(positions.get(formatPartition(each))?.topicId, each.topicId),
     );
     const unread = partitions.filter((each) => !positions.has(formatPartition(each)) || recreated.includes(each));
-    // A partition that a savepoint lacks is newer than that, so all of it is unread.
+    // A partition missing from the savepoint was created later, so all of its records are unread.
     const skipsBacklog = strategy === "UNCOMMITTED_LATEST" && this.timers.length === 0 && !restored?.size;
     const chooseEdge = ({ topic }: PartitionInfo) =>
       skipsBacklog && !recreated.some((each) => each.topic === topic) ? "latest" : "earliest";
@@ -313,7 +321,7 @@ export class TopicConsumer {
     }
   }
 
-  /** Stores the positions that have changed. Commits take turns, so that an older one never arrives last. */
+  /** Stores the positions that have changed. Commits are serialized, so that an older one never arrives last. */
   private async commit(): Promise<void> {
     while (this.committing !== null) await Promise.allSettled([this.committing]);
     const changed = [...this.partitions.values()]
@@ -325,7 +333,7 @@ export class TopicConsumer {
     for (const [source, position] of changed) source.committed = JSON.stringify(position);
   }
 
-  /** Returns false when Kafka does not answer now; the call is repeated later. */
+  /** Runs a request. Returns false if Kafka is unavailable; the caller retries later. */
   private async tryRequest(what: string, work: () => Promise<void>): Promise<boolean> {
     const answered = work();
     const settled = answered.catch(() => {});

@@ -1,28 +1,29 @@
 /**
- * A cell is the partial result of one key in one slice of time, or one tuple of a join.
- * Cells travel and are stored by columns, and are divided into key groups. This code is pure.
+ * A cell is the partial result of one key in one slice of time, or one tuple of a join. Cells are sent and stored in
+ * columnar form, and are divided into key groups. This code is pure.
  */
 import { javaHashCode, type MapKey, type Values } from "../../../storm/topology/index.ts";
 import { fromTableKey } from "../state/state-key.ts";
 
 /**
- * A key always has the same group, and a task has whole groups. So the state survives another number of tasks. 1, 2, 3,
- * 4, 6, 8 and 12 tasks get equal shares. Stored states depend on this number. Source of the idea: Flink's key groups.
+ * The number of key groups. Keys map to fixed groups, and tasks own whole groups, so the state survives rescaling. 1,
+ * 2, 3, 4, 6, 8 and 12 tasks get equal shares. Stored states depend on this number. Source of the idea: Flink's key
+ * groups.
  */
 export const keyGroups = 24;
 
 export interface Cells {
   /** The side of a join; otherwise 0. */
   readonly input: number;
-  /** The times count from here, so they are short as text. */
+  /** The base that `times` are relative to, which keeps their serialized form short. */
   readonly baseMs: number;
-  /** The lowest and the highest of the cells' times, counted from 1970. */
+  /** The minimum and maximum of the cells' times, as Unix timestamps. */
   earliestMs: number;
   latestMs: number;
   readonly keys: MapKey[];
   /** The time of each cell's first tuple. */
   readonly times: number[];
-  /** The partial result of each cell. In a join, each cell has the values of its tuple here, one after the other. */
+  /** The partial result of each cell. For a join, the values of all tuples, concatenated. */
   readonly values: unknown[];
   /** Only in sessions: the time from each cell's first tuple to its last. */
   readonly spans: number[];
@@ -30,41 +31,44 @@ export interface Cells {
 
 /** Cells on their way to the task of their key group. */
 export interface SentCells extends Cells {
-  /** The number of tuples in each cell. It is empty if each has one. */
+  /** The number of tuples in each cell. Empty if every cell has exactly one tuple. */
   readonly counts: number[];
-  /** The tuples of each cell. It is empty if nobody reads the late ones. */
+  /** The tuples of each cell. Empty unless the topology uses the stream of late tuples. */
   readonly tuples: (readonly Values[])[];
 }
 
 /**
- * Keeps the open windows, sessions or tuples of one key group.
- * Its state follows from the cells and the last `closedMs` that it got.
+ * Keeps the open windows, sessions or tuples of one key group. Its state depends only on the added cells and the last
+ * `closedMs`.
  */
 export interface Operator {
   /** The number of cells that `snapshot` would have. */
   readonly size: number;
-  /** Takes cells that are not late. It does not change them. */
+  /** Adds cells that are not late, without modifying them. */
   add(cells: Cells, emit: Emit | null): void;
-  /** Returns fewer cells with the same effect. Default: they stay as they are. */
+  /** Merges cells into fewer, equivalent cells. Default: no merging. */
   merge?(all: readonly Cells[]): readonly Cells[];
-  /** Emits and drops what is complete, now that all tuples before `closedMs` are there. */
+  /** Emits and removes the results that are complete once all tuples before `closedMs` have arrived. */
   advance(closedMs: number, emit: Emit | null): void;
-  /** Only windows of a fixed length have it. Returns the ends of those that are open. */
+  /** Returns the end times of the open windows. Implemented only for fixed-length windows. */
   listOpenEnds?(): number[];
-  /** Lists cells that give the same state again. */
+  /** Writes cells from which the current state can be rebuilt. */
   snapshot(writer: SnapshotWriter): void;
 }
 
-/** An operator gets null instead while it is restored. */
+/** Emits a result. An operator receives null instead of this function while it is being restored. */
 export type Emit = (values: Values) => void;
 
-/** A snapshot is cut into parts of so many cells. */
+/** The maximum number of cells in one part of a snapshot. */
 const partCellsMax = 4096;
 
 export class SnapshotWriter {
   readonly parts: Cells[] = [];
 
-  /** Begins a cell, and returns its part, for the further columns. Nobody may change a value there afterwards. */
+  /**
+   * Starts a cell, and returns its part so that the caller can fill the other columns. Added values must not be
+   * mutated.
+   */
   add(input: number, key: MapKey, atMs: number): Cells {
     let cells = this.parts.at(-1);
     if (cells === undefined || cells.input !== input || cells.keys.length === partCellsMax) {
@@ -86,7 +90,7 @@ export function createCells(input: number, baseMs: number): Cells {
   return { input, baseMs, earliestMs: baseMs, latestMs: baseMs, keys: [], times: [], values: [], spans: [] };
 }
 
-/** The caller adds the further columns. */
+/** Appends a cell's key and time. The caller fills the other columns. */
 export function pushCell(cells: Cells, key: MapKey, atMs: number): void {
   if (atMs < cells.earliestMs) cells.earliestMs = atMs;
   if (atMs > cells.latestMs) cells.latestMs = atMs;
@@ -94,10 +98,7 @@ export function pushCell(cells: Cells, key: MapKey, atMs: number): void {
   cells.times.push(atMs - cells.baseMs);
 }
 
-/**
- * Returns the cells from this time on, with only the columns that are stored.
- * Cells that are all older leave nothing in the list.
- */
+/** Returns the cells at or after `fromMs`, with only the stored columns. Omits entries that become empty. */
 export function keepCellsFrom(all: readonly Cells[], fromMs: number): Cells[] {
   return all
     .filter(({ latestMs }) => latestMs >= fromMs)

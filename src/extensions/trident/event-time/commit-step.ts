@@ -1,7 +1,7 @@
 /**
- * The second half of an operation in event time. At the commit it sets late tuples aside, moves the watermark,
- * writes the other cells into the journals of its key groups, and emits what is complete.
- * A new worker and a replayed commit take the same path: they build the operators again from the journals.
+ * The second stage of an event-time operation. At the commit it separates late tuples, advances the watermark, writes
+ * the remaining cells to the journals of its key groups, and emits complete results. After a restart or a replayed
+ * commit, it rebuilds the operators from the journals.
  */
 
 import { pushAll } from "../../../platform/base/index.ts";
@@ -38,11 +38,11 @@ export interface CommitOptions {
   readonly state: StateNode;
   readonly rule: TimeRule;
   readonly watermarkRule: WatermarkRule;
-  /** Describes all that the stored cells depend on. */
+  /** A description of the options that the stored cells depend on. */
   readonly shape: string;
   readonly createOperator: () => Operator;
   readonly sources: readonly InputSources[];
-  /** There is one for each input. */
+  /** The output for late tuples of each input. */
   readonly late: readonly LateOutput[];
 }
 
@@ -63,7 +63,7 @@ interface Received {
 }
 
 const createReceived = (): Received => ({ times: [], cellsByGroup: new Map() });
-/** A task reads so many entries at a time while it restores a group. */
+/** The number of journal entries read at a time while a key group is restored. */
 const readEntriesMax = 64;
 const jumpReportMs = 60_000;
 
@@ -73,7 +73,7 @@ export class CommitStep extends Step {
   private groupNumbers: readonly number[] = [];
   private readonly groups = new Map<number, KeyGroup>();
   private watermark = noWatermark;
-  /** The operators have all batches before this one, and no other. Null means that they must be restored. */
+  /** The operators contain exactly the batches before this txid. Null means that they must be restored. */
   private nextTxid: number | null = null;
   private jumpReportedMs = Number.NEGATIVE_INFINITY;
   private dropped!: LossCounter;
@@ -98,7 +98,7 @@ export class CommitStep extends Step {
     for (const head of heads) if (head !== undefined && head.shape !== shape) throw otherShapeError(head.shape, shape);
   }
 
-  /** A new worker knows its open windows only after its first batch. */
+  /** Returns the watermark status. A new worker loads its open windows only with its first batch. */
   override readWatermark(): WatermarkStatus | null {
     const { kind } = this.options.rule;
     if (kind === "unbounded" || this.groupNumbers.length === 0) return null;
@@ -125,7 +125,7 @@ export class CommitStep extends Step {
     if (!isCurrent) await this.restore();
     this.rewind();
     this.reportJump(times);
-    // The watermark of the batch before decides, so the order within a batch does not matter.
+    // Lateness is judged by the previous batch's watermark, so the order within a batch does not matter.
     const lateBeforeMs = findClosedMs(rule, this.watermark.atMs);
     const inTime = new Map<number, readonly Cells[]>();
     for (const [number, { operator }] of this.groups) {
@@ -145,7 +145,7 @@ export class CommitStep extends Step {
     this.nextTxid = batch.txid + 1;
   }
 
-  /** Applies a new `rewindTo`. An operator never goes back, so a new one takes over what is open. */
+  /** Applies a new `rewindTo`. Operators cannot move back in time, so their open cells are copied to new operators. */
   private rewind(): void {
     const { rule, watermarkRule, createOperator } = this.options;
     const { rewindToMs } = watermarkRule;
@@ -161,7 +161,7 @@ export class CommitStep extends Step {
     }
   }
 
-  /** All tasks see the same times, so the first one reports for them. */
+  /** Reports a jump in event time. All tasks see the same times, so only the first task reports it. */
   private reportJump(times: readonly PartitionTime[]): void {
     const { thisTaskIndex, runtime, reportError } = toSystemContext(this.step.context);
     const error = thisTaskIndex === 0 ? diagnoseJump(this.watermark, times, this.options) : null;
@@ -220,7 +220,10 @@ export class CommitStep extends Step {
     );
   }
 
-  /** Only an update sees the heads from before an earlier attempt at this commit. Throws SL-TRIDENT-JOURNAL. */
+  /**
+   * Rebuilds the operators. The journal heads are read with an update, because only an update sees their values from
+   * before an earlier attempt at this commit. Throws SL-TRIDENT-JOURNAL.
+   */
   private async restore(): Promise<void> {
     const { rule, shape, createOperator } = this.options;
     const headKeys = this.groupNumbers.map(toHeadKey);

@@ -1,6 +1,5 @@
 /**
- * Translates what the sources say of a batch into the partitions of one input of an operation in event time.
- * This code is pure.
+ * Derives the partitions of an event-time operation's input from the sources' batch descriptions. This code is pure.
  */
 import { encodeKey } from "../../../storm/topology/index.ts";
 import type { BatchDescription } from "../../connectors/index.ts";
@@ -10,23 +9,23 @@ import type { Batch } from "../steps/step.ts";
 export interface InputSources {
   /** The streams that reach the input directly. */
   readonly direct: readonly string[];
-  /** For each operation in event time that feeds the input, its streams. Its results count as one partition. */
+  /** The source streams of each upstream event-time operation. Each operation's results count as one partition. */
   readonly indirect: readonly (readonly string[])[];
   readonly partitionFields: readonly string[];
-  /** True means that the user has given all partitions one time. */
+  /** Whether the user chose a single event time for all partitions. */
   readonly hasOneTime: boolean;
 }
 
 export interface InputPartitions {
-  /** The partitions whose names follow from the sources' own fields. True means that one has unread records. */
+  /** The partitions that the sources identify by fields, each mapped to whether it has unread records. */
   readonly named: ReadonlyMap<string, boolean>;
-  /** The number of further partitions. Only their tuples tell their names. */
+  /** The number of other partitions, whose names are known only from their tuples. */
   readonly unnamed: number;
-  /** True means that one of those may have unread records. */
+  /** Whether an unnamed partition may have unread records. */
   readonly hasBacklog: boolean;
 }
 
-/** `arrived`: the partitions of which the batch has brought tuples to the operation. */
+/** `arrived`: the partitions from which the operation received tuples in this batch. */
 export function listInputPartitions(
   { direct, indirect, partitionFields, hasOneTime }: InputSources,
   { plan, emitters }: Pick<Batch, "plan" | "emitters">,
@@ -41,7 +40,7 @@ export function listInputPartitions(
     for (const [name, hasBacklog] of own ?? []) named.set(name, hasBacklog || named.get(name) === true);
   }
   const streams = [...direct, ...indirect.flat()];
-  // A source that does not tell may have a backlog wherever it has emitted tuples that did not arrive.
+  // If a source does not report its backlog, assume one when it has emitted tuples that did not reach the operation.
   const undescribed = streams.filter((streamId) => plan.sources[streamId]?.hasBacklog === undefined);
   const emitting = [...emitters].filter((name) => undescribed.some((streamId) => name.startsWith(`${streamId}/`)));
   const expected = partitionFields.length === 0 ? Math.min(emitting.length, 1) : emitting.length;
@@ -54,7 +53,7 @@ function hasUnread({ hasBacklog = false, partitions = 1 }: BatchDescription): bo
   return hasBacklog || (typeof partitions !== "number" && partitions.some((each) => each.hasBacklog));
 }
 
-/** Returns null if the fields do not tell the source's partitions apart. */
+/** Names a source's partitions by their fields. Returns null if the fields do not distinguish them. */
 function namePartitions(
   partitions: NonNullable<BatchDescription["partitions"]>,
   partitionFields: readonly string[],

@@ -1,25 +1,26 @@
 /**
- * A symmetric hash join: each tuple looks for its partners on the other side, and is then kept for later ones.
- * Tuples are kept in buckets of time, by columns, so there is no object for a tuple. A bucket is dropped as a whole.
- * This code is pure.
+ * A symmetric hash join: each tuple is matched against the other side, and then stored for later matches. Tuples are
+ * stored in columnar time buckets, which avoids an object per tuple. A bucket expires as a whole. This code is pure.
  */
 import type { MapKey } from "../../../storm/topology/index.ts";
 import { fromTableKey } from "../state/state-key.ts";
 import type { Cells, Emit, Operator, SnapshotWriter } from "./cells.ts";
 import { findExpiredMs, getOffsetMs, type TimeRule } from "./options.ts";
 
-/** Describes the values of one side, without those of the key. */
+/** The layout of one side's non-key values. */
 export interface SideLayout {
   readonly width: number;
-  /** The index of the time among them, or -1. Null stands there for the time of the cell, which is shorter as text. */
+  /**
+   * The index of the time field in the values, or -1. To save space, a time equal to the cell's time is stored as null.
+   */
   readonly timeIndex: number;
 }
 
-/** The tuples of one side in a bucket, numbered as they came. */
+/** The tuples of one side in a bucket, numbered in order of arrival. */
 interface Side extends SideLayout {
-  /** The number of each key's last tuple. */
+  /** The index of each key's last tuple. */
   readonly last: Map<MapKey, number>;
-  /** For each tuple, the number of the one before it with the same key, or -1. */
+  /** For each tuple, the index of the previous tuple with the same key, or -1. */
   readonly earlier: number[];
   readonly times: number[];
   /** `width` values for each tuple. */
@@ -34,7 +35,7 @@ export class JoinOperator implements Operator {
   readonly #layouts: readonly SideLayout[];
   /** The length of a window, or the time to live. In a join without a limit, all tuples have the time 0. */
   readonly #bucketMs: number;
-  /** The buckets by their starts without the offset, divided by `#bucketMs`. */
+  /** The buckets, keyed by (start - offset) / `#bucketMs`. */
   readonly #buckets = new Map<number, Bucket>();
 
   constructor(rule: TimeRule, layouts: readonly SideLayout[]) {
@@ -46,7 +47,7 @@ export class JoinOperator implements Operator {
   }
 
   add({ input, baseMs, keys, times, values }: Cells, emit: Emit | null): void {
-    // With a time to live, a partner may also lie in the bucket before or after.
+    // With a time to live, a matching tuple may also be in an adjacent bucket.
     const reach = this.#rule.kind === "interval" ? 1 : 0;
     const offsetMs = getOffsetMs(this.#rule);
     for (let i = 0; i < keys.length; i++) {

@@ -1,7 +1,7 @@
 /**
  * Keeps one key group in an opaque map state, as a journal: numbered entries with the cells of each batch, and a head
- * that says which entries count. So a batch writes only what it adds, however large the open windows are. This code
- * is pure.
+ * that records which entries are live. A batch therefore writes only what it adds, however large the open windows are.
+ * This code is pure.
  *
  * Five batches with tumbling windows of 10 s, and the head after each:
  *
@@ -13,16 +13,17 @@
  * | 4     | second 14                                    | 3               | 0, 1    | 2      | 2     | 4   |
  * | 5     | second 15; the journal has grown too large   | 4 (snapshot), 5 |         | 2      | 4     | 6   |
  *
- * If batch 3 is replayed, the opaque state gives back the head of batch 2. The task builds the first window again from
- * the entries 0 and 1, and emits it again. That is why only batch 4 may remove them.
+ * If batch 3 is replayed, the opaque state returns the head of batch 2. The task rebuilds the first window from entries
+ * 0 and 1, and emits it again. That is why only batch 4 may remove them.
  *
  * Invariants:
  *
- * - `oldest` ≤ `first` ≤ `end`. The entries from `first` to before `end`, added in order to a new operator that then
- *   advances to the head's watermark, give the state of the group. They are read only for that.
- * - A batch neither changes nor removes an entry that counts in the head before it. So a replay needs only that head.
- * - Entries leave only at the front. An expired one waits behind an older one that still matters.
- * - A snapshot has the group as it was before the batch. It replaces all earlier entries, and the batch's own follows.
+ * - `oldest` ≤ `first` ≤ `end`. The entries in [`first`, `end`), added in order to a new operator that then
+ *   advances to the head's watermark, give the state of the group. They are read only to restore it.
+ * - A batch neither changes nor removes an entry that is live in the previous head, so a replay needs only that head.
+ * - Entries are removed only from the front, so an expired entry is kept while an older entry is live.
+ * - A snapshot holds the group's state before the batch. It replaces all earlier entries, and precedes the batch's
+ *   entry.
  */
 import { findMax } from "../../../platform/base/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";
@@ -32,13 +33,13 @@ import { type Cells, type Operator, SnapshotWriter } from "./cells.ts";
 import type { Watermark } from "./watermark.ts";
 
 export interface JournalHead {
-  /** The operation that has written the journal. */
+  /** A description of the operation that wrote the journal. */
   readonly shape: string;
-  /** It is the same in all groups, so a task finds it in whichever it gets. */
+  /** The watermark. Every key group stores a copy, so a task can read it from any of its groups. */
   readonly watermark: Watermark;
-  /** The entries from here to before `first` wait for their removal. */
+  /** The entries in [`oldest`, `first`) are obsolete but not yet removed. */
   readonly oldest: number;
-  /** The entries from here to before `end` give the state of the group. */
+  /** The entries in [`first`, `end`) make up the state of the key group. */
   readonly first: number;
   readonly end: number;
 }
@@ -48,24 +49,27 @@ export type JournalValue = JournalHead | readonly Cells[];
 
 export interface JournalWrite {
   readonly key: Values;
-  /** Undefined removes the key. */
+  /** The new value, or undefined to remove the key. */
   readonly value: JournalValue | undefined;
-  /** What a replay of the batch must find. It needs no entry that the batch has added or removed. */
+  /**
+   * The value to restore if the batch is replayed. Only the head needs it, because a replay reads no added or removed
+   * entry.
+   */
   readonly before?: JournalHead;
 }
 
-/** What a batch does to the state. */
+/** The state changes made by one batch. */
 export interface JournalChanges {
   readonly writes: JournalWrite[];
-  /** The number of cells in the snapshots among them. */
+  /** The total number of cells in this batch's snapshots. */
   snapshotCells: number;
 }
 
-/** An entry counts as so many further cells, so that many small ones are replaced, too. */
+/** The overhead of an entry, counted in cells, so that many small entries also trigger a snapshot. */
 const entryCells = 16;
-/** A smaller journal is not worth a snapshot. */
+/** The minimum journal size, in cells, that justifies a snapshot. */
 const journalCellsMin = 256;
-/** A batch begins no further snapshot after so many cells. The other groups follow with the next batches. */
+/** Once a batch has snapshotted this many cells, the remaining key groups are left to later batches. */
 const snapshotCellsMax = 65_536;
 
 export class Journal {
@@ -93,7 +97,10 @@ export class Journal {
     this.#cells += cells;
   }
 
-  /** Adds a batch to `changes`. `operator` has the batches before it. No tuple before `expiredMs` matters after it. */
+  /**
+   * Adds a batch to `changes`. `operator` holds the state before the batch. Tuples older than `expiredMs` expire with
+   * it.
+   */
   append(
     changes: JournalChanges,
     entry: readonly Cells[],
@@ -106,7 +113,7 @@ export class Journal {
     this.#dropEntries(kept < 0 ? this.#entries.length : kept);
     const added: (readonly Cells[])[] = [];
     const isLarge = this.#cells > 2 * operator.size + journalCellsMin && changes.snapshotCells < snapshotCellsMax;
-    // With a lower watermark, old entries would bring closed windows back.
+    // A rewind needs a snapshot too, because old entries would reopen closed windows under the lower watermark.
     if (isLarge || watermark.rewoundToMs !== before.watermark.rewoundToMs) {
       const writer = new SnapshotWriter();
       operator.snapshot(writer);
@@ -134,8 +141,8 @@ export class Journal {
 }
 
 /**
- * The hash of each key of a journal is its group.
- * So every state, and a savepoint, gives it to the task `group % tasks`.
+ * Returns the key of a journal's head. Journal keys hash to their group, so states and savepoints assign them to task
+ * `group % tasks`.
  */
 export function toHeadKey(group: number): Values {
   return toTaskKey(group, `$journal/head/${group}`);

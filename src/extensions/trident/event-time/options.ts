@@ -1,17 +1,17 @@
-/** The options of windows and joins in event time, and the rules of time that follow from them. This code is pure. */
+/** The options of windows and joins in event time, and the time rules derived from them. This code is pure. */
 import type { Duration } from "../../../storm/stateful/index.ts";
 import type { FieldList } from "../../../storm/topology/index.ts";
 import { badDateError, badOptionError, mixedOptionsError } from "./errors.ts";
 
 /**
- * Says where a tuple has its own time, and how the watermark follows it.
- * After each batch, the watermark is the latest time of the slowest partition, minus `allowedLateness`.
- * If each partition is in order and none is idle, no tuple is late. Source of the idea: Spark's Structured Streaming.
+ * Configures the field that holds a tuple's event time, and how the watermark advances. After each batch, the watermark
+ * is the latest time of the slowest partition, minus `allowedLateness`. If each partition is in order and none is idle,
+ * no tuple is late. Source of the idea: Spark's Structured Streaming.
  */
 export interface EventTime {
   /**
-   * The field with the tuple's own time: a number of milliseconds, as `Date.now()` returns it.
-   * A fraction is rounded down.
+   * The field with the tuple's event time: a number of milliseconds, as `Date.now()` returns it. A fraction is rounded
+   * down.
    */
   readonly timeField: string;
   /**
@@ -20,20 +20,19 @@ export interface EventTime {
    */
   readonly allowedLateness?: Duration;
   /**
-   * The fields that name a tuple's partition in its source. Each partition has its own time.
-   * `[]` gives the whole stream one time. Default: `topic` and `partition` behind a `KafkaTridentSpoutOpaque`,
-   * and `file` behind a `FileBatchSpout`.
+   * The fields that identify a tuple's source partition. Event time is tracked per partition, or for the whole stream
+   * with `[]`. Default: `topic` and `partition` for a `KafkaTridentSpoutOpaque`, and `file` for a `FileBatchSpout`.
    */
   readonly partitionFields?: FieldList;
   /**
-   * How long a partition that is read to its end may bring no tuple; then it is idle, and holds no window back.
-   * This is processing time. Default: 1 minute; for windows, 15 seconds if the partition has never brought a tuple.
+   * The processing time after which a fully read partition without new tuples becomes idle, and stops delaying windows.
+   * Default: 1 minute; for windows, 15 seconds if the partition has never had a tuple.
    */
   readonly idleTimeout?: Duration;
   /**
-   * Sets a stored watermark back to this date, once, after a wrong time has pushed it into the future. All results
-   * stay. A window after this date that was emitted comes again if it gets new tuples, with only those.
-   * Example: `"2026-03-02T08:01:00Z"`. Default: the watermark never goes back.
+   * Sets a stored watermark back to this date, once, after a wrong time has pushed it into the future. Existing results
+   * are kept. If a window after this date was already emitted and gets new tuples, it is emitted again with only the
+   * new tuples. Example: `"2026-03-02T08:01:00Z"`. Default: the watermark never goes back.
    */
   readonly rewindTo?: string;
 }
@@ -60,7 +59,7 @@ export interface SessionWindows extends EventTime {
   readonly sessionGap: Duration;
 }
 
-/** Joins the tuples that lie in the same tumbling window. */
+/** Joins the tuples that fall in the same tumbling window. */
 export interface WindowJoin extends EventTime {
   /** The length of a window. Windows begin at its multiples since 1970. */
   readonly length: Duration;
@@ -74,7 +73,7 @@ export interface IntervalJoin extends EventTime {
   readonly timeToLive: Duration;
 }
 
-/** What decides which tuples belong together. A state fits only the rule that has written it. */
+/** The rule that groups tuples by time. A stored state is valid only for the rule that wrote it. */
 export type TimeRule =
   | WindowRule
   | SessionRule
@@ -85,7 +84,7 @@ export interface WindowRule {
   readonly kind: "windows";
   readonly lengthMs: number;
   readonly slideMs: number;
-  /** It is absent for 0, since stored states name their rule. */
+  /** Omitted when 0, so that the rule still equals the rule recorded in stored states. */
   readonly offsetMs?: number;
 }
 
@@ -97,34 +96,37 @@ export interface SessionRule {
 export interface WatermarkRule {
   readonly latenessMs: number;
   readonly idleMs: number;
-  /** The idle timeout of a partition that has never brought a tuple. */
+  /** The idle timeout of a partition that has never had a tuple. */
   readonly firstTupleMs: number;
-  /** Of two neighbouring times that are further apart, one may be wrong. */
+  /** If consecutive event times differ by more than this, one of them may be wrong. */
   readonly jumpMs: number;
   readonly rewindToMs: number | null;
 }
 
 const idleMsDefault = 60_000;
-/** Many topics have a partition that no key reaches. It should not delay the first result by a minute. */
+/**
+ * Shorter than the idle timeout, so that a permanently empty partition, which is common, does not delay the first
+ * result.
+ */
 const firstTupleMsDefault = 15_000;
-/** It is below the hour of a wrong time zone. */
+/** Less than an hour, so that a wrong time zone is detected. */
 const jumpMsMin = 1_800_000;
 /**
- * A session is emitted up to one slice later than the watermark would allow. Shorter slices make more cells.
- * See `getSliceMs`.
+ * The number of slices per session gap. More slices mean more cells, but less delay: a session is emitted up to one
+ * slice late. See `getSliceMs`.
  */
 const slicesPerGap = 4;
 const sessionSliceMsMax = 5000;
 const sharedOptions = ["timeField", "allowedLateness", "partitionFields", "idleTimeout", "rewindTo"];
 
-/** Throws SL-TRIDENT-WINDOW. */
+/** Validates window options, and converts them to a rule. Throws SL-TRIDENT-WINDOW. */
 export function readWindowRule(options: TimeWindows | SessionWindows): WindowRule | SessionRule {
   requireOneForm("windowAggregate", options, [["length", "slide", "offset"], ["sessionGap"]]);
   if ("sessionGap" in options) return { kind: "sessions", gapMs: readMs("sessionGap", options.sessionGap, 1) };
   return readTimeWindows(options);
 }
 
-/** Throws SL-TRIDENT-WINDOW. */
+/** Validates join options, and converts them to a rule. Throws SL-TRIDENT-WINDOW. */
 export function readJoinRule(options: WindowJoin | IntervalJoin | null): TimeRule {
   if (options === null) return { kind: "unbounded" };
   requireOneForm("persistentJoin", options, [["length", "offset"], ["timeToLive"]]);
@@ -139,12 +141,12 @@ function readTimeWindows({ length, slide, offset }: TimeWindows): WindowRule {
   return { kind: "windows", lengthMs, slideMs, ...(offsetMs > 0 && { offsetMs }) };
 }
 
-/** Throws SL-TRIDENT-WINDOW. */
+/** Validates watermark options, and converts them to a rule. Throws SL-TRIDENT-WINDOW. */
 export function readWatermarkRule(options: EventTime | null, isJoin: boolean): WatermarkRule {
   const { allowedLateness, idleTimeout, rewindTo } = options ?? {};
   const latenessMs = allowedLateness === undefined ? 0 : readMs("allowedLateness", allowedLateness, 0);
   const idleMs = idleTimeout === undefined ? idleMsDefault : readMs("idleTimeout", idleTimeout, 0);
-  // No result of a join waits for the watermark.
+  // A join needs no shorter first timeout, because its results do not wait for the watermark.
   const firstTupleMs = idleTimeout === undefined && !isJoin ? firstTupleMsDefault : idleMs;
   const rewindToMs = rewindTo === undefined ? null : Date.parse(rewindTo);
   if (Number.isNaN(rewindToMs)) throw badDateError(String(rewindTo));
@@ -169,7 +171,9 @@ export function findClosedMs(rule: TimeRule, watermarkMs: number | null): number
   return floorTo(watermarkMs, getSliceMs(rule));
 }
 
-/** Returns the time before which no tuple matters any more. A session may have begun at any time. */
+/**
+ * Returns the time before which tuples can be discarded. Sessions have no such time, because their length is unbounded.
+ */
 export function findExpiredMs(rule: TimeRule, closedMs: number): number {
   if (rule.kind === "windows") return closedMs - rule.lengthMs + rule.slideMs;
   return rule.kind === "interval" ? closedMs - rule.timeToLiveMs : Number.NEGATIVE_INFINITY;
@@ -195,8 +199,8 @@ export function floorTo(atMs: number, stepMs: number, offsetMs = 0): number {
 }
 
 /**
- * A misspelt option would be ignored, and the windows would be others than the user has meant.
- * The first name of a form is required.
+ * Checks that the options match one form, so that a misspelt option is not ignored. Each form's first option is
+ * required.
  */
 function requireOneForm(
   operation: string,

@@ -8,10 +8,10 @@ import { floorTo, getSliceMs, type SessionRule } from "./options.ts";
 interface Session {
   readonly key: MapKey;
   startMs: number;
-  /** One gap after its last tuple. A tuple at exactly this time still extends the session. */
+  /** The time of the session's last tuple plus the gap. A tuple at exactly this time still extends the session. */
   endMs: number;
   value: unknown;
-  /** True means that it has become a part of another session. */
+  /** Whether this session was merged into another. */
   isMerged: boolean;
 }
 
@@ -22,7 +22,10 @@ export class SessionOperator implements Operator {
   readonly #combiner: CombinerAggregator<unknown>;
   /** The open sessions of each key, in the order of their times. */
   readonly #open = new Map<MapKey, Session[]>();
-  /** Sessions by the slice in which they once ended. One that has grown since is moved only when that slice closes. */
+  /**
+   * Sessions indexed by the slice of their end time. An extended session is reindexed lazily, when its old slice
+   * closes.
+   */
   readonly #ending = new Map<number, Session[]>();
   #closedMs = Number.NEGATIVE_INFINITY;
 
@@ -39,7 +42,7 @@ export class SessionOperator implements Operator {
     }
   }
 
-  /** A long batch has many slices of one session. */
+  /** Merges the cells of each session, because a long batch contains many slices of the same session. */
   merge(all: readonly Cells[]): readonly Cells[] {
     const sessions = new SessionOperator({ kind: "sessions", gapMs: this.#gapMs }, this.#combiner);
     const writer = new SnapshotWriter();

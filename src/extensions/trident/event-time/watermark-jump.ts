@@ -3,10 +3,10 @@ import { defineError, findMax, type ReportableError, type StormLabError } from "
 import { findClosedMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
 import { formatPartitionName, type PartitionTime, type Watermark } from "./watermark.ts";
 
-/** The first watermark counts as a jump over a year. A tuple that is even older has a wrong time itself, such as 0. */
+/** The first watermark is treated as a jump of one year. An older tuple has a wrong timestamp itself, such as 0. */
 const firstJumpMs = 366 * 86_400_000;
 
-/** Returns SL-TRIDENT-WATERMARK if a whole batch lies in the time that the watermark has jumped over, or null. */
+/** Returns SL-TRIDENT-WATERMARK if a whole batch falls in the interval that the watermark skipped, or null. */
 export function diagnoseJump(
   { atMs, jump }: Watermark,
   times: readonly PartitionTime[],
@@ -16,13 +16,13 @@ export function diagnoseJump(
   const beforeMs = Math.min(jump.toMs - watermarkRule.jumpMs, findClosedMs(rule, atMs));
   const tuplesMs = findMax(times.map(([, , , latestMs]) => latestMs));
   if (times.length === 0 || tuplesMs >= beforeMs || tuplesMs < (jump.fromMs ?? jump.toMs - firstJumpMs)) return null;
-  // The windows of these tuples may have been emitted, and should not come again.
+  // Rewind only to the end of these tuples' windows, because those may already have been emitted.
   const rewindToMs = findClosedMs(rule, findFinalWatermarkMs(rule, tuplesMs));
   const partition = formatPartitionName(jump.partition);
   return watermarkAheadError(partition, formatDate(atMs), formatDate(tuplesMs), formatDate(rewindToMs));
 }
 
-/** Returns the local time, as `results` shows it. It names its offset, since the reader may be in another time zone. */
+/** Formats a local time as `results` does, with its UTC offset because the reader may be in another time zone. */
 function formatDate(atMs: number): string {
   const offsetMs = -Math.round(new Date(atMs).getTimezoneOffset()) * 60_000;
   const offset = `${offsetMs < 0 ? "-" : "+"}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`;
@@ -45,7 +45,7 @@ const watermarkAheadError = defineError({
       en: `${partition ? `partition ${partition}` : "a tuple"} has moved the watermark to ${watermark}, but tuples of ${tuples} still come`,
       zh: `${partition && `分区 ${partition} 的`}一个时间把水位线推到了 ${watermark}，但 ${tuples} 的 tuple 还在到来`,
     },
-    // A cluster keeps no hint of a reported error, so the date stands here.
+    // A cluster does not store the hint of a reported error, so the date goes into `why`.
     why: {
       en: `if the watermark is wrong, the option rewindTo: "${rewindTo}" sets it back; see storm-lab explain SL-TRIDENT-WATERMARK`,
       zh: `如果错的是水位线，选项 rewindTo: "${rewindTo}" 可以让它退回；见 storm-lab explain SL-TRIDENT-WATERMARK`,

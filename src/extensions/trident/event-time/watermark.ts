@@ -1,13 +1,13 @@
 /**
- * Moves the watermark from batch to batch: it is the time of the slowest partition that is not idle. A partition is
- * idle if its source has nothing unread, and it has brought no tuple for a while of processing time. Both facts are
- * recorded with the batch, so a replay closes the same windows. This code is pure.
+ * Advances the watermark with each batch. The watermark is the time of the slowest partition that is not idle. A
+ * partition is idle if its source has nothing unread, and it has had no tuple for the idle timeout, in processing time.
+ * Both facts are recorded with the batch, so a replay closes the same windows. This code is pure.
  *
  * Two partitions, with an idle timeout of 60 s. A filter drops all of b, apart from one tuple:
  *
- * | processing time | a brings | b brings | b has a backlog | watermark |                                        |
+ * | processing time | a emits  | b emits  | b has a backlog | watermark |                                        |
  * |-----------------|----------|----------|-----------------|-----------|----------------------------------------|
- * | 0 s             | 09:00    |          | yes             | none      | b may still bring any time             |
+ * | 0 s             | 09:00    |          | yes             | none      | b's time is still unknown              |
  * | 1 s             | 10:00    | 08:00    | yes             | 08:00     |                                        |
  * | 90 s            | 11:00    |          | yes             | 08:00     | b is never idle with unread records    |
  * | 91 s            |          |          | no              | 11:00     | b is idle                              |
@@ -22,7 +22,7 @@ import type { InputPartitions } from "./input-partitions.ts";
 import type { WatermarkRule } from "./options.ts";
 
 /**
- * What a batch has brought from a partition. `input`: the side of a join. `atMs`: the partition's time, see
+ * The event times of one partition in a batch. `input`: the side of a join. `atMs`: the partition's time, see
  * `followTime`. `latestMs`: the latest time of any of its tuples. `confirmedMs`: a time that two of its tuples have
  * reached, or null if there is only one.
  */
@@ -35,8 +35,9 @@ export type PartitionTime = readonly [
 ];
 
 /**
- * `atMs` is null before the first tuple. `activeMs`: the processing time at which the idle timeout began. It is null
- * during a pause of the whole stream. `confirmedMs`: see `PartitionTime`. Default: `atMs`.
+ * The stored progress of a partition. `atMs` is null before the first tuple. `activeMs`: the processing time at which
+ * the idle timeout began. It is null during a pause of the whole stream. `confirmedMs`: see `PartitionTime`. Default:
+ * `atMs`.
  */
 type Partition = readonly [
   input: number,
@@ -47,23 +48,23 @@ type Partition = readonly [
 ];
 
 export interface Watermark {
-  /** Null means that there is none yet. */
+  /** The watermark's time, or null if it is not set yet. */
   readonly atMs: number | null;
   /** The latest time of all tuples so far. */
   readonly latestMs: number | null;
   readonly partitions: readonly Partition[];
   /** The processing time of the last batch with a tuple. */
   readonly activeMs?: number;
-  /** Its last step of more than `jumpMs`, and the partition whose time it took then. */
+  /** The watermark's last advance of more than `jumpMs`, and the partition that caused it. */
   readonly jump?: { readonly fromMs: number | null; readonly toMs: number; readonly partition: string };
-  /** The partition whose time it follows, or for whose first tuple it waits. */
+  /** The partition that holds the watermark back, because it is the slowest or has had no tuple yet. */
   readonly heldBy?: string;
   /** The `rewindTo` that was applied last. */
   readonly rewoundToMs?: number;
 }
 
 export interface BatchTimes {
-  /** It may name a partition several times. */
+  /** The partition times of the batch. A partition may appear more than once. */
   readonly times: readonly PartitionTime[];
   readonly inputs: readonly InputPartitions[];
   readonly processingMs: number;
@@ -71,18 +72,18 @@ export interface BatchTimes {
 
 export const noWatermark: Watermark = { atMs: null, latestMs: null, partitions: [] };
 
-/** Stands for the partitions of an input whose names no tuple has told yet. */
+/** The placeholder name for an input's partitions that have not appeared in any tuple yet. */
 const unseen = "";
 
 /**
- * Returns a partition's time after a tuple. That is its latest time, unless the tuple is far behind it. One of the two
- * is wrong then, and the earlier one loses nothing.
+ * Returns a partition's time after a tuple: normally the maximum, but the tuple's time if that is far earlier. One of
+ * the two times is then wrong, and choosing the earlier time loses no data.
  */
 export function followTime(partitionMs: number, tupleMs: number, jumpMs: number): number {
   return tupleMs > partitionMs || tupleMs < partitionMs - jumpMs ? tupleMs : partitionMs;
 }
 
-/** Returns `before` itself if nothing changes. */
+/** Returns the watermark after a batch, or the same `before` object if nothing changes. */
 export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: WatermarkRule): Watermark {
   const { times, inputs, processingMs } = batch;
   if (times.length === 0 && before.latestMs === null) return before;
@@ -96,7 +97,7 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
   };
   const all = updatePartitions(before.partitions, batch, rule);
   const isListed = (partition: Partition) => partition[1] === unseen || findBacklog(partition) !== undefined;
-  // Names of the user's do not tell which of several partitions of the source have brought a tuple.
+  // User-defined partition names do not show which of the source's partitions have had a tuple.
   const lacksNames = (input: number) => {
     const { unnamed, hasBacklog } = inputs[input] as InputPartitions;
     return (unnamed > 1 && hasBacklog) || all.filter((each) => each[0] === input && !isListed(each)).length < unnamed;
@@ -108,7 +109,7 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
     const [input, name, atMs, , confirmedMs = atMs] = partition;
     if (times.length === 0 && processingMs - activeMs >= getTimeoutMs(partition))
       return [[input, name, atMs, null, confirmedMs]];
-    // The user's fields may name ever new partitions, so an idle one is forgotten.
+    // Drop idle partitions, because user-defined fields may produce an unbounded number of names.
     return times.length > 0 && isIdle(partition) && !isListed(partition) ? [] : [partition];
   });
   const latestMs = findMax(
@@ -119,7 +120,7 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
   return times.length === 0 && isDeepStrictEqual(after, before) ? before : after;
 }
 
-/** Returns a partition's name for people, such as `shop-0`. It may be empty. */
+/** Returns a partition's display name, such as `shop-0`. It may be empty. */
 export function formatPartitionName(name = unseen): string {
   return name === unseen ? "" : (decodeKey(name) as unknown[]).join("-");
 }
@@ -157,8 +158,8 @@ function updatePartitions(known: readonly Partition[], batch: BatchTimes, { jump
 }
 
 /**
- * The other partitions are idle, so none of them holds a wrong time back. A single tuple that is more than `jumpMs`
- * ahead of all others is therefore left out, until a second one confirms it.
+ * Finds the fastest partition when all are idle. No other partition can then limit a wrong timestamp, so a single tuple
+ * more than `jumpMs` ahead is ignored until a second tuple confirms it.
  */
 function findFastest(sorted: readonly Partition[], { jumpMs }: WatermarkRule): Partition | undefined {
   const fastest = sorted.at(-1);

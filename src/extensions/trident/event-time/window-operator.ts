@@ -1,9 +1,9 @@
 /**
  * Keeps tumbling and sliding windows. A window is made of slices, so a tuple is added once, however many windows
- * have it. A slice whose first window has closed never changes again. It then enters a queue for each of its keys,
- * which gives the result of a window with a few calls of `combine`, however long the window is.
- * Sources: Li et al., "No pane, no gain" (2005); the Two-Stacks algorithm, as in Tangwongsan et al.,
- * "Low-latency sliding-window aggregation in worst-case constant time" (2017). This code is pure.
+ * contain it. A slice whose first window has closed never changes again. It then enters a queue for each of its keys,
+ * which gives the result of a window with a few calls of `combine`, however long the window is. Sources: Li et al., "No
+ * pane, no gain" (2005); the Two-Stacks algorithm, as in Tangwongsan et al., "Low-latency sliding-window aggregation in
+ * worst-case constant time" (2017). This code is pure.
  */
 import { listWindowEnds, type MapKey } from "../../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
@@ -126,7 +126,7 @@ export class WindowOperator implements Operator {
     }
   }
 
-  /** Emits a window, and drops the slices that the next one does not have. */
+  /** Emits a window, and drops the slices that are not part of the next window. */
   #slide(endMs: number, emit: Emit): void {
     const startMs = endMs - this.#rule.lengthMs;
     const nextStartMs = startMs + this.#rule.slideMs;
@@ -139,7 +139,7 @@ export class WindowOperator implements Operator {
     }
   }
 
-  /** Afterwards, `front` is empty only if the whole queue is. */
+  /** Removes the oldest slice. Afterwards, `front` is empty only if the whole queue is empty. */
   #dequeue(queue: Queue): void {
     this.size--;
     queue.front = (queue.front as Item).below;
@@ -153,7 +153,7 @@ export class WindowOperator implements Operator {
     }
   }
 
-  /** Later windows need both values as they are. */
+  /** Combines two values without mutating them, because later windows reuse both. */
   #combine(first: unknown, second: unknown): unknown {
     return this.#combiner.combine(copyValue(first), copyValue(second));
   }

@@ -1,13 +1,13 @@
 /**
- * Groups the operations behind the spouts as Storm groups them into bolts, and orders each group as Storm finishes
- * a batch in it. That order decides whether a query sees what the same batch writes. This code is pure.
- * Source: GraphGrouper and SubtopologyBolt of Storm 2.8.
+ * Groups non-spout operations into bolts as Storm does, and sorts each group in the order in which Storm finishes a
+ * batch. That order decides whether a query sees what the same batch writes. This code is pure. Source: GraphGrouper
+ * and SubtopologyBolt of Storm 2.8.
  */
 import type { Node } from "./node.ts";
 
 type Group = readonly Node[];
 
-/** Returns the groups. Operations that share a state are in the same one. Spouts are in none. */
+/** Returns the groups, without spouts. Operations that share a state are in the same group. */
 export function groupOperations(nodes: readonly Node[]): readonly Group[] {
   const operations = nodes.filter(({ inputs }) => inputs.length > 0);
   const states = new Set(operations.flatMap(({ state }) => state ?? []));
@@ -50,7 +50,7 @@ function getOnly(neighbours: ReadonlySet<Group | null> | undefined): Group | nul
   return neighbours?.size === 1 ? first : null;
 }
 
-/** Sorts topologically and breadth first. Where that leaves a choice, the user's order counts. */
+/** Sorts topologically and breadth first. Ties are broken by the order of the user's calls. */
 function sortByFinishing(group: Group): Group {
   const written = group.toSorted((a, b) => a.number - b.number);
   const listParents = ({ inputs }: Node) =>

@@ -1,4 +1,4 @@
-/** Says which parts of the user's code a component runs. This code is pure. */
+/** Describes which parts of the user's code a component runs. This code is pure. */
 import { listKafkaSources, type TridentOutline } from "../../../storm/topology/index.ts";
 import { readLagConf } from "../../connectors/index.ts";
 import type { Node } from "./node.ts";

@@ -6,8 +6,8 @@ import { DisjointSets } from "./disjoint-sets.ts";
 import type { Node } from "./node.ts";
 
 /**
- * Operations have the same partitions if tuples go from one to the other without a repartitioning, or if they share
- * a state. The largest hint among them counts, up to the lowest `topology.max.task.parallelism` of their spouts.
+ * Operations have the same partitions if tuples go from one to the other without a repartitioning, or if they share a
+ * state. The largest hint among them applies, capped by the lowest `topology.max.task.parallelism` of their spouts.
  */
 export function computeParallelism(nodes: readonly Node[]): ReadonlyMap<Node, number> {
   const sets = new DisjointSets();

@@ -1,11 +1,11 @@
-/** Finds the queries that ask a task for keys which another task has. This code is pure. */
+/** Warns about state queries that may be routed to a task that does not own the key. This code is pure. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { ChangelogMapStateFactory } from "../state/changelog-map-state.ts";
 import { DatabaseMapStateFactory } from "../state/database-map-state.ts";
 import { MemoryMapStateFactory } from "../state/memory-map-state.ts";
 import type { Node, Repartition } from "./node.ts";
 
-/** Each task of these states knows only its own keys for sure. A state of the user's own may be shared by all tasks. */
+/** The states in which a task can reliably read only its own keys. A custom state may be shared by all tasks. */
 const partitionedFactories = [MemoryMapStateFactory, ChangelogMapStateFactory, DatabaseMapStateFactory];
 
 export function listQueryWarnings(nodes: readonly Node[], parallelismByNode: ReadonlyMap<Node, number>): Text[] {
@@ -28,7 +28,7 @@ function isPartitioned(factory: unknown): factory is { readonly name: string } {
   return partitionedFactories.some((each) => factory instanceof each);
 }
 
-/** Returns what has chosen the task, for each way to the node. Null means that the spout has. */
+/** Returns the last repartitioning on each path to the node, or null for a path without one. */
 function listLastRepartitions({ inputs }: Node): (Repartition | null)[] {
   return inputs.length === 0
     ? [null]

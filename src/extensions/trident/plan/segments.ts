@@ -11,11 +11,11 @@ import { groupOperations } from "./operation-groups.ts";
 /** The operations of one future component. */
 export interface Segment {
   readonly index: number;
-  /** In the order in which they finish a batch. */
+  /** The operations, in the order in which they finish a batch. */
   readonly nodes: readonly Node[];
 }
 
-/** Throws SL-TRIDENT-CYCLE. */
+/** Divides the operations into segments. Throws SL-TRIDENT-CYCLE. */
 export function buildSegments(nodes: readonly Node[]): Segment[] {
   const groups = groupOperations(nodes);
   const spouts = nodes.filter(({ inputs }) => inputs.length === 0);
@@ -29,8 +29,7 @@ export function buildSegments(nodes: readonly Node[]): Segment[] {
 }
 
 /**
- * Returns true if all tuples of the group come straight from this source of batches.
- * A spout of calls runs no operations.
+ * Returns true if the group's only input is this batch spout, without repartitioning. Always false for a DRPC spout.
  */
 function readsOnly(group: readonly Node[], spout: Node): boolean {
   const edges = group.flatMap(({ inputs }) => inputs);
@@ -40,7 +39,7 @@ function readsOnly(group: readonly Node[], spout: Node): boolean {
   return spout.source !== undefined && isInside;
 }
 
-/** Assigns streams to groups of batches. Streams that meet belong to the same group. */
+/** Assigns streams to batch groups. Connected streams belong to the same group. */
 export function assignBatchGroups(nodes: readonly Node[]): ReadonlyMap<Node, string> {
   const sets = new DisjointSets();
   for (const node of nodes) for (const { from } of node.inputs) sets.join(node, from);
@@ -48,7 +47,7 @@ export function assignBatchGroups(nodes: readonly Node[]): ReadonlyMap<Node, str
   return new Map(nodes.map((node) => [node, `bg${roots.indexOf(sets.find(node))}`]));
 }
 
-/** Refuses a component whose output comes back to it: a batch would wait for itself. */
+/** Rejects cycles between components, in which a batch would wait for itself. */
 function refuseCycles(segments: readonly Segment[]): void {
   const segmentByNode = new Map(segments.flatMap((segment) => segment.nodes.map((node) => [node, segment] as const)));
   const readers = segments.map((segment) => {

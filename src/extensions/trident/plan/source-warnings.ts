@@ -1,4 +1,4 @@
-/** Finds the sources that break the promise of the state which they feed. This code is pure. */
+/** Warns about sources that are too weak for the guarantee of the state they feed. This code is pure. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { RichSpoutBatchExecutor } from "../spout/rich-spout-batches.ts";
 import type { Node } from "./node.ts";

@@ -1,4 +1,6 @@
-/** Makes the conf from which `submit` and savepoints learn what Trident's components keep. */
+/**
+ * Builds the conf that describes the states and source positions of Trident's components to `submit` and savepoints.
+ */
 import {
   type Conf,
   kafkaSourcesKey,
@@ -13,14 +15,14 @@ import { MemoryMapStateFactory } from "../state/memory-map-state.ts";
 import type { Node } from "./node.ts";
 import type { Segment } from "./segments.ts";
 
-/** A state of the user's own may lie anywhere, so it counts as a database. */
+/** A custom state may be stored anywhere, so it is assumed to write to a database. */
 export function writesDatabase({ isPersisting, state }: Node): boolean {
   return isPersisting === true && !(state?.factory instanceof MemoryMapStateFactory);
 }
 
 /**
- * An ordinary spout, such as a `FileSpout`, keeps its position by itself.
- * Savepoints and `submit` must know that of its component.
+ * Returns the conf that tells savepoints and `submit` that a wrapped spout, such as a `FileSpout`, stores its own
+ * position.
  */
 export function createSourceConf({ nodes }: Segment, hasDatabase: boolean): Conf {
   const confs = nodes.map(({ source }) => source?.spout.getComponentConfiguration?.() ?? {});
@@ -44,10 +46,7 @@ export function createStatesConf(written: readonly Node[], states: ReadonlyMap<N
   };
 }
 
-/**
- * Describes the state of each node that writes one of storm-lab's own classes.
- * `getGroup` returns a node's group of batches.
- */
+/** Describes the built-in state that each node writes. `getGroup` returns a node's batch group. */
 export function describeStates(nodes: readonly Node[], getGroup: (node: Node) => string): Map<Node, TridentStateSpec> {
   const states = new Map<Node, TridentStateSpec>();
   for (const node of nodes) {
@@ -73,8 +72,9 @@ function describeFactory(factory: unknown): Omit<TridentStateSpec, "stream" | "i
 }
 
 /**
- * Our states undo a whole attempt. One of the user's may have a transaction id for each key, as in Storm. It would
- * count a key twice that a smaller replay lacks, which only the guarantee `none` allows.
+ * Describes whether the states tolerate a smaller replay. Built-in states do, because they undo a whole attempt. A
+ * custom state may store a transaction id per key, as in Storm, and would then count a key twice if the replay omits
+ * it. That is acceptable only with the guarantee `none`.
  */
 export function describeSinks(nodes: readonly Node[]): Sinks {
   const ours = [MemoryMapStateFactory, DatabaseMapStateFactory, ChangelogMapStateFactory];

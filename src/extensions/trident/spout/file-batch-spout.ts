@@ -25,8 +25,8 @@ import { FileBatches, type FileRange } from "./file-batches.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
 
 /**
- * Emits `line` and `file`, its path, for each line of the files that a pattern names, like FileSpout.
- * The tasks share the files, so each task must see all of them. `storm-lab local` ends when every file is read. A batch
+ * Emits `line` and `file` (the path) for each line of the files that match a pattern, like FileSpout. The files are
+ * divided among the tasks, so each task must see all of them. `storm-lab local` ends when every file is read. A batch
  * is read again when it fails or its worker dies. So its files must exist until it is committed; they may be renamed.
  *
  * @example
@@ -38,7 +38,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
   private readonly pattern: string;
   private readonly options: FileSpoutOptions;
 
-  /** A relative path starts at the folder where the topology is started or submitted. */
+  /** A relative path is resolved against the folder where the topology is started or submitted. */
   constructor(pattern: string, options: FileSpoutOptions = {}) {
     checkFileOptions("FileBatchSpout", options);
     this.options = options;
@@ -50,7 +50,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
     return ["line", "file"];
   }
 
-  /** Returns the conf key by which `submit` knows the spout's files. */
+  /** Returns the conf key that tells `submit` which files the spout reads. */
   getComponentConfiguration(): Conf {
     return { [stateKeys.files]: [this.pattern] };
   }
@@ -91,7 +91,7 @@ async function emitRange(
   for (const line of lines) collector.emit([decoder.decode(line, path), path]);
 }
 
-/** Returns null when the lines are no longer there. */
+/** Reads the lines of a range, or returns null if they no longer exist. */
 async function readRange(fs: SystemContext["runtime"]["fs"], range: FileRange): Promise<readonly Line[] | null> {
   const file = await reopenFile(fs, { ...range, position: range.to });
   if (file === null) return null;

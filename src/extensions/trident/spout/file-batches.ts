@@ -29,17 +29,17 @@ export interface FileRange {
   readonly from: number;
   readonly to: number;
   readonly lines: number;
-  /** A mark of the text before `to`, made by `markAt`. */
+  /** A checksum of the bytes just before `to`, from `markAt`. */
   readonly mark: string;
   /** The host that has found the file. It is absent in a local run. */
   readonly host?: string;
 }
 
-/** A batch has at most this many ranges, and names at most this many files: ZooKeeper keeps both in one node. */
+/** The maximum number of ranges, and of listed files, in a batch. Both must fit in one znode. */
 const rangesMax = 256;
-/** A replay of files cannot shrink, so their batches stay smaller than others. */
+/** File batches have a lower size limit than others, because a replay cannot shrink them. */
 const bytesMax = 16 * 1024 * 1024;
-/** When there was nothing to read, the files are looked for again after this time. */
+/** The interval between scans while there is nothing to read. */
 const pollIntervalMs = 200;
 
 export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
@@ -50,10 +50,10 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   readonly #offsets: FileOffsets;
   /** For each inode, how far the batches have read. Null means that it is not known yet. */
   #positions: Map<string, Offset> | null = null;
-  /** The ranges of the next batch. An empty list means that the last look found nothing. */
+  /** The ranges of the next batch. An empty list means that the last scan found nothing. */
   #next: readonly FileRange[] = [];
   #isAllRead = false;
-  /** The files of the last look, by their paths. True means that the limit has left lines unread. */
+  /** For each path in the last scan, whether the batch limit left lines unread. */
   #backlogs = new Map<string, boolean>();
   #nextPollMs = 0;
 
@@ -79,7 +79,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     return this.#isAllRead && this.#next.length === 0;
   }
 
-  /** ZooKeeper has the previous batch by now. Only then may this batch say how far that one went. */
+  /** The previous batch's end offsets may be stored only now, after ZooKeeper has recorded that batch. */
   async initializeTransaction(_txid: number, previous: readonly FileRange[] | null): Promise<readonly FileRange[]> {
     const ends = new Map((previous ?? []).map((range) => [range.inode, toEndOffset(range)]));
     await Promise.all([...ends].map(([inode, offset]) => this.#offsets.keep(inode, offset)));
@@ -97,14 +97,14 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     };
   }
 
-  /** Lists for a savepoint how far the files are read. `previous`: the last committed batch. */
+  /** Lists the file offsets for a savepoint. `previous`: the last committed batch. */
   async *save(previous: readonly FileRange[] | null): SavedEntries {
     yield* saveFiles(this.#runtime.fs, this.#pattern, await this.#restorePositions(previous ?? []));
   }
 
   /**
-   * Takes the positions of a savepoint.
-   * The caller must forget its previous batch, whose files may have other inodes here.
+   * Restores the offsets of a savepoint. The caller must discard its previous batch, whose inodes may be invalid on
+   * this host.
    */
   async restore(restored: RestoredContent): Promise<void> {
     await this.#offsets.replace(await restoreFiles(this.#context, this.#pattern, restored));
@@ -145,7 +145,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     return ranges;
   }
 
-  /** Finds the files that match the pattern, and files that once did and are not finished. */
+  /** Finds the files that match the pattern, and unfinished files that matched it earlier. */
   async #find(positions: Map<string, Offset>): Promise<readonly FoundFile[]> {
     const { fs, clock } = this.#runtime;
     const found = await findFiles(fs, this.#pattern);
@@ -164,7 +164,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     return found;
   }
 
-  /** Returns null when the file has no further whole line. */
+  /** Returns the file's next range, or null if it has no more complete lines. */
   async #findRange(found: FoundFile, offset: Offset | undefined, linesMax: number): Promise<FileRange | null> {
     const { fs, clock } = this.#runtime;
     const file = await openFound(fs, found);

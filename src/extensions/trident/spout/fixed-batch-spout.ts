@@ -24,7 +24,7 @@ export class FixedBatchSpout implements ITridentSpout<null> {
     this.outputs = outputs;
   }
 
-  /** Starts again after the last tuple, for ever. Default: no. */
+  /** Sets whether the spout repeats its tuples forever. Default: false. */
   setCycle(isCycle: boolean): this {
     this.isCycle = isCycle;
     return this;

@@ -1,7 +1,6 @@
 /**
- * Reads sources that have several partitions, such as a Kafka topic.
- * ZooKeeper keeps for each partition what its latest batches had.
- * Source: PartitionedTridentSpoutExecutor and OpaquePartitionedTridentSpoutExecutor of Storm 2.8.
+ * Reads sources that have several partitions, such as a Kafka topic. ZooKeeper stores the metadata of each partition's
+ * latest batches. Source: PartitionedTridentSpoutExecutor and OpaquePartitionedTridentSpoutExecutor of Storm 2.8.
  */
 import { findMax, type MaybeAsync } from "../../../platform/base/index.ts";
 import {
@@ -21,11 +20,12 @@ interface Partitioned {
   /** Returns the names of all current partitions. New ones may appear later. */
   getPartitions(): MaybeAsync<readonly string[]>;
   /**
-   * Returns true if a partition has unread records. Its task calls it after each of the partition's batches. Windows in
-   * event time wait for such a partition, whatever a filter lets through. Default: it may have some while it emits any.
+   * Returns true if a partition has unread records. Called after each of the partition's batches. Event-time windows
+   * wait for such a partition even if a filter drops its tuples. Default: a backlog is assumed while the partition
+   * emits tuples.
    */
   hasBacklog?(partition: string): MaybeAsync<boolean>;
-  /** Prepares a task that emits, once, before its first batch. */
+  /** Called once in each emitting task, before its first batch. */
   open?(conf: Conf, context: TopologyContext): MaybeAsync;
   /** Releases what `open` has opened. A killed worker never calls it. */
   close?(): MaybeAsync;
@@ -35,7 +35,9 @@ interface Partitioned {
 export interface IPartitionedTridentSpout<M> extends Partitioned {
   /** Marks the spout as transactional and partitioned, for `newStream`. */
   readonly componentKind: "partitioned-trident-spout";
-  /** `previous`: the partition's metadata of the batch before. Null means that there is none. */
+  /**
+   * Emits a new batch, and returns its metadata. `previous`: the metadata of the partition's previous batch, or null.
+   */
   emitPartitionBatchNew(
     transaction: TransactionAttempt,
     collector: TridentCollector,
@@ -70,8 +72,7 @@ export interface IOpaquePartitionedTridentSpout<M> extends Partitioned {
 export type AnyPartitionedSpout<M> = IPartitionedTridentSpout<M> | IOpaquePartitionedTridentSpout<M>;
 
 /**
- * Each partition keeps its place in the list, and with it the task that reads it.
- * Null means that the partition is gone, and the next new one gets the place.
+ * The partitions at stable indexes, which determine their tasks. Null marks a free slot, which a new partition reuses.
  */
 type PartitionSlots = readonly (string | null)[];
 
@@ -104,13 +105,13 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots
   }
 }
 
-/** A partition's metadata for each transaction. Null means that the batch had nothing of this partition. */
+/** A partition's metadata for each transaction. Null means that the batch read nothing from this partition. */
 type MetadataByTxid<M> = Map<number, M | null>;
 
 export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
-  /** The partition that is being emitted. It stays null if the spout tells its backlog itself. */
+  /** The partition that is being emitted. It stays null if the spout reports its backlog itself. */
   partition: string | null = null;
-  /** What such a spout has told after the last batch. */
+  /** The backlog that the spout itself reported after the last batch. */
   hasBacklog = false;
   private readonly spout: AnyPartitionedSpout<M>;
   private readonly path: string;
@@ -145,7 +146,7 @@ export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
       if (await this.spout.hasBacklog?.(partition)) this.hasBacklog = true;
     }
     this.emitted.set(transaction.txid, emitted);
-    // A replayed batch takes all later ones with it.
+    // Replaying a batch also invalidates all later batches.
     for (const txid of this.emitted.keys()) if (txid > transaction.txid) this.emitted.delete(txid);
   }
 
@@ -182,8 +183,7 @@ export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
       if (before !== null) await spout.emitPartitionBatch(transaction, collector, partition, before);
       return;
     }
-    // The task died before it had saved this batch, and the next batch already has the tuples that
-    // this one would have had.
+    // If the task died before saving this batch, a later batch may already contain this batch's tuples.
     const isPassed = [...known.keys()].some((each) => each > txid);
     const previous = findLatestBefore(known, txid);
     known.set(txid, isPassed ? null : await spout.emitPartitionBatchNew(transaction, collector, partition, previous));

@@ -1,5 +1,5 @@
 /**
- * Makes batches of what an ordinary spout emits. After a failure the spout may emit a tuple into another batch,
+ * Groups the tuples of an ordinary spout into batches. After a failure the spout may emit a tuple into another batch,
  * or into two, so each tuple counts at least once. Source: RichSpoutBatchExecutor of Storm 2.8.
  */
 import {

@@ -10,12 +10,12 @@ import { TableMapState } from "./table-map-state.ts";
 
 /**
  * Keeps a state in the worker's memory, and its changes in a database, so that it outlives the worker and the topology.
- * With many keys it is several times faster than `DatabaseMapStateFactory`.
- * But other programs cannot read it, and it must fit into the workers' memory.
- * The topology's results show it under its name. It survives another number of tasks.
+ * With many keys it is several times faster than `DatabaseMapStateFactory`. But other programs cannot read it, and it
+ * must fit into the workers' memory. The topology's results show it under its name. It survives a change in the number
+ * of tasks.
  *
- * Each task has the keys that the grouping sends to it, so group a `stateQuery` by the same fields.
- * A value may be anything that a tuple can carry. After a restart, an instance of a class is a plain object.
+ * Each task has the keys that the grouping sends to it, so group a `stateQuery` by the same fields. A value may be
+ * anything that a tuple can carry. After a restart, an instance of a class is a plain object.
  *
  * @example
  * new ChangelogMapStateFactory<number>("sqlite:/data/counts.db", "counts");
@@ -25,7 +25,7 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
   readonly guarantee = "opaque";
   /** The state's name in its database. */
   readonly name: string;
-  /** The address of its database. */
+  /** The address of the state's database. */
   readonly database: string;
 
   /**

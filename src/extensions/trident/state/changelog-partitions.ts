@@ -1,14 +1,14 @@
 /**
- * The changelogs of a Trident state: one for each task. Another number of tasks begins a new layout,
- * and each new task imports its keys from the logs of the layout before. The keys of a state `NAME` are:
+ * The changelogs of a Trident state: one for each task. Changing the number of tasks starts a new layout, and each new
+ * task imports its keys from the previous layout's logs. The keys of a state `NAME` are:
  * - `NAME/changelog/layout`: the number of the current layout.
- *   Every write depends on it, so an earlier layout never changes.
+ *   Every write is conditional on it, so an earlier layout never changes.
  * - `NAME/changelog/L/partitions`: the number of tasks of layout L, until that layout is removed.
  * - `NAME/changelog/L/I/…`: the epoch, the head and the records of task I.
  * - `NAME/changelog/L/I/divided`: the earlier number of tasks, if an import has divided the keys by their hashes.
  *
- * An import is complete when its log has an open transaction. No batch is committed before all tasks have opened,
- * so a layout with an incomplete import has nothing of its own, and the next one imports from the layout before it.
+ * An import is complete when its log has an open transaction. No batch is committed before all tasks have opened, so a
+ * layout with an incomplete import has no new data, and the next import skips it.
  */
 import { findMax, type StormLabError } from "../../../platform/base/index.ts";
 import type { Timers } from "../../../runtime/index.ts";
@@ -31,10 +31,10 @@ import type { Values } from "../../../storm/topology/index.ts";
 import { tridentPartitionsError } from "./errors.ts";
 import { choosePartition, fromTableKey } from "./state-key.ts";
 
-/** An import writes so many keys at a time, and a removal takes so many records. */
+/** The number of keys imported, or records removed, in one write. */
 const importKeysMax = 65_536;
 const removalsMax = 1000;
-/** Tasks that begin a layout at the same time try so often. */
+/** The maximum number of attempts when several tasks race to create a layout. */
 const attemptsMax = 10;
 
 export interface PartitionOptions {
@@ -43,7 +43,7 @@ export interface PartitionOptions {
   /** The index of the task, and the number of tasks. */
   readonly partition: number;
   readonly partitions: number;
-  /** See `KeyTable`. */
+  /** The hash seed of the `KeyTable`. */
   readonly seed: number;
   readonly timers?: Timers;
 }
@@ -54,14 +54,14 @@ export interface Partition<T> {
   /** The changes of the last batch, which the table does not have yet. */
   readonly open: Changes<T>;
   /**
-   * Throws SL-TRIDENT-PARTITIONS for a key whose value an import has given to another task.
-   * If it is absent, no import has divided the keys.
+   * Throws SL-TRIDENT-PARTITIONS for a key that an import assigned to another task. Absent if keys were never
+   * redistributed.
    */
   readonly checkKey?: (key: Values) => void;
 }
 
 interface Layout {
-  /** The beginning of its keys. */
+  /** The prefix of the layout's database keys. */
   readonly prefix: string;
   /** The head of each task's log. */
   readonly heads: readonly (Head | null)[];
@@ -90,17 +90,14 @@ export async function openPartition<T>(options: PartitionOptions): Promise<Parti
   }
   const [divided] = await store.get([toDividedKey(prefix)]);
   if (divided === undefined) return own;
-  // One earlier task had all keys, so the import could not see how the stream is partitioned.
+  // If a single task had all keys, the import could not verify the partitioning, so check each key when it is written.
   const checkKey = (key: Values): void => {
     if (choosePartition(key, partitions) !== partition) throw notGroupedError(name, Number(divided), partitions);
   };
   return { ...own, checkKey };
 }
 
-/**
- * Returns the number of tasks whose keys this import, or an earlier one, divides anew.
- * Undefined means that each key stays with its task.
- */
+/** Returns the earlier number of tasks if this or an earlier import redistributes the keys, and otherwise undefined. */
 async function findDivided({ store, partition, partitions }: PartitionOptions, { prefix, heads }: Layout) {
   if (partitions === 1 || heads.every((head) => (head?.end ?? 0) === 0)) return undefined;
   if (heads.length !== partitions) return String(heads.length);
@@ -108,7 +105,7 @@ async function findDivided({ store, partition, partitions }: PartitionOptions, {
   return divided;
 }
 
-/** Returns the number of the current layout, after it has begun one for this number of tasks if that was needed. */
+/** Returns the number of the current layout, first creating a new layout if the number of tasks has changed. */
 async function enterLayout({ store, name, partitions }: PartitionOptions): Promise<number> {
   const layoutKey = toLayoutKey(name);
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
@@ -124,7 +121,6 @@ async function enterLayout({ store, name, partitions }: PartitionOptions): Promi
   throw fencedError(name);
 }
 
-/** Returns null if there is no such layout. */
 async function readLayout(store: StateStore, name: string, number: number): Promise<Layout | null> {
   const prefix = toLayoutPrefix(name, number);
   const [partitions] = await store.get([`${prefix}/partitions`]);
@@ -149,8 +145,9 @@ function isComplete({ heads }: Layout): boolean {
 }
 
 /**
- * Some of the earlier tasks may have committed the last batch, and others not. So that batch stays open here, too, and
- * its replay begins from the values before it. An import that was interrupted has written the same values as this one.
+ * Imports this task's keys from an earlier layout. The last batch stays open, because only some of the old tasks may
+ * have committed it, so its replay starts from the previous values. Repeating an interrupted import writes the same
+ * values.
  */
 async function importKeys<T>(options: PartitionOptions, source: Layout, own: Partition<T>): Promise<void> {
   const { table, log, open } = own;
@@ -160,7 +157,7 @@ async function importKeys<T>(options: PartitionOptions, source: Layout, own: Par
   );
   const openValues = await readOwnKeys(options, source, txid, table);
   let part: { numbers: number[]; values: T[] } = { numbers: [], values: [] };
-  // The log may compact the table, which gives the keys new numbers. That happens here, or not at all.
+  // An empty write triggers any pending compaction now, because compaction renumbers the table's keys.
   await log.write(null, { size: 0, ...part });
   log.settle();
   for (let number = 0; number < table.keys.size; number++) {
@@ -208,8 +205,8 @@ async function readOwnKeys<T>(options: PartitionOptions, source: Layout, txid: n
 }
 
 /**
- * Removes a head after its records, and the number of tasks last.
- * So the next task that opens can finish an interrupted removal.
+ * Removes a layout: records first, then heads, then the task count, so that another task can finish an interrupted
+ * removal.
  */
 async function removeLayout(store: StateStore, { prefix, heads }: Layout): Promise<void> {
   const remove = (keys: readonly string[]) => store.write(new Map(keys.map((key) => [key, undefined])));

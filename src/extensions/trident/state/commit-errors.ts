@@ -1,10 +1,10 @@
-/** The errors of a commit that all of storm-lab's own states share. */
+/** The commit errors shared by the built-in states. */
 import { defineError, exitCodes, getErrorMessage, isStormLabError, pluralize } from "../../../platform/base/index.ts";
 import { ReportedFailedException } from "../../../storm/topology/index.ts";
 
 /**
- * A write that failed fails its batch, whose replay replaces it.
- * A fenced task can never write again, and a value that cannot be saved would come again, so then the worker must end.
+ * Converts a write error into a batch failure, which causes a replay. Errors that a replay cannot fix (a fenced task,
+ * an unserializable value) terminate the worker instead.
  */
 export function toWriteFailure(name: string, error: unknown): Error {
   if (isStormLabError(error, "SL-STATEFUL-FENCED") || isStormLabError(error, "SL-STATEFUL-VALUE")) return error;
@@ -12,8 +12,8 @@ export function toWriteFailure(name: string, error: unknown): Error {
 }
 
 /**
- * The state is ahead of this transaction. Either a replaced coordinator sent it, or ZooKeeper has forgotten
- * how far the stream was.
+ * The state is ahead of this transaction. Either a replaced coordinator sent it, or ZooKeeper has lost the stream's
+ * progress.
  */
 export function stateAheadError(name: string, newest: number, txid: number): ReportedFailedException {
   return new ReportedFailedException(
@@ -22,7 +22,7 @@ export function stateAheadError(name: string, newest: number, txid: number): Rep
   );
 }
 
-/** No replay can cure this, so the run ends. */
+/** This error ends the run, because a replay cannot fix it. */
 export const earlierRunError = defineError({
   code: "SL-TRIDENT-EARLIER-RUN",
   meaning: {

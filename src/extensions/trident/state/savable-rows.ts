@@ -1,4 +1,4 @@
-/** Reads the rows of a Trident state for a savepoint, and replaces them with those of one. Both go a page at a time. */
+/** Exports the rows of a Trident state to a savepoint, and restores them from a savepoint, one page at a time. */
 import { type Database, pause, type Timers } from "../../../runtime/index.ts";
 import type { StateStore } from "../../../storm/stateful/index.ts";
 import { decodeKey, encodeKey, type SavedEntries, type Values } from "../../../storm/topology/index.ts";
@@ -8,27 +8,27 @@ import { choosePartition } from "./state-key.ts";
 
 interface RowsOptions {
   readonly database: Pick<Database, "scanPage">;
-  /** The same database, for this task's writes. */
+  /** The store through which this task writes to the database. */
   readonly store: StateStore;
   readonly timers: Timers;
   readonly name: string;
   readonly partition: number;
   readonly partitions: number;
-  /** False means that the state keeps no notes of its transactions. */
+  /** Whether the state keeps commit records. */
   readonly hasNotes: boolean;
 }
 
-/** The key of a row is this, and then the text of its key. */
+/** Returns the prefix of the state's rows. It is followed by each row's serialized key. */
 export function toRowsPrefix(name: string): string {
   return `${name}:`;
 }
 
-/** The key of a note is this, and then its partition. */
+/** Returns the prefix of the state's commit records. It is followed by the partition. */
 export function toNotesPrefix(name: string): string {
   return `${name}/transaction/`;
 }
 
-/** Replaces all notes of a state in one write. `texts` has the note of each partition. */
+/** Replaces all commit records of a state in one write. `texts` has one record per partition. */
 export async function replaceNotes(store: StateStore, name: string, texts: readonly string[]): Promise<void> {
   const notes = new Map<string, string | undefined>();
   for (const key of (await store.scan(toNotesPrefix(name))).keys()) notes.set(key, undefined);
@@ -37,7 +37,7 @@ export async function replaceNotes(store: StateStore, name: string, texts: reado
 }
 
 export class SavableRows implements SavableState {
-  /** Set it when the state is open. */
+  /** Returns the last committed transaction. Assign this once the state is open. */
   readTxid = (): number => 0;
   readonly #options: RowsOptions;
 
@@ -49,29 +49,31 @@ export class SavableRows implements SavableState {
     return this.readTxid();
   }
 
-  /** All tasks share the rows, so the first one lists them. */
+  /** All tasks share the rows, so only the first task lists them. */
   listEntries(): SavedEntries | null {
     return this.#options.partition === 0 ? this.#listRows() : null;
   }
 
   async restore(txid: number, values: RestoredValues): Promise<void> {
     const { store, name, partition, partitions, hasNotes, timers } = this.#options;
-    // The note of a large batch has megabytes, and SQLite reads a whole row to compare its key.
-    // Beside it, each delete took 7 ms.
+    // Replace the commit records first. They can take megabytes, and SQLite reads whole rows to compare keys, which
+    // slowed each delete to 7 ms.
     if (hasNotes) await this.#replaceNotes(txid);
     const prefix = toRowsPrefix(name);
     const isOwn = (key: Values) => choosePartition(key, partitions) === partition;
     for await (const rows of this.#listRows()) {
       const own = rows.filter(([key]) => isOwn(decodeKey(key) as Values));
       await store.write(new Map(own.map(([key]) => [prefix + key, undefined])));
-      // SQLite's calls never wait, so the worker would send no heartbeat.
+      // Yield to the event loop, because SQLite's synchronous calls would block the worker's heartbeats.
       await pause(timers, 0);
     }
     for await (const part of values)
       await store.write(new Map(part.map(([key, text]) => [prefix + encodeKey(key), text])));
   }
 
-  /** Each task writes the notes of all: no batch is committed before the last task has opened. */
+  /**
+   * Writes the commit records of all tasks, which is safe because no batch is committed until all tasks have opened.
+   */
   async #replaceNotes(txid: number): Promise<void> {
     const { store, name, partitions } = this.#options;
     const texts = Array.from({ length: partitions }, (_, partition) => {

@@ -6,9 +6,9 @@ import { choosePartition } from "./state-key.ts";
 export type RestoredValues = AsyncIterable<readonly (readonly [key: Values, text: string])[]>;
 
 export interface SavableState {
-  /** The last transaction that it has committed. 0: none. */
+  /** The last committed transaction, or 0 if there is none. */
   readonly txid: number;
-  /** Returns null if another task lists its keys. */
+  /** Lists the state's entries, or returns null if another task lists them. */
   listEntries(): SavedEntries | null;
   /** Replaces this task's keys. The state then has all transactions up to `txid`. */
   restore(txid: number, values: RestoredValues): Promise<void>;

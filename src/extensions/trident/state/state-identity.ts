@@ -4,8 +4,8 @@ import { hidePassword, listTridentStates, type SystemContext } from "../../../st
 import { getStateUse } from "./state-use.ts";
 
 /**
- * Does nothing for a state that the task only reads, or that a factory of the user's own makes.
- * `database`: null for a state in memory. Throws like `claimState`.
+ * Claims the state's identity, except for read-only and custom states. `database` is null for an in-memory state.
+ * Throws the same errors as `claimState`.
  */
 export async function claimTridentState(
   context: SystemContext,
@@ -14,7 +14,7 @@ export async function claimTridentState(
 ): Promise<void> {
   if ((getStateUse(context) ?? "static") === "static" || listTridentStates(context.conf).length === 0) return;
   const named = listOwnStates(context).filter((state) => state.name === name);
-  // The user's code may have chosen another address on this host than where it was submitted.
+  // User code may compute a different address on this host than on the submitting host.
   const state =
     named.find(({ address }) => hidePassword(address) === hidePassword(database?.address ?? null)) ?? named[0];
   if (state !== undefined) await claimState(context, state, database?.store ?? null, 0);

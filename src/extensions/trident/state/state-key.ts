@@ -1,6 +1,4 @@
-/**
- * The key of a Trident state is a list of values. These functions say what a table keeps for it, and which task has it.
- */
+/** Converts Trident state keys (lists of values) to table keys, and assigns them to tasks. */
 import {
   chooseFieldsTask,
   fromMapKey,
@@ -11,8 +9,8 @@ import {
 } from "../../../storm/topology/index.ts";
 
 /**
- * The results for two keys are the same exactly if the keys are equal. One string or number stands for itself.
- * Throws SL-KEY-VALUE.
+ * Encodes a key so that only equal keys give equal results. A single string or number is used as is. Throws
+ * SL-KEY-VALUE.
  */
 export function toTableKey(key: Values): MapKey {
   const [only] = key;
@@ -20,7 +18,7 @@ export function toTableKey(key: Values): MapKey {
   return toMapKey(key.length === 1 && isScalar ? only : key);
 }
 
-/** Returns a key that equals the one that `toTableKey` was given. */
+/** The inverse of `toTableKey`. */
 export function fromTableKey(tableKey: MapKey): Values {
   const key = fromMapKey(tableKey);
   return Array.isArray(key) ? key : [key];
@@ -35,9 +33,9 @@ export function choosePartition(key: Values, partitions: number): number {
 }
 
 /**
- * Tasks may share a database, so each has its own keys. A state expects that a fields grouping would send
- * them to the task. So a second value makes the key's hash the task's index.
- * It has no sign, since a negative number has another hash than its 32 bits.
+ * Returns a key private to one task, because tasks may share a database. States expect keys to hash to their task, so a
+ * second value is added that makes the hash equal the task's index. That value is unsigned, because a negative number
+ * does not hash to its own 32 bits.
  */
 export function toTaskKey(taskIndex: number, name: string | number): Values {
   return [name, (taskIndex - javaHashCode([name, 0])) >>> 0];

@@ -1,6 +1,6 @@
 /**
- * Tells storm-lab's own factories what a topology does with the state that they are making.
- * It goes by the context, so it also reaches a factory that user code has wrapped.
+ * Tells the built-in state factories how the topology uses a state. The information is attached to the context, so it
+ * also reaches a factory that user code has wrapped.
  */
 
 import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
@@ -9,7 +9,7 @@ import { countSavedStates } from "./saved-state.ts";
 
 const useByContext = new WeakMap<TopologyContext, StateUse>();
 
-/** A task makes its states one after the other. */
+/** Creates a state, and records its use on the context. That is safe because a task creates its states sequentially. */
 export async function makeState({ factory, use }: StateNode, conf: Conf, context: TopologyContext): Promise<unknown> {
   useByContext.set(context, use);
   try {
@@ -23,7 +23,7 @@ export async function makeState({ factory, use }: StateNode, conf: Conf, context
   }
 }
 
-/** Returns null if user code has called the factory by itself. */
+/** Returns how the state being created is used, or null if user code called the factory directly. */
 export function getStateUse(context: TopologyContext): StateUse | null {
   return useByContext.get(context) ?? null;
 }

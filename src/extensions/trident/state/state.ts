@@ -1,13 +1,13 @@
 /**
- * States keep values over many batches. A committed batch may be replayed when the answer was lost or a worker died.
- * It then has the same transaction id, and never comes after a newer batch. Source: Storm, "Trident state".
+ * States keep values over many batches. A committed batch may be replayed when its ack was lost or a worker died. It
+ * then has the same transaction id, and never comes after a newer batch. Source: Storm, "Trident state".
  */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { Conf, TopologyContext, Values } from "../../../storm/topology/index.ts";
 import type { Operation, TridentCollector } from "../operations.ts";
 import type { TridentTuple } from "../trident-tuple.ts";
 
-/** Values that outlive their batch. All updates of a batch count together, at its commit. */
+/** Values that outlive their batch. All updates of a batch take effect together, at its commit. */
 export interface State {
   /** Updates until `commit` belong to this transaction. */
   beginCommit(txid: number): MaybeAsync;
@@ -23,9 +23,8 @@ export interface State {
 }
 
 /**
- * The spouts that the state needs so that each tuple counts once.
- * `transactional`: the spout replays a batch with the same tuples.
- * `opaque`: each tuple succeeds in exactly one batch. `none`: a replayed tuple counts again.
+ * The kind of spout that a state needs so that each tuple counts once. `transactional`: the spout replays a batch with
+ * the same tuples. `opaque`: each tuple succeeds in exactly one batch. `none`: a replayed tuple counts again.
  */
 export type Guarantee = "transactional" | "opaque" | "none";
 
@@ -46,8 +45,8 @@ export interface ReadOnlyMapState<T> {
 /** A state with values by key, which `persistentAggregate` writes. */
 export interface MapState<T> extends State, ReadOnlyMapState<T> {
   /**
-   * `additions`: what the batch brings for each key. Returns the new values.
-   * For a batch that was already committed, returns the values that it had left.
+   * Applies `additions`, the batch's value for each key, and returns the new values. For a batch that is already
+   * committed, returns the values of that commit.
    */
   multiUpdate<A>(
     keys: readonly Values[],
@@ -65,7 +64,7 @@ export interface StateUpdater<S> extends Operation {
   updateState(state: S, tuples: readonly TridentTuple[], collector: TridentCollector): MaybeAsync;
 }
 
-/** For `stateQuery`: returns one answer for each tuple, and emits values for it. */
+/** For `stateQuery`: returns one result for each tuple, and emits values for it. */
 export interface QueryFunction<S, T> extends Operation {
   /** Looks up all tuples of a batch at once. It must return one result for each tuple, in their order. */
   batchRetrieve(state: S, tuples: readonly TridentTuple[]): MaybeAsync<readonly T[]>;

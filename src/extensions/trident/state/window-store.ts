@@ -19,13 +19,13 @@ import {
 /** The last batch, and the numbers of the parts. */
 interface WindowHead {
   readonly batch: WindowBatch;
-  /** The batch has removed the parts from here to before `first`. */
+  /** The batch removed the parts in [`firstRemoved`, `first`). */
   readonly firstRemoved: number;
-  /** The state has the parts from here to before `end`. */
+  /** The state contains the parts in [`first`, `end`). */
   readonly first: number;
   /** The parts before this one have expired. */
   readonly firstKept: number;
-  /** The batch has added the parts from here to before `end`. */
+  /** The batch added the parts in [`firstAdded`, `end`). */
   readonly firstAdded: number;
   readonly end: number;
 }
@@ -54,8 +54,8 @@ export class WindowStore {
     const { state, window, headKey } = this;
     const atMs = typeof window.length === "number" ? 0 : nowMs;
     const added: WindowPart[] = rows.length > 0 ? [{ rows, atMs }] : [];
-    // A transactional state calls no update in a replay, and returns what the first attempt has left.
-    // So all else follows from the head.
+    // In a replay, a transactional state skips the update and returns the stored head, so derive everything from the
+    // head.
     const [updated] = await state.multiUpdate([headKey], [rows], (stored) => {
       const last = stored as WindowHead | undefined;
       return advanceHead(window, last, { size: rows.length, atMs, isLast }, added.length);
@@ -72,8 +72,8 @@ export class WindowStore {
   }
 
   /**
-   * Returns the indexes of tasks that no longer exist, but have left tuples in open windows.
-   * `tasks`: how many there are now. Each task finds those whose keys it has.
+   * Returns the indexes of tasks that no longer exist, but have left tuples in open windows. `tasks` is the current
+   * number of tasks. Each task finds only the removed tasks whose keys it now owns.
    */
   async findRemovedTasks(tasks: number): Promise<readonly number[]> {
     const removed: number[] = [];
@@ -88,7 +88,7 @@ export class WindowStore {
     return Array.from({ length: end - first }, (_, index) => toTaskKey(this.taskIndex, first + index));
   }
 
-  /** Removes the parts for which `parts` has no value. Returns what the state has afterwards. */
+  /** Writes the parts, and removes those without a value in `parts`. Returns the stored parts. */
   private async writeParts(
     first: number,
     end: number,

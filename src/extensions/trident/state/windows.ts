@@ -1,34 +1,31 @@
 /**
- * Windows over a stream of batches. Their tuples are kept in a state, so they survive a worker and count once.
- * A window ends with the batch that completes it. Source: WindowTridentProcessor of Storm 2.8.
+ * Windows over a stream of batches. Their tuples are kept in a state, so they survive a worker crash and count once. A
+ * window ends with the batch that completes it. Source: WindowTridentProcessor of Storm 2.8.
  */
 import { windowError } from "../../../platform/base/index.ts";
 import type { Duration } from "../../../storm/stateful/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";
 
-/** Both are numbers of tuples, or both are times. The slide is at most the length. */
+/** A window's length and slide: both tuple counts, or both durations. The slide is at most the length. */
 export interface TridentWindow {
   readonly length: number | Duration;
   readonly slide: number | Duration;
 }
 
-/** The tuples that one batch has brought. A part is written once, and never changes. */
+/** The tuples of one batch. A part is written once, and never changes. */
 export interface WindowPart {
   readonly rows: readonly Values[];
-  /** When the tuples came; 0 in windows by count. */
+  /** The arrival time of the tuples; 0 in count windows. */
   readonly atMs: number;
 }
 
-/** A batch, as far as it decides which windows end. */
+/** The properties of a batch that determine which windows end. */
 export interface WindowBatch {
-  /** The number of its tuples. */
+  /** The number of tuples in the batch. */
   readonly size: number;
-  /** When it came; 0 in windows by count. */
+  /** The arrival time of the batch; 0 in count windows. */
   readonly atMs: number;
-  /**
-   * True means that it also completes the windows by time that are still open.
-   * Windows by count that are not full stay as they are.
-   */
+  /** Whether the batch also completes all open time windows. Incomplete count windows stay open. */
   readonly isLast: boolean;
   /** Before this batch: the number of tuples since the last window, or the time when the next window ends. */
   readonly next: number;
@@ -36,11 +33,11 @@ export interface WindowBatch {
 
 export interface CompletedWindows {
   readonly windows: readonly (readonly Values[])[];
-  /** No later window needs this many of the first parts. */
+  /** The number of leading parts that no later window needs. */
   readonly expiredParts: number;
 }
 
-/** Throws SL-WINDOW. */
+/** Validates a window's length and slide. Throws SL-WINDOW. */
 export function checkWindow({ length, slide }: TridentWindow): void {
   const lengthValue = typeof length === "number" ? length : length.value;
   const slideValue = typeof slide === "number" ? slide : slide.value;
@@ -63,23 +60,18 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   });
 }
 
-/**
- * Returns `next` for the batch that follows `last`.
- * Null means that there was none, and the first batch comes at `nowMs`.
- */
+/** Returns `next` for the batch after `last`. If `last` is null, that batch is the first, and arrives at `nowMs`. */
 export function computeNext({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): number {
   if (typeof slide === "number") return last === null ? 0 : (last.next + last.size) % slide;
   return last === null ? endAfter(nowMs, slide.value) : Math.max(last.next, endAfter(last.atMs, slide.value));
 }
 
-/** Returns false if the batch completes no window, and no part expires. */
+/** Returns true if the batch completes a window or makes a part expire. */
 export function isWindowDue({ slide }: TridentWindow, { size, atMs, isLast, next }: WindowBatch): boolean {
   return typeof slide === "number" ? next + size >= slide : isLast || next <= atMs;
 }
 
-/**
- * Returns the windows that are full or whose time is over. `parts`: all that have not expired, with the batch's own.
- */
+/** Returns the windows that are full or whose time is over. `parts`: all unexpired parts, including this batch's. */
 export function completeWindows(
   { length, slide }: TridentWindow,
   parts: readonly WindowPart[],

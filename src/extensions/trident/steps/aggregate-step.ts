@@ -6,13 +6,12 @@ import { type Aggregation, type AggregationRunner, createRunner } from "./aggreg
 import { type Batch, Step, type StepContext } from "./step.ts";
 
 export interface AggregateStepOptions {
-  /** Several aggregators usually emit one tuple each. If they emit more, each group gives every combination. */
+  /** The aggregations. If they emit several tuples each, a group's result is their cross product. */
   readonly aggregations: readonly Aggregation[];
   /** The fields of the groups, whose values come before the results. Null means that all tuples are one group. */
   readonly groupedBy: Selection | null;
   /**
-   * Decides who answers for a batch without tuples. True means only the task that the transaction would be grouped to.
-   * False means every task.
+   * Whether an empty batch yields a result only in the task chosen by the batch grouping, rather than in every task.
    */
   readonly isSingle: boolean;
 }
@@ -29,7 +28,7 @@ const createGroups = () => new Map<MapKey | null, Group>();
 export class AggregateStep extends Step {
   private readonly options: AggregateStepOptions;
   private workers: readonly AggregationRunner[] = [];
-  /** The index of the only field of the groups, which is the usual case; otherwise -1. */
+  /** The index of the grouping field if there is exactly one (the usual case); otherwise -1. */
   private readonly keyIndex: number;
 
   constructor(options: AggregateStepOptions) {

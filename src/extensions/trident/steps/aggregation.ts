@@ -6,7 +6,7 @@ import { type Selection, TridentTuple } from "../trident-tuple.ts";
 import { wrongValuesError } from "./function-step.ts";
 
 export interface Aggregation {
-  /** The user's own object: each kind has its fastest way to run. */
+  /** The user's aggregator, unwrapped so that each kind can use its own fast path. */
   readonly aggregator: AnyAggregator;
   readonly input: Selection;
   readonly output: readonly string[];
@@ -26,7 +26,7 @@ export function createRunner(
   report: (error: Error) => void,
 ): AggregationRunner {
   if (isCombiner(aggregator)) {
-    // An aggregator that ignores the tuple, such as `Count`, need not get one.
+    // Skip creating the tuple for an aggregator that ignores it, such as `Count`.
     const isBlind = aggregator.init.length === 0;
     const nothing = new TridentTuple([], new Fields());
     return {
@@ -47,7 +47,7 @@ export function createRunner(
   return createGeneralRunner(aggregator, input, output, report);
 }
 
-/** This kind may emit at any time; the emits wait for the end of the batch. */
+/** Runs a general `Aggregator`, which may emit at any time. Its emits are buffered until the end of the batch. */
 function createGeneralRunner(
   aggregator: Aggregator<unknown>,
   input: Selection,

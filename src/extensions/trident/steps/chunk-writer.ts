@@ -1,4 +1,4 @@
-/** Packs the keys of a batch, and their numbers, into chunks. */
+/** Packs the keys of a batch, and their numeric values, into chunks. */
 import type { KeyTable } from "../../../storm/stateful/index.ts";
 import type { Batch, ChunkOutput } from "./step.ts";
 

@@ -1,4 +1,4 @@
-/** Makes one stream of several: merged, or joined by keys within each batch. */
+/** Merges several streams, or joins them by key within each batch. */
 import { type MapKey, toMapKey, type Values } from "../../../storm/topology/index.ts";
 import type { Selection } from "../trident-tuple.ts";
 import { type Batch, Step } from "./step.ts";

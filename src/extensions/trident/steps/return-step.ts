@@ -14,11 +14,11 @@ interface CallResult {
   returnInfo: unknown;
 }
 
-/** The first input has the results. The second has the call: its arguments, and where the answer goes. */
+/** Input 0 carries the results. Input 1 carries the call's arguments and return address. */
 export class ReturnStep extends Step {
   private senders!: Senders;
 
-  /** `senders` take the answers. Default: they go to the servers of their calls. */
+  /** `senders` deliver the responses. By default, each response goes to the DRPC server that received the call. */
   constructor(senders?: Senders) {
     super();
     if (senders !== undefined) this.senders = senders;
@@ -37,7 +37,7 @@ export class ReturnStep extends Step {
 
   override async finish(batch: Batch): Promise<void> {
     const { results, returnInfo } = this.getResult(batch);
-    // One task gets everything that belongs to a call.
+    // All tuples of a call go to one task, so the other tasks have nothing to return.
     if (returnInfo === undefined) return;
     try {
       await this.senders.send(returnInfo, writeJson(results));

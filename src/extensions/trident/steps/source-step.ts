@@ -10,7 +10,7 @@ import { type Batch, Step, type StepContext } from "./step.ts";
 /** The coordinator's decision for each stream. */
 export type BatchMetadata = Readonly<Record<string, unknown>>;
 
-/** The clock is read once for so many tuples. */
+/** The clock is read only once per this many tuples. */
 const tuplesPerLook = 256;
 
 export class SourceStep extends Step {
@@ -36,17 +36,17 @@ export class SourceStep extends Step {
     if (this.emitter instanceof PartitionEmitter && this.emitter.hasBacklog) batch.emitters.add(this.streamId);
   }
 
-  /** Returns the values at which a later step has thrown this. Null means that the source itself has failed. */
+  /** Returns the tuple that caused a later step to throw this error, or null if the source itself failed. */
   findFailedValues(thrown: unknown): Values | null {
     return this.lastFailure !== null && this.lastFailure.thrown === thrown ? this.lastFailure.values : null;
   }
 
-  /** Notes the partitions that emit. An opaque source stops when the batch has timed out, so its replay can begin. */
+  /** Records the partitions that emit. An opaque source stops when the batch has timed out, so its replay can begin. */
   protected override createCollector(batch: Batch): TridentCollector {
     const { next, report, conf, context } = this.step;
     const { clock } = toSystemContext(context).runtime;
     const timeoutMs = this.spout.guarantee === "opaque" ? getMessageTimeoutMs(conf) : Number.POSITIVE_INFINITY;
-    // The tree of a batch may live for two message timeouts.
+    // The tuple tree of a batch may live for two message timeouts.
     const deadlineMs = clock.monotonicMs() + 2 * timeoutMs;
     const source = this.emitter instanceof PartitionEmitter ? this.emitter : { partition: "" };
     let noted: string | null = null;

@@ -18,7 +18,7 @@ export class WindowStep extends StateStep<object, MapState<WindowContents>> {
   private store!: WindowStore;
   private hasCheckedTasks = false;
 
-  /** `input`: the fields that the state keeps. The aggregation reads these. */
+  /** `input`: the fields that the state stores and the aggregation reads. */
   constructor(node: StateNode, input: Selection, window: TridentWindow, aggregation: Aggregation) {
     super(node, "aggregate" in aggregation.aggregator ? aggregation.aggregator : {}, input);
     this.window = window;

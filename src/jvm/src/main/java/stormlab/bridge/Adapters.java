@@ -15,10 +15,10 @@ import org.apache.storm.trident.topology.TransactionAttempt;
 import org.apache.storm.utils.Utils;
 
 /**
- * The interfaces of Storm whose methods have changed.
+ * Adapters for the Storm interfaces whose methods have changed.
  *
- * <p>Each adapter extends one of them. Its abstract methods are the old ones, and its default methods call these in
- * today's way. bridge.ts adds an adapter to each class that has an old method.
+ * <p>Each adapter extends a Storm interface, declares the old methods as abstract, and implements the current methods
+ * by calling them. bridge.ts adds an adapter to each class that has an old method.
  */
 public final class Adapters {
     private Adapters() {}
@@ -39,7 +39,7 @@ public final class Adapters {
         }
     }
 
-    /** Up to 2.6, Storm itself went through the partitions. */
+    /** Adapts emitters written for Storm 2.6 or earlier, where Storm itself iterated over the partitions. */
     public interface OldOpaqueEmitter<A, P extends ISpoutPartition, M>
             extends IOpaquePartitionedTridentSpout.Emitter<A, P, M> {
         M emitPartitionBatch(TransactionAttempt attempt, TridentCollector collector, P partition, M last);
@@ -68,7 +68,7 @@ public final class Adapters {
             return next;
         }
 
-        /** Null means that the partition was not in this batch. The old Storm never passed that. */
+        /** Null metadata means that the partition was not in this batch. Old emitters do not expect null. */
         default void reEmitPartitionBatch(
                 TransactionAttempt attempt, TridentCollector collector, P partition, M batch) {
             if (batch != null) {

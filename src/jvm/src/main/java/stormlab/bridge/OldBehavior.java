@@ -23,7 +23,7 @@ import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.TupleImpl;
 
 /**
- * Gives code for Storm 0.x and 1.x the behaviour that it had there.
+ * Emulates the behaviour of Storm 0.x and 1.x for code written for them.
  *
  * <p>The classes ForX follow the rules of {@code RemovedMethods}. But Storm 2 still has these calls, so only old code
  * is redirected to them. Source: the same program on Storm 0.10.2, 1.1.1 and 2.8.3; see
@@ -38,7 +38,7 @@ public final class OldBehavior {
 
     private OldBehavior() {}
 
-    /** Returns a copy of a topology's conf. What the program has set stays. */
+    /** Returns an adapted copy of a topology's conf, keeping the program's own settings. */
     static Map<String, Object> adapt(Map<String, Object> conf) {
         Map<String, Object> copy = conf == null ? new HashMap<>() : new HashMap<>(conf);
         copy.putIfAbsent(Config.TOPOLOGY_FALL_BACK_ON_JAVA_SERIALIZATION, true);
@@ -53,12 +53,12 @@ public final class OldBehavior {
         return copy;
     }
 
-    /** Takes the place of a cast. Storm 1 read each whole number of a conf or of a process as a Long. */
+    /** Replaces a cast to Long. Storm 1 parsed every integer from a conf or a subprocess as a Long. */
     public static Long toLong(Object value) {
         return value instanceof Integer ? Long.valueOf((Integer) value) : (Long) value;
     }
 
-    /** Takes the place of a cast. Storm 1 read each other number as a Double. */
+    /** Replaces a cast to Double. Storm 1 parsed every non-integer number as a Double. */
     public static Double toDouble(Object value) {
         return value instanceof BigDecimal ? Double.valueOf(((BigDecimal) value).doubleValue()) : (Double) value;
     }
@@ -121,8 +121,8 @@ public final class OldBehavior {
         }
 
         /**
-         * Storm 2's local mode forbids changes of the list. The tuple gets one that allows them, so a second call sees
-         * a change.
+         * Gives the tuple a mutable list, because the list is immutable in Storm 2's local mode. Later calls see any
+         * changes.
          */
         public static List<Object> getValues(Tuple tuple) throws ReflectiveOperationException {
             List<Object> values = tuple.getValues();

@@ -37,7 +37,7 @@ import org.apache.storm.utils.Utils;
  * The calls of Storm 0.x and 1.x that Storm 2 lacks.
  *
  * <p>The class ForX stands in for Storm's class X. Each method has the name and the types that it had in Storm 1.1.1,
- * or in 0.10. An instance method takes its object as a further first parameter. bridge.ts finds the methods by these
+ * or in 0.10. An instance method takes its receiver as an extra first parameter. bridge.ts finds the methods by these
  * rules.
  */
 public final class RemovedMethods {
@@ -193,7 +193,8 @@ public final class RemovedMethods {
     }
 
     /**
-     * In local mode Storm returns the cluster itself, which is no Thrift client. Then a client calls it through memory.
+     * In local mode, Storm returns the cluster itself instead of a Thrift client, so it is wrapped in an in-memory
+     * client.
      */
     public static final class ForNimbusClient {
         public static Nimbus.Client getClient(NimbusClient client) {

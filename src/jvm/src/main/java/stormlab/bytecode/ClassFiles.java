@@ -3,7 +3,7 @@ package stormlab.bytecode;
 import java.nio.ByteBuffer;
 import java.util.function.UnaryOperator;
 
-/** Passes class files through ASM, also those of a Java that is newer than Storm's ASM. */
+/** Transforms class files with ASM, even if their version is newer than Storm's ASM supports. */
 public final class ClassFiles {
     /** The major version follows the magic number and the minor version. Source: JVM specification, 4.1. */
     private static final int MAJOR_VERSION_OFFSET = Integer.BYTES + Short.BYTES;
@@ -13,8 +13,8 @@ public final class ClassFiles {
     private ClassFiles() {}
 
     /**
-     * Returns the changed class, with its original version. ASM refuses a version that it does not know, so
-     * {@code change} gets a copy that claims Java 17 at most. No instruction is new since then.
+     * Returns the changed class, with its original version. ASM refuses a version that it does not know, so {@code
+     * change} gets a copy that claims Java 17 at most. That is safe because later versions added no instructions.
      */
     public static byte[] transform(byte[] original, UnaryOperator<byte[]> change) {
         short version = ByteBuffer.wrap(original).getShort(MAJOR_VERSION_OFFSET);

@@ -14,7 +14,10 @@ public final class Methods {
 
     /** Chooses how a method changes. */
     public interface Adapter {
-        /** Returns a visitor that writes to {@code code}. {@code code} itself keeps the body, and null drops it. */
+        /**
+         * Returns a visitor that writes to {@code code}. Return {@code code} itself to keep the body, or null to drop
+         * it.
+         */
         MethodVisitor adapt(int access, String name, String descriptor, MethodVisitor code);
     }
 
@@ -36,7 +39,7 @@ public final class Methods {
         });
     }
 
-    /** Puts instructions at the start of a method. A branch among them must bring its own frame. */
+    /** Inserts instructions at the start of a method. If they branch, they must include their own stack map frame. */
     public static MethodVisitor prepend(MethodVisitor code, Consumer<MethodVisitor> instructions) {
         return new MethodVisitor(ASM9, code) {
             @Override

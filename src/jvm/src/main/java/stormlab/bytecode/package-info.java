@@ -1,2 +1,2 @@
-/** What the rewriter and the Java agents share in their use of ASM. */
+/** ASM utilities shared by the rewriter and the Java agents. */
 package stormlab.bytecode;

@@ -51,17 +51,17 @@ public final class Channel {
         writeLine(Message.formatEvent(method, args));
     }
 
-    /** Tells storm-lab that its call is done. */
+    /** Replies to a call from storm-lab without a value. */
     public static void reply(Message call) {
         reply(call, null);
     }
 
-    /** Answers a call of storm-lab with this value. */
+    /** Replies to a call from storm-lab with this value. */
     public static void reply(Message call, Object value) {
         writeLine(call.formatResult(value));
     }
 
-    /** The stream is locked during one write, so no output of another thread gets into the line. */
+    /** Writes the line in a single call, which locks the stream, so that other threads' output cannot interleave. */
     private static void writeLine(String line) {
         byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
         output.write(bytes, 0, bytes.length);
@@ -74,7 +74,7 @@ public final class Channel {
                 RECEIVED.add(line);
             }
         } catch (IOException closed) {
-            // storm-lab has ended.
+            // storm-lab has exited.
         }
         Runtime.getRuntime().halt(1);
     }

@@ -9,17 +9,17 @@ import java.util.Map;
 import org.apache.storm.tuple.Tuple;
 import stormlab.reflect.Reflection;
 
-/** Writes any value as JSON. Equal values give equal texts in each run, so no text holds an object's address. */
+/** Serializes any value as JSON. The output is the same in every run, so it never contains an object's address. */
 public final class Json {
-    /** Deeper values are cut, since an object may refer to itself. */
+    /** Deeper values are truncated, since an object may refer to itself. */
     private static final int DEPTH_MAX = 8;
 
-    /** JavaScript's numbers are exact up to here. Larger ones become texts. */
+    /** The largest integer that is exact in JavaScript. Larger numbers are written as strings. */
     private static final long EXACT_MAX = (1L << 53) - 1;
 
     private Json() {}
 
-    /** Takes a key, its value, the next key, and so on. */
+    /** Builds a map from alternating keys and values. */
     public static Map<String, Object> object(Object... entries) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < entries.length; i += 2) {
@@ -87,7 +87,7 @@ public final class Json {
         json.append('}');
     }
 
-    /** A window sends a late tuple as a value. */
+    /** Writes a nested tuple, which occurs because a window emits a late tuple as a value. */
     private static void writeTuple(StringBuilder json, Tuple tuple, int depth) {
         Map<String, Object> values = new LinkedHashMap<>();
         for (String name : tuple.getFields()) {
@@ -104,7 +104,7 @@ public final class Json {
         json.append(']');
     }
 
-    /** An object of the user shows its fields. Java's own classes hide theirs, and most have a text. */
+    /** Writes a user object by its fields. JDK classes hide their fields, but most have a usable {@code toString}. */
     private static void writeObject(StringBuilder json, Object value, int depth) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (Field field : Reflection.listFields(value)) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.storm.utils.Utils;
 
-/** An event or a call from storm-lab. Its form is that of the Runtime's channel.ts. */
+/** An event or a call from storm-lab. The format is defined in the Runtime's channel.ts. */
 public final class Message {
     private final Map<String, Object> fields;
 
@@ -12,7 +12,7 @@ public final class Message {
         fields = Utils.parseJson(line);
     }
 
-    /** Returns the name of a method of the TypeScript interface that describes this JVM. */
+    /** Returns the name of the called method, as declared in this JVM's TypeScript interface. */
     public String getMethod() {
         return (String) fields.get("method");
     }

@@ -7,12 +7,12 @@ import org.apache.storm.utils.Utils;
 
 /** Writes a topology for the channel. storm-lab reads its graph, and finds names in the serialized components. */
 public final class TopologyText {
-    /** All components together stay well below the channel's longest line. */
+    /** The size limit for all components together, which is well below the channel's maximum line length. */
     private static final int BYTES_MAX = 16_000_000;
 
     private TopologyText() {}
 
-    /** Returns Thrift in base64. A component that is larger than its share is left empty. */
+    /** Returns the topology as base64-encoded Thrift. A component that exceeds its share of the limit is left empty. */
     public static String encode(StormTopology topology) {
         StormTopology copy = topology.deepCopy();
         int share = BYTES_MAX / Math.max(1, copy.get_spouts_size() + copy.get_bolts_size());

@@ -11,20 +11,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import stormlab.channel.Channel;
 import stormlab.channel.Json;
 
-/** Knows whether this worker has work left, without a clock. It also ends the worker between two steps. */
+/** Detects without timeouts whether this worker has work left, and stops the worker between two steps for a kill. */
 final class Activity {
     private static final Set<Integer> REMOTE_TASKS = ConcurrentHashMap.newKeySet();
 
     /** The tuples for other workers that have not left this process yet. */
     private static final AtomicLong UNSENT = new AtomicLong();
 
-    /** True means that the worker of a warm process is killed. Each of its threads ends at its next step. */
+    /** Whether the worker in a warm process has been killed. Each of its threads then exits at its next step. */
     private static volatile boolean isKilled;
 
-    /** An executor may have looked into its queue just before the last activity. Its next look comes after it. */
+    /** Two idle polls are required, because the first may have read the queue just before the last activity. */
     private static final int IDLE_CALLS_MIN = 2;
 
-    /** A dying worker waits so long for its last tuples to leave. */
+    /** The maximum time that a dying worker waits for its last tuples to be sent. */
     private static final long DRAIN_MS = 10_000;
 
     private static final long POLL_MS = 5;
@@ -38,7 +38,7 @@ final class Activity {
 
     private Activity() {}
 
-    /** Call it when all threads of the killed worker have ended. */
+    /** Resets the state. Call it once all threads of the killed worker have exited. */
     static synchronized void reset() {
         REMOTE_TASKS.clear();
         UNSENT.set(0);
@@ -70,12 +70,12 @@ final class Activity {
         }
     }
 
-    /** Call it when a tuple has left for another worker. */
+    /** Records that a tuple was sent to another worker. */
     static void noteSent() {
         UNSENT.decrementAndGet();
     }
 
-    /** Call it after anything that may give an executor new work. */
+    /** Records activity. Call it after anything that may give an executor new work. */
     static void count() {
         COUNT.incrementAndGet();
     }
@@ -108,7 +108,7 @@ final class Activity {
         Channel.send("onStatus", Json.object("activity", count, "isIdle", isIdle, "tasks", tasks));
     }
 
-    /** Never returns in a dying worker. Call {@code endStep} when Storm has done the step. */
+    /** Begins a step, or blocks forever in a dying worker. Call {@code endStep} once Storm has performed the step. */
     static synchronized void beginStep() {
         while (isDying || isKilled) {
             await();
@@ -117,14 +117,18 @@ final class Activity {
         count();
     }
 
-    /** An executor may have looked into its queue after the step's begin, and before its tuple was there. */
+    /**
+     * Ends a step. This counts as activity, because an executor may have polled its queue before the step's tuple
+     * arrived.
+     */
     static synchronized void endStep() {
         count();
         stepsInProgress--;
     }
 
     /**
-     * Stops all tasks before their next step, lets their tuples leave, and asks storm-lab for the kill. Never returns.
+     * Stops all tasks before their next step, flushes their tuples, and asks storm-lab to kill the worker. Never
+     * returns.
      */
     static synchronized void die(Map<String, Object> cause) {
         while (isDying || isKilled) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import stormlab.channel.Json;
 
-/** Tells whether a long call of the user's code computes, waits, or only gets too little processor time. */
+/** Determines whether a long call into user code is computing, blocked, or starved of processor time. */
 final class CallWatch {
     /** A shorter call is not examined. */
     private static final long LONG_NS = TimeUnit.SECONDS.toNanos(1);
@@ -15,23 +15,23 @@ final class CallWatch {
     private final Thread thread = Thread.currentThread();
     private volatile long beginNs = System.nanoTime();
 
-    /** The beginning of the call that was last examined, and the thread's processor time at the first look. */
+    /** The start time of the last examined call, and the thread's processor time when that call was first examined. */
     private long examinedBeginNs;
 
     private long firstCpuNs;
 
-    /** Call it in the executor's thread, before each call. */
+    /** Marks the start of a call. Must run on the executor's thread. */
     void begin() {
         beginNs = System.nanoTime();
     }
 
-    /** True means that the thread sleeps, waits for another one, or is in a call of the system, such as a read. */
+    /** Returns true if the thread is sleeping, waiting for another thread, or in a system call such as a read. */
     boolean isWaiting() {
         ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
         return info == null || info.getThreadState() != Thread.State.RUNNABLE || info.isInNative();
     }
 
-    /** Returns the processor time that the present call has used since the first look at it. */
+    /** Returns the processor time that the current call has used since it was first examined. */
     synchronized long measureCpuNs() {
         long cpuNs = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
         if (examinedBeginNs != beginNs) {

@@ -58,11 +58,11 @@ public final class Capture extends NimbusStandIn {
         Runtime.getRuntime().halt(0);
     }
 
-    /** Never returns: what main does after its submission, such as a sleep or a kill, is no part of the topology. */
+    /** Stores the topology and never returns, so that the rest of main, such as a sleep or a kill, does not run. */
     @Override
     public void submit(String name, Map<String, Object> given, StormTopology topology, SubmitOptions options) {
         try {
-            // StormSubmitter lets the keys of --conf win, but a LocalCluster does not.
+            // Apply the overrides of --conf, which StormSubmitter does but a LocalCluster does not.
             Map<String, Object> conf = Utils.merge(given, Utils.readCommandLineOpts());
             StormCommon.validateBasic(topology);
             StormCommon.validateStructure(topology);

@@ -65,7 +65,7 @@ public final class CheckWorker {
             if (isWarm) {
                 WarmKryoFactory.install(conf);
             }
-            // This loads Kryo while the worker has nothing else to do.
+            // Preload Kryo while the worker is idle.
             new KryoValuesSerializer(conf);
             LogAppender.install();
             System.setErr(new PrintStream(new ErrorOutput(System.err), true, "UTF-8"));
@@ -81,7 +81,7 @@ public final class CheckWorker {
         }
     }
 
-    /** Returns true once the spouts are to emit nothing more. */
+    /** Returns true once the spouts must stop emitting. */
     static boolean isStopping() {
         return isStopping;
     }
@@ -104,7 +104,10 @@ public final class CheckWorker {
         return resourcesFolder;
     }
 
-    /** Returns the call {@code kill} if the process can run a further worker. Otherwise the process ends. */
+    /**
+     * Runs a worker. Returns the {@code kill} call if the process can be reused for another worker, and otherwise
+     * exits.
+     */
     private static Message runUntilKilled(Scenario scenario, Map<String, Object> conf, StormTopology topology)
             throws Exception {
         isStopping = false;
@@ -122,7 +125,7 @@ public final class CheckWorker {
                 task.subprocess.kill();
             }
         }
-        // Storm would call the hooks of a worker.
+        // A process with worker hooks cannot be reused, because Storm would call them on shutdown.
         if (!isWarm || topology.get_worker_hooks_size() > 0) {
             WarmProcess.halt();
         }

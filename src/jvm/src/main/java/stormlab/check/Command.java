@@ -2,7 +2,10 @@ package stormlab.check;
 
 import java.util.Locale;
 
-/** What storm-lab tells a running worker to do. {@code Command} in messages.ts explains each. */
+/**
+ * The commands that storm-lab sends to a running worker. {@code Command} in messages.ts documents
+ * them.
+ */
 enum Command {
     TICK,
     EXPIRE,
@@ -16,7 +19,7 @@ enum Command {
     STOP,
     CLOSE;
 
-    /** Takes a name such as "advance-time". */
+    /** Parses a name such as "advance-time". */
     static Command parse(String name) {
         return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
     }

@@ -25,7 +25,7 @@ final class CommandLoop {
         this.relay = relay;
     }
 
-    /** Returns the call {@code kill}, to which the caller replies. */
+    /** Serves commands until {@code kill} arrives, and returns that call for the caller to reply to. */
     Message serveUntilKill() throws InterruptedException {
         while (true) {
             Message message = Channel.receive();
@@ -33,7 +33,7 @@ final class CommandLoop {
                 return message;
             }
             if (message.getMethod().equals("probe")) {
-                // Storm's system task has no wait strategy of ours.
+                // Exclude Storm's system executor, which does not use our wait strategy.
                 Activity.report(state.getLocalExecutors().size() - 1);
             } else {
                 dispatch(message);
@@ -120,7 +120,7 @@ final class CommandLoop {
         }
     }
 
-    /** Sends the tuples that Storm's timer sends. */
+    /** Sends tick tuples in place of Storm's timer. */
     private void sendTicks(WatchedTask task, int count) throws InterruptedException {
         for (int i = 0; i < count; i++) {
             TupleImpl tick = new TupleImpl(

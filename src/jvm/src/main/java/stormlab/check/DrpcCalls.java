@@ -17,7 +17,7 @@ import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 import stormlab.channel.Json;
 
-/** Takes the place of a DRPC server and its clients, as node/drpc-calls.ts does. */
+/** Simulates a DRPC server and its clients, as node/drpc-calls.ts does. */
 final class DrpcCalls {
     /** True means that the calls wait for the last batch of Trident. */
     private static volatile boolean isWaiting;
@@ -28,7 +28,7 @@ final class DrpcCalls {
         isWaiting = waiting;
     }
 
-    /** Returns any other component as it is. */
+    /** Returns the simulated replacement for a DRPC component, or any other component unchanged. */
     static Object replace(Object component) {
         if (component instanceof DRPCSpout) {
             return new CallSpout(((DRPCSpout) component).get_function());
@@ -36,7 +36,9 @@ final class DrpcCalls {
         return component instanceof ReturnResults ? new BasicBoltExecutor(new AnswerBolt()) : component;
     }
 
-    /** A call that fails gets an error, and its client calls again. That is a new request with the same message id. */
+    /**
+     * Emits the DRPC calls. A failed call is retried as a client would: as a new request, but with the same message id.
+     */
     private static final class CallSpout extends BaseRichSpout {
         private static final long serialVersionUID = 1L;
 
@@ -68,7 +70,7 @@ final class DrpcCalls {
             if (index == null) {
                 return;
             }
-            // Each death takes a fault from the list, so no request has the id of one before it.
+            // Each kill consumes a fault, so the number of earlier faults keeps request ids unique across restarts.
             int struck = Scenario.current().countEarlierFaults();
             String returnInfo =
                     Json.format(Json.object("id", index + "-" + struck + "-" + requests++, "host", "check", "port", 0));
@@ -84,7 +86,7 @@ final class DrpcCalls {
         public void declareOutputFields(OutputFieldsDeclarer declarer) {}
     }
 
-    /** The answers are in the events of this bolt. */
+    /** Receives the DRPC responses, which storm-lab reads from this bolt's events. */
     private static final class AnswerBolt extends BaseBasicBolt {
         private static final long serialVersionUID = 1L;
 

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.regex.Pattern;
 
-/** Records what a bolt's own code prints to {@code System.err}. A stack trace is no result, so it only passes. */
+/**
+ * Records what a bolt's own code prints to {@code System.err}. Stack traces are passed through without being recorded.
+ */
 final class ErrorOutput extends OutputStream {
     private static final Pattern PRINTING =
             Pattern.compile("(stormlab\\.check|java\\.io|sun\\.nio|java\\.util\\.Formatter)");

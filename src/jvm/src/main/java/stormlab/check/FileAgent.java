@@ -47,11 +47,11 @@ import org.objectweb.asm.Type;
 import stormlab.bytecode.Methods;
 
 /**
- * Lets Java's own classes for files ask RedirectedFiles first. So the calls of libraries reach the overlay, too. See
+ * Instruments the JDK's file classes to call RedirectedFiles, so that libraries also use the overlay. See
  * docs/design/check.md.
  */
 public final class FileAgent implements ClassFileTransformer {
-    /** The classes that are still to be changed. The first rule that matches a method counts. */
+    /** The classes that are still to be changed. The first rule that matches a method applies. */
     private final Map<Class<?>, List<Rule>> rules = new HashMap<>();
 
     private FileAgent() throws ClassNotFoundException {
@@ -92,14 +92,15 @@ public final class FileAgent implements ClassFileTransformer {
                 LOOK);
     }
 
-    /** Takes the folder of the check. */
+    /** The agent's entry point. Its argument is the check's folder. */
     public static void premain(String folder, Instrumentation instrumentation) throws Exception {
         RedirectedFiles.open(folder);
         FileAgent agent = new FileAgent();
         instrumentation.addTransformer(agent, true);
         instrumentation.retransformClasses(agent.rules.keySet().toArray(new Class<?>[0]));
         instrumentation.removeTransformer(agent);
-        // Java ignores the exception of a transformer, and the user's files would be unprotected.
+        // The JVM ignores a transformer's exceptions, so verify that all rules were applied to protect the user's
+        // files.
         if (!agent.rules.isEmpty()) {
             throw new IllegalStateException("storm-lab cannot adapt " + agent.rules.keySet());
         }
@@ -112,7 +113,7 @@ public final class FileAgent implements ClassFileTransformer {
     @Override
     public byte[] transform(ClassLoader loader, String owner, Class<?> type, ProtectionDomain domain, byte[] given) {
         List<Rule> own = rules.get(type);
-        // A class that is loaded meanwhile may come with the `type` of another.
+        // A class that is loaded during retransformation may be passed with another class's `type`.
         if (own == null || !Type.getInternalName(type).equals(owner)) {
             return null;
         }
@@ -137,7 +138,7 @@ public final class FileAgent implements ClassFileTransformer {
         /** Matches a method's name with its descriptor. */
         final Pattern method;
 
-        /** The use of the receiver, unless the method is static, and then those of the first parameters. */
+        /** How the method uses its receiver (unless it is static), followed by how it uses its first parameters. */
         final FileUse[] uses;
 
         Rule(String method, FileUse[] uses) {
@@ -146,7 +147,7 @@ public final class FileAgent implements ClassFileTransformer {
         }
     }
 
-    /** The added code has no branch, so the method's frames stay true. */
+    /** Inserts the hook calls. The added code has no branches, so the method's stack map frames stay valid. */
     private static final class Redirector extends MethodVisitor {
         private final Type[] variables;
         private final Type result;
@@ -192,11 +193,10 @@ public final class FileAgent implements ClassFileTransformer {
         }
 
         /**
-         * Replaces the value on the stack by the hook's answer. Java's own classes can reach the hook only by
-         * reflection.
+         * Replaces the value on the stack with the hook's result. JDK classes can reach the hook only by reflection.
          */
         private void ask(FileUse use, int detailSlot) {
-            // This is RedirectedFiles.HOOKS.get(use).apply(value, detail).
+            // Generates RedirectedFiles.HOOKS.get(use).apply(value, detail).
             visitLdcInsn(RedirectedFiles.class.getName());
             visitInsn(ICONST_0);
             visitMethodInsn(

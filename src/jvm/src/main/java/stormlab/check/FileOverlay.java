@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A copy-on-write overlay of this machine's files. file-overlay.ts has its form and its rules. All files are absolute.
+ * A copy-on-write overlay of this machine's files. file-overlay.ts documents its layout and rules. All paths are
+ * absolute.
  */
 final class FileOverlay {
     private final File folder;
@@ -26,18 +27,14 @@ final class FileOverlay {
     }
 
     /**
-     * Returns what a reader gets: the copy if the run has changed, created or removed the file, or else the file
-     * itself.
+     * Returns the file to read: the copy if the run has changed, created or removed the file, or else the file itself.
      */
     File find(File file) {
         boolean isChanged = file.exists() ? toMark(file).exists() : toCopy(file).exists();
         return isChanged ? toCopy(file) : file;
     }
 
-    /**
-     * Returns the copy that a writer gets, and hides the original. With {@code isDeep}, a folder's content is copied,
-     * too.
-     */
+    /** Returns the copy to write to, and hides the original. With {@code isDeep}, a folder's content is copied, too. */
     synchronized File copyUp(File file, boolean isDeep) throws IOException {
         File copy = toCopy(file);
         if (file.getParentFile() == null || find(file.getParentFile()).exists()) {
@@ -61,7 +58,7 @@ final class FileOverlay {
             try {
                 Files.copy(file.toPath(), copy.toPath());
             } catch (FileAlreadyExistsException copied) {
-                // Another worker was first.
+                // Another worker has already created the copy.
             }
         }
         toMark(file).getParentFile().mkdirs();
@@ -69,7 +66,7 @@ final class FileOverlay {
         return copy;
     }
 
-    /** Returns null if it is no folder. */
+    /** Lists a folder through the overlay. Returns null if the path is not a folder. */
     String[] list(File directory) {
         String[] own = find(directory).list();
         if (own == null) {
@@ -92,7 +89,7 @@ final class FileOverlay {
         return new File(folder, "files/" + toSlashes(file).replaceFirst("^(\\w):", "$1"));
     }
 
-    /** Returns the file whose existence says that the original is hidden. */
+    /** Returns the marker file whose existence hides the original. */
     private File toMark(File file) {
         try {
             byte[] digest =

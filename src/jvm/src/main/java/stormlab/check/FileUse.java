@@ -1,39 +1,39 @@
 package stormlab.check;
 
-/** What a method of Java does with a file that is its receiver or one of its parameters. */
+/** How a JDK method uses a file that is its receiver or one of its parameters. */
 enum FileUse {
-    /** The value is no file. */
+    /** The value is not a file. */
     NONE,
-    /** Reads its attributes. */
+    /** Reads the file's attributes. */
     LOOK,
-    /** Opens it for reading. */
+    /** Opens the file for reading. */
     READ,
-    /** Opens it for writing, and keeps its content. */
+    /** Opens the file for writing, and keeps its content. */
     APPEND,
-    /** Opens it for writing, and empties it. */
+    /** Opens the file for writing, and truncates it. */
     REPLACE,
-    /** Opens it in the way that the next parameter says. */
+    /** Opens the file in the mode given by the next parameter. */
     OPEN,
-    /** Writes to it. The receiver is an open stream or channel. */
+    /** Writes to the file. The receiver is an open stream or channel. */
     WRITE,
-    /** Creates it, or changes its attributes. */
+    /** Creates the file, or changes its attributes. */
     CHANGE,
-    /** Removes it, or moves it away. */
+    /** Deletes the file, or moves it away. */
     REMOVE,
-    /** Moves or copies another file to its place. */
+    /** Moves or copies another file to this path. */
     MOVE,
     /** Returns the names in this folder. */
     LIST,
     /** Opens a DirectoryStream on this folder. */
     STREAM,
-    /** Returns that DirectoryStream. */
+    /** Returns the DirectoryStream that {@code STREAM} opened. */
     ENTRIES;
 
     boolean isReadOnly() {
         return this == LOOK || this == READ || this == STREAM;
     }
 
-    /** Returns true if the use is an event {@code open} of its task. */
+    /** Returns true if this use is recorded as an {@code open} event of the task. */
     boolean isRecorded() {
         return this == READ || this == APPEND || this == REPLACE || this == MOVE;
     }

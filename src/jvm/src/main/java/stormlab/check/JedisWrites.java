@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Observes the writes of Jedis, whose rewritten classes call it; see private-servers.ts. */
+/** Observes the writes of Jedis, whose rewritten classes call this class; see private-servers.ts. */
 public final class JedisWrites {
-    /** Any other command counts as a write. */
+    /** The read-only commands. Any other command counts as a write. */
     private static final Pattern READS =
             Pattern.compile("PING|QUIT|SELECT|CLIENT|HELLO|INFO|AUTH|TIME|DBSIZE|MULTI|(UN)?WATCH|KEYS|TYPE"
                     + "|P?TTL|H?M?GET(ALL|BIT|RANGE)?|H?EXISTS|H(KEYS|VALS)|(H|L|STR)LEN|[HSZ]?SCAN"
@@ -24,8 +24,8 @@ public final class JedisWrites {
     }
 
     /**
-     * A write is a step of its task, unless a state of Storm makes it. Such a state is asked for its values, so its
-     * keys are left out.
+     * Records a write as a step of its task. Keys written by a Storm state are excluded, because the state is read
+     * directly.
      */
     private static void record(List<String> words) {
         WatchedTask task = WatchedTask.CURRENT.get();

@@ -16,10 +16,10 @@ final class KafkaClientSource extends KafkaSource {
     private final Map<?, ?> properties;
     private final Object translator;
 
-    /** It is null before 1.2. */
+    /** The spout's processing guarantee, or null before storm-kafka-client 1.2. */
     private final Object guarantee;
 
-    /** By "key" and "value". */
+    /** The deserializers, under the names "key" and "value". */
     private final Map<String, Object> deserializers = new HashMap<>();
 
     KafkaClientSource(Object config) {
@@ -33,7 +33,7 @@ final class KafkaClientSource extends KafkaSource {
     Map<String, Object> describe() {
         Object subscription = Reflection.findValue(config, "subscription", "topicFilter");
         Object filter = Reflection.findValue(subscription, "partitionFilter");
-        // A pattern has no names.
+        // A pattern subscription has no list of topic names.
         Object topics = Reflection.findValue(filter == null ? subscription : filter, "topics");
         Object servers = properties.get("bootstrap.servers");
         if (translator == null || servers == null || !(topics instanceof Collection)) {
@@ -110,7 +110,7 @@ final class KafkaClientSource extends KafkaSource {
         return limit instanceof Integer ? (Integer) limit : Integer.MAX_VALUE;
     }
 
-    /** Since 1.2, LATEST counts only at a topology's first start. */
+    /** Since 1.2, LATEST applies only at a topology's first start. */
     @Override
     boolean skipsAtRestart() {
         return guarantee == null

@@ -7,12 +7,9 @@ import java.util.Map;
 import org.apache.storm.task.TopologyContext;
 import stormlab.reflect.Reflection;
 
-/**
- * What a check takes from the config of one of Storm's spouts for Kafka: where it reads, and how a record becomes
- * tuples.
- */
+/** The config of a Storm Kafka spout, as a check needs it: the topics to read, and how a record becomes tuples. */
 abstract class KafkaSource {
-    /** Each such class has its config in one of these fields. Only these very classes are replaced, and no subclass. */
+    /** The spout classes that a check replaces. Their subclasses are not replaced. */
     private static final String SPOUTS = "(org\\.apache\\.)?storm\\.kafka\\.(spout\\.)?"
             + "(KafkaSpout|trident\\.(KafkaTridentSpout(Opaque|Transactional)"
             + "|(Opaque|Transactional)TridentKafkaSpout))";
@@ -22,7 +19,7 @@ abstract class KafkaSource {
     /** True means that a replayed batch may have other records. */
     boolean isOpaque;
 
-    /** Returns null if the object is no such spout, or if a check cannot take its place. */
+    /** Returns the spout's source, or null if the object is not a Kafka spout that a check can replace. */
     static KafkaSource find(Object spout) {
         if (spout == null || !spout.getClass().getName().matches(SPOUTS)) {
             return null;
@@ -53,7 +50,9 @@ abstract class KafkaSource {
         return null;
     }
 
-    /** Returns the KafkaOutline of messages.ts. Null means that the config has something that a check does not know. */
+    /**
+     * Returns the KafkaOutline of messages.ts. Null means that the config has a setting that a check does not support.
+     */
     abstract Map<String, Object> describe();
 
     /** Runs the user's deserializers, scheme or translator. A missing key or value is null. */
@@ -62,10 +61,10 @@ abstract class KafkaSource {
 
     abstract String getStream(List<Object> values);
 
-    /** False means that the spout does not wait for acks. */
+    /** Returns whether the spout waits for acks. */
     abstract boolean isTracking();
 
-    /** Returns how often a failed tuple is emitted again. */
+    /** Returns the maximum number of retries for a failed tuple. */
     abstract int getRetriesMax();
 
     /** True means that after each restart, the spout begins at the end of its topics. */
@@ -109,7 +108,7 @@ abstract class KafkaSource {
 
     /** The tuples of one partition, and their message ids. */
     static final class Partition {
-        /** The RunStore has the position under this key. */
+        /** The RunStore key of the partition's position. */
         final String storeKey;
 
         final List<List<Object>> tuples = new ArrayList<>();

@@ -8,7 +8,8 @@ import org.apache.logging.log4j.core.appender.AbstractAppender;
 import org.apache.logging.log4j.core.config.Property;
 
 /**
- * Records what a bolt's own code logs as printed lines. The calling class decides, since a logger may have any name.
+ * Records a bolt's log messages as printed lines. They are selected by calling class, because a logger may have any
+ * name.
  */
 final class LogAppender extends AbstractAppender {
     private static final Pattern LOGGING =

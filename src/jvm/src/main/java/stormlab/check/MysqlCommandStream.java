@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Passes whole packets on. A packet has three bytes of length and a sequence number, which is 0 for a command. Source:
- * "Client/Server Protocol" in the documentation of MariaDB.
+ * Parses a MySQL client's output, and forwards whole packets. A packet has three bytes of length and a sequence number,
+ * which is 0 for a command. Source: "Client/Server Protocol" in the documentation of MariaDB.
  */
 final class MysqlCommandStream extends OutputStream {
     private static final int LENGTH_BYTES = 3;
@@ -26,12 +26,15 @@ final class MysqlCommandStream extends OutputStream {
     private final Consumer<String> listener;
     private final ByteArrayOutputStream packet = new ByteArrayOutputStream();
 
-    /** Only the server's answer has the id of a prepared statement, so a new id is taken for that of the last one. */
+    /**
+     * The prepared statements by id. Responses are not parsed, so an unknown id is assumed to be the last prepared
+     * statement.
+     */
     private final Map<Integer, String> statements = new HashMap<>();
 
     private int length;
 
-    /** The listener gets each statement that is to be executed before the socket does. */
+    /** The listener receives each executed statement before it is written to the socket. */
     MysqlCommandStream(OutputStream socket, Consumer<String> listener) {
         this.socket = socket;
         this.listener = listener;

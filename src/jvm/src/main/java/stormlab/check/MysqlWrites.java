@@ -7,7 +7,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Observes the writes of the JDBC drivers for MySQL, whose rewritten classes call it; see private-servers.ts. */
+/**
+ * Observes the writes of the JDBC drivers for MySQL, whose rewritten classes call this class; see private-servers.ts.
+ */
 public final class MysqlWrites {
     private static final Pattern WRITE = Pattern.compile(
             "(?:\\s|/\\*.*?\\*/)*+(?:call|load|commit|(?:insert|replace|update|(?<removal>delete|truncate|drop))"
@@ -21,7 +23,7 @@ public final class MysqlWrites {
         return new MysqlCommandStream(PrivateServers.openOutput(socket, "mysql"), MysqlWrites::record);
     }
 
-    /** A map state of Trident is asked for its values, so its writes are no steps. */
+    /** Records a write as a step, unless it comes from a Trident map state, whose values are read directly. */
     private static void record(String statement) {
         WatchedTask task = WatchedTask.CURRENT.get();
         Matcher write = WRITE.matcher(statement.toLowerCase(Locale.ROOT));

@@ -17,7 +17,7 @@ import org.apache.storm.tuple.TupleImpl;
 public final class Plugins {
     private Plugins() {}
 
-    /** Sees the tuples of all tasks, also those to and from the acker. */
+    /** Observes the tuples of all tasks, including the acker's. */
     public static final class Hook extends BaseTaskHook {
         @Override
         public void emit(EmitInfo info) {
@@ -33,7 +33,7 @@ public final class Plugins {
         }
     }
 
-    /** An executor calls this in its own thread when it has found nothing to do. */
+    /** The wait strategy, which an executor calls on its own thread when it is idle. */
     public static final class Idle implements IWaitStrategy {
         private static final long SLEEP_MS = 2;
 
@@ -52,7 +52,7 @@ public final class Plugins {
         }
     }
 
-    /** A window sends a late tuple as a value, which Storm cannot serialize. */
+    /** Serializes nested tuples. A window emits a late tuple as a value, which Storm itself cannot serialize. */
     public static final class TupleSerializer extends Serializer<TupleImpl> {
         @Override
         public void write(Kryo kryo, Output output, TupleImpl tuple) {

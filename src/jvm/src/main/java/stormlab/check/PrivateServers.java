@@ -9,9 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import stormlab.channel.Json;
 
-/** The connections of a worker to the check's own Redis and MySQL, and its writes there. */
+/** Tracks a worker's connections and writes to the check's private Redis and MySQL. */
 public final class PrivateServers {
-    /** The first of several tasks writes so much later, as over a slow network. So a race between them shows. */
+    /**
+     * A delay for the writes of a component's first task, which simulates a slow network to expose races between tasks.
+     */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
     private static final Set<Socket> SOCKETS = ConcurrentHashMap.newKeySet();
@@ -29,7 +31,7 @@ public final class PrivateServers {
         return socket.getOutputStream();
     }
 
-    /** The threads of a pool outlive their worker in a warm process, and must not fill that pool again. */
+    /** Stops a connection pool's threads from reconnecting after their worker was killed in a warm process. */
     private static void stopIfOrphaned(Socket socket) throws IOException {
         WatchedTask task = WatchedTask.CURRENT.get();
         while (task != null && !WatchedTask.ALL.contains(task)) {
@@ -39,14 +41,14 @@ public final class PrivateServers {
         }
     }
 
-    /** The servers then roll open transactions back, as after {@code kill -9}. */
+    /** Closes all connections, so that the servers roll back open transactions as after {@code kill -9}. */
     static void disconnect() throws IOException {
         for (Socket socket : SOCKETS) {
             socket.close();
         }
     }
 
-    /** Call it before the write is sent. {@code target} is its key or table; null means that it is not known. */
+    /** Records a write before it is sent. {@code target} is its key or table, or null if unknown. */
     static void recordWrite(WatchedTask task, String server, String target, boolean isRemoval) {
         if (task.index == 0 && Scenario.current().getPlacement(task.component).size() > 1) {
             LockSupport.parkNanos(DELAY_NS);

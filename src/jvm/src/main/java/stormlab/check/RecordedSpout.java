@@ -12,9 +12,7 @@ import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseRichSpout;
 import stormlab.check.KafkaSource.Partition;
 
-/**
- * Takes the place of a KafkaSpout. It emits the recorded records, and commits after each ack. See docs/design/check.md.
- */
+/** Replaces a KafkaSpout. It emits the recorded records, and commits after each ack. See docs/design/check.md. */
 final class RecordedSpout extends BaseRichSpout {
     private static final long serialVersionUID = 1L;
 
@@ -27,7 +25,7 @@ final class RecordedSpout extends BaseRichSpout {
         this.source = source;
     }
 
-    /** Returns any other component as it is. */
+    /** Returns the replacement for a Kafka spout, or any other component unchanged. */
     static Object replace(Object component) {
         KafkaSource source = KafkaSource.find(component);
         return source == null ? component : new RecordedSpout(source);
@@ -94,7 +92,7 @@ final class RecordedSpout extends BaseRichSpout {
         final Partition partition;
         final int index;
 
-        /** The indexes of the partition's tuples that need no further emit. */
+        /** The indexes of the partition's tuples that need not be emitted again. */
         final BitSet done;
 
         int failures;

@@ -12,10 +12,7 @@ import org.apache.storm.tuple.Fields;
 import stormlab.check.KafkaSource.Partition;
 import stormlab.reflect.Reflection;
 
-/**
- * Takes the place of Trident's spouts for Kafka. It relies on the check, which runs one batch at a time. See
- * docs/design/check.md.
- */
+/** Replaces Trident's Kafka spouts. It assumes that the check runs one batch at a time. See docs/design/check.md. */
 @SuppressWarnings("unchecked") // Storm's ICommitterTridentSpout.Emitter extends a raw type.
 final class RecordedTridentSpout implements ICommitterTridentSpout<Object> {
     private static final long serialVersionUID = 1L;
@@ -31,12 +28,12 @@ final class RecordedTridentSpout implements ICommitterTridentSpout<Object> {
         this.source = source;
     }
 
-    /** {@code executor}: Storm's wrapper around a spout. Returns the user's spout, or null. */
+    /** Returns the user's spout inside Storm's wrapper {@code executor}, or null. */
     static Object unwrap(Object executor) {
         return Reflection.findValue(executor, "spout");
     }
 
-    /** Returns the wrapper of any other spout as it is. */
+    /** Returns the replacement for a wrapped Kafka spout, or any other wrapper unchanged. */
     static Object replace(Object executor) {
         KafkaSource source = KafkaSource.find(unwrap(executor));
         if (source == null) {
@@ -95,7 +92,10 @@ final class RecordedTridentSpout implements ICommitterTridentSpout<Object> {
         };
     }
 
-    /** The replay of an opaque batch has all further tuples, too, as if their records had arrived meanwhile. */
+    /**
+     * Returns a batch's tuples. A replayed opaque batch also includes all later tuples, as if they had arrived
+     * meanwhile.
+     */
     private List<List<Object>> takeBatch(Partition partition, TransactionAttempt attempt) {
         String stored = RunStore.get(partition.storeKey);
         String[] last = (stored == null ? "0 0 0" : stored).split(" ");

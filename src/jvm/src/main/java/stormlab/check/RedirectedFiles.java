@@ -21,25 +21,24 @@ import java.util.regex.Pattern;
 import stormlab.channel.Json;
 
 /**
- * Leads each use of a file into the overlay of the run, and records what a task opens and writes. FileAgent adds the
- * calls.
+ * Redirects all file access to the run's overlay, and records what a task opens and writes. FileAgent adds the calls.
  */
 public final class RedirectedFiles {
     /**
-     * By the name of a {@link FileUse}. A hook gets a name, a File or a Path, and a detail of the call. It returns what
-     * the call takes instead.
+     * The hooks, by {@link FileUse} name. A hook receives a file name, File or Path and a detail of the call, and
+     * returns the value to use instead.
      */
     public static final Map<String, BiFunction<Object, Object, Object>> HOOKS = new HashMap<>();
 
     private static final Pattern DEVICE = Pattern.compile("/(dev(?!/shm)|proc|sys)/.*");
 
-    /** A library unpacks its native code into the temporary folder, and the system must find it there. */
+    /** Native libraries are not redirected, because the system loader must find them where they were unpacked. */
     private static final Pattern NATIVE_CODE = Pattern.compile(".*\\.(so|dll|dylib|jnilib|lck)");
 
     /** RandomAccessFile has this bit in its mode if it may write. */
     private static final int READ_WRITE = 2;
 
-    /** Set while a hook runs, since the overlay uses files, too. */
+    /** Set while a hook runs, to prevent recursion when the overlay itself accesses files. */
     private static final ThreadLocal<Boolean> IS_INSIDE = new ThreadLocal<>();
 
     /** The folder whose stream is being opened. */
@@ -52,19 +51,19 @@ public final class RedirectedFiles {
     private static Path checkFolder;
     private static volatile FileOverlay overlay;
 
-    /** Null before the first run. */
+    /** The current task of each thread. Null before the first run. */
     private static volatile ThreadLocal<WatchedTask> tasks;
 
     private RedirectedFiles() {}
 
-    /** The user's main has the overlay {@code main}. Each run begins with a copy of it. */
+    /** Opens the overlay {@code main} for the user's main method. Each run starts with a copy of that overlay. */
     static void open(String folder) {
         checkFolder = Paths.get(folder).toAbsolutePath().normalize();
         overlay = new FileOverlay(new File(folder, "main"));
         for (FileUse use : FileUse.values()) {
             HOOKS.put(use.name(), (file, detail) -> ask(use, file, detail));
         }
-        // This loads the classes that a hook needs, since a class loader calls hooks.
+        // Preload the classes that hooks need, because class loading itself calls the hooks.
         HOOKS.get(FileUse.LOOK.name()).apply(".", null);
     }
 
@@ -134,7 +133,7 @@ public final class RedirectedFiles {
         return given instanceof File ? target : target.getPath();
     }
 
-    /** Returns null for a file that stays as it is: a device, or one of Java or of the check. */
+    /** Returns the file to redirect, or null for devices and for files of the JDK or the check. */
     private static File toCovered(Object given) {
         try {
             Path path = new File(given.toString()).toPath().toAbsolutePath().normalize();
@@ -148,7 +147,7 @@ public final class RedirectedFiles {
                     ? null
                     : path.toFile();
         } catch (InvalidPathException unmappable) {
-            // A stream still opens a name that the system's encoding lacks letters for.
+            // A stream can open a file even if the system's encoding cannot represent its name.
             return new File(given.toString()).getAbsoluteFile();
         }
     }
@@ -175,7 +174,7 @@ public final class RedirectedFiles {
     }
 
     /**
-     * An idle spout may open a file at each call, and its run must still come to rest. So only its first time counts.
+     * Records an open, except for repeated reads and a spout's repeated opens: a polling spout would keep the run busy.
      */
     private static void recordOpen(WatchedTask task, String path, FileUse mode) {
         if ((task.isSpout() || mode == FileUse.READ) && !RECORDED.add(task.id + mode.name() + path)) {
@@ -210,7 +209,7 @@ public final class RedirectedFiles {
         }
         stream.close();
         String[] names = overlay.list(covered);
-        // The filter is the user's code.
+        // Re-enable the hooks, because the filter is user code.
         IS_INSIDE.remove();
         List<Path> entries = new ArrayList<>();
         for (String name : names) {

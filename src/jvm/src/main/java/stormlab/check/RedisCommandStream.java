@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Passes whole commands on. A command is an array of bulk strings. Source: the specification of Redis's protocol, RESP.
+ * Parses a Redis client's output, and forwards whole commands. A command is an array of bulk strings. Source: the
+ * specification of Redis's protocol, RESP.
  */
 final class RedisCommandStream extends OutputStream {
     private static final int CRLF_BYTES = 2;
 
-    /** A line with a count or a length comes next, and no word. */
+    /** The parser state in which a count or length line is expected, rather than a bulk string. */
     private static final int IN_HEADER = -1;
 
     private final OutputStream socket;
@@ -29,7 +30,7 @@ final class RedisCommandStream extends OutputStream {
 
     private int wordBytes = IN_HEADER;
 
-    /** The listener gets the words of each command before the socket does. */
+    /** The listener receives the words of each command before it is written to the socket. */
     RedisCommandStream(OutputStream socket, Consumer<List<String>> listener) {
         this.listener = listener;
         this.socket = socket;

@@ -16,7 +16,7 @@ import org.apache.storm.messaging.netty.BackPressureStatus;
 import stormlab.channel.Channel;
 
 /**
- * The transport between workers. Tuples take the same way as events, so storm-lab sees each emit before the execute
+ * The transport between workers. Tuples use the same channel as events, so storm-lab sees each emit before the execute
  * that follows it.
  */
 final class Relay implements IContext {

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import stormlab.channel.Channel;
 
 /**
- * Texts that survive the kills of a run. storm-lab keeps them, and gives them to each new worker. Only one task may use
- * a key.
+ * A key-value store that survives worker kills within a run. storm-lab holds the data, and sends it to each new worker.
+ * Only one task may use a key.
  */
 public final class RunStore {
     private static final Map<String, String> TEXTS = new ConcurrentSkipListMap<>();
@@ -24,7 +24,7 @@ public final class RunStore {
         return TEXTS.get(key);
     }
 
-    /** Null removes the key. */
+    /** Stores a value. Null removes the key. */
     public static void put(String key, String text) {
         if (text == null) {
             TEXTS.remove(key);
@@ -34,7 +34,7 @@ public final class RunStore {
         Channel.send("onPut", key, text);
     }
 
-    /** Returns the rest of each key that has the prefix. */
+    /** Returns the keys that have this prefix, with the prefix removed. */
     public static List<String> list(String prefix) {
         List<String> rests = new ArrayList<>();
         for (String key : TEXTS.keySet()) {

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.storm.utils.ObjectReader;
 
-/** What one worker is to do in one run. {@code StartCommand} in messages.ts explains each field. */
+/** The instructions for one worker in one run. {@code StartCommand} in messages.ts explains each field. */
 final class Scenario {
-    /** {@link #findFault} has found none. */
+    /** The result of {@link #findFault} if no fault matches. */
     static final int NO_FAULT = -1;
 
     private static volatile Scenario current;
@@ -18,7 +18,7 @@ final class Scenario {
     private final Map<String, Object> fields;
     private final Set<String> ownClasses;
 
-    /** A fault that has struck before this worker is null. */
+    /** The faults to inject. An entry is null if it was injected before this worker started. */
     private final List<Map<String, Object>> faults;
 
     private final AtomicInteger pausesOver = new AtomicInteger();
@@ -54,7 +54,7 @@ final class Scenario {
         return ObjectReader.getInt(get("tuplesMax"));
     }
 
-    /** Returns one of the numbers of limits.ts. */
+    /** Returns a limit defined in limits.ts. */
     int getLimit(String name) {
         return ObjectReader.getInt(getEntry("limits", name));
     }
@@ -67,7 +67,7 @@ final class Scenario {
         return get("store");
     }
 
-    /** Returns null if the topology is not Trident's. */
+    /** Returns Trident's saved progress, or null if this is not a Trident topology. */
     Map<String, Object> getTridentProgress() {
         return get("trident");
     }
@@ -76,7 +76,7 @@ final class Scenario {
         return get("calls");
     }
 
-    /** Returns null if the spout's own values count. */
+    /** Returns the recorded input to replay for a spout, or null to use the spout's own values. */
     List<String> getRecordedInput(String spout) {
         return getEntry("recordedInput", spout);
     }

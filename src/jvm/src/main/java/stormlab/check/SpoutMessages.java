@@ -13,8 +13,8 @@ import org.apache.storm.utils.Utils;
 import stormlab.channel.Json;
 
 /**
- * Numbers the messages of a spout task, and tells its replays from them. runner.ts has the rules. Only one thread may
- * use it at a time.
+ * Numbers the messages of a spout task, and distinguishes replays from new messages by the rules in runner.ts. Not
+ * thread-safe.
  */
 final class SpoutMessages {
     /** The first emit of each message. */
@@ -23,7 +23,7 @@ final class SpoutMessages {
     /** The user's own values of each message, as JSON. */
     private final List<String> texts = new ArrayList<>();
 
-    /** The same for each value by itself. */
+    /** The individual values of each message, each as JSON. */
     private final List<List<String>> columns = new ArrayList<>();
 
     private final Map<String, Integer> indexById = new HashMap<>();
@@ -59,8 +59,8 @@ final class SpoutMessages {
     }
 
     /**
-     * Numbers a replay. False means that it is none. A spout that repeats a few tuples comes to the failed one again,
-     * if it goes on.
+     * Matches an emit to a failed message, and returns false if it is not a replay. If the spout has continued since
+     * the failure, equal values may only mean that it cycles through a few tuples.
      */
     boolean takeReplay(Emit emit, boolean hasGoneOn) {
         if (failed.isEmpty()) {
@@ -74,8 +74,7 @@ final class SpoutMessages {
     }
 
     /**
-     * Returns a message once more, with an id that the user's spout does not know. Null means that there is no such
-     * message.
+     * Returns a duplicate of a message, with an id unknown to the user's spout, or null if there is no such message.
      */
     Emit copy(int index) {
         if (index >= messages.size()) {
@@ -136,18 +135,18 @@ final class SpoutMessages {
 
     /** A call of a spout's collector. */
     static final class Emit {
-        /** Null means that the emit is not direct. */
+        /** The target task of a direct emit, or null. */
         final Integer directTask;
 
         final Object id;
 
-        /** An id may change before its ack, so its text is that of its emit. */
+        /** The message id as text, captured at the emit because the id object may change before the ack. */
         final String idText;
 
         String stream;
         List<Object> values;
 
-        /** That of its message. */
+        /** The index of the emitted message. */
         int index;
 
         Emit(Integer directTask, String stream, List<Object> values, Object id, String idText) {

@@ -22,12 +22,12 @@ import stormlab.channel.Json;
 import stormlab.reflect.Reflection;
 
 /**
- * Watches the program of a ShellBolt. A heartbeat follows each tuple, and its answer shows that the program has done
- * its work. So the program's steps lie inside {@code execute}, as those of a bolt in Java do. The private fields are
- * those of Storm 2.8.
+ * Watches the subprocess of a ShellBolt. A heartbeat is sent after each tuple, and its response shows that the tuple is
+ * processed. The subprocess's steps therefore happen within {@code execute}, as for a Java bolt. This class uses
+ * private fields of Storm 2.8.
  */
 public final class Subprocess {
-    /** A program that does not answer a heartbeat within this time counts as a thread, which may act at any time. */
+    /** The heartbeat timeout. After it, the subprocess is treated like a background thread that may act at any time. */
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long POLL_MS = 5;
@@ -58,7 +58,7 @@ public final class Subprocess {
         task.record("subprocess", Json.object());
     }
 
-    /** Call it after the bolt's prepare. */
+    /** Starts watching the subprocess. Call it after the bolt's prepare. */
     void start() {
         this.<ExecutorService>read("heartBeatExecutorService").shutdownNow();
         if (!(this.<ShellProcess>read("process").serializer instanceof WatchedSerializer)) {
@@ -67,7 +67,7 @@ public final class Subprocess {
         awaitWork();
     }
 
-    /** Throws if the program has ended. */
+    /** Waits until the subprocess has processed its tuples. Throws if it has exited. */
     void awaitWork() {
         if (task.hasThreads) {
             return;
@@ -95,7 +95,7 @@ public final class Subprocess {
         }
     }
 
-    /** A supervisor kills the programs of a dead worker, so they flush nothing. */
+    /** Kills the subprocess without letting it flush, as a supervisor does when a worker dies. */
     void kill() throws InterruptedException {
         stopThreads();
         ShellProcess shell = read("process");
@@ -105,7 +105,7 @@ public final class Subprocess {
         }
     }
 
-    /** The last line of Python's traceback has the error. */
+    /** Describes a failure with the last line of Python's traceback, which contains the error. */
     private RuntimeException explain(Throwable failure) {
         stopThreads();
         if (lastError == null) {
@@ -123,7 +123,7 @@ public final class Subprocess {
         return Reflection.get(ShellBolt.class, bolt, name);
     }
 
-    /** What the program of a bolt logs counts as printed. */
+    /** Records the log messages of a bolt's subprocess as printed lines. */
     public static final class WatchedSerializer extends JsonSerializer {
         private static final long serialVersionUID = 1L;
 

@@ -43,15 +43,12 @@ import stormlab.reflect.Reflection;
  * docs/design/check.md.
  */
 final class Trident {
-    /**
-     * A plain spout's batch has at most so many tuples, unless the conf has a size. Storm's 1,000 would be more than a
-     * whole run.
-     */
+    /** The default batch size for a plain spout. Storm's default of 1,000 would exceed the input of a whole run. */
     private static final int BATCH_SIZE = 20;
 
     private Trident() {}
 
-    /** Call it before each worker. */
+    /** Prepares Trident for a check. Call it before starting each worker. */
     static void configure(Map<String, Object> conf, StormTopology topology, Map<?, ?> progress) {
         TridentCoordinator.allowBatches(ObjectReader.getInt(progress.get("lastTxid")));
         DrpcCalls.setWaiting(!(Boolean) progress.get("isCalling"));
@@ -69,7 +66,7 @@ final class Trident {
         }
     }
 
-    /** Returns any other component as it is. */
+    /** Adapts a Trident component. Other components are returned unchanged. */
     static Object adapt(Object component, WatchedTask task) {
         replaceKafkaSpouts(component);
         if (component instanceof MasterBatchCoordinator) {
@@ -86,7 +83,7 @@ final class Trident {
         return component;
     }
 
-    /** Three components have a copy of each spout. */
+    /** Replaces the Kafka spouts in a component. Trident puts a copy of each spout into three components. */
     private static void replaceKafkaSpouts(Object component) {
         if (component instanceof MasterBatchCoordinator) {
             Reflection.<List<Object>>get(component, "spouts").replaceAll(RecordedTridentSpout::replace);
@@ -120,13 +117,13 @@ final class Trident {
                 && Reflection.get(node.processor, "reducer") instanceof ReturnResultsReducer;
     }
 
-    /** Returns null if the component runs no spout of batches. */
+    /** Returns the component's Trident spout executor, or null if it has none. */
     static TridentSpoutExecutor findSpoutExecutor(Object component) {
         Object bolt = component instanceof TridentBoltExecutor ? Reflection.get(component, "bolt") : null;
         return bolt instanceof TridentSpoutExecutor ? (TridentSpoutExecutor) bolt : null;
     }
 
-    /** Returns null unless the component runs Storm's own FixedBatchSpout. */
+    /** Returns the component's FixedBatchSpout, or null if it has none. */
     static Object findFixedSpout(Object component) {
         TridentSpoutExecutor executor = findSpoutExecutor(component);
         Object spout = executor == null ? null : Reflection.get(executor, "spout");
@@ -136,7 +133,9 @@ final class Trident {
         return spout != null && spout.getClass() == FixedBatchSpout.class ? spout : null;
     }
 
-    /** A FixedBatchSpout only stands for an input. So the id of a batch decides its tuples, also after a kill. */
+    /**
+     * Positions a FixedBatchSpout by batch id, so that it replays the same tuples after a kill, as a real source would.
+     */
     static void seek(Object component, Tuple tuple) {
         Object spout = tuple.getSourceStreamId().equals(MasterBatchCoordinator.BATCH_STREAM_ID)
                 ? findFixedSpout(component)
@@ -153,7 +152,7 @@ final class Trident {
         Reflection.set(spout, "index", (int) Math.min(tuples, batch * size));
     }
 
-    /** Takes the id of a batch out of an event's values, so that only those of the user remain. */
+    /** Removes the batch id from an event's values, leaving only the user's values. */
     static void separateBatch(Map<String, Object> event) {
         List<?> values = (List<?>) event.get("values");
         if (values == null || values.isEmpty() || !(values.get(0) instanceof IBatchID)) {
@@ -175,7 +174,10 @@ final class Trident {
                 && Utils.javaDeserialize(grouping.get_custom_serialized(), Object.class) instanceof IdentityGrouping;
     }
 
-    /** Storm's IdentityGrouping needs equal numbers of tasks, but a check changes them for one component at a time. */
+    /**
+     * Replaces Storm's IdentityGrouping, which needs equal task counts, because a check rescales one component at a
+     * time.
+     */
     private static final class IndexGrouping implements CustomStreamGrouping {
         private static final long serialVersionUID = 1L;
 

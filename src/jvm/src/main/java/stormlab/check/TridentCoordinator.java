@@ -25,7 +25,7 @@ final class TridentCoordinator extends BaseRichSpout {
     private final MasterBatchCoordinator master;
     private final WatchedTask task;
 
-    /** The attempt whose next ack is that of its commit. */
+    /** The attempt that has been processed, so that its next ack confirms its commit. */
     private Object processed;
 
     private long failedTxid;
@@ -35,7 +35,7 @@ final class TridentCoordinator extends BaseRichSpout {
         this.task = task;
     }
 
-    /** Lets the batches up to this one begin. */
+    /** Allows the batches up to {@code txid} to begin. */
     static void allowBatches(long txid) {
         lastTxid = txid;
     }
@@ -44,7 +44,7 @@ final class TridentCoordinator extends BaseRichSpout {
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
         Map<String, Object> changed = new HashMap<>(conf);
         changed.put(Config.TOPOLOGY_TRIDENT_BATCH_EMIT_INTERVAL_MILLIS, -1);
-        // With a limit of 1, Storm would not read the number of the open attempt, and would give it to a second one.
+        // With a limit of 1, Storm would not read the number of the open attempt, and would reuse that number.
         changed.put(Config.TOPOLOGY_MAX_SPOUT_PENDING, 2);
         master.open(changed, context, collector);
         Reflection.set(master, "maxTransactionActive", 1);

@@ -13,9 +13,9 @@ import org.apache.storm.trident.spout.TridentSpoutExecutor;
 import stormlab.channel.Json;
 import stormlab.reflect.Reflection;
 
-/** Says which parts of the user's code a component of Trident runs. */
+/** Describes which parts of the user's code a component of Trident runs. */
 final class TridentOutline {
-    /** Storm wraps an operation in no more objects than this. */
+    /** The maximum depth of Storm's wrappers around an operation. */
     private static final int DEPTH_MAX = 6;
 
     private TridentOutline() {}

@@ -15,15 +15,15 @@ import org.apache.storm.utils.ReflectionUtils;
 import org.apache.storm.utils.Utils;
 
 /**
- * Storm looks for the classes of tuples' values only on Java's class path. This factory finds them in the worker's own
- * class loader.
+ * A Kryo factory that loads tuple value classes from the worker's class loader. Storm searches only the JVM's class
+ * path.
  */
 @SuppressWarnings({"rawtypes", "unchecked"})
 public final class WarmKryoFactory extends DefaultKryoFactory {
     private static final String REGISTER = "storm-lab.kryo.register";
     private static final String DECORATORS = "storm-lab.kryo.decorators";
 
-    /** A topology with a factory of its own keeps it. */
+    /** Installs this factory, unless the topology configures its own. */
     static void install(Map<String, Object> conf) {
         if (!conf.replace(
                 Config.TOPOLOGY_KRYO_FACTORY, DefaultKryoFactory.class.getName(), WarmKryoFactory.class.getName())) {
@@ -77,9 +77,7 @@ public final class WarmKryoFactory extends DefaultKryoFactory {
         }
     }
 
-    /**
-     * Calls a private method of SerializationFactory, so that each form of a registration means what it means in Storm.
-     */
+    /** Calls a private method of SerializationFactory, so that registrations are interpreted exactly as in Storm. */
     private static Object callStorm(String name, Object... args) {
         try {
             for (Method method : SerializationFactory.class.getDeclaredMethods()) {

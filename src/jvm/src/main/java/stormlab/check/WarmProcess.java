@@ -12,19 +12,19 @@ import org.apache.storm.daemon.worker.Worker;
 import org.apache.storm.utils.Utils;
 
 /**
- * Lets one Java run worker after worker. The process ends whenever the end of a worker might differ from {@code kill
- * -9}. See docs/design/check.md.
+ * Reuses one JVM for successive workers. The process exits instead whenever stopping a worker might behave differently
+ * from {@code kill -9}. See docs/design/check.md.
  */
 final class WarmProcess {
-    /** The threads of a killed worker have so long to stop. */
+    /** The timeout for a killed worker's threads to stop. */
     private static final long STOP_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Storm and Java keep a little of each worker. */
+    /** The maximum number of workers per process, because each worker leaks some memory in Storm and the JVM. */
     private static final int WORKERS_MAX = 100;
 
     /**
-     * All workers of a process share Storm's MetricStatTimer, and the threads in which Java waits for child processes.
-     * The threads of pools and of JDBC drivers only tend connections.
+     * Threads that may outlive a worker: Storm's shared MetricStatTimer, the JVM's process reapers, and the maintenance
+     * threads of connection pools and JDBC drivers.
      */
     private static final String SHARED_THREADS = "metric/stat timer|process reaper.*|commons-pool-.*"
             + "|(?i)(abandoned connection|mysql|mariadb|hikari|druid-|c3p0|com\\.mchange).*";
@@ -34,10 +34,7 @@ final class WarmProcess {
 
     private WarmProcess() {}
 
-    /**
-     * Gives this thread, and those that it starts, new copies of the classes in these jars. Their static fields begin
-     * empty.
-     */
+    /** Loads the jars in a new class loader for this thread and its children, so that static fields are reset. */
     static URLClassLoader loadClasses(List<String> jars) throws IOException {
         URL[] urls = new URL[jars.size()];
         for (int i = 0; i < urls.length; i++) {
@@ -51,7 +48,8 @@ final class WarmProcess {
     }
 
     /**
-     * Returns only if nothing of the worker is left. It calls neither {@code close} nor {@code cleanup} of the user.
+     * Stops the worker without calling the user's {@code close} or {@code cleanup}. Returns only if it has stopped
+     * completely.
      */
     static void kill(Worker worker) throws InterruptedException, IOException {
         long deadlineNs = System.nanoTime() + STOP_NS;
@@ -75,7 +73,7 @@ final class WarmProcess {
                 Thread.sleep(1);
             }
         }
-        // Storm would interrupt and await its threads one after the other.
+        // Interrupt all threads at once, because Storm would interrupt and await them one by one.
         for (Thread thread : listThreads()) {
             thread.interrupt();
         }
@@ -93,7 +91,10 @@ final class WarmProcess {
         Activity.reset();
     }
 
-    /** Returns what a thread of a killed worker throws. Storm's loops end quietly when an interruption is the cause. */
+    /**
+     * Returns the error that a thread of a killed worker throws. Storm's loops end quietly when an interruption is the
+     * cause.
+     */
     static Error createKillError() {
         Error error = new Error(new InterruptedException());
         // A `finally` block might flush a file, which `kill -9` never does.

@@ -34,17 +34,14 @@ import stormlab.channel.Channel;
 import stormlab.channel.Json;
 import stormlab.reflect.Reflection;
 
-/**
- * Wraps a bolt of the user. It loses or holds back a tuple, as the scenario says, and takes snapshots of the bolt's
- * maps.
- */
+/** Wraps a user's bolt. It drops or delays tuples according to the scenario, and takes snapshots of the bolt's maps. */
 final class WatchedBolt extends WatchedTask implements IBolt {
     private static final long serialVersionUID = 1L;
 
-    /** Another thread may change a map while it is copied. */
+    /** Copying a map is retried, because another thread may modify it concurrently. */
     private static final int COPY_ATTEMPTS = 100;
 
-    /** A larger map is a table to look things up in. The tuples of one run make no such totals. */
+    /** A larger map is assumed to be a lookup table, because one run cannot produce this many totals. */
     private static final int ENTRIES_MAX = 100_000;
 
     /** The number of each executed tuple. */
@@ -54,7 +51,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     private final Queue<Tuple> held = new ConcurrentLinkedQueue<>();
     private transient IBolt bolt;
 
-    /** Null means that the bolt has none. */
+    /** The bolt's windows, or null if it is not windowed. */
     private transient Windows windows;
 
     private transient List<WatchedState> states;
@@ -70,7 +67,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         guard(() -> {
             Object object = create(context);
             bolt = object instanceof ShellComponent ? new ShellBolt((ShellComponent) object) : (IBolt) object;
-            // Trident's ticks only let it forget old batches.
+            // Trident uses ticks only to expire old batches.
             if (bolt instanceof TridentBoltExecutor) {
                 tickSecs = 0;
             }
@@ -112,7 +109,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         });
     }
 
-    /** Loses the tuple, holds it back, or processes it. No tuple overtakes one that is held. */
+    /** Drops, holds or processes a tuple. Later tuples never overtake a held tuple. */
     private void receive(Tuple tuple) {
         int fault = findFault("tuple", arrived++);
         String kind = null;
@@ -151,7 +148,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
             return;
         }
         int input = inputs.size();
-        // Snapshots become rarer: they come before the inputs 0, 1, 2, 4, 8 and so on.
+        // Take snapshots at growing intervals: before inputs 0, 1, 2, 4, 8 and so on.
         boolean isSnapshotDue = Integer.bitCount(input) <= 1;
         if (Scenario.current().isReference() && isSnapshotDue) {
             takeSnapshot();
@@ -190,7 +187,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         record("snapshot", Json.object("published", Json.object(), "fields", fields, "windowState", windowState));
     }
 
-    /** Returns null if the bolt has no windows. */
+    /** Returns the bolt's window executor, or null if it is not windowed. */
     static WindowedBoltExecutor findWindowed(Object bolt) {
         for (Object layer : unwrap(bolt)) {
             if (layer instanceof WindowedBoltExecutor) {
@@ -200,7 +197,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         return null;
     }
 
-    /** Returns Storm's own wrappers, such as BasicBoltExecutor, and at last the user's object inside them. */
+    /** Returns Storm's own wrappers, such as BasicBoltExecutor, followed by the user's object inside them. */
     private static List<Object> unwrap(Object object) {
         List<Object> layers = new ArrayList<>(Collections.singleton(object));
         if (!object.getClass().getName().matches("org\\.apache\\.storm\\.(topology|coordination)\\..*")) {
@@ -216,7 +213,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         return layers;
     }
 
-    /** Returns null if the value is no map of numbers. */
+    /** Copies a map of numbers. Returns null for any other value. */
     private static Map<String, Object> copyNumbers(Object value) {
         if (!(value instanceof Map || value instanceof InMemoryKeyValueState)) {
             return null;
@@ -325,7 +322,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         if (!isStarted) {
             return status;
         }
-        // A program that holds tuples may have threads of its own.
+        // A subprocess with unacked tuples may be processing them on its own threads.
         if (subprocess != null && !pending.isEmpty()) {
             status.put("hasThreads", true);
         }

@@ -28,46 +28,46 @@ import stormlab.channel.Json;
 import stormlab.check.SpoutMessages.CopyId;
 import stormlab.check.SpoutMessages.Emit;
 
-/** Wraps a spout of the user. It limits, holds back, fails, omits or repeats its messages, as the scenario says. */
+/** Wraps a user's spout. It limits, delays, fails, omits or repeats messages according to the scenario. */
 final class WatchedSpout extends WatchedTask implements ISpout {
     private static final long serialVersionUID = 1L;
 
-    /** A spout that stays in nextTuple for so long, and emits nothing, is silent. */
+    /** A spout that stays in nextTuple this long without emitting is considered blocked. */
     private static final long BLOCKED_NS = TimeUnit.SECONDS.toNanos(3);
 
     /**
-     * A spout at its limit is asked for further tuples only to reach a replay behind them: so long at a time, and so
-     * often in all.
+     * A spout at its limit is still polled to reach a queued replay. These bound the time per attempt and the total
+     * calls.
      */
     private static final long SKIP_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int DROPPED_MAX = 200_000;
 
     /**
-     * Forced failures end when a spout has delayed a replay for a quarter of the silence in next-step.ts, or has slept
-     * for long.
+     * Failure injection stops once a spout delays a replay this long (a quarter of next-step.ts's silence), or sleeps a
+     * long time.
      */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long SLEEP_NS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * A spout that reads no clock has ended after so many calls without a tuple. The long silence of next-step.ts has
-     * as many.
+     * A spout that reads no clock counts as exhausted after this many empty calls, matching the long silence in
+     * next-step.ts.
      */
     private static final int SILENT_CALLS_MAX = 1000;
 
-    /** While it has pending tuples, so many of these calls come at the usual pace. */
+    /** The number of empty calls made at the normal rate while the spout has pending tuples. */
     private static final int PENDING_CALLS = 5;
 
     private final AtomicInteger pending = new AtomicInteger();
 
-    /** The messages that wait for the end of open, of a pause, or of an input that is to be reversed. */
+    /** Messages held until {@code open} returns, a pause ends, or an input that will be reversed is complete. */
     private final Deque<Emit> held = new ConcurrentLinkedDeque<>();
 
     private final Queue<Emit> copies = new ConcurrentLinkedQueue<>();
 
-    /** The calls of the user's ack and fail that no acker makes. */
+    /** Pending calls to the user's ack and fail that do not come from an acker. */
     private final Queue<Runnable> responses = new ConcurrentLinkedQueue<>();
 
     private final Map<Object, String> idTexts = Collections.synchronizedMap(new IdentityHashMap<>());
@@ -77,7 +77,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
     private transient SpoutMessages messages;
     private int tuplesMax;
 
-    /** 0 means that there is no limit. */
+    /** The maximum number of pending tuples, or 0 for no limit. */
     private int pendingMax;
 
     private int calls;
@@ -118,7 +118,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
 
     @Override
     public void nextTuple() {
-        // A coordinator of Trident that has omissions begins no batch.
+        // Trident's coordinator starts no batches if the scenario omits its messages.
         if (CheckWorker.isStopping() || (isInternal() && !omissions.isEmpty())) {
             return;
         }
@@ -133,7 +133,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
         });
     }
 
-    /** Calls {@code nextTuple}. For a short time it calls again, to get through a silence or to reach a replay. */
+    /** Calls {@code nextTuple}, repeating it for a short time to skip over empty calls or to reach a replay. */
     private void askSpout() {
         long startNs = System.nanoTime();
         boolean asks = dropped == 0 || (awaitsReplay && dropped < DROPPED_MAX);
@@ -168,7 +168,8 @@ final class WatchedSpout extends WatchedTask implements ISpout {
     }
 
     /**
-     * False means that the user's spout must not hear of it. {@code entries} are further keys and values of the event.
+     * Records an ack or fail, and returns whether to pass it to the user's spout. {@code entries} are extra keys and
+     * values for the event.
      */
     private synchronized boolean settle(String kind, Object messageId, Object... entries) {
         pending.decrementAndGet();
@@ -235,7 +236,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
         return isStarted && !isReversing && message.index < Scenario.current().getNextPause();
     }
 
-    /** False means that no message may pass. */
+    /** Sends the next duplicate or held message. Returns false if no message may be sent now. */
     private synchronized boolean sendHeld() {
         if (!copies.isEmpty()) {
             send(copies.poll(), false);
@@ -275,7 +276,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
         if (isMessage) {
             Channel.send("onStruck", fault);
         } else if (System.nanoTime() - failedNs > (wasSilentSinceFail ? DELAY_NS : SLEEP_NS)) {
-            // A spout that doubles its delay each time must not seem to give up.
+            // Stop injecting failures, so that a spout with exponential backoff does not appear to have given up.
             forcedFailures = Integer.MAX_VALUE;
         }
         return forcedFailures < Scenario.current().getLimit("forcedFailures");
@@ -298,7 +299,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
             pending.incrementAndGet();
         }
         List<Integer> tasks = null;
-        // A bolt in the same worker may change the list, and a copy needs the first values.
+        // Copy the list, because a bolt in the same worker may modify it, and a duplicate needs the original values.
         List<Object> values = new ArrayList<>(emit.values);
         if (emit.directTask == null) {
             tasks = storm.emit(emit.stream, values, emit.id);
@@ -327,7 +328,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
         sendHeldIfBlocked();
     }
 
-    /** The executor of a blocked spout does nothing more, so the thread that has brought a command sends for it. */
+    /** Sends held messages from the command thread if the spout is blocked, because its executor cannot send them. */
     private void sendHeldIfBlocked() {
         if (isBlocked()) {
             while (sendHeld()) {
@@ -378,7 +379,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
 
     @Override
     boolean isSilent() {
-        // Tuples under way come first, since an ack begins the count anew.
+        // Let pending tuples finish first, because an ack resets the count of empty calls.
         boolean isDue = pending.get() == 0 || silentCalls > PENDING_CALLS;
         return isDue
                 && silentCalls > 0

@@ -35,18 +35,17 @@ import stormlab.channel.Json;
 import stormlab.reflect.Reflection;
 
 /**
- * Watches a state of Trident in one task, and reads it at the end of the run. A map state is asked for each key that it
- * has ever got, so it may keep its values anywhere and in any form. Any other state shows the maps and lists in its
- * fields.
+ * Watches a Trident state in one task, and reads it at the end of the run. A map state is queried for every key that it
+ * has received, so its storage does not matter. For other states, the maps and lists in their fields are read.
  */
 @SuppressWarnings({"rawtypes", "unchecked"})
 final class WatchedState implements State, StateUpdater<State> {
     private static final long serialVersionUID = 1L;
 
-    /** A state for teaching may fail now and then, on purpose. */
+    /** Reads are retried, because example states sometimes fail on purpose. */
     private static final int READ_ATTEMPTS = 20;
 
-    /** A state may keep its maps in an object of its own. */
+    /** The search depth for a state's maps, which may be in a nested object. */
     private static final int DEPTH_MAX = 2;
 
     private final WatchedTask task;
@@ -55,10 +54,10 @@ final class WatchedState implements State, StateUpdater<State> {
     private final State state;
     private final StateUpdater updater;
 
-    /** What the updater gets in place of the state. */
+    /** The proxy that the updater receives instead of the state. */
     private final State watched;
 
-    /** The start of this state's keys in the RunStore. */
+    /** The prefix of this state's keys in the RunStore. */
     private final String prefix;
 
     private final KryoValuesSerializer serializer;
@@ -76,7 +75,7 @@ final class WatchedState implements State, StateUpdater<State> {
         Reflection.set(node.processor, "updater", this);
     }
 
-    /** Call it after the bolt's prepare. */
+    /** Starts watching all states of a bolt. Call it after the bolt's prepare. */
     static List<WatchedState> watchAll(Object bolt, WatchedTask task, Map<String, Object> conf) {
         List<WatchedState> states = new ArrayList<>();
         for (ProcessorNode node : Trident.listNodes(bolt)) {
@@ -130,7 +129,9 @@ final class WatchedState implements State, StateUpdater<State> {
         }
     }
 
-    /** Returns the state itself if it is no map, or if its updater needs its class. */
+    /**
+     * Returns a recording proxy, or the state itself if it is not a map state or its updater needs the concrete class.
+     */
     private State createProxy() {
         if (!(state instanceof MapState || state instanceof Snapshottable)) {
             return state;
@@ -173,7 +174,7 @@ final class WatchedState implements State, StateUpdater<State> {
         }
     }
 
-    /** Returns null if the state cannot be asked for its values. */
+    /** Queries the state for its values. Returns null if it cannot be queried. */
     private Map<String, Object> ask() {
         Map<String, Object> values = new TreeMap<>();
         if (watched != state) {
@@ -199,7 +200,7 @@ final class WatchedState implements State, StateUpdater<State> {
         return values;
     }
 
-    /** Trident gives a state tuples as keys, and the user's code may rely on that. */
+    /** Rebuilds the keys as tuples, because Trident passes keys as tuples and user code may rely on that. */
     private List<List<Object>> restoreKeys(List<String> names) {
         KryoValuesDeserializer deserializer = new KryoValuesDeserializer(conf);
         boolean isGrouped =

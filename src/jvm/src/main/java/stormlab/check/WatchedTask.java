@@ -25,9 +25,7 @@ import org.apache.storm.utils.Utils;
 import stormlab.channel.Channel;
 import stormlab.channel.Json;
 
-/**
- * What the wrappers of spouts and bolts share: they record the events of runner.ts, and meet the faults of their task.
- */
+/** The base class of the spout and bolt wrappers. It records the events of runner.ts, and injects the task's faults. */
 public abstract class WatchedTask implements Serializable {
     private static final long serialVersionUID = 1L;
 
@@ -44,14 +42,14 @@ public abstract class WatchedTask implements Serializable {
         }
     };
 
-    /** A longer printed line is cut. */
+    /** A longer printed line is truncated. */
     private static final int LINE_BYTES_MAX = 1 << 16;
 
     int id;
     int index;
     String component;
 
-    /** 0 means that the task gets no tick tuples. */
+    /** The tick interval, or 0 if the task gets no tick tuples. */
     int tickSecs;
 
     /** True while nextTuple or execute runs. */
@@ -63,22 +61,24 @@ public abstract class WatchedTask implements Serializable {
     volatile boolean isInUserCode;
     volatile boolean hasThreads;
 
-    /** It exists from the first call of the user's code on. */
+    /** Monitors long calls. It is created at the first call into user code. */
     transient CallWatch callWatch;
 
-    /** True while a map state of Trident works. Its files are no result, since it is asked for its values. */
+    /**
+     * True during a call to a Trident map state. Its file writes are not results, because its values are read directly.
+     */
     boolean isInMapState;
 
-    /** Null means that the task is no ShellBolt. */
+    /** The ShellBolt's subprocess, or null for other tasks. */
     transient volatile Subprocess subprocess;
 
     /**
-     * The file that the last step has emptied. Its writes up to the next step are one with that, so no kill comes
-     * between them.
+     * The file that the last step truncated. Writes to it belong to that step until the next step, so no kill separates
+     * them.
      */
     volatile String rewrittenFile;
 
-    /** The ComponentObject of the user, which Java cannot serialize by itself. */
+    /** The user's ComponentObject as bytes, because Java cannot serialize it directly. */
     private final byte[] code;
 
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
@@ -110,7 +110,7 @@ public abstract class WatchedTask implements Serializable {
         }
     }
 
-    /** Takes the place of Storm's Utils.sleep. */
+    /** Replaces Storm's Utils.sleep. */
     public static void sleepUnchecked(long ms) {
         try {
             sleep(ms);
@@ -121,8 +121,8 @@ public abstract class WatchedTask implements Serializable {
     }
 
     /**
-     * A coordinated bolt has a thread that only forgets old requests, and pools and drivers tend their connections.
-     * Subprocess watches a ShellBolt's.
+     * Returns true if the thread being started can be ignored: a coordinated bolt's expiry thread, a maintenance thread
+     * of a pool or driver, or a ShellBolt thread, which Subprocess watches.
      */
     private static boolean isStartingHelper() {
         return Arrays.stream(new Throwable().getStackTrace())
@@ -133,7 +133,7 @@ public abstract class WatchedTask implements Serializable {
                         || name.equals(ShellBolt.class.getName()));
     }
 
-    /** Storm's own streams and components have such ids. */
+    /** Returns true for the id of one of Storm's internal streams or components. */
     static boolean isInternal(String id) {
         return id.startsWith("__") || id.startsWith("$") || id.endsWith("/coord-stream");
     }
@@ -142,7 +142,7 @@ public abstract class WatchedTask implements Serializable {
         return isInternal(component);
     }
 
-    /** The tasks of a worker share a static field, so only the first one shows it. */
+    /** Returns whether this task reports static fields. A worker's tasks share them, so only the first task does. */
     boolean showsStatics() {
         List<?> workers = Scenario.current().getPlacement(component);
         return workers.indexOf(workers.get(index)) == index;
@@ -162,12 +162,12 @@ public abstract class WatchedTask implements Serializable {
     /** Reports the last state, and calls the user's {@code close} or {@code cleanup}. */
     abstract void finish();
 
-    /** True means that the task is a spout that is asked again at once, since it has had no tuple. */
+    /** Returns true for a spout that is polled again immediately because it emitted nothing. */
     boolean isSilent() {
         return false;
     }
 
-    /** True means that the task waits for input from outside, inside the user's code. */
+    /** Returns true if the user's code is blocked waiting for external input. */
     boolean isBlocked() {
         return false;
     }
@@ -220,7 +220,7 @@ public abstract class WatchedTask implements Serializable {
                 isClosing = true;
                 guard(this::finish);
                 isClosed = true;
-                // Storm calls nothing of a task after its end.
+                // Block, because Storm never calls a task again after closing it.
                 while (true) {
                     Utils.sleep(Integer.MAX_VALUE);
                 }
@@ -231,7 +231,10 @@ public abstract class WatchedTask implements Serializable {
         }
     }
 
-    /** An exception ends the worker, as in Storm. Storm only logs one of close or cleanup. */
+    /**
+     * Runs user code. As in Storm, an exception terminates the worker, except that one from close or cleanup is only
+     * logged.
+     */
     void guard(Runnable userCode) {
         if (callWatch == null) {
             callWatch = new CallWatch();
@@ -254,29 +257,29 @@ public abstract class WatchedTask implements Serializable {
         }
     }
 
-    /** See {@link Scenario#findFault}. No fault strikes a task that is closing. */
+    /** See {@link Scenario#findFault}. No fault is injected into a task that is closing. */
     int findFault(String counter, int value) {
         return isClosing ? Scenario.NO_FAULT : Scenario.current().findFault(component, index, counter, value);
     }
 
-    /** Records an event at which no kill can strike. */
+    /** Records an event at which no kill can be injected. */
     void record(String kind, Map<String, Object> event) {
         perform(() -> null, kind, event);
     }
 
-    /** What open and prepare print is no result. */
+    /** Records a printed line. Output from open and prepare does not count as a result. */
     void print(String line) {
         if (isStarted) {
             step("print", Json.object("text", line));
         }
     }
 
-    /** Records a step that the caller does by itself. */
+    /** Records a step that the caller performs itself. */
     void step(String kind, Map<String, Object> event) {
         step(() -> null, kind, event);
     }
 
-    /** Records one of the stepKinds of runner.ts, and lets Storm do it. A kill comes before both, or after both. */
+    /** Records one of the stepKinds of runner.ts, and performs it. A kill never happens between the two. */
     <T> T step(Supplier<T> action, String kind, Map<String, Object> event) {
         int fault = isStarted ? findFault("step", steps.getAndIncrement()) : Scenario.NO_FAULT;
         if (fault != Scenario.NO_FAULT) {

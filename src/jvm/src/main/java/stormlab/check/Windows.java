@@ -26,9 +26,8 @@ import org.apache.storm.windowing.WindowManager;
 import stormlab.reflect.Reflection;
 
 /**
- * Takes the place of the timers of a windowed bolt. Time passes only when storm-lab says so, so the speed of the
- * machine decides no window. The fields that it reads and writes are those of WindowedBoltExecutor and WindowManager in
- * Storm 2.8.
+ * Replaces the timers of a windowed bolt. Only storm-lab advances the time, so windows do not depend on the machine's
+ * speed. The fields that it reads and writes are those of WindowedBoltExecutor and WindowManager in Storm 2.8.
  */
 final class Windows implements TriggerPolicy<Tuple, Object> {
     private final WindowManager<Tuple> manager;
@@ -38,13 +37,13 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
     /** Storm's own policy. Only windows of event time use it. */
     private final TriggerPolicy<Tuple, Object> trigger;
 
-    /** Null means that the windows go by arrival. */
+    /** The watermark generator, or null for processing-time windows. */
     private final WaterMarkEventGenerator<Tuple> watermarks;
 
     private final Object firstEvictionState;
     private final Object firstTriggerState;
 
-    /** Of each pair, one is 0. */
+    /** The length and the slide are each either a count or a duration; the unused field is 0. */
     private final int lengthCount;
 
     private final int lengthMs;
@@ -76,7 +75,7 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
             trigger.shutdown();
             eviction.setContext(new DefaultEvictionContext(nowMs));
             // Storm's timer may have fired already, and have added its drift to the window's length. An interval of 0
-            // takes that back.
+            // resets the drift.
             eviction.setContext(new DefaultEvictionContext(nowMs, null, null, 0L));
             restoreState(trigger.getState());
         }
@@ -89,8 +88,8 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
     }
 
     /**
-     * Returns the conf for prepare. Storm's timer sends no watermark, and Storm still refuses a window that outlasts
-     * the timeout.
+     * Returns the conf for prepare. It disables Storm's watermark timer, but keeps the check that a window fits the
+     * timeout.
      */
     static Map<String, Object> configure(Map<String, Object> conf) {
         Map<String, Object> changed = new HashMap<>(conf);
@@ -127,7 +126,7 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
         }
     }
 
-    /** Lets the time of a whole window pass. */
+    /** Advances the clock by one window length. */
     void advanceClock() {
         if (!isStarted || watermarks != null) {
             return;
@@ -144,8 +143,8 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
     }
 
     /**
-     * Ends the input: each tuple is in its last windows, and is acked. Later tuples begin new windows, unless they are
-     * late.
+     * Ends the input by evaluating all remaining windows and acking their tuples. Later tuples start new windows unless
+     * they are late.
      */
     void close() {
         if (countTuples() == 0) {
@@ -194,7 +193,7 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
         manager.onTrigger();
     }
 
-    /** All other tuples expire. */
+    /** Evaluates a window with only these events, and expires all other tuples. */
     private void evaluateOnly(List<Event<Tuple>> events, long endMs) {
         manager.setEvictionPolicy(new FixedEviction(events, endMs));
         manager.onTrigger();
@@ -202,8 +201,8 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
     }
 
     /**
-     * Storm ends a window at the first tuple that is beyond its lag. A check shortens sleeps, so its tuples are more
-     * out of order.
+     * Advances the watermark after sorting the queue. Storm stops a window's scan at the first tuple beyond its lag,
+     * and a check's shortened sleeps put tuples further out of order.
      */
     private void passWatermark(long markMs) {
         if (queue instanceof Queue) {
@@ -217,7 +216,7 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
 
     @Override
     public void track(Event<Tuple> event) {
-        // A further tuple with the watermark's own time is not late, so its window stays open.
+        // A later tuple with exactly the watermark's time is not late, so its window stays open.
         if (event.isWatermark()) {
             passWatermark(event.getTimestamp() - 1);
         } else {
@@ -265,7 +264,7 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
         }
     }
 
-    /** The queue of a persistent window does not know its size. */
+    /** Counts the queued events, because the queue of a persistent window does not report its size. */
     private int countQueue() {
         int count = 0;
         for (Event<Tuple> event : queue) {

@@ -32,11 +32,11 @@ final class WorkerConf {
         conf.put(
                 Config.TOPOLOGY_ACKER_EXECUTORS,
                 Math.min(1, ObjectReader.getInt(conf.get(Config.TOPOLOGY_ACKER_EXECUTORS), 1)));
-        // storm-lab decides when tuples time out, so a slow machine fails none.
+        // storm-lab decides when tuples time out, so a slow machine causes no timeouts.
         conf.put(Config.TOPOLOGY_ENABLE_MESSAGE_TIMEOUTS, false);
-        // With loads, a shuffle prefers its own worker, and would hide what happens on a busy cluster.
+        // A load-aware shuffle prefers its own worker, and would hide what happens on a busy cluster.
         conf.put(Config.TOPOLOGY_DISABLE_LOADAWARE_MESSAGING, true);
-        // No tuple waits in its executor, where a kill would lose it after its emit.
+        // Disable batching, so that a kill cannot lose an emitted tuple that is still buffered in its executor.
         conf.put(Config.TOPOLOGY_PRODUCER_BATCH_SIZE, 1);
         conf.put(Config.TOPOLOGY_TRANSFER_BATCH_SIZE, 1);
         conf.put(Config.TOPOLOGY_TRANSFER_BUFFER_SIZE, TRANSFER_BUFFER_SIZE);
@@ -54,8 +54,8 @@ final class WorkerConf {
         conf.put(Config.TOPOLOGY_METRICS_REPORTERS, null);
         conf.put(Config.WORKER_METRICS, new HashMap<>());
         append(conf, Config.TOPOLOGY_AUTO_TASK_HOOKS, Arrays.asList(Plugins.Hook.class.getName()));
-        // A topology for one worker need not register its classes. A cluster never serializes its tuples, but a check
-        // spreads it.
+        // A single-worker topology need not register its classes, but a check spreads it over workers and serializes
+        // its tuples.
         if (ObjectReader.getInt(conf.get(Config.TOPOLOGY_WORKERS), 1) == 1) {
             conf.put(Config.TOPOLOGY_FALL_BACK_ON_JAVA_SERIALIZATION, true);
             append(
@@ -63,7 +63,7 @@ final class WorkerConf {
                     Config.TOPOLOGY_KRYO_REGISTER,
                     Json.object(TupleImpl.class.getName(), Plugins.TupleSerializer.class.getName()));
         }
-        // Nimbus does this at a submission.
+        // Nimbus normally does this when a topology is submitted.
         for (Object component : StormCommon.allComponents(topology).values()) {
             for (String key : Arrays.asList(Config.TOPOLOGY_KRYO_REGISTER, Config.TOPOLOGY_KRYO_DECORATORS)) {
                 append(conf, key, StormCommon.componentConf(component).get(key));

@@ -1,2 +1,2 @@
-/** Keeps one javac running for all saves of {@code storm-lab dev}. */
+/** Keeps one javac running across the rebuilds of {@code storm-lab dev}. */
 package stormlab.compiler;

@@ -5,7 +5,7 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 
-/** Runs a program. If its {@code main} throws, the JVM ends, although a LocalCluster may still have threads. */
+/** Runs a program. If its {@code main} throws, the JVM exits even if a LocalCluster still has threads. */
 public final class Launcher {
     /** The time for the program's shutdown hooks after a failure. */
     private static final long SHUTDOWN_HOOKS_MS = 3000;
@@ -24,7 +24,7 @@ public final class Launcher {
         }
     }
 
-    /** Calls the {@code main} of the class that comes first in {@code argv}, and throws what that throws. */
+    /** Calls the {@code main} of the class that comes first in {@code argv}, and propagates its exceptions. */
     public static void invokeMain(List<String> argv) throws Throwable {
         Method main = Class.forName(argv.get(0)).getMethod("main", String[].class);
         main.setAccessible(true);
@@ -33,7 +33,7 @@ public final class Launcher {
         MethodHandles.lookup().unreflect(main).asFixedArity().invoke(args);
     }
 
-    /** Ends the JVM as if {@code main} had thrown this. The shutdown hooks get a limited time. */
+    /** Ends the JVM as if {@code main} had thrown this exception. The shutdown hooks get a limited time. */
     public static void exitWith(Throwable thrown) {
         printFailure(thrown);
         hasFailed = true;
@@ -59,7 +59,7 @@ public final class Launcher {
         return hasFailed;
     }
 
-    /** Returns true once the shutdown hooks have begun. Java tells that only by refusing to change them. */
+    /** Returns true once the shutdown hooks have begun. Java reveals that only by rejecting changes to the hooks. */
     public static boolean isShuttingDown() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());

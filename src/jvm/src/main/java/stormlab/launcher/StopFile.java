@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 
 /**
- * Stands for SIGTERM on Windows: the JVM creates a file, and exits in order when signals.ts removes it. The channel
- * cannot do this, since a worker outlives the supervisor that has started it.
+ * Emulates SIGTERM on Windows: the JVM creates a file, and shuts down gracefully when signals.ts removes it. The
+ * channel cannot be used, because a worker outlives the supervisor that started it.
  */
 final class StopFile {
     private static final long POLL_MS = 10;
@@ -14,13 +14,13 @@ final class StopFile {
 
     private StopFile() {}
 
-    /** Does nothing on a system that has signals. */
+    /** Starts watching the stop file. Does nothing on a system that has signals. */
     static void watch() throws IOException {
         String prefix = System.getenv("STORM_LAB_STOP_FILE");
         if (prefix == null) {
             return;
         }
-        // Java 8 tells its process id only in this name, which is PID@HOST.
+        // Java 8 exposes its process id only in this name, which is PID@HOST.
         String pid = ManagementFactory.getRuntimeMXBean().getName().split("@")[0];
         File file = new File(prefix + pid);
         file.createNewFile();
@@ -33,7 +33,7 @@ final class StopFile {
             while (file.exists()) {
                 Thread.sleep(POLL_MS);
             }
-            // At its own end, Java removes the file, too. That must not change the exit code.
+            // The JVM also deletes the file when it exits, which must not change the exit code.
             if (!Launcher.isShuttingDown()) {
                 System.exit(SIGTERM_EXIT_CODE);
             }

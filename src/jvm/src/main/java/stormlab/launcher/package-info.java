@@ -1,2 +1,2 @@
-/** Runs a program's {@code main}, and ends the JVM when that fails or is told to stop. See docs/design/java.md. */
+/** Runs a program's {@code main}, and exits the JVM on a failure or a stop request. See docs/design/java.md. */
 package stormlab.launcher;

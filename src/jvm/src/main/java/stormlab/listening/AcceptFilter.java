@@ -10,20 +10,20 @@ import org.apache.storm.shade.io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
  * Checks each accepted connection against the allow list. Netty reads from a connection only after this handler has
- * passed it on. All of this runs in the one thread that accepts, which never waits for a name.
+ * passed it on. It runs on the single acceptor thread, and never blocks on a name lookup.
  */
 final class AcceptFilter extends ChannelInboundHandlerAdapter {
     /**
-     * An unknown address waits so long for names that are being looked up. A later answer counts for its next
-     * connection.
+     * How long a connection from an unknown address waits for pending name lookups. Later results apply to its next
+     * attempt.
      */
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long POLL_MS = 10;
 
     /**
-     * Each waiting connection holds a file descriptor. Further ones are refused at once, and Storm's client connects
-     * again.
+     * The maximum number of waiting connections, which each hold a file descriptor. Others are refused, and Storm
+     * reconnects.
      */
     private static final int WAITING_MAX = 256;
 
@@ -50,14 +50,14 @@ final class AcceptFilter extends ChannelInboundHandlerAdapter {
             return;
         }
         list.reload();
-        // A known address causes a lookup, too, so that it does not stay allowed after its host has given it up.
+        // Refresh names even for a known address, so that it stops being allowed once its host name resolves elsewhere.
         list.lookUpNames();
         decide(context, connection, from, local.getPort(), System.nanoTime());
     }
 
     private void decide(
             ChannelHandlerContext context, Channel connection, InetAddress from, int port, long acceptedNanos) {
-        // This is asked first, so that an answer between the two questions is not missed.
+        // Read this before checking the address, so that a lookup that finishes in between is not missed.
         boolean mayChange = list.isLookingUp();
         if (list.allows(from)) {
             context.fireChannelRead(connection);

@@ -7,12 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.storm.shade.io.netty.util.NetUtil;
 
-/** An address, or a range in CIDR notation. IPv4 and IPv6 are apart, and an IPv4-mapped address counts as IPv4. */
+/**
+ * An address, or a range in CIDR notation. IPv4 and IPv6 never match each other, and an IPv4-mapped address counts as
+ * IPv4.
+ */
 final class AddressRange {
     /** The address, a zone id that is ignored, and the length of the prefix. */
     private static final Pattern NOTATION = Pattern.compile("(?<address>[^%/]+)(?:%[^/]*)?(?:/(?<bits>\\d{1,3}))?");
 
-    /** Source: RFC 4291, 2.5.5.2. */
+    /** The prefix of IPv4-mapped IPv6 addresses. Source: RFC 4291, 2.5.5.2. */
     private static final byte[] MAPPED_PREFIX = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
     private final byte[] bytes;
@@ -23,7 +26,7 @@ final class AddressRange {
         this.bits = bits;
     }
 
-    /** Returns null for any other text, such as a name. */
+    /** Parses an address or a range. Returns null for anything else, such as a host name. */
     static AddressRange parse(String text) {
         Matcher parts = NOTATION.matcher(text);
         byte[] bytes = parts.matches() ? NetUtil.createByteArrayFromIpAddressString(parts.group("address")) : null;
@@ -41,7 +44,7 @@ final class AddressRange {
         return new AddressRange(bytes, bits);
     }
 
-    /** Java itself gives the IPv4 address of a connection that has a mapped one. */
+    /** Returns whether the range contains the address. Java has already converted IPv4-mapped addresses to IPv4. */
     boolean contains(InetAddress address) {
         byte[] other = address.getAddress();
         if (other.length != bytes.length) {

@@ -15,14 +15,14 @@ import java.util.Map;
 import org.apache.storm.shade.net.minidev.json.parser.JSONParser;
 import org.apache.storm.shade.net.minidev.json.parser.ParseException;
 
-/** The entries of a cluster's allow.json that count for workers: its hosts, and those who may use all services. */
+/** The entries of allow.json that apply to workers: the cluster's hosts, and the clients that may use all services. */
 final class AllowList {
-    /** Some resolvers answer this name with the router, behind which anybody may be. */
+    /** Some resolvers map this name to the router, which may forward anyone's traffic. */
     private static final String GATEWAY = "_gateway";
 
     private final Path file;
 
-    /** What tells the file that was read last from its successor. */
+    /** The attributes of the file at the last read, used to detect changes. */
     private List<Object> version;
 
     private List<AddressRange> ranges = Collections.emptyList();
@@ -44,7 +44,7 @@ final class AllowList {
             replaceEntries(parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
             version = present;
         } catch (IOException | ParseException | RuntimeException unreadable) {
-            // The last good list stays, and the next connection tries again.
+            // Keep the last valid list, and retry at the next connection.
         }
     }
 
@@ -62,7 +62,7 @@ final class AllowList {
         return false;
     }
 
-    /** Returns before the answers come. */
+    /** Starts resolving the host names in the background. */
     void lookUpNames() {
         for (HostName name : names.values()) {
             name.lookUp();
@@ -78,7 +78,7 @@ final class AllowList {
         return false;
     }
 
-    /** A name that stays on the list keeps its addresses. */
+    /** Replaces the entries, keeping the resolved addresses of names that remain on the list. */
     private void replaceEntries(List<String> entries) {
         List<AddressRange> newRanges = new ArrayList<>();
         Map<String, HostName> newNames = new HashMap<>();

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 /** A name on the allow list, with the addresses that it had at its last lookup. */
 final class HostName implements Runnable {
     /**
-     * Strangers cause lookups, too, so their rate is bounded. listen-options.ts lets Java's own cache forget an answer
-     * sooner.
+     * The minimum interval between lookups, which any client can trigger. listen-options.ts sets a shorter time for
+     * Java's DNS cache.
      */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -32,7 +32,7 @@ final class HostName implements Runnable {
         return isLookingUp;
     }
 
-    /** Each name has at most one thread. So a laptop that is switched off does not delay the answer for a host. */
+    /** Resolves the name on its own thread (at most one), so that a slow lookup does not delay other names. */
     void lookUp() {
         if (isLookingUp || System.nanoTime() - startedNanos < INTERVAL_NANOS) {
             return;
@@ -49,7 +49,8 @@ final class HostName implements Runnable {
         try {
             addresses = Arrays.asList(InetAddress.getAllByName(name));
         } catch (UnknownHostException | RuntimeException unknown) {
-            // The old addresses stay while the resolver is away. Storm ends a worker in which a thread throws.
+            // Keep the old addresses while the resolver is unavailable. An uncaught exception would make Storm kill the
+            // worker.
         } finally {
             isLookingUp = false;
         }

@@ -10,7 +10,7 @@ import org.apache.storm.shade.io.netty.channel.ChannelPromise;
 import org.apache.storm.shade.io.netty.channel.ServerChannel;
 
 /**
- * Decides who reaches a worker's port. Storm's copy of Netty calls this for each listening socket, before it binds.
+ * Controls access to a worker's port. Storm's copy of Netty calls this for each listening socket, before it binds.
  * Nothing is added to the connections, so tuples take the same path as without it.
  */
 public final class ListenerExtension extends ChannelInitializerExtension {
@@ -25,7 +25,7 @@ public final class ListenerExtension extends ChannelInitializerExtension {
         }
     }
 
-    /** Storm asks for every address, and has no key for another. */
+    /** Overrides the bind address, because Storm always binds to the wildcard address and has no setting for it. */
     private static final class BindTo extends ChannelOutboundHandlerAdapter {
         private final String address;
 

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs refused connections, each address and port once a minute. Strangers can fill neither the disk nor the memory.
+ * Logs refused connections at most once a minute per address and port, so that clients cannot fill the disk or memory.
  */
 final class RefusalLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
@@ -24,7 +24,8 @@ final class RefusalLog {
     static synchronized void add(InetAddress from, int port) {
         long now = System.nanoTime();
         RECENT.values().removeIf(logged -> now - logged >= PERIOD_NANOS);
-        // storm-lab's daemons log the same sentence. Unlike Java, Netty writes IPv6 in the short form, as they do.
+        // Match the message of storm-lab's daemons, including their short IPv6 notation, which Netty produces and Java
+        // does not.
         String line = "Refused a connection from " + NetUtil.toAddressString(from) + " to port " + port
                 + ": the address is not on the cluster's allow list";
         if (RECENT.size() < LINES_PER_PERIOD_MAX && RECENT.putIfAbsent(line, now) == null) {

@@ -1,2 +1,2 @@
-/** A Netty extension that decides who reaches a worker's port. See docs/design/security.md. */
+/** A Netty extension that controls access to a worker's port. See docs/design/security.md. */
 package stormlab.listening;

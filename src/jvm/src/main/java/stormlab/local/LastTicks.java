@@ -16,18 +16,18 @@ import stormlab.launcher.Launcher;
 /** Gives the bolts their last ticks, in the order that last-ticks.ts has planned. */
 final class LastTicks {
     /**
-     * A tuple may be on its way between two workers, or in the process of a ShellBolt, although all queues are empty.
+     * An extra wait for tuples that are between two workers or in a ShellBolt's subprocess while all queues are empty.
      */
     private static final long TRANSIT_MS = 100;
 
     private volatile boolean isCancelled;
 
-    /** Returns at once. The monitor reports when the ticks are done. */
+    /** Starts sending the ticks in the background. The monitor reports when the ticks are done. */
     void start(String topologyId, List<Map<String, Object>> plan) {
         Launcher.startDaemon("storm-lab-ticks", () -> send(topologyId, plan));
     }
 
-    /** Sends no further tick, and waits for no bolt. */
+    /** Stops sending ticks and waiting for bolts. */
     void cancel() {
         isCancelled = true;
     }
@@ -58,7 +58,7 @@ final class LastTicks {
     }
 
     /**
-     * Sends the bolt's executors a tick unless seconds is 0. Returns when they have executed all they had, or when the
+     * Sends the bolt's executors a tick unless seconds is 0. Returns when they have drained their queues, or when the
      * run stops.
      */
     private void finishBolt(WorkerState worker, String id, int seconds) throws InterruptedException {
@@ -72,7 +72,8 @@ final class LastTicks {
             if (seconds > 0) {
                 queue.publish(createSystemTuple(worker, Constants.SYSTEM_TICK_STREAM_ID, seconds));
             }
-            // The first flush sends what the bolt has emitted. When the executor takes the second, it has done that.
+            // The first flush sends the bolt's output. Once the executor dequeues the second flush, the first has
+            // completed.
             for (int i = 0; i < 2; i++) {
                 queue.publish(createSystemTuple(worker, Constants.SYSTEM_FLUSH_STREAM_ID));
             }

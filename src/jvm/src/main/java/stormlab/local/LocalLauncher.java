@@ -19,7 +19,10 @@ public final class LocalLauncher {
 
     private LocalLauncher() {}
 
-    /** Takes the program's class and its arguments. A JVM that starts ahead of its program gets them by the channel. */
+    /**
+     * Takes the program's class and its arguments. A JVM that starts ahead of its program receives them through the
+     * channel.
+     */
     public static void main(String[] args) {
         run(args, () -> null);
     }
@@ -93,13 +96,13 @@ public final class LocalLauncher {
                 }
             }
         } catch (Throwable thrown) {
-            // A component's own exception lies below those of the reflective call.
+            // The component's exception is wrapped in the exceptions of the reflective call.
             boolean isWrapped = thrown.getCause() instanceof InvocationTargetException;
             Launcher.haltWith(isWrapped ? thrown.getCause().getCause() : thrown);
         }
     }
 
-    /** A JVM that has failed, before or meanwhile, does not reply. storm-lab then waits for its exit. */
+    /** Closes the workers and replies. If the JVM has failed, it does not reply, and storm-lab waits for it to exit. */
     private static void closeWorkers(Message call) {
         if (Launcher.hasFailed()) {
             return;
@@ -112,7 +115,7 @@ public final class LocalLauncher {
     }
 
     /**
-     * Ctrl-C reaches storm-lab, too, which then closes the workers. Without this, Java would end before any cleanup().
+     * Ignores Ctrl-C, which would end the JVM before any cleanup(). storm-lab receives it too, and closes the workers.
      */
     private static void ignoreInterrupt() {
         try {
@@ -122,7 +125,7 @@ public final class LocalLauncher {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, interrupt, handler.getField("SIG_IGN").get(null));
         } catch (ReflectiveOperationException unsupported) {
-            // This Java ends at Ctrl-C, as any program does.
+            // This JVM cannot ignore the signal, so it exits on Ctrl-C as usual.
         }
     }
 }

@@ -17,7 +17,7 @@ public final class LocalWorkers {
         return Reflection.get(worker, "workerState");
     }
 
-    /** A worker is listed once it has made its executors. */
+    /** Lists the workers that have created their executors. */
     static List<Worker> list() {
         List<Worker> workers = new ArrayList<>();
         for (Object process : (Iterable<?>) callProcessSimulator("getAllProcessHandles")) {
@@ -42,7 +42,10 @@ public final class LocalWorkers {
         callProcessSimulator("killAllProcesses");
     }
 
-    /** A Storm that only submits may lack this class, and the launcher is compiled with its jars. */
+    /**
+     * Calls ProcessSimulator by reflection, because the launcher may be compiled against a client-only Storm that lacks
+     * it.
+     */
     private static Object callProcessSimulator(String method) {
         try {
             return Class.forName("org.apache.storm.ProcessSimulator")

@@ -26,19 +26,19 @@ import stormlab.watermarks.Watermarks;
 
 /** Sends the counts of all workers of this process to the {@code LocalListener} of run-status.ts. */
 public final class Monitor {
-    /** A short run is looked at often, so that it ends at once. */
+    /** The minimum polling interval, which lets a short run end promptly. */
     private static final long POLL_MS_MIN = 20;
 
     private static final long POLL_MS_MAX = 250;
 
-    /** The pause grows with the age of the newest topology, which is so many times longer. */
+    /** The polling interval is the age of the newest topology divided by this number. */
     private static final long AGE_PER_POLL = 30;
 
     private static final long START_SECS = 30;
 
     /**
-     * A program that ends its topology right after the submission still sees some tuples, as with daemons that are slow
-     * to close.
+     * The minimum run time, so that a topology killed right after its submission still processes tuples, as with
+     * Storm's slower daemons.
      */
     private static final long RUN_MS_MIN = 1000;
 
@@ -47,7 +47,7 @@ public final class Monitor {
 
     private static final Map<String, Topology> TOPOLOGIES = new LinkedHashMap<>();
 
-    /** How often the last ticks have been sent. */
+    /** The number of rounds of final ticks that have been sent. */
     private static final AtomicInteger TICK_ROUNDS = new AtomicInteger();
 
     private static volatile boolean hasReturned;
@@ -57,7 +57,7 @@ public final class Monitor {
 
     private Monitor() {}
 
-    /** It keeps the executors of workers that have ended, since they have the last counts. */
+    /** A monitored topology. It keeps the executors of stopped workers, because they hold the final counts. */
     private static final class Topology {
         final Map<Integer, Executor> executorsByTask = new TreeMap<>();
         WorkerState state;
@@ -94,8 +94,8 @@ public final class Monitor {
     }
 
     /**
-     * Returns when {@code open} or {@code prepare} of each task has returned. So a program that sleeps for a second
-     * gives them that second.
+     * Waits for {@code open} or {@code prepare} of all tasks, so that a program's later sleep is not used up by
+     * startup.
      */
     public static void awaitStart(String id) {
         long deadlineMs = readClockMs() + TimeUnit.SECONDS.toMillis(START_SECS);
@@ -105,7 +105,7 @@ public final class Monitor {
         startedMs = readClockMs();
     }
 
-    /** Call it before the program ends the topology with this name. Null means all of them. */
+    /** Call before the program kills the named topology. A null name means all topologies. */
     public static void prepareKill(String name) {
         if (!LocalWorkers.list().isEmpty()) {
             Utils.sleepNoSimulation(Math.max(0, startedMs + RUN_MS_MIN - readClockMs()));
@@ -127,7 +127,10 @@ public final class Monitor {
         return "ctrl-c".equals(until) || ("auto".equals(until) && System.getProperty(TOPICS) != null);
     }
 
-    /** Many programs end their topology after some seconds, before anybody has typed a record. See local/staying.ts. */
+    /**
+     * Blocks while the run waits for input, because many programs kill their topology before the user has typed a
+     * record. See local/staying.ts.
+     */
     private static void holdIfStaying() {
         // A shutdown hook must not keep Java from ending.
         while (isStaying() && !Launcher.isShuttingDown()) {
@@ -179,7 +182,7 @@ public final class Monitor {
 
     static synchronized void sendStatus() {
         Map<String, Object> status = new HashMap<>();
-        // These are read first, so the counts have all that has happened before them.
+        // Read these values first, so that the counts include everything that happened before them.
         status.put("timeMs", readClockMs());
         status.put("hasReturned", hasReturned);
         status.put("tickRounds", TICK_ROUNDS.get());
@@ -220,7 +223,7 @@ public final class Monitor {
         status.put("uptimeSecs", executor.getWorkerData().getUptime().upTime());
         status.put("stats", encode(executor.getStats().renderStats()));
         status.put("progress", Json.format(Watermarks.read(executor)));
-        // Storm counts each such call twice: after the call, and before its pause.
+        // Storm counts each empty nextTuple call twice: after the call, and before its pause.
         if (executor instanceof SpoutExecutor) {
             status.put(
                     "emptyCalls",

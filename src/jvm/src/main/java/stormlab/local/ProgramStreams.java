@@ -6,11 +6,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 
-/** The standard streams that the program of a local run gets, since the channel has the real ones. */
+/** Substitute standard streams for the program of a local run, because the channel uses the real streams. */
 final class ProgramStreams {
     private ProgramStreams() {}
 
-    /** Returns an input on which nobody types. It never ends, since many programs run until a key is pressed. */
+    /** Returns an input stream that blocks forever, because many programs run until a key is pressed. */
     static InputStream createSilentInput() {
         return new InputStream() {
             @Override

@@ -9,10 +9,10 @@ import org.apache.storm.utils.Time;
  * storm-rewrites.ts.
  */
 public final class ShortSleeps {
-    /** A loop that waits for work looks for it so often. */
+    /** The shortened polling interval of loops that wait for work. */
     static final long SHORT_SLEEP_MS = 50;
 
-    /** Storm's Slot has this time as a literal wherever it waits for an assignment. */
+    /** The sleep time that Storm's Slot hard-codes while it waits for an assignment. */
     private static final long IDLE_SLOT_SLEEP_MS = 1000;
 
     /**
@@ -23,22 +23,22 @@ public final class ShortSleeps {
 
     private ShortSleeps() {}
 
-    /** Is called by a StormTimer that has no event that is due. */
+    /** Called by a StormTimer when no event is due. */
     public static void sleepInTimer(long ms) throws InterruptedException {
         Time.sleep(shortenTimerSleep(Thread.currentThread().getName(), ms));
     }
 
-    /** Is called by a supervisor's slot. */
+    /** Called by a supervisor's slot. */
     public static void sleepInSlot(long ms) throws InterruptedException {
         Time.sleep(shortenSlotSleep(ms));
     }
 
-    /** Is called by nimbus while it has no assignment to send. */
+    /** Called by nimbus while it has no assignment to send. */
     public static void sleepInNimbus(long ms) throws InterruptedException {
         Time.sleep(Math.min(ms, SHORT_SLEEP_MS));
     }
 
-    /** Is called by ZooKeeper's client after it has closed its socket. */
+    /** Called by ZooKeeper's client after it has closed its socket. */
     public static void sleepAfterClose(long ms) throws InterruptedException {
         Thread.sleep(1);
     }
@@ -47,7 +47,7 @@ public final class ShortSleeps {
         return SUPERVISOR_TIMERS.contains(threadName) ? ms : Math.min(ms, SHORT_SLEEP_MS);
     }
 
-    /** A slot's other sleeps come from the conf, such as a worker's time to shut down. They stay as they are. */
+    /** Shortens only a slot's idle sleep. Its other sleeps, such as a worker's shutdown time, come from the conf. */
     static long shortenSlotSleep(long ms) {
         boolean isWaitingForAssignment = ms == IDLE_SLOT_SLEEP_MS;
         return isWaitingForAssignment ? SHORT_SLEEP_MS : ms;

@@ -3,10 +3,7 @@ package stormlab.local;
 import java.util.concurrent.atomic.AtomicInteger;
 import stormlab.waits.SpoutWait;
 
-/**
- * Storm pauses for a millisecond after a call of {@code nextTuple} without an emit. On request, this leaves out such
- * pauses.
- */
+/** A wait strategy that can skip Storm's one-millisecond pause after a {@code nextTuple} call that emits nothing. */
 public final class SpoutWaitStrategy extends SpoutWait {
     private static final AtomicInteger REQUESTS = new AtomicInteger();
     private static volatile int requestedSkips;

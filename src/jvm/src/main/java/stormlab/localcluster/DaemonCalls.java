@@ -14,7 +14,10 @@ import org.apache.storm.utils.Time;
 import org.apache.storm.utils.Utils;
 import stormlab.local.Monitor;
 
-/** Storm's LocalCluster calls these methods in place of those of its nimbus and supervisors. See loopback-jar.ts. */
+/**
+ * The patched LocalCluster calls these methods instead of calling its nimbus and supervisors directly. See
+ * loopback-jar.ts.
+ */
 public final class DaemonCalls {
     private DaemonCalls() {}
 
@@ -27,7 +30,7 @@ public final class DaemonCalls {
             Nimbus nimbus, String name, String jar, String conf, StormTopology topology, SubmitOptions options)
             throws TException {
         nimbus.submitTopologyWithOpts(name, jar, JSONValue.toJSONString(applyOverrides(conf)), topology, options);
-        // Nothing starts in an inactive topology, or while a test holds the clock.
+        // Nothing starts in an inactive topology, or while a test simulates time.
         if (options.get_initial_status() != TopologyInitialStatus.ACTIVE || Time.isSimulating()) {
             return;
         }
@@ -49,12 +52,12 @@ public final class DaemonCalls {
     }
 
     /**
-     * LocalCluster launches a supervisor before it gives it the nimbus. On a slow machine its first event comes
-     * between, and ends Java.
+     * Defers the launch to {@code setLocalNimbus}. On a slow machine, a supervisor launched without its nimbus crashes
+     * the JVM.
      */
     public static void launch(Supervisor supervisor) {}
 
-    /** LocalCluster calls this right after {@code launch}. Here both happen in the safe order. */
+    /** Sets the nimbus and then launches the supervisor. LocalCluster calls this right after {@code launch}. */
     public static void setLocalNimbus(Supervisor supervisor, org.apache.storm.generated.Nimbus.Iface nimbus)
             throws Exception {
         supervisor.setLocalNimbus(nimbus);
@@ -62,8 +65,7 @@ public final class DaemonCalls {
     }
 
     /**
-     * StormSubmitter lets the keys of -c win over the program's own. A LocalCluster by itself takes them only as
-     * defaults.
+     * Lets -c options override the program's conf, as StormSubmitter does. LocalCluster treats them only as defaults.
      */
     static Map<String, Object> applyOverrides(String json) {
         Map<String, Object> conf = new HashMap<>(Utils.parseJson(json));

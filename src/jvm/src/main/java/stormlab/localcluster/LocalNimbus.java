@@ -57,7 +57,7 @@ import stormlab.waits.BoltWait;
  * docs/design/java.md says why.
  */
 public final class LocalNimbus extends NimbusStandIn {
-    /** The slots of Storm's LocalCluster. */
+    /** The number of slots of Storm's LocalCluster. */
     private static final int SLOTS = 6;
 
     private static final int FIRST_PORT = 1024;
@@ -93,7 +93,7 @@ public final class LocalNimbus extends NimbusStandIn {
             new Kryo();
         }
         LocalLauncher.run(args, Rehearsal::run);
-        // The topologies run on until storm-lab ends this JVM.
+        // The topologies keep running until storm-lab ends this JVM.
         Thread.sleep(Long.MAX_VALUE);
     }
 
@@ -138,7 +138,7 @@ public final class LocalNimbus extends NimbusStandIn {
             }
             topologies.put(name, startWorkers(id, conf, normalized, executors));
         } catch (Throwable thrown) {
-            // The program must not catch the death of a worker.
+            // Exit directly, so that the program cannot catch a worker's fatal error.
             Launcher.exitWith(thrown);
         }
         if (options != null && options.get_initial_status() != TopologyInitialStatus.ACTIVE) {
@@ -148,7 +148,7 @@ public final class LocalNimbus extends NimbusStandIn {
         Monitor.awaitStart(id);
     }
 
-    /** As on a cluster, the spouts stop at once, and the workers after the time to wait. */
+    /** As on a cluster, the spouts stop at once, and the workers after the wait time. */
     @Override
     public void kill(String name, KillOptions options) throws TException {
         Map<String, WorkerState> workers = topologies.get(name);
@@ -242,7 +242,7 @@ public final class LocalNimbus extends NimbusStandIn {
             throws Exception {
         int count = Math.min(ObjectReader.getInt(conf.get(Config.TOPOLOGY_WORKERS)), Math.min(SLOTS, executors.size()));
         SupervisorStandIn supervisor = new SupervisorStandIn(conf, topology);
-        // A tuple for a worker that has not started yet would wait for five seconds.
+        // Start inactive, because a tuple sent to a worker that has not started yet would be delayed by five seconds.
         ZooKeeperStandIn.setStatus(id, TopologyStatus.INACTIVE);
         extractResources(new File(ConfigUtils.supervisorStormDistRoot(conf, id), "resources"));
         for (int i = 0; i < executors.size(); i++) {
@@ -252,7 +252,7 @@ public final class LocalNimbus extends NimbusStandIn {
         Map<String, WorkerState> workers = new HashMap<>();
         for (int port = FIRST_PORT; port < FIRST_PORT + count; port++) {
             String workerId = "worker-" + submissions + "-" + port;
-            // A ShellBolt's process writes its id there.
+            // A ShellBolt's process writes its pid to this folder.
             new File(ConfigUtils.workerPidsRoot(conf, workerId)).mkdirs();
             Worker worker = supervisor.startWorker(transport, port, workerId);
             ProcessSimulator.registerProcess(workerId, worker);
@@ -261,7 +261,10 @@ public final class LocalNimbus extends NimbusStandIn {
         return workers;
     }
 
-    /** The scripts of ShellBolts run in this folder. The program's own jar comes last, and wins. */
+    /**
+     * Extracts the jars' resources to the folder where ShellBolt scripts run. The program's own jar overrides the
+     * others.
+     */
     private static void extractResources(File folder) throws IOException {
         folder.mkdirs();
         List<String> classPath =
@@ -284,7 +287,8 @@ public final class LocalNimbus extends NimbusStandIn {
     private static void setStatus(Map<String, WorkerState> workers, TopologyStatus status) {
         for (WorkerState worker : workers.values()) {
             ZooKeeperStandIn.setStatus(worker.getTopologyId(), status);
-            // The worker's own timer also reads the status. On that thread, no older answer can come after this one.
+            // Refresh on the worker's own timer thread, so that its periodic refresh cannot overwrite the status with
+            // an older value.
             StormTimer timer = Reflection.get(worker, "refreshActiveTimer");
             timer.schedule(0, worker::refreshStormActive);
         }

@@ -12,9 +12,11 @@ import org.apache.storm.messaging.IConnectionCallback;
 import org.apache.storm.messaging.local.Context;
 import org.apache.storm.messaging.netty.BackPressureStatus;
 
-/** Storm's transport between the workers of one process. This one also carries back pressure, as Netty's does. */
+/** Extends Storm's in-process transport with back pressure, like the Netty transport. */
 final class LocalTransport extends Context {
-    /** The topology of each worker's flags. A flag tells the worker to send nothing to the task with that id. */
+    /**
+     * Maps each worker's back pressure flags to its topology. A set flag stops the worker from sending to that task.
+     */
     private final Map<AtomicBoolean[], String> senders = new ConcurrentHashMap<>();
 
     @Override

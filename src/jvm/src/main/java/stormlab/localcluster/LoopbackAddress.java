@@ -3,7 +3,7 @@ package stormlab.localcluster;
 import java.net.InetSocketAddress;
 
 /**
- * Takes the place of {@code new InetSocketAddress(port)}, which means every address, in some of Storm's classes. See
+ * Replaces {@code new InetSocketAddress(port)}, the wildcard address, with loopback in some Storm classes. See
  * loopback-jar.ts.
  */
 public final class LoopbackAddress extends InetSocketAddress {

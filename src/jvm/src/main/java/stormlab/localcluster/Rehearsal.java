@@ -21,8 +21,8 @@ import org.apache.storm.validation.ConfigValidation;
 import stormlab.standins.SupervisorStandIn;
 
 /**
- * Starts and ends one worker while the user of {@code dev} edits. The program's workers then find Storm's classes
- * initialized. The monitor does not see this worker.
+ * Warms up Storm's classes by starting and stopping one worker while the user of {@code dev} edits. The monitor does
+ * not see this worker.
  */
 final class Rehearsal {
     private static final String NAME = "storm-lab-rehearsal";
@@ -50,7 +50,7 @@ final class Rehearsal {
         Worker worker = supervisor.startWorker(new LocalTransport(), PORT, NAME);
         FIRST_TUPLE.await(TIMEOUT_SECS, TimeUnit.SECONDS);
         worker.shutdown();
-        // This static field remembers the class path's serializers. The program's jars may have further ones.
+        // Clear the static cache of serializers, because the program's jars may add more.
         SerializationFactory.loader.reload();
         return null;
     }

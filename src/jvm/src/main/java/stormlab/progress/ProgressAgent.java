@@ -7,7 +7,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import stormlab.bytecode.Methods;
 
-/** Hands each executor that starts to {@link ProgressFile}. None of Storm's hooks leads to a bolt. */
+/** Passes each starting executor to {@link ProgressFile}, because none of Storm's hooks gives access to a bolt. */
 public final class ProgressAgent implements ClassFileTransformer {
     private static final String EXECUTOR = "org/apache/storm/executor/Executor";
 

@@ -24,7 +24,7 @@ public final class ProgressFile {
 
     private ProgressFile() {}
 
-    /** The first call starts the thread that writes. */
+    /** Adds an executor. The first call starts the writer thread. */
     public static synchronized void add(Executor executor) {
         EXECUTORS.add(executor);
         if (EXECUTORS.size() == 1) {

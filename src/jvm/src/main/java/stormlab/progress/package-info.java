@@ -1,2 +1,2 @@
-/** A Java agent by which Apache Storm's worker tells its watermarks to the supervisor. See docs/design/views.md. */
+/** A Java agent that reports the watermarks of an Apache Storm worker to the supervisor. See docs/design/views.md. */
 package stormlab.progress;

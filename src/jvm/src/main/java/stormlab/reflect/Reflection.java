@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads and writes fields, and calls methods, whatever their access. A missing field is an IllegalStateException. */
+/**
+ * Reads and writes fields, and calls methods, ignoring access modifiers. A missing field causes an
+ * IllegalStateException.
+ */
 public final class Reflection {
     private Reflection() {}
 
@@ -61,14 +64,14 @@ public final class Reflection {
         return fields;
     }
 
-    /** Returns false for Java's own classes. A check may load those of the user in a child of this class's loader. */
+    /** Returns false for JDK classes. A check may load the user's classes in a child of this class's loader. */
     public static boolean isFromJar(Class<?> type) {
         ClassLoader own = Reflection.class.getClassLoader();
         ClassLoader loader = type.getClassLoader();
         return loader == own || (loader != null && loader.getParent() == own);
     }
 
-    /** Returns null if the object is null, or if neither its class nor a superclass has one of these fields. */
+    /** Reads a declared or inherited field with one of these names. Returns null if it or the object is missing. */
     public static Object findValue(Object object, String... names) {
         for (Class<?> type = object == null ? null : object.getClass(); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
@@ -80,7 +83,7 @@ public final class Reflection {
         return null;
     }
 
-    /** Returns null if the object has no public method with this name and number of parameters. */
+    /** Returns the public method with this name and number of parameters, or null. */
     public static Method findMethod(Object object, String name, int parameters) {
         for (Method method : object.getClass().getMethods()) {
             if (method.getName().equals(name) && method.getParameterCount() == parameters) {
@@ -90,7 +93,7 @@ public final class Reflection {
         return null;
     }
 
-    /** Throws what the method throws. */
+    /** Calls a method by name, and propagates its exceptions. */
     public static Object call(Object object, String name, Object... args) throws Exception {
         Method method = findMethod(object, name, args.length);
         if (method == null) {

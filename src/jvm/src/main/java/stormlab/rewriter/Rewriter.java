@@ -27,12 +27,12 @@ import stormlab.bytecode.ClassFiles;
 
 /**
  * Changes classes with ASM: it replaces names, redirects calls, adds interfaces and removes methods. rewrite-classes.ts
- * has the rules, and the form of both files that the arguments name.
+ * defines the rules, and the format of the two files given as arguments.
  */
 public final class Rewriter {
     private final Map<Pattern, String> replacements = new LinkedHashMap<>();
 
-    /** Caches the results of the replacements, since most texts occur in many classes. */
+    /** Caches the results of the replacements, since most strings occur in many classes. */
     private final Map<String, String> replaced = new HashMap<>();
 
     private final Map<String, Handle> redirects = new HashMap<>();
@@ -130,7 +130,7 @@ public final class Rewriter {
         }
     }
 
-    /** A redirected call has the same effect on the stack, so the method's frames stay true. */
+    /** Redirects calls. Their effect on the stack is unchanged, so the method's stack map frames stay valid. */
     private final class Redirector extends MethodVisitor {
         Redirector(MethodVisitor next) {
             super(Opcodes.ASM9, next);
@@ -145,7 +145,7 @@ public final class Rewriter {
                 super.visitMethodInsn(
                         Opcodes.INVOKESTATIC, target.getOwner(), target.getName(), target.getDesc(), false);
             } else {
-                // A call through `super` stays, too. It must not reach the subclass again.
+                // A call through `super` is not redirected either, because it would dispatch to the subclass again.
                 super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
             }
         }

@@ -13,10 +13,10 @@ final class Caller {
     private static final Pattern STORM =
             Pattern.compile("org\\.apache\\.storm\\.(thrift|security|shade|utils|daemon|nimbus|zookeeper)\\.");
 
-    /** The innermost class that is not Java's own. */
+    /** The innermost class on the stack that is not part of the JDK. */
     final String className;
 
-    /** Java connects to itself for the pipe of a selector on Windows, and Tomcat does so when it stops. */
+    /** Whether the process connects to itself, as for a selector's pipe on Windows, or when Tomcat stops. */
     final boolean isToItself;
 
     Caller(StackTraceElement[] stack) {

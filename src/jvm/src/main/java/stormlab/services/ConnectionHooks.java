@@ -11,8 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code ServicesAgent} lets Java's network classes call these methods. They report each address that the program uses.
- * If storm-lab provides a service, they also lead its clients there, and refuse connections to other machines.
+ * {@code ServicesAgent} makes Java's network classes call these methods. They report each address that the program
+ * uses. If storm-lab provides a service, they also redirect its clients to it, and refuse connections to other
+ * machines.
  */
 public final class ConnectionHooks {
     private static final boolean HAS_SERVICES = Server.isAnyProvided();
@@ -21,7 +22,7 @@ public final class ConnectionHooks {
             System.getProperty("storm-lab.allowed.hosts", ""),
             System.getProperty("storm-lab.cluster.hosts", "") + Server.listExternalHosts());
 
-    /** Since Java 14, ZooKeeper's clients 3.4.13 and 3.4.14 take this for a part of the host's name. */
+    /** Since Java 14, ZooKeeper's clients 3.4.13 and 3.4.14 mistake this suffix for a part of the host's name. */
     private static final String UNRESOLVED = "/<unresolved>";
 
     private static final int REPORTS_MAX = 100;
@@ -30,7 +31,7 @@ public final class ConnectionHooks {
 
     private ConnectionHooks() {}
 
-    /** Returns null if Java is to look the host up as usual. */
+    /** Resolves a host name, or returns null to let Java resolve it as usual. */
     public static InetAddress[] lookUp(String host) throws UnknownHostException {
         if (host != null && host.endsWith(UNRESOLVED)) {
             return InetAddress.getAllByName(host.substring(0, host.length() - UNRESOLVED.length()));
@@ -48,10 +49,10 @@ public final class ConnectionHooks {
         return null;
     }
 
-    /** Returns null if Java is to look the name of this address up as usual. */
+    /** Performs a reverse lookup, or returns null to let Java perform it as usual. */
     public static String lookUpName(InetAddress number) throws UnknownHostException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getByAddress(number.getAddress()), 0);
-        // A name would lose its permission when the client looks it up again.
+        // Skip the reverse lookup, because the resulting name would not be allowed when the client resolves it again.
         return HAS_SERVICES && !"127.0.0.1".equals(number.getHostAddress()) ? HOSTS.getName(address) : null;
     }
 
@@ -82,7 +83,7 @@ public final class ConnectionHooks {
             throw new ConnectException(
                     "storm-lab has blocked the connection to " + name + "; --allow-host " + host + " allows it");
         }
-        // Another server, such as netcat, may take only one connection, so it gets no probe.
+        // Do not probe an unknown server, which may accept only one connection, as netcat does.
         if (server == null) {
             report(name, null, caller, "direct");
         } else if (!"direct".equals(OUTCOMES.get(name))) {
@@ -107,14 +108,16 @@ public final class ConnectionHooks {
         return url.trim() + (url.contains("?") ? "&" : "?") + "createDatabaseIfNotExist=true";
     }
 
-    /** The old spouts keep their offsets in Storm's ZooKeeper, and some programs start a server of their own. */
+    /**
+     * Detects a ZooKeeper other than Kafka's: Storm's, where old spouts store offsets, or one that the program started.
+     */
     private static boolean isOtherZooKeeper(Server server, InetSocketAddress address) {
         return server == Server.ZOOKEEPER
                 && address.getPort() != server.usualPort
                 && Probe.connect(address).equals("direct");
     }
 
-    /** needs/connections.ts reads the line. */
+    /** Prints a connection's outcome in the format that needs/connections.ts parses. */
     private static void report(String address, Server server, Caller caller, String outcome) {
         boolean isConnected = outcome.equals("mapped") || outcome.equals("direct");
         if (server == Server.KAFKA || server == Server.ZOOKEEPER) {

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Knows which hosts a program may reach. Each other name gets an address of its own on loopback, so no name server is
- * asked, and a client that keeps only the number can still be told by its host.
+ * Tracks which hosts a program may reach. Every other name resolves to its own loopback address, so that no DNS query
+ * is sent and the name can be recovered from the address.
  */
 final class Hosts {
     private static final Pattern NUMERIC = Pattern.compile("[\\d.]*|.*:.*");
-    /** The addresses are in 127.83.0.0/16. Further names share the last one. */
+    /** The number of placeholder addresses in 127.83.0.0/16. Additional names share the last address. */
     private static final int PLACEHOLDERS_MAX = 65_000;
 
     private final List<String> allowed;
@@ -26,7 +26,7 @@ final class Hosts {
     private final Map<String, InetAddress> placeholders = new HashMap<>();
     private final Map<InetAddress, String> names = new HashMap<>();
 
-    /** Both are lists with commas. {@code cluster}: the other machines of this one's cluster. */
+    /** Both arguments are comma-separated host lists. {@code cluster} lists the other machines of the cluster. */
     Hosts(String allowed, String cluster) {
         this.allowed = Arrays.asList(normalize(allowed).split(","));
         this.cluster = Arrays.asList(

@@ -9,18 +9,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code ServicesAgent} lets the clients of Kafka and ZooKeeper call these methods. */
+/** {@code ServicesAgent} makes the clients of Kafka and ZooKeeper call these methods. */
 public final class KafkaHooks {
-    /** False means that the program uses a broker of its own, in which storm-lab changes nothing. */
+    /** Whether storm-lab provides the broker. storm-lab never modifies a program's own broker. */
     private static final boolean IS_PROVIDED = Server.KAFKA.isProvided();
 
-    /** Monitor.java reads it. */
+    /** The system property through which Monitor.java reads the topics. */
     private static final String TOPICS_PROPERTY = "storm-lab.kafka.topics";
 
     private static final int CREATE_MS = 15_000;
     private static final long RETRY_MS = 50;
 
-    /** A poll of storm-kafka-client takes 200 ms by default. */
+    /** The maximum wait for a poll to finish. A poll of storm-kafka-client takes 200 ms by default. */
     private static final long POLL_MS_MAX = 3000;
 
     private static final Pattern TOPIC = Pattern.compile("[\\w.-]{1,249}");
@@ -35,8 +35,8 @@ public final class KafkaHooks {
     private KafkaHooks() {}
 
     /**
-     * Takes what a client was told to read: a name, a partition, or several. Anything else only shows that the program
-     * reads Kafka.
+     * Records a client's subscription: one or more topic names or partitions. Other values only record that Kafka is
+     * read.
      */
     public static synchronized void noteTopics(Object named) {
         boolean isPartition = named != null && named.getClass().getName().endsWith(".TopicPartition");
@@ -60,14 +60,17 @@ public final class KafkaHooks {
         publishTopics();
     }
 
-    /** Takes the outcome of a connection to a broker or to ZooKeeper. */
+    /** Records the outcome of a connection to a broker or to ZooKeeper. */
     static synchronized void noteConnection(boolean isConnected) {
         hasConnected |= isConnected;
         hasFailed |= !isConnected;
         publishTopics();
     }
 
-    /** A run stays while it has topics. Without its broker it must end, and say why. */
+    /**
+     * Publishes the topics, which keep a run alive. If the broker is unreachable, the run must end with an error
+     * instead.
+     */
     private static void publishTopics() {
         if (isReading && (hasConnected || !hasFailed)) {
             System.setProperty(TOPICS_PROPERTY, String.join(",", TOPICS));
@@ -76,13 +79,14 @@ public final class KafkaHooks {
         }
     }
 
-    /** storm-lab's broker has its znodes at the root, so the chroot of the author's broker is left out. */
+    /** Removes the chroot from a ZooKeeper connect string, because storm-lab's broker keeps its znodes at the root. */
     public static String mapServers(String servers) {
         return IS_PROVIDED && servers != null ? servers.replaceAll("/.*", "") : servers;
     }
 
     /**
-     * Such a chroot may also be part of a path. Many projects have a copy of storm-kafka, whose topic shows only here.
+     * Removes a chroot from a znode path. Also records the topic, which projects with a copy of storm-kafka reveal only
+     * here.
      */
     public static String mapPath(String path) {
         Matcher matcher = BROKERS_PATH.matcher(String.valueOf(path));
@@ -113,8 +117,8 @@ public final class KafkaHooks {
     }
 
     /**
-     * A broker creates a topic when it is asked for it. The old spouts ask only ZooKeeper, and fail if the topic is not
-     * there.
+     * Makes the broker auto-create a topic, because the old spouts query only ZooKeeper and fail if the topic is
+     * missing.
      */
     private static void createTopic(String topic) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CREATE_MS);

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  * Asks a broker about one topic. The program's own client may be of any version, so it cannot be used. Source: Kafka's
  * protocol guide, Metadata, version 0.
  *
- * <p>A string of the protocol has the form of {@code writeUTF}, as long as it is ASCII. Topics and hosts are.
+ * <p>Topic and host names are ASCII, for which the protocol's string encoding equals {@code writeUTF}.
  */
 final class KafkaMetadata {
     /** The error of a topic that the broker is still creating. */

@@ -22,14 +22,17 @@ import org.objectweb.asm.MethodVisitor;
  * would find in a LocalCluster. This {@code main} submits nothing, and stops where it would end its topology.
  */
 public final class MainInWorker {
-    /** The class and its arguments, each encoded as in a URL, with commas between them. Null means none. */
+    /** The main class and its arguments, URL-encoded and comma-separated, or null. */
     private static final String ARGV = System.getProperty("storm-lab.worker.main");
 
     private static final String SELF = "stormlab/services/MainInWorker";
     private static final String SPRING_CONTEXT = "org/springframework/context/support/AbstractApplicationContext";
     private static final String THREAD_NAME = "program-main";
     private static final long SUBMISSION_SECS = 120;
-    /** A bean may submit while Spring still makes the others. A LocalCluster, too, takes seconds to start a worker. */
+    /**
+     * The wait after a submission, because Spring may still be creating beans. A LocalCluster also takes seconds to
+     * start.
+     */
     private static final long AFTER_SUBMISSION_MS = 5000;
 
     private static final CountDownLatch SUBMITTED = new CountDownLatch(1);
@@ -61,7 +64,7 @@ public final class MainInWorker {
         });
     }
 
-    /** Returns when the components may start. Throws what {@code main} has thrown until then. */
+    /** Returns when the components may start. Rethrows any exception that {@code main} has thrown by then. */
     public static void run() throws InterruptedException, ExecutionException {
         FutureTask<Object> main = new FutureTask<>(MainInWorker::invokeMain);
         Thread thread = new Thread(main, THREAD_NAME);
@@ -77,12 +80,12 @@ public final class MainInWorker {
         SUBMITTED.countDown();
     }
 
-    /** The code after the end of a topology often closes Spring, or ends Java. */
+    /** Blocks the caller, because the code after a topology's kill often closes Spring or exits the JVM. */
     public static void hold() throws InterruptedException {
         Thread.currentThread().join();
     }
 
-    /** Stops a {@code main} that has submitted, before it closes Spring or ends Java. Other threads go on. */
+    /** Blocks a {@code main} that has submitted, before it can close Spring or exit the JVM. Other threads continue. */
     public static void holdMain(Object closed) throws InterruptedException {
         if (SUBMITTED.getCount() == 0 && Thread.currentThread().getName().equals(THREAD_NAME)) {
             hold();
@@ -111,7 +114,7 @@ public final class MainInWorker {
         code.visitMethodInsn(INVOKESTATIC, SELF, method, "()V", false);
     }
 
-    /** Without a visitor, ASM drops the old body. */
+    /** Ends the new method body, and returns null so that ASM drops the old body. */
     private static MethodVisitor endBody(MethodVisitor code, int returnOpcode) {
         code.visitInsn(returnOpcode);
         code.visitMaxs(0, 0);

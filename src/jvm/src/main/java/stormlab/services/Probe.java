@@ -22,7 +22,7 @@ final class Probe {
         }
     }
 
-    /** Returns an outcome of needs/connections.ts. */
+    /** Tries to connect, and returns one of the outcomes defined in needs/connections.ts. */
     static String connect(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(address, CONNECT_MS);

@@ -19,7 +19,10 @@ enum Server {
         this.client = Pattern.compile(client);
     }
 
-    /** A client tells its server at any port. For other code the usual port does. Returns null if neither does. */
+    /**
+     * Identifies the server by the calling client library, or else by its default port. Returns null if neither
+     * matches.
+     */
     static Server find(Caller caller, int port) {
         Server found = null;
         for (Server each : values()) {
@@ -39,12 +42,12 @@ enum Server {
         return getProperty() != null;
     }
 
-    /** True for the server of a check, which the program's clients reach even in place of an allowed host. */
+    /** Returns true for a check's private server, to which even connections to allowed hosts are redirected. */
     boolean isPrivate() {
         return getPrivatePort() != null;
     }
 
-    /** Returns where storm-lab's server is. It must be provided. */
+    /** Returns the address of storm-lab's server. Call it only if the server is provided. */
     InetSocketAddress getAddress() {
         return isPrivate() ? new InetSocketAddress("127.0.0.1", getPrivatePort()) : parseAddress(getProperty());
     }
@@ -61,7 +64,10 @@ enum Server {
         return hosts.toString();
     }
 
-    /** Only the usual port on loopback stands for the user's own server, since a Kafka may have several brokers. */
+    /**
+     * Redirects to the user's own server, but only from the default loopback port, because Kafka may have several
+     * brokers.
+     */
     InetSocketAddress redirectToExternal(InetSocketAddress address) {
         boolean isUsual =
                 address.getPort() == usualPort && address.getHostString().matches("localhost|127\\.0\\.0\\.1");

@@ -32,8 +32,7 @@ import org.objectweb.asm.Type;
 import stormlab.bytecode.Methods;
 
 /**
- * Puts a few instructions at the start of some methods of Java and of the services' clients. docs/design/services.md
- * says why.
+ * Inserts hook calls into methods of the JDK and of the services' clients. docs/design/services.md says why.
  *
  * <p>needs/mapping.ts and agent-options.ts set its system properties:
  *
@@ -42,7 +41,7 @@ import stormlab.bytecode.Methods;
  *   <li>{@code storm-lab.private.NAME}: the loopback port that replaces this address in a check.
  *   <li>{@code storm-lab.external.NAME}: the address of the user's own server for a service.
  *   <li>{@code storm-lab.allowed.hosts}: the hosts that the user allows, with commas between them.
- *   <li>{@code storm-lab.cluster.hosts}: the hosts that count as this machine does.
+ *   <li>{@code storm-lab.cluster.hosts}: the hosts that are treated like the local machine.
  *   <li>{@code storm-lab.mysql.create}: true lets a driver create its database.
  * </ul>
  */
@@ -54,7 +53,7 @@ public final class ServicesAgent implements ClassFileTransformer {
     private static final String STRING = "Ljava/lang/String;";
     private static final String STRING_TO_STRING = "(" + STRING + ")" + STRING;
 
-    /** What changes a method: by its class, and then by a pattern for the start of its name and descriptor. */
+    /** The method adapters by class, and then by a pattern for the start of the method's name and descriptor. */
     private final Map<String, Map<Pattern, UnaryOperator<MethodVisitor>>> adapters = new HashMap<>();
 
     public static void premain(String args, Instrumentation instrumentation) throws UnmodifiableClassException {
@@ -78,7 +77,7 @@ public final class ServicesAgent implements ClassFileTransformer {
     }
 
     private void watchConnections() {
-        // Netty's native code would not pass through these classes.
+        // Netty's native transport would bypass the instrumented JDK classes.
         System.setProperty("io.netty.transport.noNative", "true");
         prepend(
                 "java/net/InetAddress",
@@ -122,7 +121,7 @@ public final class ServicesAgent implements ClassFileTransformer {
         }
     }
 
-    /** A spout has its topics from arguments, files or fields. Only the calls of its client tell them for certain. */
+    /** Observes the topics in the client's calls, because a spout may get them from arguments, files or fields. */
     private void watchTopics() {
         for (String owner : new String[] {"storm/kafka/KafkaConfig", "org/apache/storm/kafka/KafkaConfig"}) {
             prepend(owner, "<init>\\(L[^;]+;" + STRING, code -> noteTopics(code, 2));
@@ -148,8 +147,8 @@ public final class ServicesAgent implements ClassFileTransformer {
     }
 
     /**
-     * Storm closes a spout 100 ms after it has interrupted its thread. Old consumers go on polling, and then refuse a
-     * second thread.
+     * Delays a spout's close until its poll ends. Storm closes it 100 ms after the interrupt, when old consumers are
+     * still polling and reject calls from a second thread.
      */
     private void closeAfterPoll() {
         for (String owner : new String[] {
@@ -162,19 +161,22 @@ public final class ServicesAgent implements ClassFileTransformer {
         }
     }
 
-    /** The Redis of this machine may be the user's own, with a password. */
+    /** Returns whether the Redis needs no password. A local Redis may be the user's own, and have one. */
     private static boolean isOpenRedis() {
         try (Socket socket = new Socket("127.0.0.1", Server.REDIS.usualPort)) {
             socket.setSoTimeout(REDIS_MS);
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
             return socket.getInputStream().read() == '+';
         } catch (IOException away) {
-            // A worker may start while the Redis of its cluster is down, and that one has no password.
+            // A worker may start while its cluster's Redis, which has no password, is down.
             return true;
         }
     }
 
-    /** A Redis without a password refuses each one. Jedis 2 and 3 send none if their client has null. */
+    /**
+     * Drops passwords, because a Redis without a password rejects AUTH. Jedis 2 and 3 skip AUTH if the password is
+     * null.
+     */
     private void dropRedisPasswords() {
         prepend("redis/clients/jedis/BinaryClient", "setPassword\\(" + STRING, code -> {
             code.visitInsn(ACONST_NULL);
@@ -209,7 +211,7 @@ public final class ServicesAgent implements ClassFileTransformer {
         });
     }
 
-    /** Writes a body that returns "OK". Without a visitor, ASM drops the old one. */
+    /** Writes a body that returns "OK", and returns null so that ASM drops the old body. */
     private static MethodVisitor returnOk(MethodVisitor code) {
         code.visitLdcInsn("OK");
         code.visitInsn(ARETURN);
@@ -234,7 +236,10 @@ public final class ServicesAgent implements ClassFileTransformer {
         code.visitVarInsn(ASTORE, variable);
     }
 
-    /** Passes the first argument of a static method to a hook, whose result then stands for the method's. */
+    /**
+     * Passes the first argument of a static method to a hook, and makes the method return the hook's result unless it
+     * is null.
+     */
     private static void returnUnlessNull(MethodVisitor code, String hook, String descriptor) {
         Label original = new Label();
         callHook(code, hook, descriptor, 0);
@@ -253,9 +258,8 @@ public final class ServicesAgent implements ClassFileTransformer {
     }
 
     /**
-     * Calls a method of the class {@code hooks}. Java's own classes cannot name ours, so this writes
-     * {@code publicLookup().findStatic(getSystemClassLoader().loadClass(hooks), hook,
-     * descriptor).invokeExact(variable)}.
+     * Calls a method of the class {@code hooks}. JDK classes cannot reference ours, so this generates {@code
+     * publicLookup().findStatic(getSystemClassLoader().loadClass(hooks), hook, descriptor).invokeExact(variable)}.
      */
     static void callHook(MethodVisitor code, String hooks, String hook, String descriptor, int variable) {
         String lookup = "java/lang/invoke/MethodHandles$Lookup";

@@ -7,7 +7,10 @@ import java.net.SocketAddress;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
-/** Gives the web server of a program another port if its own is taken. Spring Boot would not start at all. */
+/**
+ * Moves a program's web server to another port if its port is in use, because Spring Boot would otherwise fail to
+ * start.
+ */
 final class WebServerHooks {
     private static final Pattern WEB_SERVER = Pattern.compile("org\\.(apache\\.tomcat|eclipse\\.jetty|xnio)\\.");
 

@@ -1,2 +1,2 @@
-/** A Java agent that leads a program's clients to the services that storm-lab runs. See docs/design/services.md. */
+/** A Java agent that redirects a program's clients to the services that storm-lab runs. See docs/design/services.md. */
 package stormlab.services;

@@ -18,8 +18,8 @@ import org.apache.storm.utils.Utils;
 import org.apache.storm.utils.WrappedNotAliveException;
 
 /**
- * Takes the place of nimbus for StormSubmitter and for {@code LocalCluster}. By itself it answers as the nimbus of an
- * empty cluster.
+ * Replaces nimbus for StormSubmitter and {@code LocalCluster}. By default it responds like the nimbus of an empty
+ * cluster.
  */
 public abstract class NimbusStandIn {
     private static volatile NimbusStandIn installed;
@@ -28,12 +28,12 @@ public abstract class NimbusStandIn {
         return installed;
     }
 
-    /** Only a LocalCluster gets this object. StormSubmitter reaches the real nimbus. */
+    /** Installs this stand-in only for LocalCluster. StormSubmitter still reaches the real nimbus. */
     public final void installForLocalCluster() {
         installed = this;
     }
 
-    /** Each client of nimbus in this process gets this object, so the program cannot reach a cluster. */
+    /** Installs this stand-in for all nimbus clients in this process, so that the program cannot reach a cluster. */
     public final void install() {
         installForLocalCluster();
         Class<?>[] types = {Nimbus.Iface.class};
@@ -42,7 +42,7 @@ public abstract class NimbusStandIn {
         new NimbusClient.LocalOverride((Nimbus.Iface) nimbus);
     }
 
-    /** The options may be null. */
+    /** Handles a submitted topology. The options may be null. */
     public abstract void submit(String name, Map<String, Object> conf, StormTopology topology, SubmitOptions options)
             throws TException;
 
@@ -50,12 +50,12 @@ public abstract class NimbusStandIn {
         throw new WrappedNotAliveException(name + " is not alive");
     }
 
-    /** The program has made a LocalCluster. */
+    /** Called when the program creates a LocalCluster. */
     public void openCluster() {}
 
     public void closeCluster() {}
 
-    /** Answers a call of {@code Nimbus.Iface}. */
+    /** Handles a call of {@code Nimbus.Iface}. */
     protected Object answer(Method method, Object[] args) throws TException {
         Class<?> type = method.getReturnType();
         if (method.getName().startsWith("submitTopology")) {

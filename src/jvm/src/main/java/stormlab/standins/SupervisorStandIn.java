@@ -20,8 +20,8 @@ import org.apache.storm.utils.SupervisorIfaceFactory;
 import org.apache.storm.utils.Utils;
 
 /**
- * Does for Storm's own worker what a supervisor does: it stores the topology's files, tells the assignment, and starts
- * the worker.
+ * Acts as the supervisor of a Storm worker: it stores the topology's files, provides the assignment, and starts the
+ * worker.
  */
 public final class SupervisorStandIn {
     /** Nothing listens on this port. */
@@ -40,16 +40,16 @@ public final class SupervisorStandIn {
         conf.put(Config.STORM_LOCAL_DIR, folder);
         conf.put(Config.STORM_ID, topologyId);
         conf.put(Config.STORM_CLUSTER_STATE_STORE, ZooKeeperStandIn.class.getName());
-        // StormSubmitter adds a login, for which Storm would want further keys.
+        // Remove the ZooKeeper credentials that StormSubmitter adds, because they would require more settings.
         conf.keySet().removeIf(key -> key.matches("storm\\.zookeeper\\.(topology\\.)?auth\\..*"));
-        // A component that looks for the cluster must not find the user's.
+        // Keep a component that connects to the cluster from reaching the user's real cluster.
         conf.put(Config.STORM_ZOOKEEPER_SERVERS, Arrays.asList(HOST));
         conf.put(Config.NIMBUS_SEEDS, Arrays.asList(HOST));
         conf.put(Config.STORM_ZOOKEEPER_PORT, CLOSED_PORT);
         conf.put(Config.NIMBUS_THRIFT_PORT, CLOSED_PORT);
     }
 
-    /** The conf has been through {@code configure}. The topology is active. */
+    /** Sets up an active topology. The conf must have been passed to {@code configure}. */
     public SupervisorStandIn(Map<String, Object> conf, StormTopology topology) throws IOException {
         this.conf = conf;
         topologyId = (String) conf.get(Config.STORM_ID);
@@ -61,7 +61,7 @@ public final class SupervisorStandIn {
         ZooKeeperStandIn.setStatus(topologyId, TopologyStatus.ACTIVE);
     }
 
-    /** Places an executor. The port only names its worker. */
+    /** Assigns an executor to a worker. The port only identifies the worker. */
     public void assign(long firstTask, long lastTask, long port) {
         assignment.put_to_executor_node_port(
                 Arrays.asList(firstTask, lastTask), new NodeInfo(NODE, Collections.singleton(port)));

@@ -15,11 +15,11 @@ import org.apache.storm.generated.StormBase;
 import org.apache.storm.generated.TopologyStatus;
 import org.apache.storm.utils.Utils;
 
-/** Takes the place of ZooKeeper. A worker only needs to read there whether its topology is active. */
+/** Replaces ZooKeeper, from which a worker only needs to read whether its topology is active. */
 public final class ZooKeeperStandIn implements StateStorageFactory {
     private static final Map<String, byte[]> ZNODES = new ConcurrentHashMap<>();
 
-    /** A running worker sees it after its {@code refreshStormActive}. */
+    /** Sets a topology's status. A running worker sees the change at its next {@code refreshStormActive}. */
     public static void setStatus(String topologyId, TopologyStatus status) {
         StormBase base = new StormBase(topologyId, status, 1);
         base.set_component_debug(new HashMap<>());

@@ -16,14 +16,14 @@ import stormlab.launcher.Launcher;
 import stormlab.standins.NimbusStandIn;
 
 /**
- * Gives the topologies of a program's LocalCluster to the real cluster, where they stay. It takes the launcher's
- * arguments. docs/design/java.md says why.
+ * Submits the topologies of a program's LocalCluster to the real cluster, where they keep running. It takes the
+ * launcher's arguments. docs/design/java.md says why.
  */
 public final class Submitter extends NimbusStandIn {
-    /** Such a program mostly sleeps after its submission. It has this long to submit a further topology. */
+    /** How long to wait for another submission. LocalCluster programs usually just sleep after they submit. */
     private static final long IDLE_MS = 3000;
 
-    /** A program with a LocalDRPC often sleeps before it calls. */
+    /** The wait is longer with a LocalDRPC, because such programs often sleep before their first call. */
     private static final long DRPC_IDLE_MS = 30_000;
 
     private static final long POLL_MS = 100;
@@ -68,11 +68,14 @@ public final class Submitter extends NimbusStandIn {
         Launcher.startDaemon("storm-lab-submitter", this::exitWhenIdle);
     }
 
-    /** The program kills its topology only because its own cluster would end with it. */
+    /** Ignores the kill, which the program makes only because its LocalCluster would end when it exits. */
     @Override
     public void kill(String name, KillOptions options) {}
 
-    /** Spring Boot's web server outlives {@code main}. It may submit later, at a request. */
+    /**
+     * Exits after a submission. Spring Boot's web server outlives {@code main}, and may submit later on an HTTP
+     * request.
+     */
     private void exitAfterSubmission(Object run) {
         do {
             Utils.sleepNoSimulation(IDLE_MS);

@@ -7,12 +7,15 @@ import org.apache.storm.policy.WaitStrategyProgressive;
 
 /** A {@code topology.bolt.wait.strategy} that blocks until a tuple arrives. Ticks arrive through the queue, too. */
 public final class BoltWait extends WaitStrategyProgressive {
-    /** After its work a bolt pauses once without being woken. So a busy one gets batches, and no wake-up per tuple. */
+    /**
+     * After working, a bolt first pauses without being woken, so that a busy bolt gets batches instead of a wake-up per
+     * tuple.
+     */
     private static final long BATCH_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
     /**
-     * A bolt may emit from a thread of its own. If the next queue is full then, the executor has to send that tuple
-     * later, and nothing wakes it for this.
+     * The maximum wait. If a bolt emits from its own thread into a full queue, the executor must retry that tuple, and
+     * receives no wake-up for it.
      */
     private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

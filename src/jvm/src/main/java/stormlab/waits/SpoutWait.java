@@ -6,8 +6,8 @@ import org.apache.storm.policy.WaitStrategyProgressive;
 
 /**
  * A {@code topology.spout.wait.strategy} that wakes less often. Storm pauses for a millisecond after each call of
- * {@code nextTuple} without an emit. This joins the pauses of an idle spout: for example, 20 calls and then 20 ms. So a
- * spout that skips one line in each call is as fast as in Storm. An ack or a fail ends a joined pause.
+ * {@code nextTuple} without an emit. This strategy merges the pauses of an idle spout: for example, 20 calls and then
+ * 20 ms. So a spout that skips one line in each call is as fast as in Storm. An ack or a fail ends a merged pause.
  */
 public class SpoutWait extends WaitStrategyProgressive {
     /** A pause lasts a tenth of the idle time, and at most 25 ms, as for a spout in TypeScript. */

@@ -12,7 +12,10 @@ import org.apache.storm.shade.org.jctools.queues.MpscUnboundedArrayQueue;
  * that index atomically and then reads {@code sleeper}. So at least one of them sees the other.
  */
 public final class WakingQueue<E> extends MpscArrayQueue<E> {
-    /** Storm does not tell a wait strategy its queue, but each thread reads only one. */
+    /**
+     * The queue that each thread reads. Storm does not pass it to a wait strategy, but each thread reads only one
+     * queue.
+     */
     private static final ThreadLocal<WakingQueue<?>> OF_READER = new ThreadLocal<>();
 
     private static final ThreadLocal<WakingQueue<?>> LAST_CREATED = new ThreadLocal<>();
@@ -39,7 +42,8 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
         @Override
         public boolean offer(E value) {
             boolean isAdded = super.offer(value);
-            // When this queue grows, it writes its index without a fence. The atomic exchange in wake() is one.
+            // When this queue grows, it writes its index without a fence. The atomic exchange in wake() provides the
+            // fence.
             main.wake();
             return isAdded;
         }

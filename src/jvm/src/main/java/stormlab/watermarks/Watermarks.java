@@ -19,7 +19,7 @@ import stormlab.reflect.Reflection;
 
 /** Reads the watermarks of running bolts, from any thread. Source of the fields: WindowedBoltExecutor of Storm 2.8. */
 public final class Watermarks {
-    /** With more tuples in a task, its open windows stay unknown. */
+    /** The open windows of a task with more tuples than this are not computed. */
     private static final int TUPLES_MAX = 50_000;
 
     private Watermarks() {}
@@ -62,7 +62,10 @@ public final class Watermarks {
         return status;
     }
 
-    /** Returns null for windows by count, and for persistent ones, whose tuples only their own thread may read. */
+    /**
+     * Returns the ends of the open windows. Returns null for count windows, and for persistent windows, which are not
+     * thread-safe.
+     */
     private static List<Long> listOpenEnds(Object bolt, long watermarkMs) {
         Object length = Reflection.findValue(bolt, "windowLengthDuration");
         Object slideMs = Reflection.findValue(Reflection.findValue(bolt, "triggerPolicy"), "slidingIntervalMs");

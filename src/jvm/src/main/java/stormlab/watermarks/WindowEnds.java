@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * includes its end. Source: WatermarkTimeTriggerPolicy and TimeEvictionPolicy of Storm 2.8.
  */
 final class WindowEnds {
-    /** As {@code windowEndsMax} of watermark-status.ts. */
+    /** Must equal {@code windowEndsMax} in watermark-status.ts. */
     private static final int ENDS_MAX = 1000;
 
     private final long lengthMs;
@@ -29,7 +29,7 @@ final class WindowEnds {
         lastByFirstEnd.merge(firstMs, tupleMs + lengthMs - 1, Math::max);
     }
 
-    /** Returns the first ends, ascending. */
+    /** Returns the earliest window ends, in ascending order. */
     List<Long> list() {
         List<Long> ends = new ArrayList<>();
         long endMs = Long.MIN_VALUE;

@@ -1,2 +1,2 @@
-/** Tells how far the windows in event time of Apache Storm's worker have come. See docs/design/views.md. */
+/** Reads the progress of event-time windows in an Apache Storm worker. See docs/design/views.md. */
 package stormlab.watermarks;

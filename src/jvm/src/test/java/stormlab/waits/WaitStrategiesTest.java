@@ -49,7 +49,7 @@ class WaitStrategiesTest {
         assertEquals(3, idle(new BoltWait(), WaitSituation.BOLT_WAIT, 4));
     }
 
-    /** Returns the strategy's counter, which Storm's own strategy stops at the sum of its levels. */
+    /** Returns the strategy's counter, which Storm's own strategy caps at the sum of its levels. */
     private int idle(IWaitStrategy strategy, WaitSituation situation, int calls) throws InterruptedException {
         strategy.prepare(conf, situation);
         int count = 0;

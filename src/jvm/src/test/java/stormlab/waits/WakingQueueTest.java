@@ -42,7 +42,7 @@ class WakingQueueTest {
         });
     }
 
-    /** Each element is written just when the reader goes to sleep, and no later one can make up for its wake-up. */
+    /** Writes each element just as the reader goes to sleep, with no later write that could mask a lost wake-up. */
     private void assertNoLostWakeUp(IntConsumer write) {
         AtomicInteger read = new AtomicInteger();
         Thread writer = new Thread(() -> {

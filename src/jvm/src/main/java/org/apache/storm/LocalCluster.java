@@ -9,7 +9,7 @@ import org.apache.storm.thrift.TException;
 import stormlab.standins.NimbusStandIn;
 
 /**
- * Takes the place of Storm's class, and starts no daemon. It has only the methods that local/program-needs.ts lists.
+ * Replaces Storm's LocalCluster, and starts no daemon. It has only the methods that local/program-needs.ts lists.
  * stand-in-classes.ts removes {@code abstract} from the compiled class.
  */
 public abstract class LocalCluster implements ILocalCluster, Nimbus.Iface {

@@ -8,7 +8,7 @@ import org.apache.storm.thrift.TException;
 import org.apache.storm.utils.DRPCClient;
 import org.apache.storm.utils.Utils;
 
-/** Takes the place of Storm's class for {@code Submitter}. The program's calls go to the cluster's DRPC server. */
+/** Replaces Storm's LocalDRPC for {@code Submitter}. The program's calls go to the cluster's DRPC server. */
 public class LocalDRPC implements ILocalDRPC {
     private static final AtomicLong STARTED_CALLS = new AtomicLong();
     private static final AtomicLong ENDED_CALLS = new AtomicLong();
@@ -23,7 +23,7 @@ public class LocalDRPC implements ILocalDRPC {
         return isUsed;
     }
 
-    /** Returns true while a call waits for its answer. */
+    /** Returns true while a call waits for its response. */
     public static boolean isCalling() {
         return STARTED_CALLS.get() > ENDED_CALLS.get();
     }
@@ -33,7 +33,7 @@ public class LocalDRPC implements ILocalDRPC {
         return ENDED_CALLS.get();
     }
 
-    /** A DRPCSpout without this id asks the cluster's servers. */
+    /** Without a service id, a DRPCSpout connects to the cluster's DRPC servers. */
     @Override
     public String getServiceId() {
         return null;

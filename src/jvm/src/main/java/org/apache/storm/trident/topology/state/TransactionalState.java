@@ -9,8 +9,8 @@ import org.apache.storm.shade.net.minidev.json.JSONValue;
 import stormlab.check.RunStore;
 
 /**
- * Takes the place of Storm's class, which keeps the progress of Trident in ZooKeeper. Values pass through JSON, as they
- * do there.
+ * Replaces Storm's class that stores Trident's progress in ZooKeeper. As in the original, values are serialized as
+ * JSON.
  */
 public class TransactionalState {
     private final String root;
