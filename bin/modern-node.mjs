@@ -52,7 +52,7 @@ export function renderNodeTooOld() {
   return renderError(
     "SL-NODE-TOO-OLD",
     {
-      en: `Node ${process.versions.node} is too old, and none that is new enough lies beside storm-lab`,
+      en: `Node ${process.versions.node} is too old, and no newer version is installed with storm-lab`,
       zh: `Node ${process.versions.node} 太旧，storm-lab 旁边也没有足够新的 Node`,
     },
     {

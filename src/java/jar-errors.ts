@@ -64,7 +64,7 @@ function classNotFoundError(
   return jarClassError({
     what: { en: `the command does not say which class of ${file} to run`, zh: `没有写明运行 ${file} 的哪个类` },
     why: {
-      en: "a jar has many classes; the one that submits the topology must stand after the jar, before its arguments",
+      en: "a jar has many classes; the one that submits the topology must come after the jar, before its arguments",
       zh: "jar 里有很多类；负责提交 topology 的那个类要写在 jar 之后、它的参数之前",
     },
     hint: suggestCommand(formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args)),
@@ -112,7 +112,10 @@ export const jarFailedError = defineError({
 export function submissionBrokenError(callBytesMax: number): StormLabError {
   const limit = `${Math.round(callBytesMax / 1024)} kB (nimbus.thrift.max_buffer_size)`;
   return jarFailedError({
-    what: { en: "nimbus closed the connection while it got the topology", zh: "nimbus 在接收 topology 时断开了连接" },
+    what: {
+      en: "nimbus closed the connection while receiving the topology",
+      zh: "nimbus 在接收 topology 时断开了连接",
+    },
     why: {
       en: `the topology is probably too large: its spouts, bolts and conf may take ${limit}`,
       zh: `topology 很可能太大：它的 spout、bolt 和配置最多只能占 ${limit}`,

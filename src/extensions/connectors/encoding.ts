@@ -39,7 +39,7 @@ export const unknownEncodingError = defineError({
   describe: (encoding: string) => ({
     what: { en: `the spout cannot read the encoding "${encoding}"`, zh: `spout 无法读取编码“${encoding}”` },
     why: {
-      en: "it takes the encodings of TextDecoder, but no files in UTF-16",
+      en: "it supports the encodings of TextDecoder, except UTF-16 for files",
       zh: "它支持 TextDecoder 的各种编码，但文件不能是 UTF-16",
     },
   }),

@@ -31,11 +31,11 @@ export const unmatchedFilesError = defineError({
   code: "SL-FILES-UNMATCHED",
   canHeal: false,
   meaning: {
-    en: "A savepoint has a position in a file, but the restored spout finds no file with the same text up to there.",
+    en: "A savepoint has a position in a file, but the restored spout finds no file with the same content up to that position.",
     zh: "savepoint 里有某个文件的位置，但恢复后的 spout 找不到在这个位置之前内容相同的文件。",
   },
   hint: {
-    en: "Copy the file unchanged, and submit again with --replace and --from. If it was read to its end and then removed, all is well.",
+    en: "Copy the file unchanged, and submit again with --replace and --from. If it was read to its end and then removed, ignore this.",
     zh: "请原样复制这个文件，再用 --replace 和 --from 重新提交。如果它是读完之后才删除的，就没有问题。",
   },
   describe: (pattern: string, files: readonly { readonly path: string; readonly position: number }[]) => {
@@ -47,7 +47,7 @@ export const unmatchedFilesError = defineError({
         zh: `savepoint 已读过 ${names}，但 ${pattern} 中没有以这些内容开头的文件。有些行可能被重复计算或遗漏。`,
       },
       why: {
-        en: "The file was changed, removed, or not copied. The spout reads each file that it does not know from the beginning.",
+        en: "The file was changed, removed, or not copied. The spout reads each unrecognized file from the beginning.",
         zh: "文件被修改、删除，或没有复制过来。spout 会从头读取它不认识的每个文件。",
       },
     };

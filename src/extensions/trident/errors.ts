@@ -4,7 +4,7 @@ import { defineError, exitCodes } from "../../platform/base/index.ts";
 export const tridentFieldError = defineError({
   code: "SL-TRIDENT-FIELD",
   meaning: {
-    en: "A Trident field is there twice, streams have different numbers of fields, or an operation has no list of input fields.",
+    en: "A Trident field is duplicated, streams have different numbers of fields, or an operation has no list of input fields.",
     zh: "Trident stream 的字段对不上：某个字段出现两次，几个 stream 的字段数不同，或者某个操作缺少输入字段的列表。",
   },
   hint: {

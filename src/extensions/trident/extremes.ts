@@ -47,7 +47,7 @@ function notComparableError(field: string): StormLabError {
       zh: `minBy 或 maxBy 无法比较字段 "${field}" 的两个值`,
     },
     why: {
-      en: "the values must all be numbers, all texts, all booleans or all dates",
+      en: "the values must all be numbers, all strings, all booleans or all dates",
       zh: "这些值必须全是数字、全是文本、全是布尔值或全是日期",
     },
     hint: {

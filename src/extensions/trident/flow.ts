@@ -66,7 +66,7 @@ export function toInputNames(inputFields: FieldList): readonly string[] {
       zh: "Trident stream 的一个操作缺少输入字段的列表",
     },
     why: {
-      en: "storm-lab always needs that list before the function or aggregator, also where Java may leave it out",
+      en: "storm-lab always needs that list before the function or aggregator, even where Java may leave it out",
       zh: "storm-lab 总是需要在函数或 aggregator 之前给出这个列表，即使 Java 里可以省略",
     },
     hint: {

@@ -33,7 +33,7 @@ export const linkError = defineError({
     zh: "jar 是为另一个版本的 Storm 构建的，用到了当前 Storm 已删除或不再调用的东西。",
   },
   hint: {
-    en: "Write what the error says, and build the jar for the running Storm. If that code never runs, set STORM_LAB_LINK_CHECK=warn.",
+    en: "Make the suggested change, and build the jar for the running Storm. If that code never runs, set STORM_LAB_LINK_CHECK=warn.",
     zh: "按错误信息修改代码，再用当前的 Storm 重新构建 jar。如果那段代码不会运行，可设置 STORM_LAB_LINK_CHECK=warn。",
   },
   exitCode: exitCodes.preflight,

@@ -33,7 +33,7 @@ export function describeTypingMistake({ message, details }: CompileError): Typin
   const [, kind = "", name] = /^ +symbol: +(class|method|variable) ([^\s(]+)/m.exec(details.join("\n")) ?? [];
   if (name === undefined) return undefined;
   return {
-    what: { en: `Java knows no ${kind} ${name} here`, zh: `Java 在这里找不到${kinds[kind]} ${name}` },
+    what: { en: `Java cannot find the ${kind} ${name} here`, zh: `Java 在这里找不到${kinds[kind]} ${name}` },
     isOfSyntax: false,
   };
 }

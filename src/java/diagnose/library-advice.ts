@@ -52,11 +52,11 @@ export function adviseLibraryConflict(
   if (isOwn(frame) || (missingClass.test(type) && findLibrary(owner) === null)) return undefined;
   return {
     why: {
-      en: `two libraries do not fit each other: ${caller} needs another version of ${owner}`,
+      en: `two libraries are incompatible: ${caller} needs another version of ${owner}`,
       zh: `两个库不匹配：${caller} 需要另一个版本的 ${owner}`,
     },
     hint: {
-      en: `name the fitting version of the library with ${owner} in pom.xml; mvn dependency:tree shows the one that Maven has chosen`,
+      en: `name a compatible version of the library with ${owner} in pom.xml; mvn dependency:tree shows the one that Maven has chosen`,
       zh: `在 pom.xml 里写明 ${owner} 所在的库的匹配版本；mvn dependency:tree 会显示 Maven 现在选的版本`,
     },
   };
@@ -109,7 +109,7 @@ export function adviseLibraryFault(
 function adviseJava(caller: string): Advice {
   return {
     why: {
-      en: `${caller} uses an inner part of Java 8, and Apache Storm needs Java 17 or later`,
+      en: `${caller} uses an internal API of Java 8, and Apache Storm needs Java 17 or later`,
       zh: `${caller} 用到了 Java 8 的内部实现，而 Apache Storm 需要 Java 17 或更新的版本`,
     },
     hint: {

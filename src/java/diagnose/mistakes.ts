@@ -161,7 +161,7 @@ const rules: readonly Rule[] = [
       },
       why: { en: "each value of a tuple has one name", zh: "tuple 里的每个值都对应一个字段名" },
       hint: {
-        en: "give new Values(…) and new Fields(…) equally many arguments",
+        en: "give new Values(…) and new Fields(…) the same number of arguments",
         zh: "让 new Values(…) 和 new Fields(…) 的参数一样多",
       },
     }),
@@ -214,7 +214,7 @@ const rules: readonly Rule[] = [
     describe: ([id]) => ({
       what: { en: `another component is already named "${id}"`, zh: `已经有一个组件叫“${id}”了` },
       why: { en: "groupings find a component by its name", zh: "grouping 靠名字找到组件" },
-      hint: { en: "give this one another name", zh: "给这个组件换一个名字" },
+      hint: { en: "give this component another name", zh: "给这个组件换一个名字" },
     }),
   },
 ];
@@ -225,7 +225,7 @@ const otherInputAdvice = {
     zh: "这个 tuple 是 tick，或来自这个 bolt 的另一个输入",
   },
   hint: {
-    en: "first ask TupleUtils.isTick(tuple), or tuple.getSourceComponent()",
+    en: "first check TupleUtils.isTick(tuple), or tuple.getSourceComponent()",
     zh: "先用 TupleUtils.isTick(tuple) 或 tuple.getSourceComponent() 判断一下",
   },
 };

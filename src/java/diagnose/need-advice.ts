@@ -28,7 +28,7 @@ export function adviseNeed(need: UnmetNeed, command: JarCommand): Advice {
 /** Formats the advice for an unmet need as a warning, for a run that continues or has succeeded. */
 export function formatNeedWarning(need: UnmetNeed, command: JarCommand): Text {
   const { why, hint } = adviseNeed(need, command);
-  return { en: `${why.en}. To mend that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
+  return { en: `${why.en}. To fix that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
 }
 
 /** Appends `sentence`, if there is one, to the reason. */
@@ -142,7 +142,7 @@ function adviseTable({ database, table }: MissingTable): Advice {
 function resourceInJar(name: string): Advice {
   return {
     why: {
-      en: `the program opens the resource ${name} as a file, but it lies inside the jar`,
+      en: `the program opens the resource ${name} as a file, but it is inside the jar`,
       zh: `程序把资源 ${name} 当作文件打开，但它在 jar 里面`,
     },
     hint: {
@@ -164,7 +164,7 @@ const correctAddress: Text = {
 
 const clientBug: Advice = {
   why: {
-    en: "the program's client of ZooKeeper resolves no address; version 3.4.14 has that fault since Java 14",
+    en: "the program's ZooKeeper client cannot resolve addresses; version 3.4.14 has that bug since Java 14",
     zh: "程序的 ZooKeeper 客户端解析不了任何地址；3.4.14 版在 Java 14 及以后有这个缺陷",
   },
   hint: {

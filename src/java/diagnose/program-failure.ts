@@ -272,11 +272,11 @@ function adviseVersion(version: string): Advice {
 
 function adviseLocal({ command }: ProgramRun): Advice {
   const ofSubmit = {
-    en: "on a cluster, a LocalCluster can only submit and kill, and the program asks more of it",
+    en: "on a cluster, a LocalCluster can only submit and kill, and the program calls another method",
     zh: "在集群上，LocalCluster 只能提交和终止 topology，而程序还要它做别的事",
   };
   const ofRun = {
-    en: "the program makes a LocalCluster, so it is no client",
+    en: "the program creates a LocalCluster, so it is not a client",
     zh: "程序创建了 LocalCluster，所以它不是客户端",
   };
   return {
@@ -288,7 +288,7 @@ function adviseLocal({ command }: ProgramRun): Advice {
 function adviseArguments({ args }: ProgramRun, frame: string): Advice {
   return {
     why: {
-      en: `the program got ${pluralize(args.length, "argument")}, and probably reads a further one at ${frame}`,
+      en: `the program got ${pluralize(args.length, "argument")}, and probably reads one more at ${frame}`,
       zh: `程序得到 ${args.length} 个参数，而 ${frame} 很可能还要读更多`,
     },
     hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },
@@ -333,7 +333,7 @@ const noDrpcServer: Advice = {
 
 const wrongTask: Advice = {
   why: {
-    en: "a tuple for a bolt has come to a spout, so a custom grouping has returned a task that is no target",
+    en: "a tuple for a bolt reached a spout, so a custom grouping has returned a task that is not a target",
     zh: "发给 bolt 的 tuple 到了 spout 那里，说明自定义 grouping 返回的 task 不是它的目标",
   },
   hint: {

@@ -56,7 +56,7 @@ function describeConnection(connection: Connection): Text {
   const isUsual = isLoopback(host) && Object.values<number | null>(servicePorts).includes(port);
   if (outcome === "direct" || (outcome === "mapped" && isUsual)) return { en: `${start.en}.`, zh: `${start.zh}。` };
   if (outcome === "mapped")
-    return { en: `${start.en}, which leads to this machine.`, zh: `${start.zh}，已被引到本机。` };
+    return { en: `${start.en}, which is redirected to this machine.`, zh: `${start.zh}，已被引到本机。` };
   const reason = failureReasons[outcome];
   return { en: `${start.en}, but ${reason.en}.`, zh: `${start.zh}，但${reason.zh}。` };
 }

@@ -240,7 +240,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     await createTopic("anew", ["b0", "b1", "b2"]);
     await spout.waitForValue("b2");
     assert.deepEqual(spout.values, ["a0", "a1", "b0", "b1", "b2"]);
-    assert.match(spout.errors.join(), /anew-0 was created anew/);
+    assert.match(spout.errors.join(), /anew-0 was recreated/);
   });
 
   // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch:

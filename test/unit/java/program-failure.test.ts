@@ -118,7 +118,7 @@ describe("the error of a program that has failed", () => {
     [
       "a library that lacks a method which another one calls",
       "java.lang.NoSuchMethodError: 'void b.clients.Send.<init>(java.lang.String)'\n\tat c.core.Request.<init>(Request.scala:41)",
-      /two libraries do not fit each other: c\.core\.Request needs another version of b\.clients\.Send\n.*pom\.xml/,
+      /two libraries are incompatible: c\.core\.Request needs another version of b\.clients\.Send\n.*pom\.xml/,
     ],
     [
       "a library that needs an older SnakeYAML than Storm's",

@@ -75,7 +75,7 @@ describe("the first server or file that a program has missed", () => {
     [
       "ZooKeeper 3.4.14",
       "java.lang.IllegalArgumentException: Unable to canonicalize address localhost/<unresolved>:2181 because it's not resolvable",
-      /version 3\.4\.14 has that fault/,
+      /version 3\.4\.14 has that bug/,
     ],
     [
       "a reader",

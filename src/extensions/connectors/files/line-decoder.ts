@@ -47,7 +47,7 @@ const undecodableLineError = defineError({
   code: "SL-FILE-ENCODING",
   canHeal: false,
   meaning: {
-    en: "A line of a file is no text in the spout's encoding. The spout has replaced the invalid bytes by U+FFFD, and reads on.",
+    en: "A line of a file is not valid in the spout's encoding. The spout has replaced the invalid bytes with U+FFFD, and continues.",
     zh: "文件里有一行不是 spout 所用编码的文本。spout 已把无效的字节替换为 U+FFFD，并继续读取。",
   },
   hint: {

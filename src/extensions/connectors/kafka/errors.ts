@@ -4,14 +4,14 @@ import { defineError, exitCodes } from "../../../platform/base/index.ts";
 export const invalidOptionError = defineError({
   code: "SL-KAFKA-CONFIG",
   meaning: {
-    en: "An option of a KafkaSpout has a value that the spout does not know.",
+    en: "An option of a KafkaSpout has an unsupported value.",
     zh: "KafkaSpout 的某个选项的值无效。",
   },
   hint: { en: "Write one of the values that the error names.", zh: "请使用错误信息里列出的值。" },
   exitCode: exitCodes.usage,
   describe: (name: string, value: unknown, allowed: readonly string[]) => ({
     what: { en: `The ${name} of a KafkaSpout is ${String(value)}`, zh: `KafkaSpout 的 ${name} 是 ${String(value)}` },
-    why: { en: "The spout does not know this value.", zh: "spout 不认识这个值。" },
+    why: { en: "The spout does not support this value.", zh: "spout 不认识这个值。" },
     hint: { en: `Write ${allowed.join(" or ")}.`, zh: `请写 ${allowed.join(" 或 ")}。` },
   }),
 });
@@ -24,7 +24,7 @@ export const missingTopicsError = defineError({
     zh: "KafkaSpout 的某个 topic 不存在。spout 会读取其余的 topic；一个都没有时，它不会启动。",
   },
   hint: {
-    en: "Correct the name, or create the topic. A spout that runs finds it within seconds.",
+    en: "Correct the name, or create the topic. A running spout finds it within seconds.",
     zh: "改正名字，或者创建这个 topic。正在运行的 spout 几秒内就会发现它。",
   },
   retriable: true,
@@ -91,7 +91,7 @@ export const offsetOutOfRangeError = defineError({
         zh: `分区 ${partition} 在 offset ${offset} 之前就结束了，所以 spout 从 ${earliest} 重新开始`,
       },
       why: {
-        en: "The topic was created anew, or Kafka has lost its last records.",
+        en: "The topic was recreated, or Kafka has lost its last records.",
         zh: "这个 topic 被重新创建了，或者 Kafka 丢失了最后的记录。",
       },
       hint: {
@@ -115,7 +115,7 @@ export const topicRecreatedError = defineError({
   },
   describe: (partition: string) => ({
     what: {
-      en: `The topic of the partition ${partition} was created anew, so the spout reads it from its start`,
+      en: `The topic of the partition ${partition} was recreated, so the spout reads it from its start`,
       zh: `分区 ${partition} 的 topic 被重新创建了，所以 spout 从头读取它`,
     },
     why: { en: "The topic's id has changed.", zh: "这个 topic 的 id 变了。" },
@@ -126,7 +126,7 @@ export const undecodableRecordError = defineError({
   code: "SL-KAFKA-ENCODING",
   canHeal: true,
   meaning: {
-    en: "The key or value of a record is no text in the spout's encoding. The spout stops there, so nothing is changed or lost.",
+    en: "The key or value of a record is not valid in the spout's encoding. The spout stops there, so nothing is changed or lost.",
     zh: "一条记录的 key 或 value 不是 spout 所用编码的文本。spout 停在这里，所以数据不会被改动或丢失。",
   },
   hint: {

@@ -192,7 +192,7 @@ export class TopicConsumer {
             source.leader = null;
             if (fetched.kind === "old format")
               this.requestError.report(oldFormatError(formatPartition(source), source.next));
-            else this.setStall(source, `Kafka answers with the error code ${fetched.errorCode}`);
+            else this.setStall(source, `Kafka returned the error code ${fetched.errorCode}`);
           }
         }
         if (this.ready.length > 0) this.options.onRecords();
@@ -261,7 +261,7 @@ export class TopicConsumer {
       const info = mine.get(name);
       if (info === undefined || isOtherTopic(source.topicId, info.topicId)) this.partitions.delete(name);
       source.leader = info?.leader ?? null;
-      if (source.leader === null) this.setStall(source, "no broker leads it");
+      if (source.leader === null) this.setStall(source, "it has no leader");
     }
     const added = [...mine.values()].filter((partition) => !this.partitions.has(formatPartition(partition)));
     if (added.length === 0) return;

@@ -47,7 +47,7 @@ export function badOptionError(option: string, shown: string): StormLabError {
 export function badDateError(shown: string): StormLabError {
   return tridentWindowError({
     what: { en: `the option rewindTo cannot be ${shown}`, zh: `选项 rewindTo 不能是 ${shown}` },
-    why: { en: "it must be a date, as a text", zh: "它必须是写成字符串的日期" },
+    why: { en: "it must be a date string", zh: "它必须是写成字符串的日期" },
     hint: { en: 'write it like "2026-03-02T08:01:00Z"', zh: '请写成 "2026-03-02T08:01:00Z" 这样的形式' },
   });
 }
@@ -114,7 +114,7 @@ export function noSuchInputError(input: unknown): StormLabError {
 export function unknownPartitionsError(streamId: string): StormLabError {
   return tridentWindowError({
     what: {
-      en: `the stream "${streamId}" has partitions, but no fields tell an operation in event time which one a tuple is from`,
+      en: `the stream "${streamId}" has partitions, but an event-time operation has no fields that identify a tuple's partition`,
       zh: `stream“${streamId}”有多个分区，但事件时间的操作无法从字段得知 tuple 来自哪个分区`,
     },
     why: {
@@ -122,7 +122,7 @@ export function unknownPartitionsError(streamId: string): StormLabError {
       zh: "每个分区都需要自己的时间，否则快的分区会让慢的分区的 tuple 迟到",
     },
     hint: {
-      en: 'keep the fields "topic" and "partition", or name others in partitionFields; partitionFields: [] gives all one time',
+      en: 'keep the fields "topic" and "partition", or name others in partitionFields; partitionFields: [] uses one time for all',
       zh: '请保留字段 "topic" 和 "partition"，或在 partitionFields 里写上别的字段；partitionFields: [] 让所有分区共用一个时间',
     },
   });
@@ -135,7 +135,7 @@ export const badTimeError = defineError({
     zh: "windowAggregate 或 persistentJoin 收到的 tuple 没有时间，或者时间不是毫秒数。",
   },
   hint: {
-    en: "convert the time before, as with Date.parse(text), and filter out the tuples without one",
+    en: "convert the time first, as with Date.parse(text), and filter out the tuples without one",
     zh: "请先转换时间，比如用 Date.parse(text)，并过滤掉没有时间的 tuple",
   },
   exitCode: exitCodes.refused,
@@ -143,7 +143,7 @@ export const badTimeError = defineError({
     const shown = typeof time === "string" ? writeJson(time) : `${String(time)}${typeof time === "bigint" ? "n" : ""}`;
     return {
       what: {
-        en: `the field "${field}" of a tuple is ${shown}, which is no time`,
+        en: `the field "${field}" of a tuple is ${shown}, which is not a timestamp`,
         zh: `一个 tuple 的字段“${field}”是 ${shown}，这不是时间`,
       },
       why: {
@@ -185,7 +185,7 @@ export function notOpaqueError(guarantee: unknown): StormLabError {
 }
 
 const newNames: Text = {
-  en: "to begin anew, give the stream and the state new names",
+  en: "to start over, give the stream and the state new names",
   zh: "要从头开始，请给 stream 和状态都换个名字",
 };
 
@@ -214,7 +214,7 @@ export function missingEntryError(): StormLabError {
       zh: "别的程序把它从数据库里删除了，或者更新的 worker 已经接管了这个状态",
     },
     hint: {
-      en: `if the error comes again, put back a copy of the database; ${newNames.en}`,
+      en: `if the error recurs, restore a backup of the database; ${newNames.en}`,
       zh: `如果错误再次出现，请恢复数据库的副本；${newNames.zh}`,
     },
   });

@@ -30,7 +30,7 @@ export const earlierRunError = defineError({
     zh: "数据库里的状态有之前一次运行的批次。本地运行总是从第一个批次开始。",
   },
   hint: {
-    en: "give the state a new name or an empty database; only a cluster goes on where a stream has stopped",
+    en: "give the state a new name or an empty database; only a cluster resumes a stream where it stopped",
     zh: "请给状态换个名字，或使用空的数据库；只有集群才会从 stream 停下的位置继续",
   },
   exitCode: exitCodes.refused,
@@ -50,7 +50,7 @@ export const missingBatchesError = defineError({
   code: "SL-TRIDENT-GAP",
   canHeal: false,
   meaning: {
-    en: "A state in a database lacks earlier batches of its stream. The topology goes on, and its results lack these tuples.",
+    en: "A state in a database lacks earlier batches of its stream. The topology continues, and its results lack these tuples.",
     zh: "数据库里的状态缺少它的 stream 之前的 batch。topology 会继续运行，但结果里没有这些 tuple。",
   },
   hint: {
@@ -63,7 +63,7 @@ export const missingBatchesError = defineError({
       zh: `状态 "${name}" 缺少它的 stream 的第 ${first} 到 ${last} 个事务`,
     },
     why: {
-      en: "the stream goes on where it was, but this database is new or an older one",
+      en: "the stream resumes where it stopped, but this database is new or out of date",
       zh: "stream 从上次的位置继续，但这个数据库是新的，或是较早的版本",
     },
   }),

@@ -67,7 +67,7 @@ const openWindowsError = defineError({
   code: "SL-TRIDENT-OPEN-WINDOWS",
   canHeal: false,
   meaning: {
-    en: "A window has fewer tasks than before. The topology goes on, and its results lack the open windows of the removed tasks.",
+    en: "A window has fewer tasks than before. The topology continues, and its results lack the open windows of the removed tasks.",
     zh: "窗口的 task 比以前少了。topology 会继续运行，但结果里没有被去掉的 task 的未关闭窗口。",
   },
   hint: {

@@ -185,7 +185,7 @@ describe("a KafkaSpout", () => {
           records.map(([, value]) => value),
         );
         assert.equal(errors.length, 1);
-        assert.match(errors.join(), /t-0 was created anew/);
+        assert.match(errors.join(), /t-0 was recreated/);
         const later = await run();
         assert.deepEqual([later.acked, later.errors], [[], []]);
       });

@@ -130,7 +130,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
       Object.assign(topic, { isUnknown: false, topicId: "second", partitions: [createRecords(offsets, "b")] });
       await wait();
       assert.deepEqual(counts, { a0: 1, a1: 1, ...Object.fromEntries(offsets.map((offset) => [`b${offset}`, 1])) });
-      assert.match(listErrors(), /t-0 was created anew/);
+      assert.match(listErrors(), /t-0 was recreated/);
     });
 
   it("replays a batch unchanged that has timed out in a state of the user's", async () => {
