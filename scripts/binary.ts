@@ -8,7 +8,7 @@ import { chmodSync, copyFileSync, globSync, readFileSync, renameSync, statSync, 
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { brotliCompressSync, constants } from "node:zlib";
-import { findCarriedNode } from "../bin/modern-node.mjs";
+import { findInstalledNode } from "../bin/modern-node.mjs";
 import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
 import { joinFiles, realFileSystem, thisSystem } from "../src/runtime/index.ts";
 import { executableFormat } from "../src/tools/index.ts";
@@ -78,7 +78,7 @@ async function buildProgram(folder: string, arch: Architecture, libraryLicences:
     assets: Object.fromEntries(Object.keys(carried).map((name) => [name, name])),
   };
   writeFileSync(join(folder, "config.json"), JSON.stringify(config));
-  runTool(findCarriedNode(root) ?? process.execPath, ["--experimental-sea-config", "config.json"], folder);
+  runTool(findInstalledNode(root) ?? process.execPath, ["--experimental-sea-config", "config.json"], folder);
   const file = join(folder, "storm-lab");
   copyFileSync(node, file);
   chmodSync(file, 0o755);

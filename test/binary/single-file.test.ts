@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { findCarriedNode } from "../../bin/modern-node.mjs";
+import { findInstalledNode } from "../../bin/modern-node.mjs";
 import { startScript } from "../../scripts/binary/program-files.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { unpackExecutable } from "../../src/tools/index.ts";
@@ -102,7 +102,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     await build.assertExit(0, timeouts.cluster);
     assert.equal(computeDigest(again), computeDigest(executable));
     const { length } = must((await readContents(again)).get("storm-lab"), "the program");
-    const ownBytes = length - statSync(must(findCarriedNode(repositoryRoot), "Node")).size;
+    const ownBytes = length - statSync(must(findInstalledNode(repositoryRoot), "Node")).size;
     assert.ok(ownBytes <= 25 * megabyte, `${ownBytes} bytes`);
     assert.ok(statSync(again).size <= length / 2, "with its libraries, the file is at most half of the program");
   });

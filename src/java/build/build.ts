@@ -76,7 +76,7 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const storm = await findStormJars(runtime.fs, (await installStorm(context, software)).home);
   const tools = { java, storm, libraries: [...libraries.jars, ...(options.jars ?? []), ...ofOptions.jars] };
   const workingFolder = getWorkingFolder(project);
-  const args = await Promise.all(main.args.map((arg) => keepMeaning(runtime.fs, arg, workingFolder)));
+  const args = await Promise.all(main.args.map((arg) => resolvePathArg(runtime.fs, arg, workingFolder)));
   const built = await buildJar(context, files, tools);
   if (typeof built === "string" && mainClass === "") throw mainClassError(options.path, false, []);
   if (typeof built !== "string" && !(project.build.generatesCode && built.some(isMissingCode))) {
@@ -132,7 +132,7 @@ function addFolders(files: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Ar
  * Keeps a path argument valid when the program runs in its project's folder instead of the shell's. A plain word is
  * left alone, because it may be a topology name.
  */
-async function keepMeaning(fs: FileSystem, arg: string, workingFolder: string | null): Promise<string> {
+async function resolvePathArg(fs: FileSystem, arg: string, workingFolder: string | null): Promise<string> {
   if (workingFolder === null || workingFolder === resolve(".")) return arg;
   // Best effort: the argument may not be a valid path.
   const kind = (await fs.stat(resolve(arg)).catch(() => null))?.kind;

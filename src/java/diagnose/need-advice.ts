@@ -101,7 +101,7 @@ function suggestServer({ kind, host, server }: MissingServer, command: JarComman
   );
 }
 
-function adviseFile({ path, isWritten, namesake }: MissingFile): Advice {
+function adviseFile({ path, isWritten, sameNameFile }: MissingFile): Advice {
   if (/\.jar![/\\]/.test(path)) return resourceInJar(path.replace(/.*\.jar!/, "").replaceAll("\\", "/"));
   if (isWritten)
     return {
@@ -117,14 +117,14 @@ function adviseFile({ path, isWritten, namesake }: MissingFile): Advice {
   return {
     why: { en: `the program could not read ${path}: there is no such file`, zh: `程序无法读取 ${path}：没有这个文件` },
     hint:
-      namesake === undefined
+      sameNameFile === undefined
         ? {
             en: "put the file there, or give the program its right path",
             zh: "把文件放到那里，或者把正确的路径告诉程序",
           }
         : {
-            en: `write ${namesake} in place of that path; the project has this file`,
-            zh: `把这个路径改成 ${namesake}；项目里有这个文件`,
+            en: `write ${sameNameFile} in place of that path; the project has this file`,
+            zh: `把这个路径改成 ${sameNameFile}；项目里有这个文件`,
           },
   };
 }

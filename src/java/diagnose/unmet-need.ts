@@ -32,7 +32,7 @@ export interface MissingFile {
   /** True means that the program wanted to write it, so its folder is missing. */
   readonly isWritten: boolean;
   /** A file of the project with the same name, as a path from the project's folder. */
-  readonly namesake?: string | undefined;
+  readonly sameNameFile?: string | undefined;
 }
 
 type Server = keyof typeof servers;

@@ -5,7 +5,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, systemFeatures } from "../../runtime/index.ts";
 import { isService, type Service } from "../../services/index.ts";
 import { SourceTree } from "../build/source-tree.ts";
-import { findNamesake } from "../diagnose/namesake.ts";
+import { findSameNameFile } from "../diagnose/same-name-file.ts";
 import type { FileNeed, Needs } from "./find-needs.ts";
 
 export interface NeedsReport {
@@ -65,16 +65,16 @@ async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder:
       en: `${site} writes ${path}, but its folder is not there.`,
       zh: `${site} 要写入 ${path}，但它所在的文件夹不存在。`,
     };
-  const namesake = folder === null ? undefined : await findNamesake(fs, folder, path);
+  const sameNameFile = folder === null ? undefined : await findSameNameFile(fs, folder, path);
   // The program may be about to create it, unless its folder is missing, too.
-  if (namesake === undefined && use === "names" && (await exists(dirname(path.replaceAll("\\", "/"))))) return null;
+  if (sameNameFile === undefined && use === "names" && (await exists(dirname(path.replaceAll("\\", "/"))))) return null;
   const missing = {
     en: `${site} ${use} ${path}, which is not there.`,
     zh: `${site} ${use === "reads" ? "要读取" : "用到了"} ${path}，但它不存在。`,
   };
-  if (namesake === undefined) return missing;
+  if (sameNameFile === undefined) return missing;
   return {
-    en: `${missing.en} The project has ${namesake}; write that path in its place.`,
-    zh: `${missing.zh}项目里有 ${namesake}，请改用这个路径。`,
+    en: `${missing.en} The project has ${sameNameFile}; write that path in its place.`,
+    zh: `${missing.zh}项目里有 ${sameNameFile}，请改用这个路径。`,
   };
 }

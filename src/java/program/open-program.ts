@@ -7,10 +7,10 @@ import { fluxMainClass } from "../bridge/flux.ts";
 import { type LinkedJars, linkJars } from "../bridge/link-jars.ts";
 import { findCompatibleJava } from "../bytecode.ts";
 import type { BuildEvent, JarOptions, JavaContext } from "../context.ts";
-import { addNamesake } from "../diagnose/namesake.ts";
 import { appendSentence, formatNeedWarning } from "../diagnose/need-advice.ts";
 import { type ProgramRun, programFailedError } from "../diagnose/program-failure.ts";
 import type { ProgramEnd } from "../diagnose/program-output.ts";
+import { addSameNameFile } from "../diagnose/same-name-file.ts";
 import type { UnmetNeed } from "../diagnose/unmet-need.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { type JarCommand, requireClass, wrongClassError } from "../jar-errors.ts";
@@ -111,10 +111,10 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
       artifacts: cluster === undefined ? {} : artifacts,
       explain: async ({ exitCode, errors, need, firstException }) => {
         if (!classes.has(mainClass) && mainClass !== fluxMainClass) return wrongClassError(command, jar, argv, classes);
-        const located = need && (await addNamesake(fs, workingFolder, need));
+        const located = need && (await addSameNameFile(fs, workingFolder, need));
         return programFailedError(run, exitCode, errors, located, firstException);
       },
-      describeNeed: async (need) => formatNeedWarning(await addNamesake(fs, workingFolder, need), command),
+      describeNeed: async (need) => formatNeedWarning(await addSameNameFile(fs, workingFolder, need), command),
       [Symbol.asyncDispose]: () => scope.close(),
     };
   });

@@ -72,7 +72,7 @@ export class FileTailer {
     let isAllRead = true;
     for (const [inode, file] of [...this.files]) {
       const answer = await file.poll();
-      if (answer === "emptied") await this.beginAnew(file);
+      if (answer === "emptied") await this.restartTruncated(file);
       else if (answer === "unended") isAllRead = false;
       else if (answer !== "pending") {
         this.files.delete(inode);
@@ -157,7 +157,7 @@ export class FileTailer {
   }
 
   /** Rereads a truncated file from the start. Its unacked lines stay in memory. */
-  private async beginAnew(file: TailedFile): Promise<void> {
+  private async restartTruncated(file: TailedFile): Promise<void> {
     await this.release(file);
     const found = await findFiles(this.options.runtime.fs, file.path);
     for (const each of found) if (each.inode === file.inode) await this.tail(each, null);

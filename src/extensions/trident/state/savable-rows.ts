@@ -15,7 +15,7 @@ interface RowsOptions {
   readonly partition: number;
   readonly partitions: number;
   /** Whether the state keeps commit records. */
-  readonly hasNotes: boolean;
+  readonly hasCommits: boolean;
 }
 
 /** Returns the prefix of the state's rows. It is followed by each row's serialized key. */
@@ -24,16 +24,16 @@ export function toRowsPrefix(name: string): string {
 }
 
 /** Returns the prefix of the state's commit records. It is followed by the partition. */
-export function toNotesPrefix(name: string): string {
+export function toCommitsPrefix(name: string): string {
   return `${name}/transaction/`;
 }
 
 /** Replaces all commit records of a state in one write. `texts` has one record per partition. */
-export async function replaceNotes(store: StateStore, name: string, texts: readonly string[]): Promise<void> {
-  const notes = new Map<string, string | undefined>();
-  for (const key of (await store.scan(toNotesPrefix(name))).keys()) notes.set(key, undefined);
-  for (const [partition, text] of texts.entries()) notes.set(`${toNotesPrefix(name)}${partition}`, text);
-  await store.write(notes);
+export async function replaceCommits(store: StateStore, name: string, texts: readonly string[]): Promise<void> {
+  const commits = new Map<string, string | undefined>();
+  for (const key of (await store.scan(toCommitsPrefix(name))).keys()) commits.set(key, undefined);
+  for (const [partition, text] of texts.entries()) commits.set(`${toCommitsPrefix(name)}${partition}`, text);
+  await store.write(commits);
 }
 
 export class SavableRows implements SavableState {
@@ -55,10 +55,10 @@ export class SavableRows implements SavableState {
   }
 
   async restore(txid: number, values: RestoredValues): Promise<void> {
-    const { store, name, partition, partitions, hasNotes, timers } = this.#options;
+    const { store, name, partition, partitions, hasCommits, timers } = this.#options;
     // Replace the commit records first. They can take megabytes, and SQLite reads whole rows to compare keys, which
     // slowed each delete to 7 ms.
-    if (hasNotes) await this.#replaceNotes(txid);
+    if (hasCommits) await this.#replaceCommits(txid);
     const prefix = toRowsPrefix(name);
     const isOwn = (key: Values) => choosePartition(key, partitions) === partition;
     for await (const rows of this.#listRows()) {
@@ -74,13 +74,13 @@ export class SavableRows implements SavableState {
   /**
    * Writes the commit records of all tasks, which is safe because no batch is committed until all tasks have opened.
    */
-  async #replaceNotes(txid: number): Promise<void> {
+  async #replaceCommits(txid: number): Promise<void> {
     const { store, name, partitions } = this.#options;
     const texts = Array.from({ length: partitions }, (_, partition) => {
-      const note: CommitRecord<never> = { txid, partition, partitions, checksum: 0, before: [] };
-      return JSON.stringify(note);
+      const commit: CommitRecord<never> = { txid, partition, partitions, checksum: 0, before: [] };
+      return JSON.stringify(commit);
     });
-    await replaceNotes(store, name, texts);
+    await replaceCommits(store, name, texts);
   }
 
   async *#listRows(): SavedEntries {

@@ -27,12 +27,12 @@ export function createRunner(
 ): AggregationRunner {
   if (isCombiner(aggregator)) {
     // Skip creating the tuple for an aggregator that ignores it, such as `Count`.
-    const isBlind = aggregator.init.length === 0;
+    const ignoresTuple = aggregator.init.length === 0;
     const nothing = new TridentTuple([], new Fields());
     return {
       init: () => copyValue(aggregator.zero()),
       add: (value, values) => {
-        const added = aggregator.init(isBlind ? nothing : input.toTuple(values));
+        const added = aggregator.init(ignoresTuple ? nothing : input.toTuple(values));
         return value === null ? copyValue(added) : aggregator.combine(value, added);
       },
       complete: (value) => [[value]],

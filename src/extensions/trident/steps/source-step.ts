@@ -11,7 +11,7 @@ import { type Batch, Step, type StepContext } from "./step.ts";
 export type BatchMetadata = Readonly<Record<string, unknown>>;
 
 /** The clock is read only once per this many tuples. */
-const tuplesPerLook = 256;
+const tuplesPerClockRead = 256;
 
 export class SourceStep extends Step {
   readonly streamId: string;
@@ -50,16 +50,16 @@ export class SourceStep extends Step {
     const deadlineMs = clock.monotonicMs() + 2 * timeoutMs;
     const source = this.emitter instanceof PartitionEmitter ? this.emitter : { partition: "" };
     let noted: string | null = null;
-    let untilLook = tuplesPerLook;
+    let untilClockRead = tuplesPerClockRead;
     const look = () => {
-      untilLook = tuplesPerLook;
+      untilClockRead = tuplesPerClockRead;
       if (noted !== source.partition) batch.emitters.add(`${this.streamId}/${source.partition}`);
       noted = source.partition;
       if (clock.monotonicMs() > deadlineMs)
         throw new FailedException("the batch takes longer than topology.message.timeout.secs");
     };
     const emit = (values: Values) => {
-      if (--untilLook === 0 || noted !== source.partition) look();
+      if (--untilClockRead === 0 || noted !== source.partition) look();
       try {
         next(batch, values);
       } catch (thrown) {

@@ -1,7 +1,7 @@
 /** Runs a Java program on Apache Storm's workers in a single JVM, and monitors its counts until it has finished. */
 
 import {
-  addNamesake,
+  addSameNameFile,
   appendSentence,
   describeAgentLine,
   formatNeedWarning,
@@ -320,7 +320,7 @@ export class JavaProgram {
   async #findUnmetNeed(): Promise<UnmetNeed | null> {
     const { runtime, workingFolder } = this.#options;
     const need = this.#log.output.needs.first;
-    return need && addNamesake(runtime.fs, workingFolder, need);
+    return need && addSameNameFile(runtime.fs, workingFolder, need);
   }
 
   /** Warns about a missing server or file right away, because a program that keeps retrying may never exit. */

@@ -32,7 +32,7 @@ it("replaces the large notes before it touches a row, and lets other work run af
     name: "counts",
     partition: 0,
     partitions: 1,
-    hasNotes: true,
+    hasCommits: true,
   });
   async function* listValues() {
     yield [[["new"], "2"] as const];

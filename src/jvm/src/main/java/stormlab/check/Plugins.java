@@ -44,7 +44,7 @@ public final class Plugins {
         public int idle(int count) throws InterruptedException {
             WatchedTask task = WatchedTask.CURRENT.get();
             if (task != null) {
-                task.obeyCommands();
+                task.runCommands();
             }
             Activity.countIdle();
             Thread.sleep(SLEEP_MS);

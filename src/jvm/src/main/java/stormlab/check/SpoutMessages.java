@@ -62,11 +62,11 @@ final class SpoutMessages {
      * Matches an emit to a failed message, and returns false if it is not a replay. If the spout has continued since
      * the failure, equal values may only mean that it cycles through a few tuples.
      */
-    boolean takeReplay(Emit emit, boolean hasGoneOn) {
+    boolean takeReplay(Emit emit, boolean hasContinued) {
         if (failed.isEmpty()) {
             return false;
         }
-        String id = failed.containsKey(emit.idText) ? emit.idText : findFailed(Json.format(emit.values), hasGoneOn);
+        String id = failed.containsKey(emit.idText) ? emit.idText : findFailed(Json.format(emit.values), hasContinued);
         if (id != null) {
             assign(emit, failed.remove(id));
         }
@@ -87,12 +87,12 @@ final class SpoutMessages {
         return copy;
     }
 
-    private String findFailed(String text, boolean hasGoneOn) {
+    private String findFailed(String text, boolean hasContinued) {
         for (Map.Entry<String, Integer> each : failed.entrySet()) {
             if (!texts.get(each.getValue()).equals(text)) {
                 continue;
             }
-            boolean isRepeated = hasGoneOn
+            boolean isRepeated = hasContinued
                     && texts.stream().filter(text::equals).count()
                             > Scenario.current().getLimit("repeats");
             return isRepeated ? null : each.getKey();

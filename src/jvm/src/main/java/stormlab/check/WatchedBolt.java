@@ -295,7 +295,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     }
 
     @Override
-    void obey(Command command) {
+    void runCommand(Command command) {
         if (command == Command.RELEASE) {
             for (Tuple tuple = held.poll(); tuple != null; tuple = held.poll()) {
                 process(tuple);

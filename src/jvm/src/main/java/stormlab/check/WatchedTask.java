@@ -157,7 +157,7 @@ public abstract class WatchedTask implements Serializable {
     abstract int countHeld();
 
     /** Carries out a command other than {@code close}, in the executor's thread. */
-    void obey(Command command) {}
+    void runCommand(Command command) {}
 
     /** Reports the last state, and calls the user's {@code close} or {@code cleanup}. */
     abstract void finish();
@@ -214,7 +214,7 @@ public abstract class WatchedTask implements Serializable {
         commands.add(command);
     }
 
-    void obeyCommands() {
+    void runCommands() {
         for (Command command = commands.poll(); command != null; command = commands.poll()) {
             if (command == Command.CLOSE) {
                 isClosing = true;
@@ -226,7 +226,7 @@ public abstract class WatchedTask implements Serializable {
                 }
             }
             Command current = command;
-            guard(() -> obey(current));
+            guard(() -> runCommand(current));
             Activity.count();
         }
     }

@@ -10,7 +10,7 @@ import type { UnmetNeed } from "./unmet-need.ts";
  * Returns the relative path of the file in `folder` whose path suffix best matches `wanted`, which may be a Windows
  * path.
  */
-export async function findNamesake(fs: FileSystem, folder: string, wanted: string): Promise<string | undefined> {
+export async function findSameNameFile(fs: FileSystem, folder: string, wanted: string): Promise<string | undefined> {
   const paths = (await new SourceTree(fs).listBelow(folder)).map((path) => relative(folder, path));
   const parts = wanted.split(/[/\\]+/);
   const endings = parts.map((_, index) => `/${parts.slice(index).join("/")}`);
@@ -18,7 +18,7 @@ export async function findNamesake(fs: FileSystem, folder: string, wanted: strin
 }
 
 /** Adds to `need` a project file with the same name as the missing file. `folder`: the project's folder, or null. */
-export async function addNamesake(fs: FileSystem, folder: string | null, need: UnmetNeed): Promise<UnmetNeed> {
+export async function addSameNameFile(fs: FileSystem, folder: string | null, need: UnmetNeed): Promise<UnmetNeed> {
   if (need.kind !== "file" || folder === null) return need;
-  return { ...need, namesake: await findNamesake(fs, folder, need.path) };
+  return { ...need, sameNameFile: await findSameNameFile(fs, folder, need.path) };
 }
