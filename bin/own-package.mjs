@@ -1,6 +1,4 @@
-/**
- * Resolves imports of `storm-lab` to this package from any folder. `storm-lab run` preloads it into the user's program.
- */
+/** Resolves imports of `storm-lab` to this package from any folder. `storm-lab run` preloads it into user code. */
 import { registerHooks } from "node:module";
 
 registerHooks({

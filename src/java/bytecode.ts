@@ -1,7 +1,4 @@
-/**
- * Finds this machine's Java for a jar, and refuses a jar that was compiled for a newer Java than the
- * one that has to run it.
- */
+/** Finds this machine's Java for a jar, and rejects a jar that was compiled for a newer Java version. */
 
 import { defineError, exitCodes } from "../platform/base/index.ts";
 import { basename } from "../platform/base/paths.ts";

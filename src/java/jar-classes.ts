@@ -1,7 +1,4 @@
-/**
- * Lists the classes in a jar with the Java version that each needs. It reads in chunks, because topology jars are
- * large.
- */
+/** Lists the classes in a jar with their Java versions. It reads in chunks, because topology jars are large. */
 
 import { exitCodes, type StormLabError } from "../platform/base/index.ts";
 import {

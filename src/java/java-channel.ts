@@ -77,10 +77,7 @@ export async function spawnJava<Remote, Local extends object>(
   return { child, channel };
 }
 
-/**
- * Separates channel messages from the program's output. If a message interrupts a line of output, that line is
- * rejoined.
- */
+/** Separates channel messages from the program's output. A line that a message interrupts is rejoined. */
 function createDemultiplexer(onMessage: (json: string) => void, onLine: (line: string) => void) {
   let unfinished = "";
   const flush = (): void => {

@@ -82,9 +82,7 @@ export function listJava8Options(calls: readonly string[]): string[] {
   return calls.some((call) => localDateCall.test(call)) ? ["-Djava.locale.providers=COMPAT,CLDR"] : [];
 }
 
-/**
- * Raises the JIT thresholds so that only hot code is compiled, because compiling takes half of a worker's startup time.
- */
+/** Raises the JIT thresholds so that only hot code is compiled, because compiling takes half of a worker's startup. */
 const laterCompilers = [
   ...laterQuickCompiler,
   ...["-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000"],

@@ -1,7 +1,4 @@
-/**
- * Exports the parts of this module that need no user program: Apache Storm, storm-lab's own classes, and class
- * archives.
- */
+/** Exports the parts that need no user program: Apache Storm, storm-lab's own classes, and class archives. */
 export { parseJavaOptions } from "./jvm.ts";
 export { listJvmOptions, listWorkerTuning } from "./jvm-options.ts";
 export { openLocalArchive } from "./local-archive.ts";

@@ -31,10 +31,7 @@ export interface BatchDescription {
 
 /** An independently ordered part of a source, such as a Kafka partition or a file. */
 export interface SourcePartition {
-  /**
-   * The field values that identify the partition in its tuples, such as `{ topic: "orders", partition: 0 }`. Must be
-   * JSON.
-   */
+  /** The JSON field values that identify the partition in its tuples, such as `{ topic: "orders", partition: 0 }`. */
   readonly fields: Readonly<Record<string, unknown>>;
   /** Whether the partition has unread records after this batch, including records that cannot be read yet. */
   readonly hasBacklog: boolean;

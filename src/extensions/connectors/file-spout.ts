@@ -85,10 +85,7 @@ export class FileSpout extends BaseRichSpout {
     return declarer.declare(["line", "file"]);
   }
 
-  /**
-   * Returns the conf keys that tell `submit` which files the spout reads, and that the spout resumes from saved
-   * offsets.
-   */
+  /** Returns the conf keys that tell `submit` which files the spout reads, and that it resumes from saved offsets. */
   getComponentConfiguration(): Conf {
     return { [stateKeys.kind]: "position", [stateKeys.files]: [this.pattern] };
   }

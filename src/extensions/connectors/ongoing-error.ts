@@ -1,7 +1,4 @@
-/**
- * Repeats an error report while its cause persists, because the diagnosis treats an error that stops recurring as
- * resolved.
- */
+/** Repeats an error report while its cause persists, so that the diagnosis does not treat the error as resolved. */
 import type { ReportableError } from "../../platform/base/index.ts";
 import { isLocalRun, type SystemContext } from "../../storm/topology/index.ts";
 

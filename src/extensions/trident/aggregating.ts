@@ -1,7 +1,4 @@
-/**
- * Adds aggregations to a stream. Where an aggregator's results can be combined, each partition adds up
- * its own tuples first.
- */
+/** Adds aggregations to a stream. If partial results can be combined, each partition aggregates locally first. */
 import { addOperation, addPassThrough, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
 import { type AnyAggregator, type CombinerAggregator, isCombiner } from "./operations.ts";
 import type { Repartition } from "./plan/node.ts";
@@ -21,10 +18,7 @@ export function aggregatePartitions(flow: Flow, spec: AggregateSpec): Flow {
   return addAggregation(addCombinerInits(flow, [spec]), [spec], null, false);
 }
 
-/**
- * Adds the operations in which Storm calls each combiner's `init`. They append the result field, so its name must be
- * unused.
- */
+/** Adds Storm's operations for each combiner's `init`. They append the result field, so its name must be unused. */
 function addCombinerInits(flow: Flow, specs: readonly AggregateSpec[]): Flow {
   const combiners = specs.filter(({ aggregator }) => isCombiner(aggregator));
   withFields(

@@ -19,9 +19,7 @@ import type { GroupPlan } from "./plan/segment-plan.ts";
 import { KafkaTridentSpoutOpaque } from "./spout/kafka-trident-spout.ts";
 import type { FailedTuple } from "./steps/step.ts";
 
-/**
- * A FailedException only requests a replay. It is reported once it has failed the same batch this many times in a task.
- */
+/** A FailedException only requests a replay. It is reported once it fails the same batch this many times in a task. */
 const failuresMin = 5;
 /** The interval at which an error is repeated, because `status` shows an error that stops recurring as recovered. */
 const reportMs = 5000;

@@ -27,9 +27,7 @@ export class BatchSizer {
   readonly #max: number;
   #records: number;
   #batchesUntilGrowth = 0;
-  /**
-   * The duration of the fastest full batch. It estimates the fixed cost per batch, such as a remote database's latency.
-   */
+  /** The duration of the fastest full batch. It estimates the fixed cost per batch, such as database latency. */
   #overheadMs = Number.POSITIVE_INFINITY;
 
   /** `hasUserState`: the batches go to a sink whose limits are unknown, and which cannot undo a failed attempt. */

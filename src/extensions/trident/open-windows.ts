@@ -26,10 +26,7 @@ export class OpenWindows implements TupleHolder {
   readonly #clock: Clock;
   readonly #passed: PassedWindows;
   readonly #longestMs: number;
-  /**
-   * The number of processing-time windows that may still hold tuples. They are awaited in sequence, as they may be
-   * chained.
-   */
+  /** The number of processing-time windows that may be open. They are awaited in sequence, as they may be chained. */
   #timed = 0;
   #needsLastBatch = false;
   /** A batch that begins after this time empties one more window operation. */

@@ -1,6 +1,5 @@
 /**
- * Lets a Trident task wait out a ZooKeeper outage, because an error would kill the worker and lose its in-memory
- * states.
+ * Lets a Trident task wait out a ZooKeeper outage, because an error would make the worker lose its in-memory states.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";

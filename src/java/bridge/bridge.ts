@@ -48,9 +48,7 @@ export function listOldStormRedirects(classPath: ClassPath, bridge: readonly Cla
   return new Map([...calls, ...casts].map(([call, target]) => [formatCall(call), target]));
 }
 
-/**
- * Maps each class name to the interface of Adapters.java that the class needs. `classPath` includes the program's jars.
- */
+/** Maps each class name to the interface that it needs from Adapters.java. `classPath` includes the program's jars. */
 export function listAdapters(
   classPath: ClassPath,
   bridge: readonly ClassFile[],
@@ -75,9 +73,7 @@ export function listAdapters(
   return adapters;
 }
 
-/**
- * Lists the redirects to `outer`, whose nested class `ForX` contains the replacements for methods of Storm's class `X`.
- */
+/** Lists the redirects to `outer`, whose nested class `ForX` replaces methods of Storm's class `X`. */
 function listRedirects(outer: string, classPath: ClassPath, bridge: readonly ClassFile[]): Redirect[] {
   const prefix = `${outer}$For`;
   const redirects: Redirect[] = [];

@@ -25,10 +25,7 @@ export async function readBuiltFor(jar: JarFile): Promise<string | null> {
   return versions.size === 1 ? ([...versions][0] ?? null) : null;
 }
 
-/**
- * Returns the Storm version in a pom, or null if the pom is invalid or, like most poms in a fat jar, does not mention
- * Storm.
- */
+/** Returns the Storm version in a pom, or null if the pom is invalid or does not mention Storm. */
 async function parseStormVersion(bytes: Buffer | null): Promise<string | null> {
   if (!bytes?.includes("storm-")) return null;
   const pom = await parseXml(bytes);

@@ -120,9 +120,7 @@ async function keepOwnLibraries(
   );
 }
 
-/**
- * Opens Storm's jars. The daemons' jars are always included, because cluster programs often have a LocalCluster branch.
- */
+/** Opens Storm's jars, including the daemons' jars, because cluster programs often have a LocalCluster branch. */
 export async function openStormJars(fs: FileSystem, home: string, names: RegExp): Promise<JarFile[]> {
   const paths = (await findStormJars(fs, home)).filter((path) => names.test(basename(path)));
   // Best effort: the JVM also skips jars that it cannot open.

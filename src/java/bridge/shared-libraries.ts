@@ -48,10 +48,7 @@ export function listSharedPackages(jars: readonly JarFile[], stormJars: readonly
     .map((folder) => folder.slice(0, -1));
 }
 
-/**
- * Relocates each library in `packages` if Storm's version lacks something that the jars use. Calls `rewrite` at most
- * once.
- */
+/** Relocates each of `packages` if Storm's version lacks something that the jars use. Calls `rewrite` at most once. */
 export async function relocateLibraries(
   adapted: readonly AdaptedJar[],
   packages: readonly string[],

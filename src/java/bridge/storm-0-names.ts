@@ -16,10 +16,7 @@ const packages: ReadonlyArray<readonly [before: string, now: string]> = [
   ["shade/storm/", "org/apache/storm/shade/"],
 ];
 
-/**
- * Matches the start of a name, or the `L` before it in a descriptor, so that `com.example.storm.trident` is not
- * renamed.
- */
+/** Matches the start of a name, or the `L` before it in a descriptor, so that `com.example.storm.trident` is kept. */
 const nameStart = String.raw`(?<![\w$./])((?:[BCDFIJSZ]*L)?)`;
 const anyOldName = new RegExp(
   `${nameStart}(?:${packages.map(([before]) => before.replaceAll("/", "[./]")).join("|")})`,

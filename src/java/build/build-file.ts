@@ -56,10 +56,7 @@ export const stormItself: readonly ArtifactName[] = [
   })),
 ];
 
-/**
- * Libraries that the running Storm provides first on the class path. Mixing in parts of another version would break
- * them.
- */
+/** Libraries that the running Storm provides first on the class path. Parts of another version would break them. */
 const ofRunningStorm = [
   /^(org\.slf4j:(?!slf4j-ext|jul-).*|org\.apache\.logging\.log4j:log4j-(api|core|slf4j.*|to-slf4j)|ch\.qos\.logback:.*)$/,
   /^(com\.esotericsoftware[\w.]*:(kryo|minlog|reflectasm)|org\.apache\.storm:(storm-)?shaded-deps)$/,
@@ -67,10 +64,7 @@ const ofRunningStorm = [
   /^org\.apache\.storm:storm-clojure$/,
 ];
 
-/**
- * Tools that are left out: storm-lab provides its own Lombok, and Spring Boot's devtools would abort and restart
- * `main`.
- */
+/** Excluded tools: storm-lab provides its own Lombok, and Spring Boot's devtools would abort and restart `main`. */
 const developmentTools = ["org.projectlombok:lombok", "org.springframework.boot:spring-boot-devtools"];
 
 /** False for Storm itself, for its logging and its serializer, and for the tools of an IDE. */

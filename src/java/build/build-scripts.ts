@@ -39,10 +39,7 @@ function parseGradleArtifacts(text: string): Artifact[] {
   return strings.map(([, group = "", artifact = "", version = ""]) => ({ group, artifact, version }));
 }
 
-/**
- * `script`: project.clj. Storm itself is usually in the profile `dev` or `provided`, so the libraries
- * of all profiles count.
- */
+/** Parses project.clj. All profiles are read, because Storm is usually in the `dev` or `provided` profile. */
 export function parseLeiningenScript(script: string): BuildFile {
   const text = script.replace(/^\s*;.*/gm, "");
   const declared = listValues(text, /:(?:dev-)?dependencies\s+/g).flatMap((list) =>

@@ -80,10 +80,7 @@ export async function compileForAnyStorm(
   return best;
 }
 
-/**
- * Downloads everything that an offline build may need, except the build file's own dependencies. Throws
- * SL-APACHE-MAVEN.
- */
+/** Downloads what an offline build may need, except the build file's own dependencies. Throws SL-APACHE-MAVEN. */
 export async function installCompilerLibraries(context: JavaContext<BuildEvent>): Promise<void> {
   await installStorm1(context);
   await installLibraries(context, Object.keys(pinnedLibraries) as PinnedLibrary[]);
@@ -105,10 +102,7 @@ function listTargets(sources: readonly SourceFile[], declared: string | null): [
   return isStorm1 ? ["storm1", "running"] : ["running", "storm1"];
 }
 
-/**
- * Infers the sources' Storm version. Code for Storm 1.2 is still old even if it compiles only against the current
- * Storm.
- */
+/** Infers the sources' Storm version. Code for Storm 1.2 is old even if it compiles only against the current Storm. */
 function chooseVersion(sources: readonly SourceFile[], target: Target, declared: string | null): string | null {
   if (target === "running" && declared === null && sources.some(hasStorm1Signatures)) return versions.storm1;
   const version = versions[target];

@@ -1,6 +1,4 @@
-/**
- * Finds the Flux files of a Java project. Such a project has no `main`: Storm's Flux builds the topology from the file.
- */
+/** Finds the Flux files of a Java project. Such a project has no `main`: Flux builds the topology from the file. */
 import { join, relative, resolve } from "../../platform/base/paths.ts";
 import { readTextIfExists } from "../../runtime/index.ts";
 import { fluxMainClass } from "../bridge/flux.ts";

@@ -134,10 +134,7 @@ export async function findImpliedLibraries(
   );
 }
 
-/**
- * Reads the classes of connectors, which may rely on an old Storm's dependencies, as storm-kafka 0.9 does on
- * json-simple.
- */
+/** Reads connector classes, which may rely on an old Storm's dependencies, as storm-kafka 0.9 does on json-simple. */
 async function readConnectorClasses(fs: FileSystem, jars: readonly string[]): Promise<Buffer[]> {
   const paths = jars.filter((path) => connectorFile.test(basename(path)));
   return (await openWithoutStorm(fs, paths)).flatMap((jar) => readClasses(jar, /\.class$/));

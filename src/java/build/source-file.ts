@@ -137,7 +137,7 @@ export function listClassNames(text: string): string[] {
   return text.match(/(?<![\w.])(?:[a-z_]\w*\.)+[A-Z]\w*/g) ?? [];
 }
 
-/** Detects Storm 1 code by its use of LocalCluster, whose constructor throws a checked exception since Storm 2. */
+/** Detects Storm 1 code: it creates a LocalCluster without handling the checked exception that Storm 2 added. */
 export function looksLikeStorm1({ code }: SourceFile): boolean {
   const handlesAll = /\b(?:throws|catch)\b[^{;]*\b(?:Exception|Throwable)\b/.test(code);
   return /\bnew\s+LocalCluster\s*\(/.test(code) && !handlesAll;

@@ -48,10 +48,7 @@ const servers = {
 /** Java prints `name/address:port`, and omits the name if it is unknown. */
 const socketAddress = String.raw`(?<name>[\w.-]*)/(?<address>[\d.]+|\[[\w:%]+\]):(?<port>\d+)`;
 const hostAndPort = String.raw`(?<name>[\w.-]+):(?<port>\d+)`;
-/**
- * These patterns rely on exception classes, because the operating system's messages are localized. The first match
- * wins.
- */
+/** These patterns rely on exception classes, because system error messages are localized. The first match wins. */
 const serverLines = (
   [
     [

@@ -1,7 +1,4 @@
-/**
- * Analyzes the calls that are reachable from a program's `main`, and creates copies of its jar with some calls
- * redirected.
- */
+/** Analyzes the calls reachable from a program's `main`, and creates copies of its jar with some calls redirected. */
 
 import { basename, dirname, resolve } from "../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
@@ -129,10 +126,7 @@ export class ProgramCode {
     });
   }
 
-  /**
-   * Returns the jar, such as `jedis-2.9.0.jar`, that contains this class or else its package. Returns null if there is
-   * none.
-   */
+  /** Returns the jar, such as `jedis-2.9.0.jar`, that contains this class or else its package, or null. */
   findLibrary(className: string): string | null {
     const file = `${className.replaceAll(".", "/")}.class`;
     const isNeighbour = (name: string) => name.endsWith(".class") && dirname(name) === dirname(file);

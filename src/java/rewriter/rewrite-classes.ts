@@ -52,10 +52,7 @@ export async function findRewriter(toolchain: Toolchain): Promise<Rewriter | nul
   return asm === undefined ? null : { ...toolchain, asm };
 }
 
-/**
- * Returns the changed classes of each job, in their order. It starts Java once.
- * Throws SL-JAR if ASM cannot read a class.
- */
+/** Returns the changed classes of each job, in their order. Uses one JVM. Throws SL-JAR if ASM cannot read a class. */
 export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJob[]): Promise<ClassFile[][]> {
   const { runtime, java, asm } = rewriter;
   const { fs } = runtime;

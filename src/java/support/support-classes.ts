@@ -58,10 +58,7 @@ function unpack(path: string, bytes: Buffer | null): Map<string, Buffer> | null 
   return classes;
 }
 
-/**
- * Compiles the support classes. Falls back to compiling against the default Storm if another version lacks an optional
- * API.
- */
+/** Compiles the support classes. Falls back to the default Storm if another version lacks an optional API. */
 async function compile(
   toolchain: Toolchain,
   sources: readonly string[],

@@ -1,7 +1,4 @@
-/**
- * Decodes lines for FileSpout and FileBatchSpout. A corrupt line is reported but not fatal, because logs often have
- * some.
- */
+/** Decodes lines for FileSpout and FileBatchSpout. Corrupt lines are common in logs, so they are only reported. */
 import { defineError, type Payload, requireKnownOptions, toBytes } from "../../../platform/base/index.ts";
 import { createDecoder, type Decoder, defaultEncoding, unknownEncodingError } from "../encoding.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";

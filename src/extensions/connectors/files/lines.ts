@@ -68,10 +68,7 @@ export async function markAt(file: FileHandle, position: number): Promise<string
   return createHash("sha256").update(bytes).digest("hex").slice(0, 16);
 }
 
-/**
- * Returns a hash of the text before a position. It distinguishes a copy of a file from another file that has the same
- * mark.
- */
+/** Hashes the text before a position, to distinguish a copy of a file from another file with the same mark. */
 export async function fingerprintAt(file: FileHandle, position: number): Promise<string> {
   const headEnd = Math.min(position, fingerprintBytes);
   const tailStart = Math.max(headEnd, position - fingerprintBytes);

@@ -1,7 +1,4 @@
-/**
- * Saves file offsets in a savepoint, and on restore identifies the files or their copies by content
- * (docs/design/state.md).
- */
+/** Saves file offsets in a savepoint, and on restore identifies the files by content (docs/design/state.md). */
 import { basename } from "../../../platform/base/paths.ts";
 import { type FileHandle, type FileSystem, isLoopback } from "../../../runtime/index.ts";
 import {

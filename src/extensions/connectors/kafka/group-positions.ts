@@ -39,10 +39,7 @@ export class GroupPositions {
     this.#folder = resolveStatePath(context, path);
   }
 
-  /**
-   * Loads the positions, omitting partitions that start over. A position may belong to a deleted topic of the same
-   * name.
-   */
+  /** Loads the positions, except of reset partitions. A position may belong to a deleted topic of the same name. */
   async load(partitions: readonly PartitionInfo[]): Promise<KafkaPositions> {
     const { transactional, conf } = this.#context;
     const committed = await this.#reader.fetchCommitted(partitions);

@@ -28,9 +28,7 @@ import { KnownPartitions } from "./known-partitions.ts";
 const refreshMs = 2000;
 /** The delay before a failed request is retried. */
 const retryMs = 1000;
-/**
- * A topic cannot be deleted, recreated and filled within this time, so only a longer gap between fetches can hide that.
- */
+/** Recreating and refilling a topic takes longer than this, so only a longer gap between fetches can hide it. */
 const fetchBreakMs = 50;
 /**
  * A partition is logged once it has been unreadable for this long. Transactions and elections usually take much less.

@@ -65,10 +65,7 @@ const partCellsMax = 4096;
 export class SnapshotWriter {
   readonly parts: Cells[] = [];
 
-  /**
-   * Starts a cell, and returns its part so that the caller can fill the other columns. Added values must not be
-   * mutated.
-   */
+  /** Starts a cell, and returns its part for the caller to fill the other columns. Added values must not be mutated. */
   add(input: number, key: MapKey, atMs: number): Cells {
     let cells = this.parts.at(-1);
     if (cells === undefined || cells.input !== input || cells.keys.length === partCellsMax) {

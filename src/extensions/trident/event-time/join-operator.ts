@@ -10,9 +10,7 @@ import { findExpiredMs, getOffsetMs, type TimeRule } from "./options.ts";
 /** The layout of one side's non-key values. */
 export interface SideLayout {
   readonly width: number;
-  /**
-   * The index of the time field in the values, or -1. To save space, a time equal to the cell's time is stored as null.
-   */
+  /** The index of the time field in the values, or -1. A time equal to the cell's time is stored as null. */
   readonly timeIndex: number;
 }
 

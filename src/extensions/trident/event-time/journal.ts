@@ -51,10 +51,7 @@ export interface JournalWrite {
   readonly key: Values;
   /** The new value, or undefined to remove the key. */
   readonly value: JournalValue | undefined;
-  /**
-   * The value to restore if the batch is replayed. Only the head needs it, because a replay reads no added or removed
-   * entry.
-   */
+  /** The value to restore if the batch is replayed. Only the head needs it; added and removed entries do not. */
   readonly before?: JournalHead;
 }
 
@@ -97,10 +94,7 @@ export class Journal {
     this.#cells += cells;
   }
 
-  /**
-   * Adds a batch to `changes`. `operator` holds the state before the batch. Tuples older than `expiredMs` expire with
-   * it.
-   */
+  /** Adds a batch to `changes`. `operator` holds the previous state. Tuples older than `expiredMs` expire with it. */
   append(
     changes: JournalChanges,
     entry: readonly Cells[],

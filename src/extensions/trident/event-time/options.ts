@@ -9,10 +9,7 @@ import { badDateError, badOptionError, mixedOptionsError } from "./errors.ts";
  * no tuple is late. Source of the idea: Spark's Structured Streaming.
  */
 export interface EventTime {
-  /**
-   * The field with the tuple's event time: a number of milliseconds, as `Date.now()` returns it. A fraction is rounded
-   * down.
-   */
+  /** The field with the tuple's event time in milliseconds, as from `Date.now()`. Fractions are rounded down. */
   readonly timeField: string;
   /**
    * How far the watermark stays behind the latest time. A window waits that long, and is then emitted once;
@@ -44,10 +41,7 @@ export interface EventTime {
 export interface TimeWindows extends EventTime {
   /** The length of a window. */
   readonly length: Duration;
-  /**
-   * The time from the start of one window to that of the next, at most `length`.
-   * Default: `length`, so the windows tumble.
-   */
+  /** The time between the starts of consecutive windows, at most `length`. Default: `length` (tumbling windows). */
   readonly slide?: Duration;
   /** Shifts the starts of the windows. A day in China (UTC+8) has `Duration.hours(16)`. Default: 0. */
   readonly offset?: Duration;
@@ -104,10 +98,7 @@ export interface WatermarkRule {
 }
 
 const idleMsDefault = 60_000;
-/**
- * Shorter than the idle timeout, so that a permanently empty partition, which is common, does not delay the first
- * result.
- */
+/** Shorter than the idle timeout, so that a permanently empty partition does not delay the first result. */
 const firstTupleMsDefault = 15_000;
 /** Less than an hour, so that a wrong time zone is detected. */
 const jumpMsMin = 1_800_000;
@@ -162,18 +153,14 @@ export function getSliceMs(rule: TimeRule): number {
   return rule.kind === "windows" ? findCommonDivisor(rule.lengthMs, rule.slideMs) : 1;
 }
 
-/**
- * Returns the time before which a tuple is late at this watermark. For windows, that is the end of the last closed one.
- */
+/** Returns the time before which a tuple is late at this watermark. For windows, it is the last closed window's end. */
 export function findClosedMs(rule: TimeRule, watermarkMs: number | null): number {
   if (watermarkMs === null || rule.kind === "unbounded") return Number.NEGATIVE_INFINITY;
   if (rule.kind === "windows") return findFirstEndMs(rule, watermarkMs) - rule.slideMs;
   return floorTo(watermarkMs, getSliceMs(rule));
 }
 
-/**
- * Returns the time before which tuples can be discarded. Sessions have no such time, because their length is unbounded.
- */
+/** Returns the time before which tuples can be discarded. Sessions have no such time, because they are unbounded. */
 export function findExpiredMs(rule: TimeRule, closedMs: number): number {
   if (rule.kind === "windows") return closedMs - rule.lengthMs + rule.slideMs;
   return rule.kind === "interval" ? closedMs - rule.timeToLiveMs : Number.NEGATIVE_INFINITY;
@@ -198,10 +185,7 @@ export function floorTo(atMs: number, stepMs: number, offsetMs = 0): number {
   return Math.floor((atMs - offsetMs) / stepMs) * stepMs + offsetMs;
 }
 
-/**
- * Checks that the options match one form, so that a misspelt option is not ignored. Each form's first option is
- * required.
- */
+/** Checks that the options match one form, to catch misspelt names. Each form's first option is required. */
 function requireOneForm(
   operation: string,
   options: EventTime,

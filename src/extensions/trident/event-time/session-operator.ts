@@ -22,10 +22,7 @@ export class SessionOperator implements Operator {
   readonly #combiner: CombinerAggregator<unknown>;
   /** The open sessions of each key, in the order of their times. */
   readonly #open = new Map<MapKey, Session[]>();
-  /**
-   * Sessions indexed by the slice of their end time. An extended session is reindexed lazily, when its old slice
-   * closes.
-   */
+  /** Sessions by the slice of their end time. An extended session is reindexed lazily, when its old slice closes. */
   readonly #ending = new Map<number, Session[]>();
   #closedMs = Number.NEGATIVE_INFINITY;
 

@@ -1,6 +1,5 @@
 /**
- * Decides how many executors an operation has. This code is pure.
- * Source: TridentTopology.getGroupParallelisms of Storm 2.8.
+ * Computes each operation's parallelism. This code is pure. Source: TridentTopology.getGroupParallelisms of Storm 2.8.
  */
 import { DisjointSets } from "./disjoint-sets.ts";
 import type { Node } from "./node.ts";

@@ -20,10 +20,7 @@ export function writesDatabase({ isPersisting, state }: Node): boolean {
   return isPersisting === true && !(state?.factory instanceof MemoryMapStateFactory);
 }
 
-/**
- * Returns the conf that tells savepoints and `submit` that a wrapped spout, such as a `FileSpout`, stores its own
- * position.
- */
+/** Returns the conf that tells savepoints and `submit` that a wrapped ordinary spout stores its own position. */
 export function createSourceConf({ nodes }: Segment, hasDatabase: boolean): Conf {
   const confs = nodes.map(({ source }) => source?.spout.getComponentConfiguration?.() ?? {});
   const [kind] = confs.flatMap((conf) => conf[stateKeys.kind] ?? []);

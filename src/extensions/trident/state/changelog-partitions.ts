@@ -53,10 +53,7 @@ export interface Partition<T> {
   readonly log: Changelog<T>;
   /** The changes of the last batch, which the table does not have yet. */
   readonly open: Changes<T>;
-  /**
-   * Throws SL-TRIDENT-PARTITIONS for a key that an import assigned to another task. Absent if keys were never
-   * redistributed.
-   */
+  /** Throws SL-TRIDENT-PARTITIONS for a key that belongs to another task. Absent if keys were never redistributed. */
   readonly checkKey?: (key: Values) => void;
 }
 
@@ -204,10 +201,7 @@ async function readOwnKeys<T>(options: PartitionOptions, source: Layout, txid: n
   return openValues;
 }
 
-/**
- * Removes a layout: records first, then heads, then the task count, so that another task can finish an interrupted
- * removal.
- */
+/** Removes a layout: records first, then heads, then the task count, so that an interrupted removal can resume. */
 async function removeLayout(store: StateStore, { prefix, heads }: Layout): Promise<void> {
   const remove = (keys: readonly string[]) => store.write(new Map(keys.map((key) => [key, undefined])));
   for (const [partition, head] of heads.entries()) {

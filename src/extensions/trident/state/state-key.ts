@@ -9,8 +9,7 @@ import {
 } from "../../../storm/topology/index.ts";
 
 /**
- * Encodes a key so that only equal keys give equal results. A single string or number is used as is. Throws
- * SL-KEY-VALUE.
+ * Encodes a key so that it can be compared with `===`. A single string or number is used as is. Throws SL-KEY-VALUE.
  */
 export function toTableKey(key: Values): MapKey {
   const [only] = key;

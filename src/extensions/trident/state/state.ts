@@ -58,8 +58,7 @@ export interface MapState<T> extends State, ReadOnlyMapState<T> {
 /** For `partitionPersist`: applies a batch to the state. What it emits becomes the state's stream of new values. */
 export interface StateUpdater<S> extends Operation {
   /**
-   * Applies this task's tuples of a batch to the state, between `beginCommit` and `commit`.
-   * There is at least one tuple.
+   * Applies this task's tuples of a batch to the state, between `beginCommit` and `commit`. `tuples` is never empty.
    */
   updateState(state: S, tuples: readonly TridentTuple[], collector: TridentCollector): MaybeAsync;
 }

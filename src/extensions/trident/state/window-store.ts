@@ -46,10 +46,7 @@ export class WindowStore {
     this.headKey = taskIndex === 0 ? [] : toTaskKey(taskIndex, "head");
   }
 
-  /**
-   * Adds a batch, and returns the windows that it completes.
-   * Call it once between the state's `beginCommit` and `commit`.
-   */
+  /** Adds a batch, and returns the windows that it completes. Call it once between `beginCommit` and `commit`. */
   async addBatch(rows: readonly Values[], nowMs: number, isLast: boolean): Promise<readonly (readonly Values[])[]> {
     const { state, window, headKey } = this;
     const atMs = typeof window.length === "number" ? 0 : nowMs;

@@ -2,10 +2,7 @@
 import type { KeyTable } from "../../../storm/stateful/index.ts";
 import type { Batch, ChunkOutput } from "./step.ts";
 
-/**
- * `keysMin`: a task with fewer keys in a batch sends no chunks.
- * A chunk ends at `keysMax` keys or `bytesMax` bytes of keys.
- */
+/** A batch with fewer than `keysMin` keys is not chunked. A chunk ends at `keysMax` keys or `bytesMax` key bytes. */
 export const chunkLimits = { keysMin: 2048, keysMax: 4096, bytesMax: 256 * 1024 };
 
 interface OpenChunk {

@@ -1,7 +1,4 @@
-/**
- * Answers a DRPC call with the tuples of the function's stream, as a JSON list.
- * Source: ReturnResultsReducer of Storm 2.8.
- */
+/** Answers a DRPC call with its stream's tuples, as a JSON list. Source: ReturnResultsReducer of Storm 2.8. */
 import { getErrorMessage, writeJson } from "../../../platform/base/index.ts";
 import { ResultSenders } from "../../../storm/drpc/topology/index.ts";
 import { ReportedFailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";

@@ -192,10 +192,7 @@ public final class RemovedMethods {
         }
     }
 
-    /**
-     * In local mode, Storm returns the cluster itself instead of a Thrift client, so it is wrapped in an in-memory
-     * client.
-     */
+    /** In local mode, Storm returns the cluster itself instead of a Thrift client, so a client wraps it in memory. */
     public static final class ForNimbusClient {
         public static Nimbus.Client getClient(NimbusClient client) {
             final Nimbus.Iface nimbus = client.getClient();

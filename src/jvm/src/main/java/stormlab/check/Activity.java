@@ -117,10 +117,7 @@ final class Activity {
         count();
     }
 
-    /**
-     * Ends a step. This counts as activity, because an executor may have polled its queue before the step's tuple
-     * arrived.
-     */
+    /** Ends a step. This counts as activity, because an executor may have polled before the step's tuple arrived. */
     static synchronized void endStep() {
         count();
         stepsInProgress--;

@@ -104,10 +104,7 @@ public final class CheckWorker {
         return resourcesFolder;
     }
 
-    /**
-     * Runs a worker. Returns the {@code kill} call if the process can be reused for another worker, and otherwise
-     * exits.
-     */
+    /** Runs a worker. Returns the {@code kill} call if the process can be reused, and otherwise exits. */
     private static Message runUntilKilled(Scenario scenario, Map<String, Object> conf, StormTopology topology)
             throws Exception {
         isStopping = false;

@@ -36,9 +36,7 @@ final class DrpcCalls {
         return component instanceof ReturnResults ? new BasicBoltExecutor(new AnswerBolt()) : component;
     }
 
-    /**
-     * Emits the DRPC calls. A failed call is retried as a client would: as a new request, but with the same message id.
-     */
+    /** Emits the DRPC calls. A failed call is retried as a new request, but with the same message id. */
     private static final class CallSpout extends BaseRichSpout {
         private static final long serialVersionUID = 1L;
 

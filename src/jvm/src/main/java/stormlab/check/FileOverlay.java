@@ -11,10 +11,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * A copy-on-write overlay of this machine's files. file-overlay.ts documents its layout and rules. All paths are
- * absolute.
- */
+/** A copy-on-write overlay of this machine's files. file-overlay.ts documents its design. All paths are absolute. */
 final class FileOverlay {
     private final File folder;
 

@@ -23,10 +23,7 @@ public final class JedisWrites {
         return new RedisCommandStream(PrivateServers.openOutput(socket, "redis"), JedisWrites::record);
     }
 
-    /**
-     * Records a write as a step of its task. Keys written by a Storm state are excluded, because the state is read
-     * directly.
-     */
+    /** Records a write as a step. Keys written by a Storm state are excluded, because the state is read directly. */
     private static void record(List<String> words) {
         WatchedTask task = WatchedTask.CURRENT.get();
         if (task == null || READS.matcher(words.get(0).toUpperCase(Locale.ROOT)).matches()) {

@@ -7,10 +7,7 @@ import org.apache.logging.log4j.core.Logger;
 import org.apache.logging.log4j.core.appender.AbstractAppender;
 import org.apache.logging.log4j.core.config.Property;
 
-/**
- * Records a bolt's log messages as printed lines. They are selected by calling class, because a logger may have any
- * name.
- */
+/** Records a bolt's log messages as printed lines. They are selected by calling class, not by logger name. */
 final class LogAppender extends AbstractAppender {
     private static final Pattern LOGGING =
             Pattern.compile("(stormlab\\.check|org\\.slf4j|org\\.apache\\.(logging|log4j|commons\\.logging))\\.");

@@ -11,9 +11,7 @@ import stormlab.channel.Json;
 
 /** Tracks a worker's connections and writes to the check's private Redis and MySQL. */
 public final class PrivateServers {
-    /**
-     * A delay for the writes of a component's first task, which simulates a slow network to expose races between tasks.
-     */
+    /** A delay for the writes of a component's first task, which simulates a slow network to expose races. */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
     private static final Set<Socket> SOCKETS = ConcurrentHashMap.newKeySet();

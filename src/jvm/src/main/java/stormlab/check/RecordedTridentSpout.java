@@ -92,10 +92,7 @@ final class RecordedTridentSpout implements ICommitterTridentSpout<Object> {
         };
     }
 
-    /**
-     * Returns a batch's tuples. A replayed opaque batch also includes all later tuples, as if they had arrived
-     * meanwhile.
-     */
+    /** Returns a batch's tuples. A replayed opaque batch adds all later tuples, as if they had arrived meanwhile. */
     private List<List<Object>> takeBatch(Partition partition, TransactionAttempt attempt) {
         String stored = RunStore.get(partition.storeKey);
         String[] last = (stored == null ? "0 0 0" : stored).split(" ");

@@ -173,9 +173,7 @@ public final class RedirectedFiles {
         return options.contains(StandardOpenOption.TRUNCATE_EXISTING) ? FileUse.REPLACE : FileUse.APPEND;
     }
 
-    /**
-     * Records an open, except for repeated reads and a spout's repeated opens: a polling spout would keep the run busy.
-     */
+    /** Records an open, except for repeated reads and a spout's repeated opens: a polling spout would never be idle. */
     private static void recordOpen(WatchedTask task, String path, FileUse mode) {
         if ((task.isSpout() || mode == FileUse.READ) && !RECORDED.add(task.id + mode.name() + path)) {
             return;

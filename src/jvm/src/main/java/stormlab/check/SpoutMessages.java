@@ -59,8 +59,8 @@ final class SpoutMessages {
     }
 
     /**
-     * Matches an emit to a failed message, and returns false if it is not a replay. If the spout has continued since
-     * the failure, equal values may only mean that it cycles through a few tuples.
+     * Matches an emit to a failed message, and returns false if it is not a replay. If the spout has continued past its
+     * limit, equal values may only mean that it cycles through a few tuples.
      */
     boolean takeReplay(Emit emit, boolean hasContinued) {
         if (failed.isEmpty()) {

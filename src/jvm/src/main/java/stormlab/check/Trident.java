@@ -39,7 +39,7 @@ import stormlab.channel.Json;
 import stormlab.reflect.Reflection;
 
 /**
- * Adapts the components of Trident to a check. The private fields that it uses are those of Storm 2.8. See
+ * Adapts Trident's components to a check. The private fields that it uses are those of Storm 2.8. See
  * docs/design/check.md.
  */
 final class Trident {
@@ -133,9 +133,7 @@ final class Trident {
         return spout != null && spout.getClass() == FixedBatchSpout.class ? spout : null;
     }
 
-    /**
-     * Positions a FixedBatchSpout by batch id, so that it replays the same tuples after a kill, as a real source would.
-     */
+    /** Positions a FixedBatchSpout by batch id, so that it replays its tuples after a kill, as a real source would. */
     static void seek(Object component, Tuple tuple) {
         Object spout = tuple.getSourceStreamId().equals(MasterBatchCoordinator.BATCH_STREAM_ID)
                 ? findFixedSpout(component)
@@ -174,10 +172,7 @@ final class Trident {
                 && Utils.javaDeserialize(grouping.get_custom_serialized(), Object.class) instanceof IdentityGrouping;
     }
 
-    /**
-     * Replaces Storm's IdentityGrouping, which needs equal task counts, because a check rescales one component at a
-     * time.
-     */
+    /** Replaces Storm's IdentityGrouping, which needs equal task counts, because a check rescales single components. */
     private static final class IndexGrouping implements CustomStreamGrouping {
         private static final long serialVersionUID = 1L;
 

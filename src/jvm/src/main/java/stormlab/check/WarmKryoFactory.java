@@ -14,10 +14,7 @@ import org.apache.storm.serialization.SerializationFactory;
 import org.apache.storm.utils.ReflectionUtils;
 import org.apache.storm.utils.Utils;
 
-/**
- * A Kryo factory that loads tuple value classes from the worker's class loader. Storm searches only the JVM's class
- * path.
- */
+/** A Kryo factory that loads tuple value classes from the worker's class loader. Storm searches only the class path. */
 @SuppressWarnings({"rawtypes", "unchecked"})
 public final class WarmKryoFactory extends DefaultKryoFactory {
     private static final String REGISTER = "storm-lab.kryo.register";

@@ -35,10 +35,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
     /** A spout that stays in nextTuple this long without emitting is considered blocked. */
     private static final long BLOCKED_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /**
-     * A spout at its limit is still polled to reach a queued replay. These bound the time per attempt and the total
-     * calls.
-     */
+    /** The maximum time per attempt to poll a spout past its limit, which is done only to reach a queued replay. */
     private static final long SKIP_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int DROPPED_MAX = 200_000;

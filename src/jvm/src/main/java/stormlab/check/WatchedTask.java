@@ -64,9 +64,7 @@ public abstract class WatchedTask implements Serializable {
     /** Monitors long calls. It is created at the first call into user code. */
     transient CallWatch callWatch;
 
-    /**
-     * True during a call to a Trident map state. Its file writes are not results, because its values are read directly.
-     */
+    /** True while in a Trident map state. Its file writes are not results, because its values are read directly. */
     boolean isInMapState;
 
     /** The ShellBolt's subprocess, or null for other tasks. */
@@ -231,10 +229,7 @@ public abstract class WatchedTask implements Serializable {
         }
     }
 
-    /**
-     * Runs user code. As in Storm, an exception terminates the worker, except that one from close or cleanup is only
-     * logged.
-     */
+    /** Runs user code. As in Storm, an exception kills the worker, but is only logged in close and cleanup. */
     void guard(Runnable userCode) {
         if (callWatch == null) {
             callWatch = new CallWatch();

@@ -87,10 +87,7 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
         Reflection.set(WindowedBoltExecutor.class, executor, "triggerPolicy", this);
     }
 
-    /**
-     * Returns the conf for prepare. It disables Storm's watermark timer, but keeps the check that a window fits the
-     * timeout.
-     */
+    /** Returns the conf for prepare, which disables Storm's watermark timer but keeps its window timeout check. */
     static Map<String, Object> configure(Map<String, Object> conf) {
         Map<String, Object> changed = new HashMap<>(conf);
         changed.put(Config.TOPOLOGY_BOLTS_WATERMARK_EVENT_INTERVAL_MS, Integer.MAX_VALUE);

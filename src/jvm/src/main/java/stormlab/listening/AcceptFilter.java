@@ -13,10 +13,7 @@ import org.apache.storm.shade.io.netty.channel.ChannelInboundHandlerAdapter;
  * passed it on. It runs on the single acceptor thread, and never blocks on a name lookup.
  */
 final class AcceptFilter extends ChannelInboundHandlerAdapter {
-    /**
-     * How long a connection from an unknown address waits for pending name lookups. Later results apply to its next
-     * attempt.
-     */
+    /** How long an unknown client waits for pending name lookups. Later results apply to its next attempt. */
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long POLL_MS = 10;

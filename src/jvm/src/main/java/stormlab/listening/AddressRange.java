@@ -7,10 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.storm.shade.io.netty.util.NetUtil;
 
-/**
- * An address, or a range in CIDR notation. IPv4 and IPv6 never match each other, and an IPv4-mapped address counts as
- * IPv4.
- */
+/** An address, or a range in CIDR notation. IPv4 and IPv6 are distinct, and an IPv4-mapped address counts as IPv4. */
 final class AddressRange {
     /** The address, a zone id that is ignored, and the length of the prefix. */
     private static final Pattern NOTATION = Pattern.compile("(?<address>[^%/]+)(?:%[^/]*)?(?:/(?<bits>\\d{1,3}))?");

@@ -19,10 +19,7 @@ public final class LocalLauncher {
 
     private LocalLauncher() {}
 
-    /**
-     * Takes the program's class and its arguments. A JVM that starts ahead of its program receives them through the
-     * channel.
-     */
+    /** Takes the program's class and its arguments. A JVM that starts early receives them through the channel. */
     public static void main(String[] args) {
         run(args, () -> null);
     }

@@ -42,10 +42,7 @@ public final class LocalWorkers {
         callProcessSimulator("killAllProcesses");
     }
 
-    /**
-     * Calls ProcessSimulator by reflection, because the launcher may be compiled against a client-only Storm that lacks
-     * it.
-     */
+    /** Uses reflection, because the launcher may be compiled against a client-only Storm without ProcessSimulator. */
     private static Object callProcessSimulator(String method) {
         try {
             return Class.forName("org.apache.storm.ProcessSimulator")

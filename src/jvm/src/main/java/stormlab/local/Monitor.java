@@ -93,10 +93,7 @@ public final class Monitor {
         }
     }
 
-    /**
-     * Waits for {@code open} or {@code prepare} of all tasks, so that a program's later sleep is not used up by
-     * startup.
-     */
+    /** Waits for {@code open} or {@code prepare} of all tasks, so that startup does not use up a program's sleep. */
     public static void awaitStart(String id) {
         long deadlineMs = readClockMs() + TimeUnit.SECONDS.toMillis(START_SECS);
         while (!hasStarted(id) && readClockMs() < deadlineMs) {

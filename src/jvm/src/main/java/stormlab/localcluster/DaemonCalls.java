@@ -14,10 +14,7 @@ import org.apache.storm.utils.Time;
 import org.apache.storm.utils.Utils;
 import stormlab.local.Monitor;
 
-/**
- * The patched LocalCluster calls these methods instead of calling its nimbus and supervisors directly. See
- * loopback-jar.ts.
- */
+/** The patched LocalCluster calls these methods instead of its nimbus and supervisors. See loopback-jar.ts. */
 public final class DaemonCalls {
     private DaemonCalls() {}
 

@@ -261,10 +261,7 @@ public final class LocalNimbus extends NimbusStandIn {
         return workers;
     }
 
-    /**
-     * Extracts the jars' resources to the folder where ShellBolt scripts run. The program's own jar overrides the
-     * others.
-     */
+    /** Extracts the jars' resources to the folder where ShellBolt scripts run. The program's own jar has priority. */
     private static void extractResources(File folder) throws IOException {
         folder.mkdirs();
         List<String> classPath =

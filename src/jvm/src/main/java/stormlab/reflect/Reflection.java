@@ -8,8 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads and writes fields, and calls methods, ignoring access modifiers. A missing field causes an
- * IllegalStateException.
+ * Reads and writes fields, and calls methods, ignoring access modifiers. A missing field throws IllegalStateException.
  */
 public final class Reflection {
     private Reflection() {}

@@ -108,9 +108,7 @@ public final class ConnectionHooks {
         return url.trim() + (url.contains("?") ? "&" : "?") + "createDatabaseIfNotExist=true";
     }
 
-    /**
-     * Detects a ZooKeeper other than Kafka's: Storm's, where old spouts store offsets, or one that the program started.
-     */
+    /** Detects a ZooKeeper other than Kafka's: Storm's, where old spouts store offsets, or the program's own. */
     private static boolean isOtherZooKeeper(Server server, InetSocketAddress address) {
         return server == Server.ZOOKEEPER
                 && address.getPort() != server.usualPort

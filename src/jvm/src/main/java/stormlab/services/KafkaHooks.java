@@ -34,10 +34,7 @@ public final class KafkaHooks {
 
     private KafkaHooks() {}
 
-    /**
-     * Records a client's subscription: one or more topic names or partitions. Other values only record that Kafka is
-     * read.
-     */
+    /** Records a client's subscription: topic names or partitions. Other values only record that Kafka is read. */
     public static synchronized void noteTopics(Object named) {
         boolean isPartition = named != null && named.getClass().getName().endsWith(".TopicPartition");
         if (named instanceof Map) {
@@ -67,10 +64,7 @@ public final class KafkaHooks {
         publishTopics();
     }
 
-    /**
-     * Publishes the topics, which keep a run alive. If the broker is unreachable, the run must end with an error
-     * instead.
-     */
+    /** Publishes the topics, which keep a run alive. If the broker is unreachable, the run must fail instead. */
     private static void publishTopics() {
         if (isReading && (hasConnected || !hasFailed)) {
             System.setProperty(TOPICS_PROPERTY, String.join(",", TOPICS));
@@ -116,10 +110,7 @@ public final class KafkaHooks {
         }
     }
 
-    /**
-     * Makes the broker auto-create a topic, because the old spouts query only ZooKeeper and fail if the topic is
-     * missing.
-     */
+    /** Makes the broker auto-create a topic, because the old spouts query only ZooKeeper and fail if it is missing. */
     private static void createTopic(String topic) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CREATE_MS);
         try (Socket socket = new Socket("127.0.0.1", Server.KAFKA.usualPort)) {

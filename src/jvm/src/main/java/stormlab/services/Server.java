@@ -19,10 +19,7 @@ enum Server {
         this.client = Pattern.compile(client);
     }
 
-    /**
-     * Identifies the server by the calling client library, or else by its default port. Returns null if neither
-     * matches.
-     */
+    /** Identifies the server by the calling client, or else by its default port. Returns null if neither matches. */
     static Server find(Caller caller, int port) {
         Server found = null;
         for (Server each : values()) {
@@ -64,10 +61,7 @@ enum Server {
         return hosts.toString();
     }
 
-    /**
-     * Redirects to the user's own server, but only from the default loopback port, because Kafka may have several
-     * brokers.
-     */
+    /** Redirects to the user's own server only from the default local port, because Kafka may have several brokers. */
     InetSocketAddress redirectToExternal(InetSocketAddress address) {
         boolean isUsual =
                 address.getPort() == usualPort && address.getHostString().matches("localhost|127\\.0\\.0\\.1");

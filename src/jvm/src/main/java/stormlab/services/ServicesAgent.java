@@ -173,10 +173,7 @@ public final class ServicesAgent implements ClassFileTransformer {
         }
     }
 
-    /**
-     * Drops passwords, because a Redis without a password rejects AUTH. Jedis 2 and 3 skip AUTH if the password is
-     * null.
-     */
+    /** Drops passwords, because a Redis without a password rejects AUTH. Jedis 2 and 3 skip AUTH for null. */
     private void dropRedisPasswords() {
         prepend("redis/clients/jedis/BinaryClient", "setPassword\\(" + STRING, code -> {
             code.visitInsn(ACONST_NULL);

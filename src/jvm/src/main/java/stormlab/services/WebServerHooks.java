@@ -7,10 +7,7 @@ import java.net.SocketAddress;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
-/**
- * Moves a program's web server to another port if its port is in use, because Spring Boot would otherwise fail to
- * start.
- */
+/** Moves a program's web server to another port if its port is in use, because Spring Boot would otherwise fail. */
 final class WebServerHooks {
     private static final Pattern WEB_SERVER = Pattern.compile("org\\.(apache\\.tomcat|eclipse\\.jetty|xnio)\\.");
 

@@ -17,10 +17,7 @@ import org.apache.storm.utils.NimbusClient;
 import org.apache.storm.utils.Utils;
 import org.apache.storm.utils.WrappedNotAliveException;
 
-/**
- * Replaces nimbus for StormSubmitter and {@code LocalCluster}. By default it responds like the nimbus of an empty
- * cluster.
- */
+/** Replaces nimbus for StormSubmitter and {@code LocalCluster}. By default it responds like an empty cluster. */
 public abstract class NimbusStandIn {
     private static volatile NimbusStandIn installed;
 

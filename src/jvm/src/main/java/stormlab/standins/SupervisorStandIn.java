@@ -19,10 +19,7 @@ import org.apache.storm.utils.ConfigUtils;
 import org.apache.storm.utils.SupervisorIfaceFactory;
 import org.apache.storm.utils.Utils;
 
-/**
- * Acts as the supervisor of a Storm worker: it stores the topology's files, provides the assignment, and starts the
- * worker.
- */
+/** Replaces the supervisor: it stores the topology's files, provides the assignment, and starts the worker. */
 public final class SupervisorStandIn {
     /** Nothing listens on this port. */
     public static final int CLOSED_PORT = 1;

@@ -72,10 +72,7 @@ public final class Submitter extends NimbusStandIn {
     @Override
     public void kill(String name, KillOptions options) {}
 
-    /**
-     * Exits after a submission. Spring Boot's web server outlives {@code main}, and may submit later on an HTTP
-     * request.
-     */
+    /** Exits after a submission. Spring Boot's web server outlives {@code main}, and may submit on an HTTP request. */
     private void exitAfterSubmission(Object run) {
         do {
             Utils.sleepNoSimulation(IDLE_MS);

@@ -3,10 +3,7 @@ package stormlab.waits;
 import java.util.concurrent.TimeUnit;
 import org.apache.storm.utils.JCQueue;
 
-/**
- * Lets the thread that sends tuples to other workers block. In Storm it has no wait strategy, and polls every
- * millisecond.
- */
+/** Lets a worker's transfer thread block. In Storm it has no wait strategy, and polls every millisecond. */
 public final class TransferWait {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 

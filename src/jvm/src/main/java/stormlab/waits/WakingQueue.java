@@ -12,10 +12,7 @@ import org.apache.storm.shade.org.jctools.queues.MpscUnboundedArrayQueue;
  * that index atomically and then reads {@code sleeper}. So at least one of them sees the other.
  */
 public final class WakingQueue<E> extends MpscArrayQueue<E> {
-    /**
-     * The queue that each thread reads. Storm does not pass it to a wait strategy, but each thread reads only one
-     * queue.
-     */
+    /** The queue that each thread reads. Storm does not pass it to a wait strategy, but each thread has only one. */
     private static final ThreadLocal<WakingQueue<?>> OF_READER = new ThreadLocal<>();
 
     private static final ThreadLocal<WakingQueue<?>> LAST_CREATED = new ThreadLocal<>();

@@ -8,10 +8,7 @@ import java.util.TreeSet;
 import org.apache.storm.shade.net.minidev.json.JSONValue;
 import stormlab.check.RunStore;
 
-/**
- * Replaces Storm's class that stores Trident's progress in ZooKeeper. As in the original, values are serialized as
- * JSON.
- */
+/** Replaces Storm's class that stores Trident's progress in ZooKeeper. As in the original, values are kept as JSON. */
 public class TransactionalState {
     private final String root;
 
