@@ -13,8 +13,9 @@ public final class ClassFiles {
     private ClassFiles() {}
 
     /**
-     * Returns the changed class, with its original version. ASM refuses a version that it does not know, so {@code
-     * change} gets a copy that claims Java 17 at most. That is safe because later versions added no instructions.
+     * Returns the changed class, with its original version. ASM refuses a version that it does not know, so
+     * {@code change} gets a copy that claims Java 17 at most. That is safe because later versions added no
+     * instructions.
      */
     public static byte[] transform(byte[] original, UnaryOperator<byte[]> change) {
         short version = ByteBuffer.wrap(original).getShort(MAJOR_VERSION_OFFSET);

@@ -2,10 +2,7 @@ package stormlab.check;
 
 import java.util.Locale;
 
-/**
- * The commands that storm-lab sends to a running worker. {@code Command} in messages.ts documents
- * them.
- */
+/** The commands that storm-lab sends to a running worker. {@code Command} in messages.ts documents them. */
 enum Command {
     TICK,
     EXPIRE,

@@ -255,8 +255,9 @@ public final class ServicesAgent implements ClassFileTransformer {
     }
 
     /**
-     * Calls a method of the class {@code hooks}. JDK classes cannot reference ours, so this generates {@code
-     * publicLookup().findStatic(getSystemClassLoader().loadClass(hooks), hook, descriptor).invokeExact(variable)}.
+     * Calls a method of the class {@code hooks}. JDK classes cannot reference ours, so this generates
+     * {@code publicLookup().findStatic(getSystemClassLoader().loadClass(hooks), hook,
+     * descriptor).invokeExact(variable)}.
      */
     static void callHook(MethodVisitor code, String hooks, String hook, String descriptor, int variable) {
         String lookup = "java/lang/invoke/MethodHandles$Lookup";
