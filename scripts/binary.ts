@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { brotliCompressSync, constants } from "node:zlib";
 import { findInstalledNode } from "../bin/modern-node.mjs";
+import { findTeacherFiles } from "../provision/bundle/student-files.ts";
 import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
 import { joinFiles, realFileSystem, thisSystem } from "../src/runtime/index.ts";
 import { executableFormat } from "../src/tools/index.ts";
@@ -93,7 +94,7 @@ function compress(bytes: Uint8Array): Buffer {
   return brotliCompressSync(bytes, { params });
 }
 
-/** Returns the files that the program reads by path. */
+/** Returns the files that the program reads by path. Students get this executable, also as part of a bundle. */
 function readPackageFiles(): [string, Uint8Array][] {
   const names = globSync(
     [
@@ -110,10 +111,10 @@ function readPackageFiles(): [string, Uint8Array][] {
     {
       cwd: root,
     },
-  );
+  ).map(toSlashes);
+  const teacherFiles = findTeacherFiles(names);
   return names
-    .map(toSlashes)
-    .filter((name) => statSync(join(root, name)).isFile())
+    .filter((name) => !teacherFiles.has(name) && statSync(join(root, name)).isFile())
     .sort()
     .map((name) => [name, readFileSync(join(root, name))]);
 }

@@ -17,6 +17,7 @@ import { packFor, packStorm } from "./bundled-software.ts";
 import { bundleIncompleteError, bundleNotNeededError, otherSystemError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 import { checksumsFile } from "./read-bundle.ts";
+import { findTeacherFiles } from "./student-files.ts";
 import { type FetchedPackages, fetchSystemPackages, isSystemPackage, listSystemPackages } from "./system-packages.ts";
 
 /** The files and folders of the package that go into a bundle. */
@@ -209,6 +210,7 @@ async function listBundleFiles(
   for (const part of parts) await addFiles(fs, found, join(root, part), part);
   for (const path of needed) if (!found.has(path)) throw bundleIncompleteError(path);
   await removeLocalFiles(fs, found, root);
+  for (const path of findTeacherFiles([...found.keys()])) found.delete(path);
   const packages = new Map<string, string>();
   await addPackages(fs, packages, root, root);
   for (const name of fetched === null ? listSystemPackages(system).keys() : []) {

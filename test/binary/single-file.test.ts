@@ -94,6 +94,13 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.match(run.stderr, /SL-BUNDLE-NEEDLESS/);
   });
 
+  it("contains the starter of a graded lab, but neither its solution nor its hidden inputs", async () => {
+    const program = must((await readContents(executable)).get("storm-lab"), "the program");
+    const contains = (path: string) => program.includes(readFileSync(join(repositoryRoot, "labs/20-project", path)));
+    const paths = ["starter/ledger-bolt.ts", "solution/ledger-bolt.ts", "hidden/mall.txt", "java/mistakes.yaml"];
+    assert.deepEqual(paths.filter(contains), ["starter/ledger-bolt.ts"]);
+  });
+
   it("builds reproducibly from the same sources, and adds at most 25 MB to Node", async () => {
     await using sandbox = await createTemporaryDirectory();
     const again = sandbox.join("again");

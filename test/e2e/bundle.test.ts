@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { labFolders } from "../../labs/lab-table.ts";
+import { join } from "../../src/platform/base/paths.ts";
 import { createTemporaryDirectory, startProcess, startStormLab, timeouts } from "../kit/index.ts";
 import { assertServesDocs, docsArgs } from "./served-docs.ts";
 
@@ -65,6 +67,7 @@ describe("a bundle for a classroom without a network", () => {
     assert.match(counting.stdout, /"a":3/);
     await using docs = startProcess(program, docsArgs, { cwd, env });
     await assertServesDocs(docs);
+    await assertIsForStudents(program, { cwd, env: { ...env, STORM_LAB_HOME: directory.join("room/home") } });
   });
 
   const skip =
@@ -86,3 +89,27 @@ describe("a bundle for a classroom without a network", () => {
     assert.equal((await readFile(directory.join(nodes[0] ?? ""))).toString("hex", 0, 8), "cffaedfe0c000001");
   });
 });
+
+/** The graded labs must work without their solutions, and commands that need a solution must say so. */
+async function assertIsForStudents(program: string, options: Parameters<typeof startProcess>[2]): Promise<void> {
+  const run = async (commandLine: string, exitCode: number) => {
+    await using command = startProcess(program, commandLine.split(" "), options);
+    await command.assertExit(exitCode, timeouts.job);
+    return command.stdout + command.stderr;
+  };
+  for (const lab of labFolders) {
+    const folder = join(program, "../labs", lab);
+    assert.doesNotMatch((await readdir(folder, { recursive: true })).join("\n"), /solution|hidden|mistakes/);
+    const inputs = await readdir(join(folder, "inputs"));
+    assert.deepEqual(
+      await readdir(join(folder, "expected")),
+      inputs.map((input) => `${input}.json`),
+    );
+  }
+  for (const commandLine of ["grade 20 .", "lab verify 20", "new lab mine --project"])
+    assert.match(await run(commandLine, 2), /SL-LAB-STUDENT-COPY/);
+  await run("lab start 20 --in typescript", 0);
+  assert.match(await run("lab solution --anyway", 2), /SL-LAB-SOLUTION/);
+  await run("lab next", 0);
+  assert.match(await run("lab check", 8), /balances\["/);
+}

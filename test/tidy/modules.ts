@@ -319,7 +319,7 @@ export const modules: readonly Module[] = [
     path: "provision/bundle",
     job: "carries storm-lab to machines without a network: writes one archive, checks and unpacks it",
     mayImport: ["base", "runtime", "i18n", "tools", "provision", "services"],
-    entryPoints: ["index.ts"],
+    entryPoints: ["index.ts", "student-files.ts"],
   },
   {
     path: "provision/doctor",
@@ -387,7 +387,7 @@ export const modules: readonly Module[] = [
     path: "src/teaching/homework",
     job: "labs as folders anywhere: loads them, judges a topology by a `lab.yaml`, packs the students' copy; marks submissions in a " +
       "sandbox (`grading/`)",
-    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "tools", "lab-engine", "checker", "topology-check"],
+    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "tools", "bundle", "lab-engine", "checker", "topology-check"],
     entryPoints: ["index.ts", "grading/index.ts"],
   },
   {

@@ -11,9 +11,11 @@ export const bundleCommand = defineCommand({
     en:
       "The archive is a .tar.gz, or a .zip for Windows, with the program, the Node that npm installed beside it, " +
       "all packages that it needs, labs and documents, for one system and processor. " +
+      "It omits the solutions and hidden inputs of graded labs. " +
       "Where there is no storm-lab yet, tar xzf FILE unpacks it, and sha256sum -c SHA256SUMS checks it.",
     zh:
       "离线包是 .tar.gz（Windows 版是 .zip），包含程序、npm 随它安装的 Node、需要的所有包、实验和文档，适用于一种系统和处理器。" +
+      "其中不含计分实验的答案和隐藏输入。" +
       "在还没有 storm-lab 的机器上，用 tar xzf FILE 解压，用 sha256sum -c SHA256SUMS 检查。",
   },
   subcommands: [

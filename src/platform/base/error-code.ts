@@ -304,6 +304,7 @@ export type ErrorCode =
   | "SL-LAB-NEEDS"
   | "SL-LAB-NONE"
   | "SL-LAB-SOLUTION"
+  | "SL-LAB-STUDENT-COPY"
   | "SL-LAB-UNFINISHED"
   | "SL-LAB-UNKNOWN"
   | "SL-LAB-UNREACHABLE"

@@ -1,12 +1,13 @@
 /** Packs the students' copy of a lab into a zip, and unpacks it on their machines. */
 import { createHash } from "node:crypto";
+import { getExpectedPath, isForStudents } from "../../../provision/bundle/student-files.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import type { Lab } from "../lab-engine/index.ts";
 import { filesError, readFolder, readZip, selectSubtree, writeFolder } from "./file-tree.ts";
 import { definitionError, idPattern, readHomework, readInputs } from "./homework-file.ts";
-import { getExpectedPath, loadExpected } from "./homework-lab.ts";
+import { loadExpected } from "./homework-lab.ts";
 import { readMainText } from "./lab-folder.ts";
 
 export interface Handout {
@@ -17,18 +18,15 @@ export interface Handout {
   readonly zip: Uint8Array;
 }
 
-/** The allow list of files for students. A deny list would miss a copy of the solution, or last year's grades. */
-const handedOut = /^(lab\.(yaml|ts)|(en|zh)\.md|java|(starter|java\/starter|inputs|checks)(\/.*)?)$/;
-
 /**
  * Packs the students' copy, and runs the solution to add the expected results for `inputs/`. Throws SL-LAB-DEFINITION,
  * SL-LAB-FILES and SL-GRADE-SOLUTION.
  */
 export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promise<Handout> {
   if (folder === undefined)
-    throw definitionError(id, { en: "every storm-lab has this lab already", zh: "每个 storm-lab 都自带这个实验" });
+    throw definitionError(id, { en: "this lab is built into storm-lab", zh: "每个 storm-lab 都自带这个实验" });
   const { fs } = runtime;
-  const files = new Map(await readFolder(fs, folder, (path) => handedOut.test(path)));
+  const files = new Map(await readFolder(fs, folder, isForStudents));
   const homework = await readHomework(fs, folder);
   if (homework !== null) {
     const solved = await loadExpected(runtime, homework, await readInputs(fs, homework, "inputs"));

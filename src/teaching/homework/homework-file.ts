@@ -5,6 +5,7 @@ import { join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { parseYaml } from "../../storm/conf/index.ts";
+import { requireTeacherCopy } from "../lab-engine/index.ts";
 import { type FileTree, readFolder } from "./file-tree.ts";
 
 /** From the weakest to the strongest. */
@@ -130,11 +131,12 @@ export async function readMistakes(fs: FileSystem, folder: string): Promise<z.in
 
 /**
  * Returns the files of `inputs/` or `hidden/`. Each is the input of one check.
- * Throws SL-LAB-DEFINITION if there is none.
+ * Throws SL-LAB-DEFINITION or SL-LAB-STUDENT-COPY if there is none.
  */
 export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "inputs" | "hidden"): Promise<FileTree> {
   const inputs = await readFolder(fs, join(folder, kind), (path) => !path.includes("/"));
   if (inputs.size > 0) return inputs;
+  if (kind === "hidden") await requireTeacherCopy(fs, folder);
   throw definitionError(join(folder, kind), {
     en: "this folder needs at least one input file",
     zh: "这个文件夹里至少要有一个输入文件",

@@ -1,6 +1,7 @@
 /**
  * Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read.
  */
+import { getExpectedPath } from "../../../provision/bundle/student-files.ts";
 import { getErrorMessage, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
@@ -114,10 +115,6 @@ export async function loadExpected(
   const solution = await readSolution(runtime.fs, homework);
   const solved = await runSolution(homework, missing, (task) => createChecker(task, solution));
   return { ...solved, expected: new Map([...written, ...solved.expected]) };
-}
-
-export function getExpectedPath(input: string): string {
-  return `expected/${input}.json`;
 }
 
 type Judge = (

@@ -1,12 +1,13 @@
 /** Creates a new lab for a teacher by copying a template and giving it a new id. */
 import { basename, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
+import { requireTeacherCopy } from "../lab-engine/index.ts";
 import { readFolder, writeFolder } from "./file-tree.ts";
 import { idPattern } from "./homework-file.ts";
 
 /**
  * Returns the lab's id, which is derived from the folder name and is not in `takenIds`. The first template is copied
- * completely; the others contribute only their input files.
+ * completely; the others contribute only their input files. Throws SL-LAB-STUDENT-COPY.
  */
 export async function createLab(
   fs: FileSystem,
@@ -22,7 +23,9 @@ export async function createLab(
   const base = candidates.find((each) => idPattern.test(`${each}-99`) && each !== "") ?? "homework";
   let id = base;
   for (let count = 2; takenIds.includes(id); count++) id = `${base}-${count}`;
-  const files = new Map(await readFolder(fs, template));
+  await requireTeacherCopy(fs, template);
+  // Stored results would be wrong as soon as the teacher changes the task.
+  const files = new Map(await readFolder(fs, template, (path) => path !== "expected"));
   for (const other of further)
     for (const [path, bytes] of await readFolder(fs, other, (each) => /^(inputs|hidden)\b/.test(each)))
       files.set(path, bytes);

@@ -70,5 +70,6 @@ export { describeResubmit } from "./resubmit.ts";
 export { hintsPerStep, LabSession } from "./session.ts";
 export { getWorkFolderName, requireCapacity, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
+export { isStudentCopy, requireTeacherCopy } from "./student-copy.ts";
 export { proveLab, type StageReport } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

@@ -13,6 +13,7 @@ import { readLabFiles, readLabTexts } from "./lab-files.ts";
 import { findRandomPortOffset } from "./lab-ports.ts";
 import { findMissingPrograms, isLabSupported, requirePrograms } from "./programs.ts";
 import { killTopologies } from "./reset.ts";
+import { isStudentCopy, requireTeacherCopy } from "./student-copy.ts";
 import { listForeignImports, proveLab, type StageReport, validateLabs } from "./verify.ts";
 
 /**
@@ -72,7 +73,7 @@ const remoteIntervalMs = 2000;
 
 /**
  * Returns every stage that was tried.
- * Throws SL-LAB-NEEDS and SL-LAB-UNKNOWN for a named lab that cannot be solved here.
+ * Throws SL-LAB-NEEDS, SL-LAB-STUDENT-COPY and SL-LAB-UNKNOWN for a named lab that cannot be solved here.
  */
 export async function verifyLabs(
   context: ProvisionContext,
@@ -117,6 +118,10 @@ async function selectLabs(
     const fetched = lab.fetches === undefined ? [] : [lab.fetches];
     const unasked = areNamed || language === "java" ? [] : [...(lab.machines ?? []), ...fetched];
     const needs = isLabSupported(lab) ? [...(await findMissingPrograms(runtime, lab)), ...unasked] : ["WSL 2"];
+    if (lab.folder !== undefined) {
+      if (areNamed) await requireTeacherCopy(runtime.fs, lab.folder);
+      else if (await isStudentCopy(runtime.fs, lab.folder)) needs.push("solution/");
+    }
     if (needs.length === 0) selected.push(lab);
     else callbacks.onSkipped(lab, needs);
   }

@@ -6,6 +6,7 @@ import {
   buildLabReport,
   healCluster,
   installFiles,
+  isStudentCopy,
   type LabCluster,
   type LabSession,
   listLabLanguages,
@@ -129,7 +130,8 @@ export async function runSolution(
   const session = getCurrentSession(labContext);
   const { lab, step, progress, isDone, isUnlocked } = session;
   const files = await readLabFiles(runtime, root, lab, "solution", progress?.move);
-  if (lab.folder !== undefined && files.size === 0) throw noSolutionError();
+  if (lab.folder !== undefined && (files.size === 0 || (await isStudentCopy(runtime.fs, lab.folder))))
+    throw noSolutionError();
   if (!isDone && !isUnlocked && !input.options.anyway) throw tooEarlyError();
   const folder = `${progress?.folder}/solution`;
   await installFiles(runtime, files, folder);

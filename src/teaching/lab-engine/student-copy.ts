@@ -1,0 +1,35 @@
+/** Recognizes the students' copy of a graded lab, which cannot be graded, verified or used as a template. */
+import { defineError, exitCodes } from "../../platform/base/index.ts";
+import { join } from "../../platform/base/paths.ts";
+import type { FileSystem } from "../../runtime/index.ts";
+
+/** Returns true if the lab's folder has expected results instead of a solution and hidden inputs. */
+export async function isStudentCopy(fs: FileSystem, folder: string): Promise<boolean> {
+  const has = async (name: string) => (await fs.stat(join(folder, name))) !== null;
+  return (await has("lab.yaml")) && (await has("expected")) && !(await has("solution")) && !(await has("hidden"));
+}
+
+/** Throws SL-LAB-STUDENT-COPY if `folder` is the students' copy of a lab. */
+export async function requireTeacherCopy(fs: FileSystem, folder: string): Promise<void> {
+  if (await isStudentCopy(fs, folder)) throw studentCopyError(folder);
+}
+
+const studentCopyError = defineError({
+  code: "SL-LAB-STUDENT-COPY",
+  meaning: {
+    en: "The command needs a lab's solution and hidden inputs, which the students' copy does not contain.",
+    zh: "这条命令需要实验的答案和隐藏输入，而学生版里没有这些文件。",
+  },
+  hint: {
+    en: "use the lab's original folder; for labs 20 to 22, run storm-lab from a clone or from its npm package",
+    zh: "请使用实验的原始文件夹；对于实验 20 到 22，请从源码或 npm 包运行 storm-lab",
+  },
+  exitCode: exitCodes.usage,
+  describe: (folder: string) => ({
+    what: { en: `${folder} has no solution and no hidden inputs`, zh: `${folder} 里没有答案和隐藏输入` },
+    why: {
+      en: "bundles, the single executable and exported labs are meant for students, so they omit these files",
+      zh: "离线包、单文件版和导出的实验是给学生用的，所以不含这些文件",
+    },
+  }),
+});
