@@ -88,6 +88,7 @@ export const withoutRattler: Plugin = {
  * a few of their files.
  */
 export const carriedPackages: readonly string[] = [
+  "@dagrejs/dagre",
   "@platformatic/kafka",
   "cross-spawn",
   "get-east-asian-width",
@@ -105,7 +106,7 @@ export const carriedPackages: readonly string[] = [
 export const replacedPackages: readonly string[] = ["@conda-org/rattler"];
 
 /** These are bundled into the web page and the playground. */
-export const pagePackages: readonly string[] = ["@dagrejs/dagre", "buffer", "path-browserify", "preact"];
+export const pagePackages: readonly string[] = ["buffer", "path-browserify", "preact"];
 
 /**
  * These dependencies are bundled, too. Almost every command would load their 174 files, which took a third

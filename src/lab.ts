@@ -37,6 +37,7 @@ export {
   pluralize,
   pythonProgram,
   quoteTypedArg,
+  type RecordedRun,
   type SystemFeatures,
   systemFeatures,
   type Text,

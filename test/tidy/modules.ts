@@ -292,7 +292,13 @@ export const modules: readonly Module[] = [
     job: "the web page: what a browser runs; talks to the ui daemon by HTTP only; the playground (`playground/`) talks to a " +
       "simulated world instead",
     mayImport: ["client", "i18n", "simulation", "health"],
-    entryPoints: [],
+    entryPoints: ["graph-layout.ts"],
+  },
+  {
+    path: "src/web/lab-report",
+    job: "the report that a student hands in after a lab, as one printable HTML file",
+    mayImport: ["base", "runtime", "i18n", "client", "page", "lab-engine", "homework"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/web/docs",
@@ -358,7 +364,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/lab-engine",
     job: "what a lab is, a student's progress in it, and its checks on the live cluster; starts, resets and verifies labs",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "user-code", "tools", "provision", "services"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "tools", "provision", "services"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   {
@@ -419,7 +425,7 @@ export const modules: readonly Module[] = [
       "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",
       "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "tools", "provision", "bundle",
       "services", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check",
-      "labs", "health", "storm/java",
+      "labs", "lab-report", "health", "storm/java",
     ],
     entryPoints: ["index.ts"],
   },

@@ -39,8 +39,11 @@ const examples = {
     ["lab reset lab", { en: "begin the whole lab again", zh: "整个实验重新来" }],
   ],
   report: [
-    ["lab report", { en: "as Markdown", zh: "以 Markdown 显示" }],
-    ["lab report 1 --write", { en: "three files in the lab's folder", zh: "在实验的文件夹里写三个文件" }],
+    ["lab report", { en: "write report/report.html in the lab's folder", zh: "在实验文件夹里生成 report/report.html" }],
+    [
+      'lab report 2 --name "Li Wei" --number 2024001',
+      { en: "for lab 2, outside a class", zh: "实验 2 的报告，没有加入课堂时" },
+    ],
   ],
   export: [["lab export my-lab", { en: "writes a zip for your students", zh: "生成给学生的 zip" }]],
   verify: [
@@ -143,19 +146,14 @@ export const labCommand = defineCommand({
     createLabSubcommand(
       "report",
       {
-        en: "what you did: times, hints, predictions and what came true",
-        zh: "你做了什么：用时、提示、预测与实际结果",
+        en: "write a printable lab report with your code changes, results and topology graph",
+        zh: "生成可打印的实验报告：代码修改、运行结果和 topology 结构图",
       },
-      async () => (await import("./lab/other-commands.ts")).runReport,
-      [{ name: "[lab]", summary: { en: "its number or name", zh: "实验的编号或名字" } }],
+      async () => (await import("./lab/report.ts")).runReport,
+      [{ name: "[lab]", summary: { en: "the lab's number or name", zh: "实验的编号或名字" } }],
       [
-        {
-          flags: "--write",
-          summary: {
-            en: "write the report into the lab's folder, as Markdown, JSON and HTML",
-            zh: "写到实验的文件夹里，有 Markdown、JSON 和 HTML",
-          },
-        },
+        { flags: "--name <name>", summary: { en: "your name", zh: "你的姓名" } },
+        { flags: "--number <number>", summary: { en: "your student number", zh: "你的学号" } },
       ],
     ),
     createLabSubcommand(

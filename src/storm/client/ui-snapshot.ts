@@ -11,7 +11,7 @@ export * from "./charts.ts";
 export * from "./cluster-events.ts";
 export * from "./pipeline-graph.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
-export { describeWatermark } from "./watermark-text.ts";
+export { describeWatermark, formatDateTime } from "./watermark-text.ts";
 
 export interface UiSnapshotTopology {
   readonly id: string;

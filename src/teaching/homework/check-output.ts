@@ -3,6 +3,7 @@ import * as z from "zod";
 import { escapeControls, findErrorJson, type StormLabError, truncateText } from "../../platform/base/index.ts";
 import { localize, type Text } from "../../platform/i18n/index.ts";
 import type { Run } from "../checker/index.ts";
+import type { RecordedRun } from "../lab-engine/index.ts";
 import type { CheckReport, Finding } from "../topology-check/index.ts";
 import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processesMax } from "./limited-run.ts";
 
@@ -10,6 +11,7 @@ import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processe
 export interface JudgedReport extends Pick<CheckReport, "notes"> {
   readonly compared: readonly Pick<CheckReport["compared"][number], "key" | "dependsOn">[];
   readonly outcome: Pick<CheckReport["outcome"], "published" | "tuples" | "fields" | "initial">;
+  readonly components?: CheckReport["components"];
   readonly properties: readonly (Omit<CheckReport["properties"][number], "findings"> & {
     readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & {
       readonly cause: string;
@@ -59,6 +61,17 @@ const run = z.object({
   broken: z.object({ promise: line, at: line, sentence: text }),
 });
 const values = z.record(z.string(), z.json());
+/** Validates the graph of a run. */
+export const componentsSchema: z.ZodType<RecordedRun["components"]> = z.array(
+  z.object({
+    id: z.string(),
+    kind: z.enum(["spout", "bolt"]),
+    tasks: z.number(),
+    executors: z.number().exactOptional(),
+    inputs: z.array(z.object({ source: z.string(), stream: z.string(), grouping: z.string() })),
+  }),
+);
+
 const reportSchema: z.ZodType<JudgedReport> = z.object({
   notes: z.array(text),
   compared: z.array(
@@ -70,6 +83,7 @@ const reportSchema: z.ZodType<JudgedReport> = z.object({
     fields: values,
     initial: z.object({ published: values, fields: values }),
   }),
+  components: componentsSchema.exactOptional(),
   properties: z.array(
     z.object({
       name: z.enum(["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"]),

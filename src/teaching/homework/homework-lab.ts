@@ -12,8 +12,10 @@ import {
   type Evidence,
   type FolderCheckContext,
   type FolderLab,
+  isReportPath,
   type LabStep,
   type Mistakes,
+  type RecordedRun,
   withJava,
 } from "../lab-engine/index.ts";
 import { describeErrorAndCause, isUnfinished } from "./check-output.ts";
@@ -34,6 +36,7 @@ import {
   type Judgement,
   judgeTopology,
 } from "./judge.ts";
+import { toRecordedRun } from "./recorded-run.ts";
 import { createInputChecker, listLabOptions, runSolution, type SolutionRun } from "./run-check.ts";
 import { findSolutionWarning } from "./solution-warning.ts";
 import { findTopologyArgs } from "./topology-args.ts";
@@ -119,7 +122,12 @@ export async function loadExpected(
 
 type Judge = (
   context: FolderCheckContext,
-) => Promise<{ readonly judgement: Judgement; readonly files: FileTree; readonly solved: SolutionRun }>;
+) => Promise<{
+  readonly judgement: Judgement;
+  readonly runs: readonly RecordedRun[];
+  readonly files: FileTree;
+  readonly solved: SolutionRun;
+}>;
 
 /** A lab polls its check every two seconds, so reports are cached by files and input, and shared between the steps. */
 function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
@@ -135,13 +143,16 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
         return report;
       };
     };
-    const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path));
+    const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path) && !isReportPath(path));
     const solved = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
-    return {
-      judgement: await judgeTopology(solved.homework, solved.expected, createChecker(solved.homework, files)),
-      files,
-      solved,
-    };
+    const checkInput = createChecker(solved.homework, files);
+    const runs: RecordedRun[] = [];
+    const judgement = await judgeTopology(solved.homework, solved.expected, async (input) => {
+      const report = await checkInput(input);
+      if (!("kind" in report)) runs.push(toRecordedRun(input, solved.homework, report));
+      return report;
+    });
+    return { judgement, runs, files, solved };
   };
 }
 
@@ -164,7 +175,7 @@ function createCheck(
         seen: describeErrorAndCause(judged),
         where: judged.hint,
       };
-    const { judgement, files, solved } = judged;
+    const { judgement, runs, files, solved } = judged;
     // A step includes those before it, so that nobody finishes the lab with a wrong result.
     const results = judgement.checks.slice(0, index + 1);
     const result = results.find(({ cause }) => cause === "wrong-result") ?? (results[index] as CheckResult);
@@ -186,6 +197,7 @@ function createCheck(
       expected,
       seen: describeCheck(result),
       where,
+      runs,
       ...diagram,
       ...(warning === null ? {} : { warning }),
     };

@@ -8,3 +8,4 @@ export { getHandoutFolder, packHandout, unpackHandout } from "./handout.ts";
 export { idPattern } from "./homework-file.ts";
 export { LabCatalog } from "./lab-catalog.ts";
 export { createLab } from "./new-lab.ts";
+export { readStepRecord } from "./read-step-record.ts";

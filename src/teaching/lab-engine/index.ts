@@ -24,13 +24,15 @@ export type {
   LabStep,
   Mistake,
   Mistakes,
+  RecordedRun,
 } from "./lab.ts";
-export { getLabFolderName } from "./lab.ts";
+export { getLabFolderName, labLanguageNames } from "./lab.ts";
 export { formatProcess, getSpoutError, LabCluster } from "./lab-cluster.ts";
 export { toLabEnvironment } from "./lab-environment.ts";
 export {
   findLastChangeMs,
   findLastEditMs,
+  hashLabContent,
   installFiles,
   installTypes,
   type LabTexts,
@@ -64,12 +66,12 @@ export {
   type StepProgress,
 } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
-export { buildLabReport, reportHtml, reportMarkdown } from "./report.ts";
 export { healCluster, resetLab } from "./reset.ts";
 export { describeResubmit } from "./resubmit.ts";
 export { hintsPerStep, LabSession } from "./session.ts";
 export { getWorkFolderName, requireCapacity, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
+export { getRecordPath, isReportPath, reportPaths, type StepRecord } from "./step-record.ts";
 export { isStudentCopy, requireTeacherCopy } from "./student-copy.ts";
 export { proveLab, type StageReport } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

@@ -9,6 +9,8 @@ export type Lab = ClusterLab | FolderLab;
 /** The programming language of a lab's code. */
 export type LabLanguage = "typescript" | "java";
 
+export const labLanguageNames = { java: "Java", typescript: "TypeScript" } as const;
+
 /** The type of the `lab` export in a teacher's `lab.ts`. storm-lab assigns the number. */
 export type LabDefinition = Omit<ClusterLab, "number" | "folder"> | Omit<FolderLab, "number" | "folder">;
 
@@ -141,6 +143,8 @@ export interface Evidence {
   readonly seen: Text;
   /** A command, path or URL with which the student can reproduce the observation. */
   readonly where: string;
+  /** The runs that the check has made itself, for the lab report. Default: the lab's topologies on the cluster. */
+  readonly runs?: readonly RecordedRun[];
   /** True if `met` is false only because the check was inconclusive. */
   readonly isUndecided?: boolean;
   /** True if the check timed out or got no response, which is no verdict. `met` is false, and the check is retried. */
@@ -225,6 +229,22 @@ export interface KillAction {
 /** Asks for a manual action, such as pressing a switch. The check waits for it. */
 export interface ManualAction {
   readonly hands: Text;
+}
+
+/** A run of the student's program, as the lab report shows it. */
+export interface RecordedRun {
+  /** The topology's name, the input file or the command. */
+  readonly name: string;
+  /** The topology's graph. Empty if it is not known. */
+  readonly components: readonly {
+    readonly id: string;
+    readonly kind: "spout" | "bolt";
+    readonly tasks: number;
+    readonly executors?: number;
+    readonly inputs: readonly { readonly source: string; readonly stream: string; readonly grouping: string }[];
+  }[];
+  /** What the run has published or printed, as lines of text. */
+  readonly output: Text;
 }
 
 /** Returns the name of the lab's folder in `labs/`, such as `02-word-count`. */

@@ -1,5 +1,6 @@
 /** Checks the student's program by running it with `storm-lab local`, as the student does. */
-import { exitCodes } from "../../platform/base/index.ts";
+import { stripVTControlCharacters } from "node:util";
+import { exitCodes, verbatim } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { getLabHome, stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
@@ -59,7 +60,8 @@ export function createLocalCheck(
     const editMs = await findLastEditMs(runtime, folder);
     if (last?.folder === folder && last.editMs === editMs) return last.evidence;
     const { lines, ending } = await run(context, args, editMs, limitMs);
-    const evidence = { ...judge(lines), expected, where };
+    const runs = [{ name: where, components: [], output: verbatim(stripVTControlCharacters(lines.join("\n"))) }];
+    const evidence = { ...judge(lines), expected, where, runs };
     if (ending === "finished" || (ending === "gaveUp" && evidence.met)) {
       last = { folder, editMs, evidence };
       return evidence;

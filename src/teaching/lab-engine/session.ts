@@ -6,10 +6,11 @@ import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { createCheckContext, type OpenCluster } from "./check-context.ts";
 import { explainEvidence, toErrorEvidence } from "./explain-evidence.ts";
-import type { CheckContext, Evidence, Lab, LabStep } from "./lab.ts";
+import type { CheckContext, Evidence, Lab, LabStep, RecordedRun } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import type { LabProgress, StepProgress } from "./progress.ts";
 import type { ProgressFile } from "./progress-file.ts";
+import { writeStepRecord } from "./step-record.ts";
 
 export const hintsPerStep = 3;
 /** Limits rechecks after an edit, so that an auto-saving editor cannot delay the result forever. */
@@ -99,6 +100,8 @@ export class LabSession {
       ...(reality === undefined ? {} : { reality }),
       ...(broken === undefined ? {} : { broken }),
     };
+    // Save the record first, so that Ctrl-C cannot leave a finished step without one.
+    if (before?.doneMs == null && (met || evidence.runs !== undefined)) await this.#saveRecord(step, evidence);
     await this.#file.add({ lab: this.lab.id, event: "checked", step: step.id, met, seen, seenZh, ...optionalFields });
     return evidence;
   }
@@ -152,6 +155,23 @@ export class LabSession {
     const answer = reveals === undefined ? null : (this.progress?.steps.get(reveals)?.prediction ?? null);
     const reality = this.stepProgress?.reality ?? null;
     return answer === null || reality === null ? null : { answer, reality };
+  }
+
+  async #saveRecord({ id }: LabStep, { met, seen, runs }: Evidence): Promise<void> {
+    const { fs, clock, log } = this.#runtime;
+    try {
+      const record = { atMs: clock.nowMs(), met, seen, runs: runs ?? (await this.#readClusterRuns()) };
+      await writeStepRecord(fs, this.progress?.folder ?? "", id, record);
+    } catch (error) {
+      // Best effort: the step still counts, and the report says that its record is missing.
+      log.debug(`could not save the results of step ${id}: ${getErrorMessage(error)}`);
+    }
+  }
+
+  async #readClusterRuns(): Promise<RecordedRun[]> {
+    if (this.lab.needs === null) return [];
+    const { readClusterRuns } = await import("./cluster-runs.ts");
+    return readClusterRuns(await this.#open(), this.lab.topologies);
   }
 
   async #begin(step: LabStep): Promise<void> {

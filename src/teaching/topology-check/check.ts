@@ -4,6 +4,7 @@ import type { Conf } from "../../storm/topology/index.ts";
 
 import type { Baseline } from "./analysis/diagnosis.ts";
 import { listCompared } from "./analysis/view.ts";
+import { describeComponents } from "./graph.ts";
 import { applyLabels } from "./labels.ts";
 import * as texts from "./reasons.ts";
 import type { CheckReport, Guarantee } from "./report.ts";
@@ -74,7 +75,8 @@ export interface CheckContext {
 
 /** Rejects with the user's own error if the topology fails without a fault, and with the signal's reason. */
 export async function runCheck(runner: Runner, options: CheckOptions, context: CheckContext): Promise<CheckReport> {
-  const session = new CheckSession(applyLabels(runner), options, context);
+  const labelled = applyLabels(runner);
+  const session = new CheckSession(labelled, options, context);
   const reference = await runReference(session);
   let baseline = await judgeReference(session, reference);
   let singleFaults: number | null = null;
@@ -89,6 +91,7 @@ export async function runCheck(runner: Runner, options: CheckOptions, context: C
   const limited = isTransactional && reference.record.ending !== "complete" ? [] : reference.record.limitedSpouts;
   return {
     topology: name,
+    components: describeComponents(labelled.topology),
     engine: runner.engine,
     ...session.findings.judge(session.expected),
     compared: listCompared(baseline?.views ?? []),

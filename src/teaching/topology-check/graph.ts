@@ -1,6 +1,7 @@
 /** Queries on a topology's component graph. */
 import { sortByFlow } from "../../storm/local/index.ts";
 import { isSystemId } from "../../storm/topology/index.ts";
+import type { CheckReport } from "./report.ts";
 import type { ComponentNode, TopologyGraph } from "./runner.ts";
 
 /** True for the streams and components of Storm, of checkpoints, and of the coordination of Trident and DRPC. */
@@ -49,4 +50,18 @@ export function isWindowed(nodes: readonly ComponentNode[], id: string): boolean
 /** Returns true if the bolt is windowed, or gets its tuples through one that is. */
 export function followsWindow(nodes: readonly ComponentNode[], id: string): boolean {
   return listUpstream(nodes, id).some((each) => isWindowed(nodes, each));
+}
+
+/** Returns the user's components as a report lists them. */
+export function describeComponents(graph: TopologyGraph): CheckReport["components"] {
+  return listUserComponents(graph).map(({ id, kind, tasks, inputs }) => ({
+    id,
+    kind,
+    tasks,
+    inputs: inputs.map(({ componentId, streamId, grouping }) => ({
+      source: componentId,
+      stream: streamId,
+      grouping: "fields" in grouping ? `${grouping.type}(${grouping.fields.join(", ")})` : grouping.type,
+    })),
+  }));
 }

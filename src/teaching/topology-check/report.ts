@@ -36,6 +36,13 @@ export type Cause =
 export interface CheckReport {
   /** The topology's name. */
   readonly topology: string;
+  /** The user's components in the order of the data flow. A grouping looks like `shuffle` or `fields(word)`. */
+  readonly components: readonly {
+    readonly id: string;
+    readonly kind: "spout" | "bolt";
+    readonly tasks: number;
+    readonly inputs: readonly { readonly source: string; readonly stream: string; readonly grouping: string }[];
+  }[];
   /** The engine that ran the topology: the simulator, real Node processes, or Java workers. */
   readonly engine: "simulator" | "processes" | "java";
   /** The guarantee that was asked for. */

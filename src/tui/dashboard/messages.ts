@@ -200,8 +200,8 @@ export const dashboardMessages = {
   },
   stepFree: { en: "When you are ready, n goes on.", zh: "准备好后，按 n 继续。" },
   labFinished: {
-    en: "Lab {number} is finished. :lab report shows your report.",
-    zh: "实验 {number} 完成了。用 :lab report 查看实验报告。",
+    en: "Lab {number} is finished. :lab report writes your report.",
+    zh: "实验 {number} 完成了。用 :lab report 生成实验报告。",
   },
   checking: { en: "Checking …", zh: "正在检查……" },
   stepDoneButCommand: {

@@ -3,6 +3,17 @@ import { Graph, layout } from "@dagrejs/dagre";
 import type { UiGraph } from "../../storm/client/index.ts";
 import { getEdgeKey, toUserGraph } from "../../storm/client/ui-snapshot.ts";
 
+/** The part of a `UiGraph` that determines its layout. */
+type GraphShape = Readonly<
+  Record<
+    string,
+    {
+      readonly ":type": LayoutNode["type"];
+      readonly ":inputs": readonly Readonly<Record<":component" | ":stream" | ":grouping", string>>[];
+    }
+  >
+>;
+
 export interface LayoutNode {
   readonly id: string;
   readonly type: "spout" | "bolt";
@@ -27,8 +38,9 @@ export interface GraphLayout {
   readonly edges: readonly LayoutEdge[];
 }
 
-export const nodeWidth = 290;
+const nodeWidth = 290;
 export const nodeHeight = 42;
+const nameLengthMax = 27;
 /** The rate and the grouping are drawn on both sides of a vertical edge, and above and below a horizontal one. */
 const vertical = { graph: { rankdir: "TB", marginy: 8 }, label: { width: 130, height: 14 } } as const;
 const horizontal = { graph: { rankdir: "LR", marginy: 24 }, label: { width: 90, height: 40 } } as const;
@@ -36,7 +48,7 @@ const horizontal = { graph: { rankdir: "LR", marginy: 24 }, label: { width: 90, 
  * The gap between ranks in pixels, excluding the label. Wide gaps show moving tuples best; long chains need narrow
  * ones.
  */
-const gaps = { wide: 56, narrow: 8 };
+const gaps = { wide: 56, print: 24, narrow: 8 };
 /** The space for the graph next to the results, in pixels, on a 1366 × 768 screen. */
 const room = { width: 780, height: 510 };
 
@@ -47,23 +59,44 @@ export function computeScale({ width, height }: GraphLayout): number {
 
 /** Chooses the direction that allows the larger scale: vertical for a chain, and horizontal for a wide fan-out. */
 export function fitGraph(whole: UiGraph, withSystem: boolean, boxHeight = nodeHeight): GraphLayout {
-  const wide = layoutGraph(whole, withSystem, true, boxHeight);
+  const shape = withSystem ? whole : toUserGraph(whole);
+  const wide = layoutGraph(shape, true, boxHeight);
   if (computeScale(wide) >= 1) return wide;
-  const down = layoutGraph(whole, withSystem, true, boxHeight, gaps.narrow);
+  const down = layoutGraph(shape, true, boxHeight, gaps.narrow);
   if (computeScale(down) >= 1) return down;
-  const right = layoutGraph(whole, withSystem, false, boxHeight);
+  const right = layoutGraph(shape, false, boxHeight);
   return computeScale(right) > computeScale(down) ? right : down;
 }
 
-/** With `withSystem`, system streams and components are placed too. With `isVertical`, tuples flow downwards. */
-function layoutGraph(
-  whole: UiGraph,
-  withSystem: boolean,
-  isVertical: boolean,
-  boxHeight: number,
-  gap = gaps.wide,
-): GraphLayout {
-  const shape = withSystem ? whole : toUserGraph(whole);
+/** Lays the graph out downwards, which suits a sheet of paper. */
+export function layoutForPrint(shape: GraphShape): GraphLayout {
+  return layoutGraph(shape, true, nodeHeight, gaps.print);
+}
+
+/** Returns the SVG path of an edge, and the position of its labels. */
+export function getEdgePath(points: LayoutEdge["points"]) {
+  const path = points.map(({ x, y }, index) => `${index === 0 ? "M" : "L"}${x} ${y}`).join(" ");
+  return { path, middle: points[Math.floor(points.length / 2)] ?? { x: 0, y: 0 } };
+}
+
+/** Returns the attributes of a component's SVG rectangle. A spout has round ends. */
+export function getNodeBox({ type, x, y }: Omit<LayoutNode, "id">, height: number) {
+  return {
+    x: x - nodeWidth / 2,
+    y: y - height / 2,
+    width: nodeWidth,
+    height,
+    rx: type === "spout" ? nodeHeight / 2 : 10,
+  };
+}
+
+/** Truncates a component's name to fit its box. */
+export function shortenNodeName(name: string): string {
+  return name.length > nameLengthMax ? `${name.slice(0, nameLengthMax - 1)}…` : name;
+}
+
+/** With `isVertical`, tuples flow downwards. */
+function layoutGraph(shape: GraphShape, isVertical: boolean, boxHeight: number, gap = gaps.wide): GraphLayout {
   const graph = new Graph({ multigraph: true });
   const direction = isVertical ? vertical : horizontal;
   graph.setGraph({ ...direction.graph, ranksep: gap, nodesep: 16, marginx: 12 });

@@ -1,19 +1,17 @@
-/** `storm-lab lab list|reset|undo|solution|report` shows where a student is, and offers ways back. */
+/** `storm-lab lab list|reset|undo|solution` lists the labs, undoes a student's changes, and shows solutions. */
 
 import { defineError, exitCodes, type StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import {
-  buildLabReport,
   healCluster,
   installFiles,
   isStudentCopy,
   type LabCluster,
   type LabSession,
+  labLanguageNames,
   listLabLanguages,
   movePorts,
   readLabFiles,
-  reportHtml,
-  reportMarkdown,
   resetLab,
 } from "../../../teaching/lab-engine/index.ts";
 import {
@@ -22,7 +20,6 @@ import {
   findNextUnfinishedLab,
   getCurrentSession,
   type LabContext,
-  labNoneError,
   loadLabTexts,
   loadPage,
   openCluster,
@@ -31,8 +28,6 @@ import {
 import { stepPage } from "./pages.ts";
 import { renderAction } from "./render-action.ts";
 import { describeNextAction, stepData } from "./step-commands.ts";
-
-const languageNames = { java: "Java", typescript: "TypeScript" } as const;
 
 export async function runList(labContext: LabContext): Promise<void> {
   const { t, context, file } = labContext;
@@ -51,7 +46,7 @@ export async function runList(labContext: LabContext): Promise<void> {
       lab.id,
       t("minutes", { minutes: lab.minutes }),
       listLabLanguages(lab)
-        .map((language) => languageNames[language])
+        .map((language) => labLanguageNames[language])
         .sort()
         .join(", ") || t("noCode"),
       state === "working" ? t("stateWorking", { step, steps }) : stateLabels[state as keyof typeof stateLabels],
@@ -75,7 +70,7 @@ export async function runList(labContext: LabContext): Promise<void> {
 
 /**
  * Resets a `step` or the whole `lab`: it restores the files and repairs the faults.
- * A whole lab loses its topologies and scheduler.
+ * Resetting the whole lab also kills its topologies and removes its scheduler.
  */
 export async function runReset(
   labContext: LabContext,
@@ -112,7 +107,7 @@ export async function runReset(
   );
 }
 
-/** Repairs what was broken on purpose. */
+/** Heals the faults that the student has injected. */
 export async function runUndo(labContext: LabContext): Promise<void> {
   const { t } = labContext;
   const session = getCurrentSession(labContext);
@@ -153,40 +148,6 @@ export async function runSolution(
   });
 }
 
-/** Prints Markdown, or writes three files into the lab's folder. */
-export async function runReport(
-  labContext: LabContext,
-  input: { readonly args: { readonly lab: string | undefined }; readonly options: { readonly write: boolean } },
-): Promise<void> {
-  const { context, t, runtime } = labContext;
-  const session =
-    input.args.lab === undefined
-      ? getCurrentSession(labContext)
-      : createSession(labContext, await labContext.catalog.resolve(input.args.lab));
-  const { lab, progress } = session;
-  if (progress === null) throw notStartedError(lab.number);
-  const { version } = await import("../version.ts");
-  const { language } = context.globals;
-  const text = (await loadLabTexts(labContext, lab))[language];
-  const report = buildLabReport(lab, text, progress, version, language);
-  const markdown = reportMarkdown(report, language);
-  const json = `${JSON.stringify(report)}\n`;
-  if (!input.options.write) {
-    context.stdout.write(context.globals.output === "text" ? markdown : json);
-    return;
-  }
-  const files = { "report.md": markdown, "report.json": json, "report.html": reportHtml(report, language) };
-  const bytes = Object.entries(files).map(([name, content]) => [name, new TextEncoder().encode(content)] as const);
-  // The student may have written notes into an earlier report.
-  const kept = await installFiles(runtime, new Map(bytes), progress.folder);
-  const paths = Object.keys(files).map((name) => `${progress.folder}/${name}`);
-  const lines = [
-    ...(kept.length === 0 ? [] : [t("kept", { files: kept.join(", ") })]),
-    ...paths.map((path) => t("wrote", { file: path })),
-  ];
-  printLabResult(labContext, `${lines.join("\n")}\n`, { type: "lab-report", files: paths, kept });
-}
-
 function createClusterOpener(context: LabContext, { lab }: LabSession): () => Promise<LabCluster> {
   return () => openCluster(context, lab);
 }
@@ -207,7 +168,7 @@ const labSolutionError = defineError({
 function noSolutionError(): StormLabError {
   return labSolutionError({
     what: { en: "this lab comes without a solution", zh: "这个实验不附带答案" },
-    why: { en: "your teacher has kept it", zh: "答案在老师那里" },
+    why: { en: "only your teacher has the solution", zh: "答案在老师那里" },
     hint: suggestCommand("storm-lab lab hint"),
   });
 }
@@ -224,13 +185,5 @@ function tooEarlyError(): StormLabError {
       "storm-lab lab hint",
       "storm-lab lab solution --anyway",
     ),
-  });
-}
-
-function notStartedError(number: number): StormLabError {
-  return labNoneError({
-    what: { en: `lab ${number} was not started here`, zh: `这里没有开始过实验 ${number}` },
-    why: { en: "a report shows your work in a lab", zh: "实验报告记录的是你做过的实验" },
-    hint: suggestCommand(`storm-lab lab start ${number}`),
   });
 }

@@ -13,10 +13,12 @@ import {
   computeScale,
   fitGraph,
   type GraphLayout,
+  getEdgePath,
+  getNodeBox,
   type LayoutEdge,
   type LayoutNode,
   nodeHeight,
-  nodeWidth,
+  shortenNodeName,
 } from "../graph-layout.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
@@ -126,8 +128,7 @@ function renderEdge(
   rate: number,
   isVertical: boolean,
 ): View {
-  const path = points.map(({ x, y }, index) => `${index === 0 ? "M" : "L"}${x} ${y}`).join(" ");
-  const middle = points[Math.floor(points.length / 2)] ?? { x: 0, y: 0 };
+  const { path, middle } = getEdgePath(points);
   const text = t("perSecond", { rate: formatShortNumber(rate) });
   const label = t("edgeLabel", { from, to, grouping, rate: formatShortNumber(rate) });
   return h(
@@ -179,21 +180,14 @@ function renderNode(
       class: `component ${type} ${level}`,
     },
     h("title", null, [label, ...details].join("; ")),
-    h("rect", {
-      x: x - nodeWidth / 2,
-      y: y - height / 2,
-      width: nodeWidth,
-      height,
-      rx: type === "spout" ? nodeHeight / 2 : 10,
-    }),
-    renderLine(-3, "id", name.length > nameMax ? `${name.slice(0, nameMax - 1)}…` : name),
+    h("rect", getNodeBox({ type, x, y }, height)),
+    renderLine(-3, "id", shortenNodeName(name)),
     renderLine(14, "small", [t("nodeSize", { executors, tasks }), below].filter(Boolean).join(" · ")),
     details.map((text, index) => renderLine(14 + (index + 1) * detailHeight, "detail", text)),
   );
 }
 
 const detailHeight = 17;
-const nameMax = 27;
 
 type Level = "good" | "warn" | "bad";
 const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: "●" };

@@ -1,0 +1,136 @@
+/** Collects the data of a lab report from the student's progress and folder. It needs no cluster, and runs no code. */
+import { decodeText } from "../../platform/base/index.ts";
+import { type Language, unwrapLines } from "../../platform/i18n/index.ts";
+import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
+import { readStepRecord } from "../../teaching/homework/index.ts";
+import {
+  hashLabContent,
+  isReportPath,
+  type Lab,
+  type LabLanguage,
+  type LabProgress,
+  type LabText,
+  listStudentFiles,
+  type RecordedRun,
+  readLabFiles,
+  reportPaths,
+} from "../../teaching/lab-engine/index.ts";
+import { type FileChange, listChanges } from "./changes.ts";
+
+export interface ReportOptions {
+  /** The package's folder `labs/`. */
+  readonly root: string;
+  readonly lab: Lab;
+  readonly text: LabText;
+  readonly progress: LabProgress;
+  /** An empty value leaves a blank to fill in by hand. */
+  readonly student: { readonly number: string; readonly name: string; readonly className: string };
+  /** The version of storm-lab. */
+  readonly version: string;
+  readonly language: Language;
+}
+
+export interface LabReport
+  extends Pick<ReportOptions, "student" | "version" | "language">,
+    Pick<LabText, "title" | "about" | "goals">,
+    Pick<LabProgress, "startedMs" | "finishedMs"> {
+  readonly lab: string;
+  readonly number: number;
+  readonly in: LabLanguage | null;
+  readonly steps: readonly ReportedStep[];
+  /** Null means that the student's folder is not on this computer. */
+  readonly changes: readonly FileChange[] | null;
+  /** True means that the student worked on another version of the lab than the installed one. */
+  readonly isOtherVersion: boolean;
+  /** The student's own conclusions. Empty if there are none. */
+  readonly summary: string;
+}
+
+export interface ReportedStep {
+  readonly id: string;
+  readonly title: string;
+  readonly done: boolean;
+  /** How long the step took. Null means that it is not done. */
+  readonly seconds: number | null;
+  readonly hints: number;
+  readonly solutionShown: boolean;
+  readonly prediction: string | null;
+  /** The correct answer to the prediction. Null means that it is not known yet. */
+  readonly reality: string | null;
+  /** What the check observed when it first passed, or else most recently. */
+  readonly seen: string | null;
+  readonly runs: readonly RecordedRun[];
+  readonly recordedMs: number | null;
+  /** True means that the check has passed, but its record is missing or damaged. */
+  readonly isRecordMissing: boolean;
+}
+
+/** Throws SL-DATA-FORMAT. */
+export async function collectLabReport(runtime: Runtime, options: ReportOptions): Promise<LabReport> {
+  const { root, lab, text, progress, student, version, language } = options;
+  const summary = await readBytesIfExists(runtime.fs, `${progress.folder}/${reportPaths.summary}`);
+  return {
+    lab: lab.id,
+    number: lab.number,
+    in: lab.in ?? null,
+    title: text.title,
+    about: text.about,
+    goals: text.goals,
+    student,
+    version,
+    language,
+    startedMs: progress.startedMs,
+    finishedMs: progress.finishedMs,
+    steps: await Promise.all(lab.steps.map((step) => collectStep(runtime, options, step))),
+    changes: await collectChanges(runtime, options),
+    isOtherVersion: progress.content !== (await hashLabContent(runtime, root, lab)),
+    summary: summary === null ? "" : decodeText(summary).trim(),
+  };
+}
+
+async function collectStep(
+  { fs }: Runtime,
+  { lab, text, progress, language }: ReportOptions,
+  { id, check }: Lab["steps"][number],
+): Promise<ReportedStep> {
+  const step = progress.steps.get(id);
+  const done = step?.doneMs != null;
+  const stored = await readStepRecord(fs, progress.folder, id);
+  // A record may be left over from before a reset, or from an earlier failed check.
+  const record = stored?.met === done && (done || stored.seen.en === step?.seen) ? stored : null;
+  const { title = id, body = "" } = text.steps.get(id) ?? {};
+  const revealing = lab.steps.find(({ reveals }) => reveals === id);
+  return {
+    id,
+    title,
+    done,
+    seconds: step?.doneMs == null ? null : Math.max(0, Math.round((step.doneMs - step.begunMs) / 1000)),
+    hints: step?.hints ?? 0,
+    solutionShown: step?.solutionShown ?? false,
+    prediction: describeChoice(body, step?.prediction),
+    reality: describeChoice(body, progress.steps.get(revealing?.id ?? "")?.reality),
+    seen: record?.seen[language] ?? (language === "zh" ? step?.seenZh : step?.seen) ?? null,
+    runs: record?.runs ?? [],
+    recordedMs: record?.atMs ?? null,
+    isRecordMissing: done && check !== undefined && record === null,
+  };
+}
+
+/** Returns the entry of the step's numbered list that `choice` stands for, or else `choice` itself. */
+function describeChoice(body: string, choice: string | null = null): string | null {
+  const entry = body.split(/\n\n+|\n(?=\d+\. )/).find((each) => each.startsWith(`${choice}. `));
+  return entry === undefined ? choice : unwrapLines(entry.split("\n").map((line) => line.trim()));
+}
+
+async function collectChanges(runtime: Runtime, { root, lab, progress }: ReportOptions): Promise<FileChange[] | null> {
+  if ((await runtime.fs.stat(progress.folder)) === null) return null;
+  const starter = await readLabFiles(runtime, root, lab, "starter", progress.move);
+  const isSource = (path: string) => /\.(java|[jt]s|py|sql|xml|ya?ml|cfg|steps)$/.test(path) && !isReportPath(path);
+  const files = new Map<string, Uint8Array>();
+  const paths = [...starter.keys(), ...(await listStudentFiles(runtime, progress.folder)).map(({ path }) => path)];
+  for (const path of new Set(paths.filter(isSource))) {
+    const bytes = await readBytesIfExists(runtime.fs, `${progress.folder}/${path}`);
+    if (bytes !== null) files.set(path, bytes);
+  }
+  return listChanges(new Map([...starter].filter(([path]) => isSource(path))), files);
+}
