@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { appendFile, readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { eventually, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
+import { createComputer, runAt, serveAt } from "./class-term.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 
 describe("storm-lab lab report", () => {
@@ -28,13 +29,22 @@ describe("storm-lab lab report", () => {
     assert.match(html, /<svg .*fields\(word\).*<pre>[^<]*counts.*<td>\+<\/td><td>\/\/ my change/s);
   });
 
-  it("shows the graph and the wrong result of unfinished homework", async () => {
-    await using lab = await createClusterHome();
-    await lab.run(["lab", "start", "20", "--in", "typescript"]);
-    await lab.run(["lab", "next"]);
-    await using check = lab.start(["lab", "check"]);
+  it("shows a class member's name, and the graph and wrong result of homework from another computer", async () => {
+    await using room = await createTemporaryDirectory();
+    await using server = await serveAt(await createComputer(room.join("teacher")), "monday");
+    const first = await createComputer(room.join("first"));
+    await runAt(first, `class join ${server.code} --number 101 --name Chen --yes`);
+    await runAt(first, "lab start 20 --in typescript");
+    await runAt(first, "lab next");
+    await using check = first.start(["lab", "check"]);
     await check.assertExit(8, timeouts.job);
-    const { file } = JSON.parse(await lab.run(["lab", "report", "-o", "json"]));
-    assert.match(await readFile(file, "utf8"), /<svg .*>ledger<.*not done.*market\.txt · Figure 1.*<pre>balances/s);
+    await runAt(first, "class leave");
+    const second = await createComputer(room.join("second"));
+    await runAt(second, `class join ${server.code} --number 101`);
+    const file = /^wrote (.*second.*)$/m.exec(await runAt(second, "lab report"))?.[1] ?? "";
+    const html = await readFile(file, "utf8");
+    assert.match(html, /<title>101-Chen-Lab 20.*<td>monday/s);
+    assert.match(html, /<svg .*>ledger<.*not done.*market\.txt · Figure 1.*<pre>balances.*No source file differs/s);
+    assert.doesNotMatch(html, /class="gap"/);
   });
 });

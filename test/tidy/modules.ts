@@ -297,7 +297,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/web/lab-report",
     job: "the report that a student hands in after a lab, as one printable HTML file",
-    mayImport: ["base", "runtime", "i18n", "client", "page", "lab-engine", "homework"],
+    mayImport: ["base", "runtime", "i18n", "client", "page", "lab-engine", "homework", "classroom"],
     entryPoints: ["index.ts"],
   },
   {

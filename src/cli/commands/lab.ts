@@ -152,8 +152,14 @@ export const labCommand = defineCommand({
       async () => (await import("./lab/report.ts")).runReport,
       [{ name: "[lab]", summary: { en: "the lab's number or name", zh: "实验的编号或名字" } }],
       [
-        { flags: "--name <name>", summary: { en: "your name", zh: "你的姓名" } },
-        { flags: "--number <number>", summary: { en: "your student number", zh: "你的学号" } },
+        {
+          flags: "--name <name>",
+          summary: { en: "your name. Default: the one in your class", zh: "你的姓名。默认使用课堂里的姓名" },
+        },
+        {
+          flags: "--number <number>",
+          summary: { en: "your student number. Default: the one in your class", zh: "你的学号。默认使用课堂里的学号" },
+        },
       ],
     ),
     createLabSubcommand(

@@ -37,4 +37,5 @@ export {
   type Session,
 } from "./session.ts";
 export type { SharedProblem } from "./shared-event.ts";
+export { isSourcePath, readSources } from "./source-files.ts";
 export { createEmptyStudent, type Student } from "./student.ts";

@@ -6,6 +6,7 @@ import { isStormLabError } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, readBytesIfExists } from "../../runtime/index.ts";
 import { type FileTree, hashFiles, readZip } from "../homework/index.ts";
+import { reportPaths } from "../lab-engine/index.ts";
 
 export interface Sources {
   readonly files: FileTree;
@@ -36,7 +37,9 @@ const excludedPath =
 const unportableName = /^$|[<>:"\\|?*\p{Cc}]|[. ]$|~\d|^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/iu;
 
 export function isSourcePath(path: string): boolean {
-  return sourcePath.test(path) && !generatedFile.test(path) && !excludedPath.test(path);
+  // The lab report needs the recorded results on whichever computer it is written.
+  const isRecord = path.startsWith(`${reportPaths.steps}/`);
+  return (isRecord || sourcePath.test(path)) && !generatedFile.test(path) && !excludedPath.test(path);
 }
 
 /** Paths with the same key are the same file on Windows and macOS. */

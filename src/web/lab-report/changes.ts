@@ -4,8 +4,8 @@ import { decodeText } from "../../platform/base/index.ts";
 
 export interface FileChange {
   readonly path: string;
-  readonly kind: "added" | "changed" | "deleted";
-  /** Groups of adjacent changed lines, with context. Null means that the file is binary or too long to print. */
+  readonly kind: "added" | "changed" | "deleted" | "skipped";
+  /** Groups of adjacent changed lines, with context. Null means that the file cannot be printed. */
   readonly hunks: readonly (readonly DiffLine[])[] | null;
 }
 

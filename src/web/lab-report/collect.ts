@@ -2,6 +2,7 @@
 import { decodeText } from "../../platform/base/index.ts";
 import { type Language, unwrapLines } from "../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
+import { isSourcePath, readSources } from "../../teaching/classroom/index.ts";
 import { readStepRecord } from "../../teaching/homework/index.ts";
 import {
   hashLabContent,
@@ -10,7 +11,6 @@ import {
   type LabLanguage,
   type LabProgress,
   type LabText,
-  listStudentFiles,
   type RecordedRun,
   readLabFiles,
   reportPaths,
@@ -125,12 +125,11 @@ function describeChoice(body: string, choice: string | null = null): string | nu
 async function collectChanges(runtime: Runtime, { root, lab, progress }: ReportOptions): Promise<FileChange[] | null> {
   if ((await runtime.fs.stat(progress.folder)) === null) return null;
   const starter = await readLabFiles(runtime, root, lab, "starter", progress.move);
-  const isSource = (path: string) => /\.(java|[jt]s|py|sql|xml|ya?ml|cfg|steps)$/.test(path) && !isReportPath(path);
-  const files = new Map<string, Uint8Array>();
-  const paths = [...starter.keys(), ...(await listStudentFiles(runtime, progress.folder)).map(({ path }) => path)];
-  for (const path of new Set(paths.filter(isSource))) {
-    const bytes = await readBytesIfExists(runtime.fs, `${progress.folder}/${path}`);
-    if (bytes !== null) files.set(path, bytes);
-  }
-  return listChanges(new Map([...starter].filter(([path]) => isSource(path))), files);
+  const { files, skipped } = await readSources(runtime.fs, progress.folder);
+  const select = (all: typeof files) =>
+    new Map([...all].filter(([path]) => isSourcePath(path) && !isReportPath(path) && !skipped.includes(path)));
+  return [
+    ...listChanges(select(starter), select(files)),
+    ...skipped.map((path): FileChange => ({ path, kind: "skipped", hunks: null })),
+  ];
 }

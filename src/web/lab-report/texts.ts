@@ -41,9 +41,10 @@ export const texts = {
   added: { en: "new file", zh: "新文件" },
   changed: { en: "modified", zh: "已修改" },
   deleted: { en: "deleted", zh: "已删除" },
+  skipped: { en: "not compared", zh: "未对比" },
   unprintable: {
-    en: "Not shown: the file is too large, or is not a plain text file.",
-    zh: "未显示：文件太大，或者不是普通的文本文件。",
+    en: "Not shown: the file is too large, is not plain text, or has a name that Windows does not allow.",
+    zh: "未显示：文件太大、不是普通文本，或者文件名在 Windows 上无效。",
   },
   noFolder: {
     en: "The code changes are missing, because the lab's folder was moved or is not on this computer.",

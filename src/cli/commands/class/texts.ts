@@ -47,12 +47,12 @@ const classMessages = {
     en: `Your teacher will receive, and keep for you:
   - your number, your name and this computer's address
   - your steps, checks, hints, predictions and times, and cluster errors
-  - the source files in your labs' folders, whenever you save them
+  - your labs' source files whenever you save them, and your runs' results
 This is how you hand in. It is sent unencrypted over this network.`,
     zh: `老师会收到并为你保存：
   - 你的学号、姓名和这台电脑的地址
   - 你的步骤、检查、提示、预测、用时，以及集群的错误
-  - 实验文件夹里的源文件（每次保存后）
+  - 实验文件夹里的源文件（每次保存后），以及运行结果
 作业也是这样提交的。这些内容在本网络里以明文传输。`,
   },
   askConsent: { en: "Is this you, and do you agree?", zh: "是你本人，并且同意吗？" },

@@ -44,7 +44,8 @@ export async function runReport(labContext: LabContext, { args, options }: Repor
   if (progress === null) throw notStartedError(lab.number);
   const { language } = context.globals;
   const text = (await loadLabTexts(labContext, lab))[language];
-  const student = { name: options.name ?? "", number: options.number ?? "", className: "" };
+  const { name = "", number = "", className = "" } = labContext.student ?? {};
+  const student = { name: options.name ?? name, number: options.number ?? number, className };
   const report = await collectLabReport(runtime, { root, lab, text, progress, student, version, language });
   const hasFolder = report.changes !== null;
   const { file, kept } = await writeLabReport(runtime, report, hasFolder ? progress.folder : resolve());
@@ -66,8 +67,8 @@ function notStartedError(number: number): StormLabError {
   return labNoneError({
     what: { en: `this computer has no progress for lab ${number}`, zh: `这台电脑上没有实验 ${number} 的进度` },
     why: {
-      en: "you have not started the lab, or you did it on another computer",
-      zh: "你还没有开始这个实验，或者是在另一台电脑上做的",
+      en: "you have not started the lab, or you did it on another computer; joining your class restores your work",
+      zh: "你还没有开始这个实验，或者是在另一台电脑上做的；加入课堂后，你的进度会恢复",
     },
     hint: suggestCommand(`storm-lab lab start ${number}`),
   });

@@ -217,3 +217,13 @@ describe("a student with two computers", () => {
       );
   });
 });
+
+describe("a lab report on another computer", () => {
+  it("has the recorded results and the student's conclusions", () =>
+    afterLesson(async (room, pc) => {
+      const needed = { "report/steps/one.json": "{}", "report/summary.md": "It works." };
+      await pc.write({ ...needed, "report/report.html": "generated" });
+      await pc.sync();
+      assert.deepEqual(await (await joinAt(room, "other")).read(), { ...handedIn, ...needed });
+    }));
+});
