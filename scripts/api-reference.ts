@@ -1,49 +1,91 @@
-/**
- * Writes the API reference with TypeDoc: one Markdown page for each entry point. docs/design/teaching.md gives the
- * reasons.
- */
+/** Renders the API reference from the package's type declarations. See docs/design/teaching.md. This code is pure. */
+import { type Declaration, DeclarationFiles, type Definition } from "./declaration-files.ts";
 
-import { Application, Converter, type TypeDocOptions } from "typedoc";
-import type { PluginOptions } from "typedoc-plugin-markdown";
-import { join } from "../src/platform/base/paths.ts";
+const entryPoints = [
+  { name: "storm-lab", page: "storm-lab.md", path: "index.d.ts" },
+  { name: "storm-lab/trident", page: "trident.md", path: "extensions/trident/index.d.ts" },
+  { name: "storm-lab/lab", page: "lab.md", path: "lab.d.ts" },
+];
 
-const root = join(import.meta.dirname, "..");
+const groups = [
+  { title: "Classes", keyword: /^(abstract )?class / },
+  { title: "Functions", keyword: /^function / },
+  { title: "Variables", keyword: /^const / },
+  { title: "Types", keyword: /^(interface|type) / },
+];
 
-/** TypeDoc names a module after its path. The keys are those names, and the values are the names of the pages. */
-const pageNames: Readonly<Record<string, string>> = { index: "storm-lab", "extensions/trident": "trident" };
+/** Returns the Markdown pages of docs/api by file name. `texts` has the `.d.ts` files by their paths below `src`. */
+export function renderApiReference(texts: ReadonlyMap<string, string>): Map<string, string> {
+  const files = new DeclarationFiles(texts);
+  const index = entryPoints.map(({ name, page }) => `- [${name}](${page})\n`).join("");
+  return new Map([
+    ["README.md", `# API reference\n\nThere is one page for each module that you can import.\n\n${index}`],
+    ...entryPoints.map(({ name, page, path }) => [page, renderPage(files, name, path)] as const),
+  ]);
+}
 
-/** Replaces the contents of `folder`. Throws if TypeDoc reports an error. */
-export async function writeApiReference(folder: string): Promise<void> {
-  const options: TypeDocOptions & PluginOptions = {
-    entryPoints: [join(root, "src/index.ts"), join(root, "src/extensions/trident/index.ts"), join(root, "src/lab.ts")],
-    tsconfig: join(root, "scripts/tsconfig.api.json"),
-    plugin: ["typedoc-plugin-markdown"],
-    out: folder,
-    name: "API reference",
-    readme: "none",
-    router: "module",
-    logLevel: "Warn",
-    // `npm run lint` checks the types, and test/tidy/examples.test.ts finds missing comments.
-    skipErrorChecking: true,
-    validation: { notExported: false },
-    disableSources: true,
-    excludeExternals: true,
-    excludeInternal: true,
-    excludeProtected: true,
-    hidePageHeader: true,
-    hideBreadcrumbs: true,
-    useCodeBlocks: true,
-    indexFormat: "table",
-    parametersFormat: "table",
-    interfacePropertiesFormat: "table",
-    classPropertiesFormat: "table",
-    tableColumnSettings: { hideInherited: true, hideOverrides: true, hideModifiers: true },
+function renderPage(files: DeclarationFiles, title: string, path: string): string {
+  const exported = files.listExports(path);
+  const supporting = listSupportingTypes(files, exported);
+  const names = new Set([...exported, ...supporting].map(({ name }) => name));
+  const renderGroup = (heading: string, definitions: readonly Definition[]) => [
+    definitions.length === 0 ? "" : `## ${heading}`,
+    ...definitions
+      .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+      .flatMap((definition) => renderDefinition(definition, names)),
+  ];
+  const byGroup = Map.groupBy(exported, ({ declarations }) =>
+    groups.find(({ keyword }) => declarations.some(({ code }) => keyword.test(code))),
+  );
+  const blocks = [
+    `# ${title}`,
+    files.readSummary(path),
+    ...groups.flatMap((group) => renderGroup(group.title, byGroup.get(group) ?? [])),
+    ...renderGroup("Supporting types (not exported)", supporting),
+  ];
+  return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
+}
+
+/** Returns the types from which exports inherit members, or of which they consist. */
+function listSupportingTypes(files: DeclarationFiles, exported: readonly Definition[]): Definition[] {
+  const found = new Map(exported.map((definition) => [definition.name, definition]));
+  for (const { path, declarations } of found.values()) {
+    const types = declarations.filter(({ code }) => !code.startsWith("function "));
+    for (const name of types.flatMap(({ code }) => listTypeNames(code))) {
+      const definition = found.has(name) ? undefined : files.find(path, name);
+      if (definition !== undefined) found.set(name, definition);
+    }
+  }
+  return [...found.values()].slice(exported.length);
+}
+
+/** `names` are the definitions of the page, to which it can link. */
+function renderDefinition({ name, declarations }: Definition, names: ReadonlySet<string>): string[] {
+  const render = ({ code, comment }: Declaration) => {
+    const linked = listTypeNames(code).filter((type) => type.toLowerCase() !== name.toLowerCase() && names.has(type));
+    const links = linked.map((type) => `[${type}](#${type.toLowerCase()})`).join(", ");
+    return [renderCode(code), ...renderComment(comment), links === "" ? "" : `See ${links}.`];
   };
-  const app = await Application.bootstrapWithPlugins(options);
-  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
-    for (const module of project.children ?? []) module.name = pageNames[module.name] ?? module.name;
-  });
-  const project = await app.convert();
-  if (project !== undefined) await app.generateOutputs(project);
-  if (project === undefined || app.logger.hasErrors()) throw new Error("TypeDoc could not write the API reference");
+  const members = Map.groupBy(
+    declarations.flatMap((declaration) => declaration.members),
+    (member) => (member.name === "" ? `${name} signature` : `${name}.${member.name}`),
+  );
+  return [
+    `### ${name}`,
+    ...declarations.flatMap(render),
+    ...[...members].flatMap(([heading, overloads]) => [`#### ${heading}`, ...overloads.flatMap(render)]),
+  ];
+}
+
+function renderComment(comment: string): string[] {
+  const [text = "", ...examples] = comment.split(/^@example\b/m).map((part) => part.trim());
+  return [text.replace(/^@param (\w+)/gm, "- `$1`:"), ...examples.map((code) => `Example:\n\n${renderCode(code)}`)];
+}
+
+function renderCode(code: string): string {
+  return `\`\`\`ts\n${code}\n\`\`\``;
+}
+
+function listTypeNames(code: string): string[] {
+  return [...new Set(code.replace(/\/\*.*?\*\/|"[^"]*"/gs, "").match(/\b[A-Z]\w+|(?<=typeof )\w+/g))];
 }

@@ -1,6 +1,6 @@
 /**
  * Writes dist/: the program and the package (`program/build.ts`), the web page, the playground,
- * and the types for projects.
+ * and the types for projects. It also writes docs/api.
  */
 import {
   chmodSync,
@@ -16,6 +16,7 @@ import {
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { renderApiReference } from "./api-reference.ts";
 import { collectLicences, listPackageFolders } from "./binary/licences.ts";
 import { buildPlayground } from "./playground/build.ts";
 import { buildInputsDigest } from "./prepare.mjs";
@@ -71,6 +72,9 @@ for (const [path, text] of declarations) {
   replace(file, Buffer.from(text));
 }
 written.add("types");
+const apiFolder = join(root, "docs", "api");
+mkdirSync(apiFolder, { recursive: true });
+for (const [name, page] of renderApiReference(declarations)) replace(join(apiFolder, name), Buffer.from(page));
 // scripts/java-jars.ts writes this folder.
 written.add("java");
 const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs, ...playground.inputs });

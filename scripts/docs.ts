@@ -10,7 +10,6 @@ import { knownKeys } from "../src/storm/conf/index.ts";
 import { features } from "../src/storm/user-code/index.ts";
 import { differenceGroups } from "../test/differential/differences/index.ts";
 import { modules } from "../test/tidy/modules.ts";
-import { writeApiReference } from "./api-reference.ts";
 import { renderBookPages } from "./book-pages.ts";
 import { renderCommandsPage } from "./commands-page.ts";
 import { renderDashboardKeys, renderDashboardPage } from "./dashboard-page.ts";
@@ -49,4 +48,3 @@ for (const language of languages) {
 }
 for (const [path, text] of [...renderBookPages(), ...(await renderBookFigures())])
   writeFileSync(join(docs, "..", path), text);
-await writeApiReference(join(docs, "api"));

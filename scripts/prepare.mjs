@@ -47,6 +47,7 @@ function isBuilt(root) {
   const stamp = join(root, "dist", ".inputs");
   return (
     existsSync(stamp) &&
+    existsSync(join(root, "docs", "api")) &&
     existsSync(join(root, "node_modules", ".bin", "storm-lab")) &&
     readFileSync(stamp, "utf8") === buildInputsDigest(root)
   );
@@ -70,9 +71,16 @@ function build(root, node) {
 /** Changes whenever a file that the build reads is added, removed or written. */
 export function buildInputsDigest(root) {
   const hash = createHash("sha256");
-  const ofScripts = ["build.ts", "bundled-packages.ts", "playground", "prepare.mjs", "program", "project-types.ts"].map(
-    (name) => `scripts/${name}`,
-  );
+  const ofScripts = [
+    "api-reference.ts",
+    "build.ts",
+    "bundled-packages.ts",
+    "declaration-files.ts",
+    "playground",
+    "prepare.mjs",
+    "program",
+    "project-types.ts",
+  ].map((name) => `scripts/${name}`);
   for (const top of ["src", "provision", "labs", ...ofScripts, "package.json"]) addToDigest(hash, root, top);
   return hash.digest("hex");
 }

@@ -1,7 +1,5 @@
 /**
  * The published package `storm-lab`, which users, lab starters and solutions import.
- *
- * @packageDocumentation
  */
 
 export {

@@ -1,8 +1,6 @@
 /**
  * The published package `storm-lab/lab`. A lab's `lab.ts` imports it, in `labs/` and in any other folder.
  * docs/labs.md explains how.
- *
- * @packageDocumentation
  */
 
 export {

@@ -5,6 +5,7 @@ import ts from "typescript";
 import { basename, join } from "../../src/platform/base/paths.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { listPublished } from "./published-api.ts";
+import { read } from "./repository.ts";
 
 interface Exported {
   readonly name: string;
@@ -42,7 +43,8 @@ const split = builder.setBolt("split", new Split()).shuffleGrouping(lines);
 builder.setBolt("count", new Count()).fieldsGrouping(split, ["word"]).partialKeyGrouping(split, ["word"]).allGrouping(lines);
 `;
 
-const program = ts.createProgram(entries, options);
+const labEntry = join(repositoryRoot, "src/lab.ts");
+const program = ts.createProgram([...entries, labEntry], options);
 const published = listPublished(program, entries);
 
 it("has a doc comment on every published class, function, type, member and option", () => {
@@ -52,6 +54,22 @@ it("has a doc comment on every published class, function, type, member and optio
     gaps.map(({ path, line, name }) => `${path}:${line}: ${name}`),
     [],
   );
+});
+
+it("has every published name, comment and example in the API reference, and no internal member", () => {
+  const normalize = (text: string) => text.replace(/[\s*]+/g, " ").trim();
+  const pages = normalize(["storm-lab", "trident", "lab"].map((name) => read(`docs/api/${name}.md`)).join("\n"));
+  // The compiler joins the comments of overloads, so they are compared line by line.
+  const missing = listPublished(program, [...entries, labEntry]).filter(({ name, documentation, examples }) =>
+    [`### ${name.split(".")[0]}`, ...documentation.split("\n"), ...examples].some(
+      (text) => !pages.includes(normalize(text)),
+    ),
+  );
+  assert.deepEqual(
+    missing.map(({ name }) => name),
+    [],
+  );
+  assert.equal(/@internal|```ts #?private\b/.exec(pages)?.[0], undefined);
 });
 
 it("shows a compiled example with everything that the packages export", () => {

@@ -28,7 +28,7 @@ for (const [type, use] of Object.entries(usesByType))
 
 it("each type of options in the API reference is among them", () => {
   const pages = ["storm-lab", "trident", "lab"].map((name) =>
-    readFileSync(`${repositoryRoot}/docs/api/${name}.md`, "utf8"),
+    readFileSync(`${repositoryRoot}/docs/api/${name}.md`, "utf8").replace(/^## Supporting types.*/ms, ""),
   );
   const types = pages.join("\n").match(/(?<=^### )\w+(Options|Config)\b/gm);
   assert.deepEqual(
