@@ -18,7 +18,8 @@ const listPaths = (language: Language) => listNavigationPaths(documents, languag
 describe("the navigation of storm-lab docs", () => {
   it("has every page of docs/ once; add a new one to docs/README.md", () => {
     const pages = textFiles.map(({ path }) => path).filter((path) => /^docs\/.*(?<!\.zh)\.md$/.test(path));
-    const listed = ["docs/README.md", ...listPaths("en").filter((path) => path.startsWith("docs/"))];
+    // The results of long runs are for maintainers, who reach them from docs/hacking.md.
+    const listed = ["docs/README.md", "docs/soak.md", ...listPaths("en").filter((path) => path.startsWith("docs/"))];
     assert.deepEqual(listed.sort(), pages.sort());
   });
 

@@ -23,7 +23,7 @@ const hitsPerPageMax = 3;
 /** Ranks explanatory pages above references and records. The default weight is 1. */
 const pageWeights: readonly (readonly [RegExp, number])[] = [
   [/^docs\/(book|topologies)/, 1.6],
-  [/^docs\/(api|design|errors|soak)|^(bench|CHANGELOG)/, 0.4],
+  [/^docs\/(api|design|errors)|^(bench|CHANGELOG)/, 0.4],
 ];
 /** The boost for the chapter that explains a concept in the query. */
 const chapterWeight = 5;
