@@ -10,9 +10,9 @@ import type { Evidence } from "./lab.ts";
 /** The report's files, relative to the student's folder. */
 export const reportPaths = { page: "report/report.html", summary: "report/summary.md", steps: "report/steps" } as const;
 
-/** Limits for the output of one run: about half a printed page. */
+/** Limits for the output of one run, which keep the printed report short. */
 const linesMax = 30;
-const lineLengthMax = 200;
+const lineLengthMax = 400;
 
 export interface StepRecord extends Required<Pick<Evidence, "met" | "seen" | "runs">> {
   readonly atMs: number;

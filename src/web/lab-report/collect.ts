@@ -119,7 +119,7 @@ async function collectStep(
 /** Returns the entry of the step's numbered list that `choice` stands for, or else `choice` itself. */
 function describeChoice(body: string, choice: string | null = null): string | null {
   const entry = body.split(/\n\n+|\n(?=\d+\. )/).find((each) => each.startsWith(`${choice}. `));
-  return entry === undefined ? choice : unwrapLines(entry.split("\n").map((line) => line.trim()));
+  return entry === undefined ? choice : unwrapLines(entry.slice(`${choice}. `.length).split(/\n */));
 }
 
 async function collectChanges(runtime: Runtime, { root, lab, progress }: ReportOptions): Promise<FileChange[] | null> {

@@ -95,7 +95,7 @@ describe("lab report", () => {
       await check(passed);
       await session.advance();
       await session.predict("2");
-      assert.match((await write()).text, /Prediction: 2\. 不会亮/);
+      assert.match((await write()).text, /Prediction: 不会亮/);
     }),
   );
 
