@@ -95,6 +95,13 @@ const reportSchema: z.ZodType<JudgedReport> = z.object({
   ),
 });
 
+/** The folder `inputs` exists on the student's computer, but not where a submission is checked. */
+const missingInput = /(NoSuchFileException|FileNotFoundException|ENOENT)\b.*\binputs[/\\]/;
+const hardCodedInput: Text = {
+  en: "The program opens a hard-coded path in the folder inputs, but must read the file that its first argument names.",
+  zh: "程序打开的是 inputs 文件夹里写死的路径，但它必须读取第一个参数指定的文件。",
+};
+
 export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limits: Limits): JudgedReport | Failure {
   const limit = exceeded ?? (stderr.some((each) => each.includes("heap out of memory")) ? "memory" : null);
   if (limit !== null) return { kind: limit, sentence: describeLimit(limit, limits), output: [] };
@@ -107,6 +114,7 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
   }
   if (error.code === "SL-JAR-ARTIFACTS") return describeMissingLibrary(stderr);
   const what = shorten(`${error.code} ${error.message}`);
+  if (missingInput.test(error.message)) return { kind: "error", sentence: hardCodedInput, output: [what] };
   const why = shorten(error.why);
   const rest = [...error.hints.map((hint) => hint.text), ...error.trace].map(shorten);
   const kind = toFailureKind(error.code);

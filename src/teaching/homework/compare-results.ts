@@ -115,15 +115,25 @@ function compareLists(name: string, expected: readonly ResultValue[], actual: re
     else if (missing === undefined) missing = item;
   }
   const wrong = missing === undefined ? extra[0] : findMostSimilar(missing, extra);
-  if (missing !== undefined && wrong !== undefined)
-    return {
-      en: `${name} has ${show(wrong)}, but ${show(missing)} is right.`,
-      zh: `${name} 里有 ${show(wrong)}，正确的是 ${show(missing)}。`,
-    };
+  if (missing !== undefined && wrong !== undefined) return describeWrongEntry(name, missing, wrong);
   if (missing !== undefined)
     return { en: `${sizes.en} It lacks ${show(missing)}.`, zh: `${sizes.zh}缺少 ${show(missing)}。` };
   if (wrong === undefined) return null;
   return { en: `${sizes.en} ${show(wrong)} is one too many.`, zh: `${sizes.zh}多了 ${show(wrong)}。` };
+}
+
+/** Tuples that start with different strings probably have different keys, so one is not a correction of the other. */
+function describeWrongEntry(name: string, missing: ResultValue, wrong: ResultValue): Text {
+  const getKey = (entry: ResultValue) => (Array.isArray(entry) && typeof entry[0] === "string" ? entry[0] : null);
+  if (getKey(missing) !== getKey(wrong))
+    return {
+      en: `${name} lacks ${show(missing)}, and should not contain ${show(wrong)}.`,
+      zh: `${name} 缺少 ${show(missing)}，而且不应包含 ${show(wrong)}。`,
+    };
+  return {
+    en: `${name} has ${show(wrong)}, but ${show(missing)} is right.`,
+    zh: `${name} 里有 ${show(wrong)}，正确的是 ${show(missing)}。`,
+  };
 }
 
 /** Returns the candidate whose JSON shares the longest prefix with `item`, since a tuple's key usually comes first. */

@@ -69,6 +69,23 @@ describe("a grade", () => {
     assert.match(renderCsv(context, [{ student: "anna", judgement }]), /\nanna,unfinished,,/);
   });
 
+  it("names a hard-coded input path as the reason", () => {
+    const explain = (path: string) => {
+      const error = {
+        code: "SL-JAR-FAILED",
+        message: `Main threw NoSuchFileException: ${path}`,
+        why: "",
+        hints: [],
+        trace: [],
+      };
+      return JSON.stringify(
+        parseCheckOutput({ exceeded: null, stdout: [], stderr: [JSON.stringify({ error })] }, limits),
+      );
+    };
+    assert.match(explain("inputs/monday.txt"), /hard-coded path/);
+    assert.doesNotMatch(explain("stop-words.txt"), /hard-coded path/);
+  });
+
   it("has a share of a check's points for each input on which it holds", async () => {
     assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhh")), "anna,passed,7,7,1,2,4,");
     assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhf")), "anna,partial,5,7,1,2,2,1: words");
@@ -186,6 +203,7 @@ describe("two results", () => {
     const toRows = (counts: Record<string, number>) => Object.entries(counts);
     assert.equal(compare([[1, 2]], [[2, 1]]), "r has [2,1], but [1,2] is right.");
     assert.equal(compare(toRows({ a: 1, b: 2 }), toRows({ b: 1, a: 3 })), 'r has ["a",3], but ["a",1] is right.');
+    assert.equal(compare(toRows({ a: 1 }), toRows({ b: 2 })), 'r lacks ["a",1], and should not contain ["b",2].');
     assert.equal(compare({ a: 1 }, { A: 1 }), 'r["a"] is missing, but 1 is right. r["A"] is 1, but must not exist.');
   });
 
