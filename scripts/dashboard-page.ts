@@ -30,10 +30,10 @@ follows the event stream of the [ui daemon](ui.md), and refreshes the open view 
 | 4 component | its time windows and executors; its last three different errors, with their causes; its curves |
 | 5 ZooKeeper | the servers, the tree and the sessions |
 
-On a projector, use 120×34 or more, and \`--theme light\` if the terminal has a white ground. A smaller screen shows fewer panes, and the
+On a projector, use 120×34 or more, and \`--theme light\` if the terminal has a white background. A smaller screen shows fewer panes, and the
 overview shows many nodes as a table.
 
-In the graph, a spout has round corners. An arrow has the tuples a second above it, and the grouping below it. Dots move along it while
+In the graph, a spout has round corners. An arrow shows the tuples per second above it, and the grouping below it. Dots move along it while
 tuples flow. The bar in a bolt is its capacity: the share of time in which it is busy. A spout shows its complete latency. The boxes of a
 large graph show only their names. If these do not fit either, view 3 shows the part around the selected component. A stream that closes
 a cycle is written below the graph.
@@ -42,12 +42,12 @@ A curve shows up to three minutes. Letters mark a worker that ended (\`w\`), a r
 
 ## Marks
 
-- \`●\` leads or runs. For a bolt, the capacity is 0.8 or more.
-- \`◐\` does not run as usual. For a bolt, the capacity is 0.5 or more.
-- \`○\` stands by. For a bolt, the capacity is below 0.5.
-- \`✗\` is gone, silent or failing.
+- \`●\` means leader or running. For a bolt, the capacity is 0.8 or more.
+- \`◐\` means not running normally. For a bolt, the capacity is 0.5 or more.
+- \`○\` means standby. For a bolt, the capacity is below 0.5.
+- \`✗\` means gone, unresponsive or failing.
 
-In the overview, \`■6700\` is a slot whose worker sends heartbeats. That of \`◐6700\` is starting, that of \`✗6700\` is silent,
+In the overview, \`■6700\` is a slot whose worker sends heartbeats. The worker of \`◐6700\` is starting, that of \`✗6700\` is silent,
 and \`□\` is a free slot. If there are many slots, the overview counts them: \`■×48 □×12\`.
 
 ## Keys
@@ -64,12 +64,12 @@ rows of the view as text or JSON, in the folder where you started the dashboard.
 \`o\` shows the [results](topologies/03-results.md#results) of the selected topology: what its tasks publish, as tables or bars,
 and the last lines that they have printed.
 
-View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` goes on to it.
+View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` opens this view when it finishes.
 It checks the step every two seconds. In other views, \`7✓\` shows that the step is done.
 The step's next command is marked: \`enter\` puts it on the command line, and a second \`enter\` runs it in the lab's folder. Its output
 appears below the step, until the step changes. \`+\` shows only the check and the output, then hides the output.
-\`h\` shows a hint, \`n\` goes on, and the letter of an answer makes a prediction. \`:lab start 6\` changes to another lab.
-From 110 columns on, the lab's topology is drawn beside the step, with its counts or your last DRPC calls. A narrower screen has
+\`h\` shows a hint, \`n\` moves to the next step, and the letter of an answer makes a prediction. \`:lab start 6\` changes to another lab.
+With 110 columns or more, the lab's topology is drawn beside the step, with its counts or your last DRPC calls. A narrower screen has
 these results in one line.
 
 \`e\` opens the step's file in the editor that VISUAL or EDITOR names. The default is nano, vim or vi, and Notepad on Windows.
@@ -92,7 +92,7 @@ fails, its error stays above the keys for a minute. To confirm \`kill\`,
 
 80×24 is enough. \`--theme dark|light|plain\`, NO_COLOR and \`--ascii\` choose the look. Every colour has a mark beside it. Without a
 terminal, or if TERM is \`dumb\`, the dashboard prints the cluster's status as plain lines whenever it changes. \`--read-only\` refuses
-every command that changes something. The dashboard restores the terminal when it ends. Only after \`kill -9\` do you have to type
+every command that changes something. The dashboard restores the terminal when it exits. Only after \`kill -9\` do you have to type
 \`reset\`.
 `;
 }

@@ -8,7 +8,7 @@ const texts = {
     title: "Differences from Apache Storm",
     other: "[中文](differences.zh.md)",
     introduction: [
-      `What you learn on storm-lab is true of Apache Storm. This page lists the exceptions, beside Storm ${apacheStormVersion}.`,
+      `What you learn on storm-lab is true of Apache Storm. This page lists the exceptions, compared with Storm ${apacheStormVersion}.`,
       "Our tests run the same topologies on both, and any difference that is not on this page fails them.",
       "",
       "The page is about topologies in TypeScript. A topology in Java runs in Storm's own worker, so only the last tick",

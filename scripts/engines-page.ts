@@ -53,8 +53,8 @@ it finds that feature in your source files.
 - A key reaches the same task as on storm-lab. For this, a component chooses the tasks of a stream itself if the stream has a fields,
   partial-key or custom grouping, or belongs to Trident. Storm shows all groupings of such a stream as direct. Its shuffles are even,
   and ignore the load. If a spout sends one tuple to several tasks that way, each copy counts for \`topology.max.spout.pending\`.
-- Values arrive as they left, also \`Date\`, \`Map\`, \`bigint\` and bytes. An instance of a class is an error (\`SL-TUPLE-VALUE\`), also
-  within one worker. If a program in another language reads a stream, all its readers get the values as JSON has them.
+- Values arrive unchanged, including \`Date\`, \`Map\`, \`bigint\` and bytes. An instance of a class is an error (\`SL-TUPLE-VALUE\`), also
+  within one worker. If a program in another language reads a stream, all its readers get the values in their JSON form.
   \`submit\` then adds to \`topology.kryo.register\`, so that fractions, lists and objects reach other workers.
 - A spout or a bolt may await as long as it likes. Code that blocks its thread for \`topology.subprocess.timeout.secs\` ends the worker.
 - A bolt need not ack untracked tuples. Ack them anyway if they have no values, or if a program in another language emits or reads their
@@ -84,7 +84,7 @@ web page mark such workers with \`(Java)\`.
 
 - Nodes need Java 17 or later, in JAVA_HOME, on the PATH or in a [usual folder](java-sources.md#which-java).
   \`submit\` [offers a JDK](java-sources.md#download-a-jdk) to those that lack it.
-  Containers get the Java of your machine. Nodes without Java run the other
+  Nodes without Java run the other
   topologies. If no node has Java, the submit says so before it uploads anything.
 - For another Storm 2.8, write \`storm-lab.java.storm.version: "2.8.2"\` below \`storm:\` in cluster.yaml, and run \`storm-lab up\`.
 - Nodes need nothing else. The first submit puts Apache Storm (142 MB) into \`~/.storm-lab/apache\` on your machine, from Maven Central
@@ -108,8 +108,8 @@ web page mark such workers with \`(Java)\`.
 - Workers find the blobs of \`topology.blobstore.map\` in their working folder, each under its \`localname\`. \`uncompress\` unpacks a
   blob whose key ends in \`.zip\`, \`.jar\`, \`.tar\`, \`.tar.gz\` or \`.tgz\`. A zip or jar may hold 10,000 files and 128 MB. A new version
   replaces the old one while the workers run; \`workerRestart\` starts them again. Nimbus refuses a submit whose blob is missing.
-  \`storm-lab blobstore\` stores blobs. All this holds for workers in TypeScript, too ([blobs](topologies/09-files.md#blobs)).
-- A worker has 10 seconds to end, for \`cleanup()\` and worker hooks. Raise \`supervisor.worker.shutdown.sleep.secs\` on the nodes for more.
+  \`storm-lab blobstore\` stores blobs. All this applies to workers in TypeScript, too ([blobs](topologies/09-files.md#blobs)).
+- A worker has 10 seconds to shut down, for \`cleanup()\` and worker hooks. Raise \`supervisor.worker.shutdown.sleep.secs\` on the nodes for more.
   Storm's worker skips the hooks if it notices by itself that it has lost its tasks.
 - \`storm-lab migrate\` moves Java topologies to Apache Storm and back, with their blobs and credentials.
 - \`rebalance\`, \`kill\`, \`activate\`, \`deactivate\`, \`set_log_level\`, \`get-errors\`, \`fault kill\`, \`fault pause\`
@@ -120,7 +120,7 @@ web page mark such workers with \`(Java)\`.
   follow a tuple through Java workers.
 - Nimbus refuses keys for users, TLS and the constraint solver at the submit, and says why ([storm.yaml](storm-yaml.md)).
 
-Storm 2.8.3 does not register two classes with Kryo, and a worker ends when it has to serialize one of them. With several workers, add them
+Storm 2.8.3 does not register two classes with Kryo, and a worker exits when it has to serialize one of them. With several workers, add them
 to \`topology.kryo.register\`. Metrics consumers need \`java.util.Collections$EmptyMap\`. The event log of a \`ShellBolt\` needs
 \`org.apache.storm.shade.net.minidev.json.JSONArray\`.
 
@@ -144,7 +144,7 @@ worker, so the column "on Apache Storm" says what it can do. But Java does its g
 take the same \`--config\`. \`storm-lab ui --config storm.yaml\` serves [the web page](ui.md), Storm's REST API and the events of that
 cluster. There, a topology's statistics arrive once a minute (\`executor.metrics.frequency.secs\`).
 
-\`storm-lab results\` needs the files of the workers, because Apache's nimbus does not pass results on. So it shows them for a cluster
+\`storm-lab results\` needs the files of the workers, because Apache's nimbus does not forward results. So it shows them for a cluster
 that \`up\` has made on this machine. For other clusters it says that it cannot.
 
 storm-lab's own clusters ignore or refuse some keys ([storm.yaml](storm-yaml.md)). On Apache Storm these keys work as usual. For example,
@@ -164,16 +164,16 @@ which explains this. For a cluster of \`storm-lab up\`, [cluster.yaml](cluster.m
 
 Storm 3 needs Java 25. storm-lab reads its zstd and its heartbeats, and knows its folder \`lib-common\`. Tests check this with hand-made
 data. A real Storm 3 was tried on 2026-12-25: **3.0.0-SNAPSHOT**, built from the source of 2026-07-01. It ran on one machine with Apache
-ZooKeeper 3.10.0, and its shared jars lay in \`lib-common\`. The releases 3.0 to 3.2 were not tried.
+ZooKeeper 3.10.0, and its shared jars were in \`lib-common\`. The releases 3.0 to 3.2 were not tried.
 
 | tried | seen |
 |---|---|
-| \`up\` with another \`apache: storm:\`, from 2.8.3 | It took 11 s, and chose Java 25 beside the usual 17. The Java topology went on. |
+| \`up\` with another \`apache: storm:\`, from 2.8.3 | It took 11 s, and chose Java 25 beside the usual 17. The Java topology kept running. |
 | \`up\` back to 2.8.3 | It was refused, and the error suggested \`migrate\`. |
 | \`submit APP.jar\` | The cluster's own client submitted it. |
 | \`status\`, \`doctor\`, \`zk get\`, the REST API | They read the cluster, and the API showed acked tuples. |
-| \`migrate\` there and back | The Java topology kept its blob and its credentials. A word count in TypeScript went along, too. |
-| \`migrate\` back with a jar for Java 25, or with a key that storm-lab refuses | It was refused, and the cluster went on. |
+| \`migrate\` there and back | The Java topology kept its blob and its credentials. A word count in TypeScript was migrated, too. |
+| \`migrate\` back with a jar for Java 25, or with a key that storm-lab refuses | It was refused, and the cluster kept running. |
 | the engine contract, with TypeScript and Python | All 9 tests passed, in 226 s. \`STORM_LAB_APACHE_STORM\` named the folder. |
 | the page and the events | They showed supervisor, slots and topologies, and reported submits, status changes and workers. |
 
@@ -185,7 +185,7 @@ stayed without tasks. \`storm-lab ps\` shows such a worker.
 ## What has to be there
 
 The cluster needs only Storm on Linux. The submit uploads storm-lab itself to the cluster's blob store, once for each version. Storm then
-brings it to the workers that need it. For this, storm-lab must be a single file: the executable itself, \`dist/storm-lab\` of a checkout
+distributes it to the workers that need it. For this, storm-lab must be a single file: the executable itself, \`dist/storm-lab\` of a checkout
 (\`npm run build:binary\`), or the file that \`STORM_LAB_EXECUTABLE\` names. If there is no such file, \`submit\` says so, and uploads
 a script that starts your installation, such as a clone. That serves the workers on your machine. Workers on other machines then look for
 \`storm-lab\` on their PATH. They also do this on a node whose processor does not match the file.

@@ -19,9 +19,9 @@ export function renderStormYamlPage(keys: Keys): string {
 
 Made by \`npm run docs\` from the keys in the sources. Names and defaults are those of Apache Storm 2.8.
 
-A daemon reads the first of these files that is there: the one that \`--config\` names, \`storm.yaml\` in \`$STORM_CONF_DIR\`,
+A daemon reads the first of these files that exists: the one that \`--config\` names, \`storm.yaml\` in \`$STORM_CONF_DIR\`,
 \`conf/storm.yaml\` in its working folder. A client also looks for \`~/.storm/storm.yaml\`, and then for
-[the cluster that is here](cluster.md#what-up-does). The files are YAML 1.1, as in Storm: \`yes\` means true, and \`10_000\` is a number.
+[the cluster on this machine](cluster.md#what-up-does). The files are YAML 1.1, as in Storm: \`yes\` means true, and \`10_000\` is a number.
 
 The option \`-c key=value\` overrides the file. Give it once for each key. Its value is read as JSON if possible, else as text.
 \`storm-lab localconfvalue KEY\` prints the value in use.

@@ -19,7 +19,7 @@ export const ackDifferences: DifferenceGroup = {
         zh: "以 SL-GROUPING-DIRECT 拒绝这个 topology。",
       },
       reason: {
-        en: "Storm's documents demand that both agree. What runs here also runs there.",
+        en: "Storm's documentation requires both to match. What runs here also runs there.",
         zh: "Storm 的文档要求两者一致。在这里能运行的，在那里也能运行。",
       },
     },

@@ -63,9 +63,9 @@ export const bridgeDifferences: DifferenceGroup = {
     {
       id: "cycle-back-pressure",
       when: { en: "The queues of bolts in a cycle fill up.", zh: "构成环的 bolt 的队列满了。" },
-      storm: { en: "The topology can stand still.", zh: "topology 可能停滞。" },
+      storm: { en: "The topology can deadlock.", zh: "topology 可能停滞。" },
       stormLab: {
-        en: "It goes on, since back-pressure does not apply within a cycle.",
+        en: "It keeps running, because back-pressure does not apply within a cycle.",
         zh: "继续运行，因为环内不施加背压。",
       },
       reason: { en: "The bolts would wait for one another for ever.", zh: "否则这些 bolt 会永远互相等待。" },

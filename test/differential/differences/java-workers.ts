@@ -27,7 +27,7 @@ export const javaWorkerDifferences: DifferenceGroup = {
       storm: { en: "It pauses for 1 ms after each call.", zh: "每次调用后暂停 1 ms。" },
       stormLab: {
         en:
-          "It joins the pauses: up to 25 calls, and then 25 ms. An ack or a fail ends such a pause. " +
+          "It combines the pauses: up to 25 calls, and then 25 ms. An ack or a fail ends such a pause. " +
           "Your `topology.spout.wait.*` wins, as for bolts.",
         zh: "把暂停合并：最多连续调用 25 次，再暂停 25 ms。ack 或 fail 会结束这种暂停。和 bolt 一样，以你的 `topology.spout.wait.*` 为准。",
       },
@@ -44,7 +44,7 @@ export const javaWorkerDifferences: DifferenceGroup = {
         en: "They block, in changed copies of `WorkerTransfer` and `BoltExecutor`.",
         zh: "阻塞等待，用的是 `WorkerTransfer` 和 `BoltExecutor` 的修改版。",
       },
-      reason: { en: "No setting of Storm reaches them.", zh: "Storm 没有能改变它们的设置。" },
+      reason: { en: "No setting of Storm affects them.", zh: "Storm 没有能改变它们的设置。" },
     },
     {
       id: "java-heap",
@@ -64,7 +64,7 @@ export const javaWorkerDifferences: DifferenceGroup = {
         en: "The thresholds are higher, unless your options name one. Log4j registers nothing with JMX.",
         zh: "阈值更高，除非你的选项指定了阈值。Log4j 不向 JMX 注册。",
       },
-      reason: { en: "The compilers take half of a start.", zh: "启动时一半的处理器时间花在编译器上。" },
+      reason: { en: "The compilers take half of the startup time.", zh: "启动时一半的处理器时间花在编译器上。" },
     },
     {
       id: "java-quick-start",

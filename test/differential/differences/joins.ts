@@ -7,7 +7,7 @@ export const joinDifferences: DifferenceGroup = {
     {
       id: "left-join-null-key",
       when: {
-        en: "A row has a null key in `JoinBolt`'s `leftJoin`. In a second left join, that is each row whose prior input had no partner.",
+        en: "A row has a null key in `JoinBolt`'s `leftJoin`. In a second left join, that is each row whose prior input had no match.",
         zh: "在 `JoinBolt` 的 `leftJoin` 里，某一行的 key 是 null。对第二个 left join 来说，之前的输入没有匹配的每一行都是这样。",
       },
       storm: { en: "It drops the row.", zh: "丢弃这一行。" },
@@ -31,12 +31,12 @@ export const joinDifferences: DifferenceGroup = {
     {
       id: "join-select-blank",
       when: {
-        en: "`select` has a blank beside the field in `input:field`, such as before a comma.",
+        en: "`select` has a space next to the field in `input:field`, such as before a comma.",
         zh: "在 `select` 的 `input:field` 里，字段名旁边有空格，例如在逗号之前。",
       },
       storm: { en: "The value is always null.", zh: "这个值总是 null。" },
-      stormLab: { en: "It ignores the blank.", zh: "忽略这个空格。" },
-      reason: { en: "Storm ignores blanks around all other names.", zh: "对其他所有名字，Storm 都会忽略两边的空格。" },
+      stormLab: { en: "It ignores the space.", zh: "忽略这个空格。" },
+      reason: { en: "Storm ignores spaces around all other names.", zh: "对其他所有名字，Storm 都会忽略两边的空格。" },
       isTrap: true,
     },
     {
@@ -58,7 +58,7 @@ export const joinDifferences: DifferenceGroup = {
         en: "A join of the Streams API has a window, and a key repeats on the side with more rows.",
         zh: "Streams API 的 join 带窗口，而行数较多的一侧有重复的 key。",
       },
-      storm: { en: "Only the first row of that key gets its partners.", zh: "只有这个 key 的第一行能得到匹配。" },
+      storm: { en: "Only the first row of that key is joined.", zh: "只有这个 key 的第一行能得到匹配。" },
       stormLab: {
         en: "It has no Streams API. `JoinBolt` and Trident's joins give each pair.",
         zh: "没有 Streams API。`JoinBolt` 和 Trident 的 join 会给出每一对。",
@@ -77,7 +77,7 @@ export const joinDifferences: DifferenceGroup = {
         en: "It has no Streams API. A bolt chooses the stream of each emit.",
         zh: "没有 Streams API。每次 emit 的 stream 由 bolt 自己选择。",
       },
-      reason: { en: "Storm's result depends on chance.", zh: "Storm 的结果取决于偶然因素。" },
+      reason: { en: "Storm's result is unpredictable.", zh: "Storm 的结果取决于偶然因素。" },
       isTrap: true,
     },
   ],

@@ -56,7 +56,7 @@ export const taskDifferences: DifferenceGroup = {
       storm: { en: "It activates the old spout again before it closes it.", zh: "关闭旧的 spout 之前会再激活它一次。" },
       stormLab: { en: "It closes the old spout without that.", zh: "直接关闭旧的 spout。" },
       reason: {
-        en: "What the spout emitted then would end with its worker.",
+        en: "Tuples emitted at that point would be lost with its worker.",
         zh: "那时 spout 发出的 tuple 会随它的 worker 一起消失。",
       },
     },

@@ -33,7 +33,7 @@ export const tickAndValueDifferences: DifferenceGroup = {
       when: { en: "The tick interval is 0.", zh: "tick 的间隔是 0。" },
       storm: { en: "It floods the bolt with ticks.", zh: "向 bolt 不停地发送大量 tick。" },
       stormLab: { en: "It refuses the setting with SL-CONF-VALUE.", zh: "以 SL-CONF-VALUE 拒绝这个设置。" },
-      reason: { en: "Nobody means that by 0.", zh: "没有人写 0 是为了这个效果。" },
+      reason: { en: "A flood of ticks is never intended.", zh: "没有人写 0 是为了这个效果。" },
       isTrap: true,
     },
     {
@@ -45,7 +45,7 @@ export const tickAndValueDifferences: DifferenceGroup = {
       storm: { en: "In memory, two arrays are never the same key.", zh: "在内存里，两个数组永远不是同一个 key。" },
       stormLab: { en: "Arrays with the same content are one key.", zh: "内容相同的数组是同一个 key。" },
       reason: {
-        en: "Storm's fields grouping goes by the content, too.",
+        en: "Storm's fields grouping uses the content, too.",
         zh: "Storm 的 fields grouping 也是按内容来分的。",
       },
     },

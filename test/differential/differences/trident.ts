@@ -26,11 +26,11 @@ export const tridentDifferences: DifferenceGroup = {
     {
       id: "trident-exhausted",
       when: {
-        en: "A source has nothing more.",
+        en: "A source has no more tuples.",
         zh: "数据源已经没有数据。",
       },
       storm: {
-        en: "It goes on with empty batches. `Count` finds 0 in each.",
+        en: "It continues with empty batches. `Count` finds 0 in each.",
         zh: "继续发出空的批次，`Count` 在每个批次里得到 0。",
       },
       stormLab: {
@@ -194,7 +194,7 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "跳过这个 null。",
       },
       reason: {
-        en: "JavaScript would take the null for 0, without an error.",
+        en: "JavaScript would treat the null as 0, without an error.",
         zh: "JavaScript 会把 null 当作 0，而且不报错。",
       },
     },
@@ -224,7 +224,7 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "用普通的 spout 开始一个 stream。",
       },
       storm: {
-        en: "It never calls `activate`. A batch may go on after a `nextTuple` without an emit.",
+        en: "It never calls `activate`. A batch may continue after a `nextTuple` without an emit.",
         zh: "从不调用 `activate`。某次 `nextTuple` 没有发出 tuple 时，批次可能继续。",
       },
       stormLab: {
@@ -284,7 +284,7 @@ export const tridentDifferences: DifferenceGroup = {
         en: "The spout begins again, so its tuples count once more.",
         zh: "spout 从头开始，所以它的 tuple 会再计一次。",
       },
-      stormLab: { en: "The spout goes on behind its last batch.", zh: "spout 从上一个批次之后继续。" },
+      stormLab: { en: "The spout resumes after its last batch.", zh: "spout 从上一个批次之后继续。" },
       reason: {
         en: "The transaction id chooses the tuples, so a new worker replays the same batch.",
         zh: "tuple 由事务 id 决定，所以新的 worker 会重发同样的批次。",
@@ -297,7 +297,7 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "stream 换了名字，仍写原来的事务型状态。",
       },
       storm: {
-        en: "It counts on. It skips a batch for each key that has that transaction id already.",
+        en: "It keeps counting. It skips a batch for each key that has that transaction id already.",
         zh: "继续计数。如果某个 key 已有某个批次的事务 id，就对它跳过这个批次。",
       },
       stormLab: { en: "It refuses the state.", zh: "拒绝这个状态。" },
@@ -310,7 +310,7 @@ export const tridentDifferences: DifferenceGroup = {
     {
       id: "surplus-value",
       when: { en: "A function emits more values than it has output fields.", zh: "函数发出的值比它的输出字段多。" },
-      storm: { en: "It drops the surplus.", zh: "丢弃多余的值。" },
+      storm: { en: "It drops the extra values.", zh: "丢弃多余的值。" },
       stormLab: { en: "It throws SL-EMIT-VALUES.", zh: "抛出 SL-EMIT-VALUES。" },
       reason: { en: "No loss may be silent.", zh: "数据不能悄悄丢失。" },
       isTrap: true,

@@ -25,7 +25,7 @@ export const windowDifferences: DifferenceGroup = {
       when: { en: "Tuples leave as a window becomes empty.", zh: "一些 tuple 离开时，窗口变空了。" },
       storm: { en: "They are never in `getExpired()`.", zh: "它们永远不会出现在 `getExpired()` 里。" },
       stormLab: { en: "They are in the next window's `getExpired()`.", zh: "它们在下一个窗口的 `getExpired()` 里。" },
-      reason: { en: "A running sum would stay too high for good.", zh: "否则累计的和会一直偏高。" },
+      reason: { en: "A running sum would stay too high permanently.", zh: "否则累计的和会一直偏高。" },
       isTrap: true,
     },
     {
@@ -98,7 +98,7 @@ export const windowDifferences: DifferenceGroup = {
         zh: "这个调用不起作用。只有整个 topology 的配置能设置这个间隔。",
       },
       stormLab: { en: "The call sets the interval.", zh: "这个调用会设置间隔。" },
-      reason: { en: "Storm's documents say that it does.", zh: "Storm 的文档就是这样写的。" },
+      reason: { en: "Storm's documentation says that it does.", zh: "Storm 的文档就是这样写的。" },
     },
     {
       id: "window-without-new-tuples",
@@ -114,7 +114,7 @@ export const windowDifferences: DifferenceGroup = {
       id: "window-ack-time",
       when: { en: "No further window can have a tuple.", zh: "某个 tuple 不会再属于任何窗口。" },
       storm: {
-        en: "It acks the tuple when the next window ends, or when it tidies up after each hundredth tuple.",
+        en: "It acks the tuple when the next window ends, or when it cleans up, every hundred tuples.",
         zh: "在下一个窗口结束时，或每一百个 tuple 清理一次时，才 ack 这个 tuple。",
       },
       stormLab: { en: "It acks the tuple at once.", zh: "立即 ack 这个 tuple。" },
@@ -147,7 +147,7 @@ export const windowDifferences: DifferenceGroup = {
         en: "It ends to the millisecond, and the first one is as long as the others.",
         zh: "窗口精确到毫秒结束，第一个窗口和其他窗口一样长。",
       },
-      reason: { en: "Storm's edges depend on chance.", zh: "Storm 的窗口边界取决于偶然因素。" },
+      reason: { en: "Storm's window boundaries depend on timing.", zh: "Storm 的窗口边界取决于偶然因素。" },
     },
     {
       id: "window-local-end",
