@@ -30,7 +30,7 @@ follows the event stream of the [ui daemon](ui.md), and refreshes the open view 
 | 4 component | its time windows and executors; its last three different errors, with their causes; its curves |
 | 5 ZooKeeper | the servers, the tree and the sessions |
 
-On a projector, use 120×34 or more, and \`--theme light\` if the terminal has a white background. A smaller screen shows fewer panes, and the
+On a projector, use 120×34 or more, and \`--theme light\` on a white terminal background. A smaller screen shows fewer panes, and the
 overview shows many nodes as a table.
 
 In the graph, a spout has round corners. An arrow shows the tuples per second above it, and the grouping below it. Dots move along it while

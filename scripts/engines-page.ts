@@ -109,7 +109,7 @@ web page mark such workers with \`(Java)\`.
   blob whose key ends in \`.zip\`, \`.jar\`, \`.tar\`, \`.tar.gz\` or \`.tgz\`. A zip or jar may hold 10,000 files and 128 MB. A new version
   replaces the old one while the workers run; \`workerRestart\` starts them again. Nimbus refuses a submit whose blob is missing.
   \`storm-lab blobstore\` stores blobs. All this applies to workers in TypeScript, too ([blobs](topologies/09-files.md#blobs)).
-- A worker has 10 seconds to shut down, for \`cleanup()\` and worker hooks. Raise \`supervisor.worker.shutdown.sleep.secs\` on the nodes for more.
+- A worker has 10 seconds to exit, for \`cleanup()\` and worker hooks. Raise \`supervisor.worker.shutdown.sleep.secs\` on nodes for more.
   Storm's worker skips the hooks if it notices by itself that it has lost its tasks.
 - \`storm-lab migrate\` moves Java topologies to Apache Storm and back, with their blobs and credentials.
 - \`rebalance\`, \`kill\`, \`activate\`, \`deactivate\`, \`set_log_level\`, \`get-errors\`, \`fault kill\`, \`fault pause\`
@@ -168,7 +168,7 @@ ZooKeeper 3.10.0, and its shared jars were in \`lib-common\`. The releases 3.0 t
 
 | tried | seen |
 |---|---|
-| \`up\` with another \`apache: storm:\`, from 2.8.3 | It took 11 s, and chose Java 25 beside the usual 17. The Java topology kept running. |
+| \`up\` with another \`apache: storm:\`, from 2.8.3 | It took 11 s and chose Java 25 beside the usual 17. The Java topology continued. |
 | \`up\` back to 2.8.3 | It was refused, and the error suggested \`migrate\`. |
 | \`submit APP.jar\` | The cluster's own client submitted it. |
 | \`status\`, \`doctor\`, \`zk get\`, the REST API | They read the cluster, and the API showed acked tuples. |
@@ -185,7 +185,7 @@ stayed without tasks. \`storm-lab ps\` shows such a worker.
 ## What has to be there
 
 The cluster needs only Storm on Linux. The submit uploads storm-lab itself to the cluster's blob store, once for each version. Storm then
-distributes it to the workers that need it. For this, storm-lab must be a single file: the executable itself, \`dist/storm-lab\` of a checkout
+copies it to the workers that need it. For this, storm-lab must be a single file: the executable itself, \`dist/storm-lab\` of a checkout
 (\`npm run build:binary\`), or the file that \`STORM_LAB_EXECUTABLE\` names. If there is no such file, \`submit\` says so, and uploads
 a script that starts your installation, such as a clone. That serves the workers on your machine. Workers on other machines then look for
 \`storm-lab\` on their PATH. They also do this on a node whose processor does not match the file.
