@@ -110,6 +110,7 @@ describe("a grade", () => {
     const getTable = async (result: number[]) =>
       renderCsv(context, [await grade([printReport(result, "-f--", "missing-ack")], "anna", [1, 2])]);
     assert.match(await getTable([1, 2, 2]), /anna,partial,1,7,1,0,0,0: missing-ack/);
+    assert.match((await getRow(printReport(7, "-f--", "early-ack"))) ?? "", /^anna,partial,1,/);
     assert.match(await getTable([1, 3, 3]), /anna,failed,0,/);
   });
 
