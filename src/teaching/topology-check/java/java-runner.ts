@@ -220,12 +220,8 @@ async function createRunner(
     isSteady.set(key, isSteady.get(key) !== false && !(batches ?? run).hasPaused && !reachesServers);
     const isResult = (key: string) => !run.store.has(`redis/${key}`) && !(isTrident && isBookkeeping(key));
     const read = await readServers(servers, record, { code, outside, isResult });
-    const whole = await files.addTo({
-      ...record,
-      ...read,
-      topics,
-      interval: { startMs, endMs: runtime.clock.nowMs() },
-    });
+    const interval = { startMs, endMs: runtime.clock.nowMs() };
+    const whole = await files.addTo({ ...record, ...read, topics, interval });
     return isTrident ? addStates(whole, run.states, reachesServers || servers.byName.size > 0) : whole;
   };
   const choice = new ProcessChoice(chooseProcessKind(context, code, reached));
