@@ -103,7 +103,7 @@ export {
 export { prepareClient } from "./operations/stored-state.ts";
 export { prepareChange, prepareUp } from "./operations/up.ts";
 export { listSteps, type Plan, type PlanStep } from "./plan/actions.ts";
-export { describeLoss, type Loss, needsConsent, requireConsent } from "./plan/loss.ts";
+export { describePlannedLoss, type Loss, needsConsent, requireConsent } from "./plan/loss.ts";
 export { listKeptComponents } from "./plan/losses.ts";
 export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";

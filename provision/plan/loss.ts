@@ -66,7 +66,7 @@ export function needsConsent(loss: Loss): boolean {
 }
 
 /** Returns one sentence, without control characters. */
-export function describeLoss(loss: Loss): Text {
+export function describePlannedLoss(loss: Loss): Text {
   const { en, zh } = loss.kind === "file" ? describeFileLoss(loss) : describeOtherLoss(loss);
   return { en: escapeControls(en), zh: escapeControls(zh) };
 }
@@ -165,7 +165,7 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
   if (isAccepted === true || refused.length === 0) return;
   if (refused.some(({ kind }) => kind === "unknown"))
     throw unknownLossError(cluster, refused, isAccepted !== undefined);
-  const texts = refused.map(describeLoss);
+  const texts = refused.map(describePlannedLoss);
   const names = [...new Set(refused.flatMap(({ topology }) => topology ?? []))];
   const savepoints = names.map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`);
   const up = `storm-lab up --cluster ${cluster} --accept-state-loss`;
@@ -191,7 +191,7 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
 }
 
 function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: boolean): StormLabError {
-  const texts = losses.map(describeLoss);
+  const texts = losses.map(describePlannedLoss);
   const start = `storm-lab start --cluster ${cluster}`;
   const up = `storm-lab up --cluster ${cluster}`;
   const accept = hasOption ? "--accept-state-loss" : `${up} --accept-state-loss`;

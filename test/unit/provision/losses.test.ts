@@ -5,7 +5,7 @@ import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluste
 import { type ClusterLayout, layoutCluster } from "../../../provision/cluster/layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import type { Action } from "../../../provision/plan/actions.ts";
-import { describeLoss, type Loss, needsConsent, requireConsent } from "../../../provision/plan/loss.ts";
+import { describePlannedLoss, type Loss, needsConsent, requireConsent } from "../../../provision/plan/loss.ts";
 import { findLosses, listKeptComponents, type StateFacts } from "../../../provision/plan/losses.ts";
 import { planDown, planUpgrade } from "../../../provision/plan/make-plan.ts";
 import { findAffectedServices, listUsedServices } from "../../../provision/plan/service-losses.ts";
@@ -50,7 +50,7 @@ function listLines(
   actions: readonly Action[] = [],
 ) {
   const losses = findLosses(facts, { plan: { summary, actions }, before, after });
-  return losses.map((loss) => `${needsConsent(loss) ? "! " : ""}${describeLoss(loss).en}`);
+  return losses.map((loss) => `${needsConsent(loss) ? "! " : ""}${describePlannedLoss(loss).en}`);
 }
 
 const state = "the state of words in /lab/state/words.db";
@@ -290,9 +290,9 @@ describe("the services in a plan", () => {
   it("say what is not shown, and what could not be looked at", () => {
     const loss = { kind: "service", service: "redis", outcome: "deleted", topology: null } as const;
     assert.equal(
-      describeLoss({ ...loss, contents: { count: 30, names: ["a", "b"] }, usedBy: ["words"] }).en,
+      describePlannedLoss({ ...loss, contents: { count: 30, names: ["a", "b"] }, usedBy: ["words"] }).en,
       "Redis loses 30 keys (a, b, …); it is used by words",
     );
-    assert.match(describeLoss({ ...loss, contents: null, usedBy: null }).en, /not be listed.*not be looked up/);
+    assert.match(describePlannedLoss({ ...loss, contents: null, usedBy: null }).en, /not be listed.*not be looked up/);
   });
 });

@@ -1,5 +1,5 @@
 /** Formats the data that a plan would lose. A null list of losses means that the cluster was unreachable. */
-import { describeLoss, type Loss, needsConsent } from "../../../../provision/index.ts";
+import { describePlannedLoss, type Loss, needsConsent } from "../../../../provision/index.ts";
 import { type Catalogue, createTranslator, type Language } from "../../../platform/i18n/index.ts";
 
 const texts = {
@@ -19,11 +19,13 @@ export function formatLosses(language: Language, losses: readonly Loss[] | null,
   const t = createTranslator(texts, language);
   if (losses === null) return `${t("unknown")}\n`;
   if (losses.length === 0) return "";
-  const lines = losses.map((loss) => `   ${needsConsent(loss) ? "!" : "-"}  ${describeLoss(loss)[language]}`);
+  const lines = losses.map((loss) => `   ${needsConsent(loss) ? "!" : "-"}  ${describePlannedLoss(loss)[language]}`);
   const advice = isDryRun && losses.some(needsConsent) ? [t("consent")] : [];
   return `${[t("heading"), ...lines, ...advice].join("\n")}\n`;
 }
 
 export function toLossesJson(losses: readonly Loss[] | null): object[] | null {
-  return losses?.map((loss) => ({ ...loss, needsConsent: needsConsent(loss), text: describeLoss(loss).en })) ?? null;
+  return (
+    losses?.map((loss) => ({ ...loss, needsConsent: needsConsent(loss), text: describePlannedLoss(loss).en })) ?? null
+  );
 }

@@ -47,7 +47,7 @@ import { isDuplicate, lacksReplayedMessages, provesLoss } from "./loss-or-duplic
 import { differsOnlyInSummaries } from "./parallel-causes.ts";
 import { hasChangedReplays, hasDeliveredAll, hasFirstAttemptArrived, hasMoreEmits, listReplays } from "./replays.ts";
 import type { RunSummary } from "./run-summary.ts";
-import { describeDifference, describeDropped, describeLoss, describeRepeat, describeReplay } from "./sentences.ts";
+import { describeDifference, describeDropped, describeRepeat, describeReplay, explainLostTuple } from "./sentences.ts";
 import { getTrace } from "./trace.ts";
 import { listFieldViews } from "./value-views.ts";
 import { type ComparedView, readsTuples, type View, type ViewDifference } from "./view.ts";
@@ -440,11 +440,11 @@ class FaultJudge {
   }
 
   #addLoss(evidence: Evidence, difference: ViewDifference): void {
-    this.#addDiagnosis("nothing-lost", evidence, describeLoss(evidence, describeDifference(difference)));
+    this.#addDiagnosis("nothing-lost", evidence, explainLostTuple(evidence, describeDifference(difference)));
   }
 
   #addDropped(dropped: DroppedTuple): void {
-    this.#addDiagnosis("nothing-lost", dropped, describeLoss(dropped, describeDropped(dropped.tuple)));
+    this.#addDiagnosis("nothing-lost", dropped, explainLostTuple(dropped, describeDropped(dropped.tuple)));
   }
 
   #addRepeat(component: string, difference: ViewDifference): void {

@@ -221,7 +221,7 @@ export function describeSharedFile(component: string, file: string, effect: Text
   );
 }
 
-export function describeLoss({ cause, component, isDiverted, file, database, emit }: Evidence, effect: Text): Text {
+export function explainLostTuple({ cause, component, isDiverted, file, database, emit }: Evidence, effect: Text): Text {
   const name = `"${component}"`;
   if (database !== undefined) return join(describeLostWrite(cause, name, shorten(database)), effect);
   if (cause === "no-message-id" && emit !== undefined && isReplay(emit))

@@ -6,7 +6,7 @@ import { judgeFaultRun, toThirdScenario } from "../analysis/fault-judge.ts";
 import { blameIgnoredReplay, findMissingAnchor } from "../analysis/loss-causes.ts";
 import { countFailuresUntilGivenUp } from "../analysis/replays.ts";
 import type { RunSummary } from "../analysis/run-summary.ts";
-import { describeDifference, describeDropped, describeLoss } from "../analysis/sentences.ts";
+import { describeDifference, describeDropped, explainLostTuple } from "../analysis/sentences.ts";
 import { type ComparedView, readsTuples } from "../analysis/view.ts";
 import { listDifferences } from "../analysis/views.ts";
 import {
@@ -152,7 +152,7 @@ class FaultStage {
           listDifferences(view, run).length === 0
         )
           continue;
-        const sentence = describeLoss(evidence, describeDropped(evidence.emit));
+        const sentence = explainLostTuple(evidence, describeDropped(evidence.emit));
         this.#session.findings.add(
           { ...evidence, property: "nothing-lost", sentence, run },
           run.scenario.seed,
@@ -254,7 +254,7 @@ class FaultStage {
     return {
       ...evidence,
       property: "nothing-lost",
-      sentence: describeLoss(evidence, describeDifference(difference)),
+      sentence: explainLostTuple(evidence, describeDifference(difference)),
       run,
     };
   }

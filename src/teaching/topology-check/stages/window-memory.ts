@@ -6,7 +6,7 @@ import type { Baseline } from "../analysis/diagnosis.ts";
 import { formatValue } from "../analysis/entries.ts";
 import { listReplays } from "../analysis/replays.ts";
 import type { RunSummary } from "../analysis/run-summary.ts";
-import { describeDifference, describeLoss } from "../analysis/sentences.ts";
+import { describeDifference, explainLostTuple } from "../analysis/sentences.ts";
 import { getTrace } from "../analysis/trace.ts";
 import { listDifferences } from "../analysis/views.ts";
 import { followsWindow, listUpstream } from "../graph.ts";
@@ -37,7 +37,7 @@ export async function tryWindowMemory(session: CheckSession, baseline: Baseline,
     const evidence = { cause: "state-in-memory", component, listWitnesses: () => [] } as const;
     if (formatFields(run, component) !== formatFields(second, component))
       findings.add(
-        { ...evidence, property: "nothing-lost", sentence: describeLoss(evidence, effect), run },
+        { ...evidence, property: "nothing-lost", sentence: explainLostTuple(evidence, effect), run },
         seed,
         reference,
       );
