@@ -22,7 +22,7 @@ const intervalMs = 75;
 const smallBatch = { records: 350, intervalMs: 300 };
 
 /** Returns the record count of the largest source, because the limit applies to each source separately. */
-export function countRecords({ sources }: BatchPlan): number {
+export function countLargestSource({ sources }: BatchPlan): number {
   return findMax(
     Object.values(sources).map(({ records = 0 }) => records),
     0,
@@ -40,7 +40,7 @@ export function getIntervalMs(plan: BatchPlan, conf: Conf): number {
   if (isEmitIntervalSet(conf)) return configuredMs;
   if (isFull(plan)) return 0;
   if (Object.values(plan.sources).some(({ records }) => records === undefined)) return configuredMs;
-  return countRecords(plan) < smallBatch.records ? smallBatch.intervalMs : intervalMs;
+  return countLargestSource(plan) < smallBatch.records ? smallBatch.intervalMs : intervalMs;
 }
 
 /** Describes an exhausted source's part of an empty batch. `last`: its current description of its last batch. */

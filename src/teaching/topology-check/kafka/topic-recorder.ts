@@ -63,8 +63,8 @@ export class TopicRecorder {
     // Fetch one extra record to detect whether the topic has more.
     const all = await this.#fetch(source, name, recordsMax + 1);
     const taken = takeInTurns(all, recordsMax);
-    const records = countRecords(taken);
-    this.summaries.push({ name, records, hasMore: records < countRecords(all) });
+    const records = countRecorded(taken);
+    this.summaries.push({ name, records, hasMore: records < countRecorded(all) });
     return taken;
   }
 
@@ -117,6 +117,6 @@ function takeInTurns(partitions: readonly RecordedPartition[], recordsMax: numbe
   return partitions.map((each) => ({ ...each, records: each.records.filter((record) => taken.has(record)) }));
 }
 
-function countRecords(partitions: readonly RecordedPartition[]): number {
+function countRecorded(partitions: readonly RecordedPartition[]): number {
   return partitions.reduce((sum, { records }) => sum + records.length, 0);
 }
