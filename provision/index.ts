@@ -52,7 +52,7 @@ export {
 } from "./hosts/preflight/host-facts.ts";
 export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
-export { launchDaemon, probePort } from "./machine/launch-daemon.ts";
+export { findListenError, launchDaemon } from "./machine/launch-daemon.ts";
 export { writePidFile } from "./machine/managed-process.ts";
 export {
   addUserCommand,

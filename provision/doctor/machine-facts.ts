@@ -1,7 +1,7 @@
 /** Collects the facts about this machine that the doctor's checks need. */
 
 import { findBrokenMavenSettings, readLocalJavaFacts } from "../../src/tools/index.ts";
-import { type ClusterLayout, createSite, findStalePidFiles, type ProvisionContext, probePort } from "../index.ts";
+import { type ClusterLayout, createSite, findListenError, findStalePidFiles, type ProvisionContext } from "../index.ts";
 import type { LocalMachine } from "./machine.ts";
 import type { MachineFacts, TakenPort } from "./machine-checks.ts";
 
@@ -52,7 +52,7 @@ async function findTakenPorts(
   const found: TakenPort[] = [];
   for (const { id, node, ports } of layout.daemons) {
     for (const { host, port, use } of stopped.has(id) ? ports : []) {
-      if (own.has(`${node}:${port}`) || (await probePort(context.runtime, host, port)) === null) continue;
+      if (own.has(`${node}:${port}`) || (await findListenError(context.runtime, host, port)) === null) continue;
       found.push({
         host,
         port,

@@ -9,7 +9,7 @@ import {
   withTimeout,
 } from "../../src/runtime/index.ts";
 import { findLocalJava, runTool } from "../../src/tools/index.ts";
-import { launchDaemon, probePort } from "../index.ts";
+import { findListenError, launchDaemon } from "../index.ts";
 
 /** The outcome of each trial: `works`, or what went wrong. */
 export type SystemTrials = Record<string, string>;
@@ -33,7 +33,7 @@ export async function runSystemTrials(runtime: Runtime): Promise<SystemTrials> {
     outcomes[name] = problem ?? "works";
   };
   await attempt("replace an open file", () => replaceOpenFile(runtime, work.path));
-  await attempt("listen on 127.0.0.2", async () => (await probePort(runtime, "127.0.0.2", 0))?.code ?? null);
+  await attempt("listen on 127.0.0.2", async () => (await findListenError(runtime, "127.0.0.2", 0))?.code ?? null);
   await attempt("find Java", async () => ((await findLocalJava(runtime)) === "missing" ? "none was found" : null));
   await attempt("send tuples over ZeroMQ", async () => {
     const topology = `${getPackageFolder()}/labs/projects/typescript/topology.ts`;

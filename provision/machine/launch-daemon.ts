@@ -55,7 +55,7 @@ const pidFilePollMs = 10;
 const pidFileWaitMs = 60_000;
 
 /** Returns why the port cannot be bound, or null if it is free. */
-export async function probePort(runtime: Runtime, host: string, port: number): Promise<NetError | null> {
+export async function findListenError(runtime: Runtime, host: string, port: number): Promise<NetError | null> {
   try {
     await tryListen(runtime, { host, port });
     return null;

@@ -3,7 +3,7 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { layoutCluster, type PlannedPort } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { probePort } from "../machine/launch-daemon.ts";
+import { findListenError } from "../machine/launch-daemon.ts";
 import {
   getClusterFolder,
   hasLoopbackAliases,
@@ -33,7 +33,7 @@ export async function findBusyPort(context: ProvisionContext, spec: ClusterSpec)
     const { host, port, isInner = false } = planned;
     // Containers use this machine's ports only for connections from outside.
     if (isInner && createsMachines) continue;
-    if ((await probePort(runtime, host, port)) === null) continue;
+    if ((await findListenError(runtime, host, port)) === null) continue;
     const own = await findPortOwner(context, port);
     // A cluster may use its own ports.
     if (own?.cluster !== spec.name) return { ...planned, holder: own ?? (await context.portHolder(host, port)) };

@@ -2,7 +2,7 @@
 import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { portsInBlock } from "../cluster/cluster-spec.ts";
-import { probePort } from "../machine/launch-daemon.ts";
+import { findListenError } from "../machine/launch-daemon.ts";
 
 /** Blocks are chosen below the ephemeral port range, which starts at 32768 on Linux. */
 const lowest = 10_000;
@@ -30,7 +30,7 @@ async function tryClaimBlock(runtime: Runtime, first: number): Promise<boolean> 
     .catch(() => null);
   if (claim === null) return false;
   for (let port = first + 1; port < first + portsInBlock; port++) {
-    if ((await probePort(runtime, host, port)) === null) continue;
+    if ((await findListenError(runtime, host, port)) === null) continue;
     await claim.close();
     return false;
   }

@@ -4,7 +4,7 @@
  */
 import { isLoopback, loopbackAddress, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
-import { probePort } from "../machine/launch-daemon.ts";
+import { findListenError } from "../machine/launch-daemon.ts";
 
 export interface StaleListener {
   /** The daemon's id, such as `zookeeper1`. */
@@ -33,7 +33,7 @@ export async function findStaleListeners(runtime: Runtime, daemons: readonly Dae
 }
 
 async function isStale(runtime: Runtime, { role, ports: [first] }: Daemon, address: string): Promise<boolean> {
-  if (!isLoopback(address)) return (await probePort(runtime, address, 0))?.code === "EADDRNOTAVAIL";
+  if (!isLoopback(address)) return (await findListenError(runtime, address, 0))?.code === "EADDRNOTAVAIL";
   // The user may have chosen this address, with a key such as ui.host.
   if (first === undefined || (address === loopbackAddress && role !== "zookeeper")) return false;
   const listener = await runtime.net

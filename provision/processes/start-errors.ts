@@ -5,7 +5,7 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import { type NetError, type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
-import { type LaunchedDaemon, probePort } from "../machine/launch-daemon.ts";
+import { findListenError, type LaunchedDaemon } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { PortHolder, ProvisionContext } from "../site/provision-context.ts";
 
@@ -35,7 +35,7 @@ export async function requireFreePorts(
   for (const { id, ports } of daemons) {
     const taken = new Set(workers.get(id)?.map((worker) => Number(worker.id.slice(worker.id.lastIndexOf(":") + 1))));
     for (const { host, port, use } of ports) {
-      const problem = taken.has(port) ? null : await probePort(runtime, host, port);
+      const problem = taken.has(port) ? null : await findListenError(runtime, host, port);
       if (problem !== null) throw portBusyError({ host, port, use, daemon: id }, await portHolder(host, port), problem);
     }
   }

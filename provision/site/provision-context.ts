@@ -10,7 +10,7 @@ import { separatePublishedPorts } from "../cluster/published-ports.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { probePort } from "../machine/launch-daemon.ts";
+import { findListenError } from "../machine/launch-daemon.ts";
 import type { Hosts } from "./host.ts";
 
 export interface ProvisionContext {
@@ -100,7 +100,7 @@ export async function prepareLayout(context: ProvisionContext, spec: ClusterSpec
 /** Returns whether nodes can have their own loopback addresses, such as 127.0.0.2. On Linux they always exist. */
 export async function hasLoopbackAliases(runtime: Runtime): Promise<boolean> {
   if (platform === "linux") return true;
-  return platform !== "darwin" && (await probePort(runtime, "127.0.0.2", 0)) === null;
+  return platform !== "darwin" && (await findListenError(runtime, "127.0.0.2", 0)) === null;
 }
 
 /** Returns the only cluster, for commands that name none. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */

@@ -5,7 +5,7 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import { listFolderIfExists, type NetError, type Runtime } from "../../src/runtime/index.ts";
 import { askServerMode, loadZooKeeperServer, type ServerMode, zkPortBusyError } from "../../src/zookeeper/index.ts";
 import { endProcess } from "../machine/end-process.ts";
-import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
+import { findListenError, launchDaemon } from "../machine/launch-daemon.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import { clusterFolder, type EnsembleLayout, type EnsembleServer, getServerPaths, parseServerId } from "./layout.ts";
 
@@ -84,7 +84,7 @@ export async function requireFreePorts(runtime: Runtime, servers: readonly Ensem
       [server.quorumPort, { en: "the quorum", zh: " quorum 端口" }],
       [server.electionPort, { en: "the election", zh: "选举端口" }],
     ] as const) {
-      const problem = await probePort(runtime, server.host, port);
+      const problem = await findListenError(runtime, server.host, port);
       if (problem !== null)
         throw portBusyError(
           port,

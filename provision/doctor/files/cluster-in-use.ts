@@ -2,8 +2,8 @@
 
 import { ignoreDenied, isLoopback, listFolderIfExists, type Runtime } from "../../../src/runtime/index.ts";
 import type { StormConf } from "../../../src/storm/conf/index.ts";
+import { findConnectError } from "../connect-error.ts";
 import type { Machine } from "../machine.ts";
-import { probePort } from "../storm/service-facts.ts";
 import type { YamlFacts } from "../storm/yaml-facts.ts";
 
 const portKeys: Readonly<Record<string, string>> = {
@@ -26,7 +26,7 @@ export async function isClusterInUse(
     if (address === null) return false;
     if (!isLoopback(address) && machine.hasAddress(address)) return true;
     const portKey = portKeys[key];
-    return portKey !== undefined && (await probePort(runtime, address, conf.getNumber(portKey))) === null;
+    return portKey !== undefined && (await findConnectError(runtime, address, conf.getNumber(portKey))) === null;
   });
   return (await Promise.all([hasDaemonFolder(runtime, conf), ...signs])).includes(true);
 }

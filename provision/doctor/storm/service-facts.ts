@@ -1,7 +1,7 @@
 /** Queries the ZooKeeper, nimbus and DRPC servers listed in a storm.yaml, whether storm-lab's or Apache's. */
 
 import { isStormLabError } from "../../../src/platform/base/index.ts";
-import { type NetError, type Runtime, withTimeout } from "../../../src/runtime/index.ts";
+import { type Runtime, withTimeout } from "../../../src/runtime/index.ts";
 import {
   canRunJava,
   findUnreadableNodes,
@@ -20,6 +20,7 @@ import {
 } from "../../../src/storm/conf/index.ts";
 import { callNimbusAt } from "../../../src/storm/health/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
+import { findConnectError } from "../connect-error.ts";
 
 export interface ServiceFacts {
   readonly memory: ZooKeeperFacts;
@@ -123,20 +124,10 @@ async function gatherLeaderFacts(runtime: Runtime, conf: StormConf): Promise<Lea
     const leader = await callNimbusAt(runtime, seed, (calls) => calls.getLeader({})).catch(() => null);
     if (leader === null) continue;
     const reachable = resolveNimbus(conf, leader);
-    const problem = await probePort(runtime, reachable.host, reachable.port);
+    const problem = await findConnectError(runtime, reachable.host, reachable.port);
     return { host: leader.host, port: leader.port, seed: `${seed.host}:${seed.port}`, problem };
   }
   return null;
-}
-
-/** Returns the connection error's code, or null if the port accepts connections. */
-export async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
-  try {
-    (await runtime.net.connect({ host, port, timeoutMs: responseTimeoutMs })).destroy();
-    return null;
-  } catch (error) {
-    return (error as NetError).code;
-  }
 }
 
 async function findSilentPorts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["silent"]> {
@@ -145,7 +136,7 @@ async function findSilentPorts(runtime: Runtime, conf: StormConf): Promise<Servi
   );
   const found = await Promise.all(
     addresses.map(async ({ host, port, key }) =>
-      (await probePort(runtime, host, port)) === null ? [] : [{ place: `${host}:${port}`, key }],
+      (await findConnectError(runtime, host, port)) === null ? [] : [{ place: `${host}:${port}`, key }],
     ),
   );
   return found.flat();

@@ -1,5 +1,6 @@
 /** Checks whether this machine can reach the other servers in a zoo.cfg, for which it has no configuration file. */
-import { NetError, type Runtime } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { findConnectError } from "../connect-error.ts";
 import type { Machine } from "../machine.ts";
 import type { ServerFacts } from "./server-facts.ts";
 
@@ -21,8 +22,6 @@ export interface OwnHost {
   readonly configFile: string;
 }
 
-const connectMs = 2000;
-
 export async function gatherPeerFacts(
   runtime: Runtime,
   machine: Machine,
@@ -36,7 +35,7 @@ export async function gatherPeerFacts(
   return Promise.all(
     peers.map(async (peer) => {
       const address = await machine.resolveAddress(peer.host);
-      const problem = address === null ? null : await probePort(runtime, address, peer.electionPort);
+      const problem = address === null ? null : await findConnectError(runtime, address, peer.electionPort);
       return { ...peer, configFile: first?.configFile ?? "", address, problem };
     }),
   );
@@ -50,13 +49,4 @@ export function findOwnHosts(machine: Machine, servers: readonly ServerFacts[]):
     return line === undefined ? [] : [{ host: line.host, configFile }];
   });
   return Promise.all(own.map(async (each) => ({ ...each, address: await machine.resolveAddress(each.host) })));
-}
-
-async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
-  try {
-    (await runtime.net.connect({ host, port, timeoutMs: connectMs })).destroy();
-    return null;
-  } catch (error) {
-    return error instanceof NetError ? error.code : String(error);
-  }
 }
