@@ -5,10 +5,8 @@ import { getMessageTimeoutMs } from "../../connectors/index.ts";
 import type { TridentCollector } from "../operations.ts";
 import { PartitionEmitter } from "../spout/partitioned-spout.ts";
 import type { Emitter, ITridentSpout } from "../spout/spout.ts";
+import type { BatchMetadata } from "../transaction-log.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
-
-/** The coordinator's decision for each stream. */
-export type BatchMetadata = Readonly<Record<string, unknown>>;
 
 /** The clock is read only once per this many tuples. */
 const tuplesPerClockRead = 256;
