@@ -108,7 +108,7 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots
 /** A partition's metadata for each transaction. Null means that the batch read nothing from this partition. */
 type MetadataByTxid<M> = Map<number, M | null>;
 
-export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
+class PartitionEmitter<M> implements Emitter<PartitionSlots> {
   /** The partition that is being emitted. It stays null if the spout reports its backlog itself. */
   partition: string | null = null;
   /** The backlog that the spout itself reported after the last batch. */
@@ -148,6 +148,10 @@ export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
     this.emitted.set(transaction.txid, emitted);
     // Replaying a batch also invalidates all later batches.
     for (const txid of this.emitted.keys()) if (txid > transaction.txid) this.emitted.delete(txid);
+  }
+
+  trackPartitions(): this {
+    return this;
   }
 
   async commit({ txid }: TransactionAttempt): Promise<void> {

@@ -3,7 +3,6 @@ import { type MaybeAsync, must } from "../../../platform/base/index.ts";
 import { FailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import { getMessageTimeoutMs } from "../../connectors/index.ts";
 import type { TridentCollector } from "../operations.ts";
-import { PartitionEmitter } from "../spout/partitioned-spout.ts";
 import type { Emitter, ITridentSpout } from "../spout/spout.ts";
 import type { BatchMetadata } from "../transaction-log.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
@@ -31,7 +30,7 @@ export class SourceStep extends Step {
   async begin(batch: Batch, metadata: BatchMetadata): Promise<void> {
     batch.memory[this.step.index] = true;
     await this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
-    if (this.emitter instanceof PartitionEmitter && this.emitter.hasBacklog) batch.emitters.add(this.streamId);
+    if (this.emitter.trackPartitions?.().hasBacklog === true) batch.emitters.add(this.streamId);
   }
 
   /** Returns the tuple that caused a later step to throw this error, or null if the source itself failed. */
@@ -46,7 +45,7 @@ export class SourceStep extends Step {
     const timeoutMs = this.spout.guarantee === "opaque" ? getMessageTimeoutMs(conf) : Number.POSITIVE_INFINITY;
     // The tuple tree of a batch may live for two message timeouts.
     const deadlineMs = clock.monotonicMs() + 2 * timeoutMs;
-    const source = this.emitter instanceof PartitionEmitter ? this.emitter : { partition: "" };
+    const source = this.emitter.trackPartitions?.() ?? { partition: "" };
     let noted: string | null = null;
     let untilClockRead = tuplesPerClockRead;
     const look = () => {
