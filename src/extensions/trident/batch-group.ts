@@ -4,6 +4,7 @@ import type { Clock } from "../../runtime/index.ts";
 import { TimeCacheMap } from "../../storm/coordination/index.ts";
 import type { Tuple } from "../../storm/topology/index.ts";
 import { noPlan } from "./batch-plan.ts";
+import { SourceActivity } from "./source-activity.ts";
 import type { Batch } from "./steps/step.ts";
 
 /** How many reports a task expects for each batch. */
@@ -28,7 +29,7 @@ export class BatchProgress implements Batch {
   isCommitting = false;
   isLast = false;
   plan = noPlan;
-  readonly emitters = new Set<string>();
+  readonly activity = new SourceActivity();
   /** True means that the batch needs nothing more from this task. */
   isOver = false;
   failure: Error | null = null;

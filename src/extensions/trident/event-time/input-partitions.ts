@@ -28,7 +28,7 @@ export interface InputPartitions {
 /** `arrived`: the partitions from which the operation received tuples in this batch. */
 export function listInputPartitions(
   { direct, indirect, partitionFields, hasOneTime }: InputSources,
-  { plan, emitters }: Pick<Batch, "plan" | "emitters">,
+  { plan, activity }: Pick<Batch, "plan" | "activity">,
   arrived: ReadonlySet<string>,
 ): InputPartitions {
   const named = new Map<string, boolean>();
@@ -42,10 +42,10 @@ export function listInputPartitions(
   const streams = [...direct, ...indirect.flat()];
   // If a source does not report its backlog, assume one when it has emitted tuples that did not reach the operation.
   const undescribed = streams.filter((streamId) => plan.sources[streamId]?.hasBacklog === undefined);
-  const emitting = [...emitters].filter((name) => undescribed.some((streamId) => name.startsWith(`${streamId}/`)));
-  const expected = partitionFields.length === 0 ? Math.min(emitting.length, 1) : emitting.length;
+  const emitting = activity.countEmitting(undescribed);
+  const expected = partitionFields.length === 0 ? Math.min(emitting, 1) : emitting;
   const isFiltered = expected > [...arrived].filter((name) => !named.has(name)).length;
-  const hasBacklog = isFiltered || streams.some((id) => emitters.has(id) || hasUnread(plan.sources[id] ?? {}));
+  const hasBacklog = isFiltered || streams.some((id) => activity.hasBacklog(id) || hasUnread(plan.sources[id] ?? {}));
   return { named, unnamed: hasOneTime ? 1 : unnamed, hasBacklog };
 }
 

@@ -30,7 +30,7 @@ export class SourceStep extends Step {
   async begin(batch: Batch, metadata: BatchMetadata): Promise<void> {
     batch.memory[this.step.index] = true;
     await this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
-    if (this.emitter.trackPartitions?.().hasBacklog === true) batch.emitters.add(this.streamId);
+    if (this.emitter.trackPartitions?.().hasBacklog === true) batch.activity.addBacklog(this.streamId);
   }
 
   /** Returns the tuple that caused a later step to throw this error, or null if the source itself failed. */
@@ -50,7 +50,7 @@ export class SourceStep extends Step {
     let untilClockRead = tuplesPerClockRead;
     const look = () => {
       untilClockRead = tuplesPerClockRead;
-      if (noted !== source.partition) batch.emitters.add(`${this.streamId}/${source.partition}`);
+      if (noted !== source.partition) batch.activity.addEmitting(this.streamId, source.partition);
       noted = source.partition;
       if (clock.monotonicMs() > deadlineMs)
         throw new FailedException("the batch takes longer than topology.message.timeout.secs");

@@ -12,6 +12,7 @@ import {
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
 import type { Node } from "../../../../src/extensions/trident/plan/node.ts";
+import { SourceActivity } from "../../../../src/extensions/trident/source-activity.ts";
 import { makeState } from "../../../../src/extensions/trident/state/state-use.ts";
 import type { Batch, Next, Step } from "../../../../src/extensions/trident/steps/step.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
@@ -67,7 +68,14 @@ export class EventTimeTasks {
   /** Returns the sorted rows. */
   async run(txid: number, events: readonly Event[], attempt: Attempt = {}): Promise<string[]> {
     const { senders = 1, commits = () => true, isLast = false } = attempt;
-    const createBatch = (): Batch => ({ txid, attempt: 0, isLast, plan: noPlan, emitters: new Set(), memory: [] });
+    const createBatch = (): Batch => ({
+      txid,
+      attempt: 0,
+      isLast,
+      plan: noPlan,
+      activity: new SourceActivity(),
+      memory: [],
+    });
     const batches = this.#tasks.map(createBatch);
     for (const [input, { from }] of this.#node.inputs.entries()) {
       const send: Next = (_batch, values) => {
