@@ -7,6 +7,9 @@ import { noPlan } from "./batch-plan.ts";
 import { SourceActivity } from "./source-activity.ts";
 import type { Batch } from "./steps/step.ts";
 
+/** The tuple tree of a batch may live for this many message timeouts. */
+export const timeoutsPerBatch = 2;
+
 /** How many reports a task expects for each batch. */
 export interface ExpectedReports {
   /**

@@ -2,6 +2,7 @@
 import { type MaybeAsync, must } from "../../../platform/base/index.ts";
 import { FailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import { getMessageTimeoutMs } from "../../connectors/index.ts";
+import { timeoutsPerBatch } from "../batch-group.ts";
 import type { TridentCollector } from "../operations.ts";
 import type { Emitter, ITridentSpout } from "../spout/spout.ts";
 import type { BatchMetadata } from "../transaction-log.ts";
@@ -43,8 +44,7 @@ export class SourceStep extends Step {
     const { next, report, conf, context } = this.step;
     const { clock } = toSystemContext(context).runtime;
     const timeoutMs = this.spout.guarantee === "opaque" ? getMessageTimeoutMs(conf) : Number.POSITIVE_INFINITY;
-    // The tuple tree of a batch may live for two message timeouts.
-    const deadlineMs = clock.monotonicMs() + 2 * timeoutMs;
+    const deadlineMs = clock.monotonicMs() + timeoutsPerBatch * timeoutMs;
     const source = this.emitter.trackPartitions?.() ?? { partition: "" };
     let noted: string | null = null;
     let untilClockRead = tuplesPerClockRead;
