@@ -9,8 +9,14 @@
  * also rises when acks stop for longer than a slow sink would explain.
  */
 import type { Clock } from "../../runtime/index.ts";
-import { type Conf, isWindowed, type SystemContext, stateKeys } from "../../storm/topology/index.ts";
-import { computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "./pace.ts";
+import {
+  type Conf,
+  isWindowed,
+  readMessageTimeoutMs,
+  type SystemContext,
+  stateKeys,
+} from "../../storm/topology/index.ts";
+import { computeFirstSize, fitSize, halveSize } from "./pace.ts";
 
 /** A conf key for a spout's `open`. If true, the spout's caller limits the tuples in flight. */
 export const pacedByCallerKey = "storm-lab.spout.paced.by.caller";
@@ -41,7 +47,7 @@ interface Round {
  * Creates the limit, or returns null if the user has set one, timeouts are off, or a window keeps its tuples pending.
  */
 export function createInFlightLimit(conf: Conf, context: SystemContext): InFlightLimit | null {
-  const timeoutMs = getMessageTimeoutMs(conf);
+  const timeoutMs = readMessageTimeoutMs(conf);
   if (conf["topology.max.spout.pending"] != null || conf[pacedByCallerKey] === true) return null;
   const confs = [conf, ...listDownstreamConfs(context)];
   if (!Number.isFinite(timeoutMs) || confs.some(isWindowed)) return null;

@@ -36,7 +36,7 @@ export { checkSourceConfig, type KafkaSourceConfig, sourceConfigKeys } from "./k
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";
 export { KafkaBolt, type KafkaBoltConfig } from "./kafka-bolt.ts";
 export { KafkaSpout, type KafkaSpoutConfig } from "./kafka-spout.ts";
-export { computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "./pace.ts";
+export { computeFirstSize, fitSize, halveSize } from "./pace.ts";
 export {
   type RedisDataType,
   RedisDataTypeDescription,

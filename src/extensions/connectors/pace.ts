@@ -2,16 +2,9 @@
  * The flow control rule of storm-lab's sources: the records in flight must complete within the timeout, and a failure
  * halves their limit. `InFlightLimit` applies it to tuples, and Trident's `BatchSizer` to batches. This code is pure.
  */
-import type { Conf } from "../../storm/topology/index.ts";
 
 /** The assumed time per record until the sink has been measured. */
 const unknownSinkRecordMs = 2000;
-
-/** Returns the time after which a tuple or a batch is replayed; infinity means never. */
-export function getMessageTimeoutMs(conf: Conf): number {
-  if (conf["topology.enable.message.timeouts"] === false) return Number.POSITIVE_INFINITY;
-  return (conf["topology.message.timeout.secs"] as number) * 1000;
-}
 
 /** Returns the number of records to begin with. That is 15 for the default timeout. */
 export function computeFirstSize(timeoutMs: number, recordMs = unknownSinkRecordMs): number {

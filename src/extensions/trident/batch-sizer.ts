@@ -2,8 +2,8 @@
  * Adapts the batch size (see connectors/pace.ts). The size grows while full batches finish quickly: at 100,000 records
  * a second, a backlog is read in batches of 500, 2,000, 8,000, 32,000, and then about 100,000. This code is pure.
  */
-import type { Conf } from "../../storm/topology/index.ts";
-import { type BatchLimit, computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "../connectors/index.ts";
+import { type Conf, readMessageTimeoutMs } from "../../storm/topology/index.ts";
+import { type BatchLimit, computeFirstSize, fitSize, halveSize } from "../connectors/index.ts";
 
 export const batchSizeKey = "topology.spout.max.batch.size";
 
@@ -32,7 +32,7 @@ export class BatchSizer {
 
   /** `hasUserState`: the batches go to a sink whose limits are unknown, and which cannot undo a failed attempt. */
   constructor(conf: Conf, hasUserState: boolean) {
-    this.#timeoutMs = getMessageTimeoutMs(conf);
+    this.#timeoutMs = readMessageTimeoutMs(conf);
     this.configured = (conf[batchSizeKey] as number | null | undefined) ?? null;
     this.#first = hasUserState ? Math.min(recordsCautious, computeFirstSize(this.#timeoutMs)) : recordsCautious;
     this.#max = this.configured ?? (hasUserState ? recordsCautious : recordsMax);

@@ -1,7 +1,6 @@
 /** Begins a stream: emits this task's part of each batch, as the coordinator has decided. */
 import { type MaybeAsync, must } from "../../../platform/base/index.ts";
-import { FailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
-import { getMessageTimeoutMs } from "../../connectors/index.ts";
+import { FailedException, readMessageTimeoutMs, toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import { timeoutsPerBatch } from "../batch-group.ts";
 import type { TridentCollector } from "../operations.ts";
 import type { Emitter, ITridentSpout } from "../spout/spout.ts";
@@ -43,7 +42,7 @@ export class SourceStep extends Step {
   protected override createCollector(batch: Batch): TridentCollector {
     const { next, report, conf, context } = this.step;
     const { clock } = toSystemContext(context).runtime;
-    const timeoutMs = this.spout.guarantee === "opaque" ? getMessageTimeoutMs(conf) : Number.POSITIVE_INFINITY;
+    const timeoutMs = this.spout.guarantee === "opaque" ? readMessageTimeoutMs(conf) : Number.POSITIVE_INFINITY;
     const deadlineMs = clock.monotonicMs() + timeoutsPerBatch * timeoutMs;
     const source = this.emitter.trackPartitions?.() ?? { partition: "" };
     let noted: string | null = null;
