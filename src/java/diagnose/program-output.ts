@@ -1,5 +1,4 @@
 /** Collects the parts of a JVM's output that explain its failure. This code is pure. */
-import { parseConnection } from "../needs/connections.ts";
 import { formatJavaException, readJavaException } from "./java-exception.ts";
 import { ErrorOutput, mainFailed } from "./program-failure.ts";
 import { findUnmetNeed, NeedReader, type UnmetNeed } from "./unmet-need.ts";
@@ -22,8 +21,8 @@ export class ProgramOutput {
 
   /** Passes a line to all three collectors. A caller that filters the output may feed them separately instead. */
   add(line: string): void {
-    this.needs.add(line);
-    if (parseConnection(line) !== null) return;
+    const isFromAgent = this.needs.add(line);
+    if (isFromAgent) return;
     this.errors.add(line);
     this.noteException(line);
   }

@@ -105,12 +105,15 @@ export class NeedReader {
     return isSideIssue ? printed : (observed ?? printed);
   }
 
-  add(whole: string): void {
-    const connection = parseConnection(whole);
-    if (connection !== null) {
-      this.#connections.set(`${connection.host}:${connection.port}`, connection);
-      return;
-    }
+  /** Returns true if the line is the agent's report of a connection, and not the program's own output. */
+  add(line: string): boolean {
+    const connection = parseConnection(line);
+    if (connection === null) this.#addPrinted(line);
+    else this.#connections.set(`${connection.host}:${connection.port}`, connection);
+    return connection !== null;
+  }
+
+  #addPrinted(whole: string): void {
     if (this.#found !== null) return;
     const line = whole.slice(0, lineCharactersMax).trimEnd();
     if (this.#trace.length > 0 && this.#trace.length < traceLinesMax && traceLine.test(line)) this.#trace.push(line);
