@@ -37,7 +37,10 @@ export interface MissingFile {
 
 type Server = keyof typeof servers;
 
-/** The servers, in matching order. ZooKeeper precedes Kafka, because old Kafka clients call ZooKeeper's client. */
+/**
+ * The servers, in matching order. ZooKeeper precedes Kafka, because old Kafka clients call ZooKeeper's client. The
+ * patterns are narrower than `serverClients`, because a trace also has the frames of callers, such as a Kafka spout.
+ */
 const servers = {
   Redis: { port: servicePorts.redis, client: /\bredis\.clients\.|\bio\.lettuce\./ },
   MySQL: { port: servicePorts.mysql, client: /\bcom\.mysql\.|\borg\.mariadb\./ },

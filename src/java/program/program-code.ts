@@ -27,6 +27,7 @@ export interface LocatedCall {
   readonly site: string | undefined;
 }
 
+/** `listJdbcDrivers` can miss these: a jar with dependencies may keep the service file of only one driver. */
 const mysqlDrivers = ["com/mysql/jdbc/Driver.class", "com/mysql/cj/jdbc/Driver.class", "org/mariadb/jdbc/Driver.class"];
 
 export class ProgramCode {
