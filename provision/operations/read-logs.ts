@@ -57,7 +57,8 @@ export async function readLogs(
   onEntry: OnLogEntry,
 ): Promise<LogsResult> {
   for (let tries = 1; ; tries++) {
-    const mayWait = async () => tries * pollMs < firstLogSecs * 1000 && (await isStarting(context, layout, query));
+    const mayWait = async () =>
+      tries * pollMs < firstLogSecs * 1000 && (await wasJustSubmitted(context, layout, query));
     try {
       const site = createSite(context, layout);
       const source = site.localLayout === null ? await resolveTopologyName(context, layout, query) : query.source;
@@ -86,7 +87,7 @@ async function resolveTopologyName(
 }
 
 /** Returns true if the queried topology was just submitted. A single host never waits, as it may get no workers. */
-async function isStarting(
+async function wasJustSubmitted(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,
   { source, signal }: LogQuery,

@@ -16,7 +16,7 @@ export async function explainEvidence(lab: Lab, cluster: LabCluster, evidence: E
     return en.includes(error) ? evidence : { ...evidence, seen };
   }
   // Ignore failures, because some steps stop nimbus on purpose.
-  const answers = await Promise.allSettled(lab.topologies.map((name) => cluster.isStarting(name)));
+  const answers = await Promise.allSettled(lab.topologies.map((name) => cluster.hasUnreportedWorkers(name)));
   if (!answers.some((answer) => answer.status === "fulfilled" && answer.value)) return evidence;
   const seen = { en: `${en}; the workers are still starting`, zh: `${zh}；worker 还在启动` };
   return { ...evidence, isUnfinished: true, seen };

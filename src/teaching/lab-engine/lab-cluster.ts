@@ -111,7 +111,7 @@ export class LabCluster {
   }
 
   /** Returns true if the topology has worker processes, but not all of them have reported to nimbus yet. */
-  async isStarting(topology: string): Promise<boolean> {
+  async hasUnreportedWorkers(topology: string): Promise<boolean> {
     const workers = (await this.findTopology(topology))?.workers ?? [];
     return workers.some(({ uptimeSeconds }) => uptimeSeconds === 0) && (await this.listWorkers(topology)).length > 0;
   }
