@@ -67,6 +67,8 @@ export class LabCluster {
   readonly context: ProvisionContext;
   readonly layout: ClusterLayout;
   readonly #signal: AbortSignal;
+  /** By topology id. The language and the inputs of a submitted topology never change. */
+  readonly #userTopologies = new Map<string, StormTopology>();
 
   constructor(context: ProvisionContext, layout: ClusterLayout, signal: AbortSignal) {
     this.context = context;
@@ -226,9 +228,13 @@ export class LabCluster {
   }
 
   async #fetchUserTopology(id: string): Promise<StormTopology> {
+    const known = this.#userTopologies.get(id);
+    if (known !== undefined) return known;
     await using client = await this.#openNimbusClient();
     try {
-      return await client.calls.getUserTopology({ id });
+      const topology = await client.calls.getUserTopology({ id });
+      this.#userTopologies.set(id, topology);
+      return topology;
     } catch (error) {
       throw isStormLabError(error) ? error : unreachableError(`${id} (${getErrorMessage(error)})`, this.name);
     }
