@@ -26,6 +26,8 @@ const levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 export interface LogQuery {
   /** A node, a role, a process or a topology. Default: all logs. */
   readonly source?: string | undefined;
+  /** True if `source` is known to be a topology id, which saves a call to nimbus. */
+  readonly isTopologyId?: boolean;
   /** The number of most recent entries to return. */
   readonly count: number;
   /** A valid regular expression that an entry must match. Default: every entry. */
@@ -79,9 +81,9 @@ export async function readLogs(
 async function resolveTopologyName(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,
-  { source, follow }: LogQuery,
+  { source, isTopologyId = false, follow }: LogQuery,
 ): Promise<string | undefined> {
-  if (source === undefined || follow) return source;
+  if (source === undefined || isTopologyId || follow) return source;
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
   return topologies.find(({ name }) => name === source)?.id ?? source;
 }

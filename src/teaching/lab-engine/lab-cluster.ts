@@ -242,7 +242,7 @@ export class LabCluster {
 
   async #readLogEntries(topologyId: string): Promise<NamedEntry[]> {
     const entries: NamedEntry[] = [];
-    const query = { source: topologyId, count: logEntriesMax, follow: false, signal: this.#signal };
+    const query = { source: topologyId, isTopologyId: true, count: logEntriesMax, follow: false, signal: this.#signal };
     try {
       const { lostHosts, failures } = await readLogs(this.context, this.layout, query, (entry) => entries.push(entry));
       if (lostHosts.length > 0) throw unreachableError(lostHosts.join(", "), this.name);
