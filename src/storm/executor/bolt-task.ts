@@ -108,13 +108,18 @@ export class BoltTask {
     else if (measured) this.#measure(tuple, stats);
   }
 
+  /** Counts the ack of a tuple that has a root. */
+  protected countTrackedAck(_tuple: TaskTuple): void {
+    this.trackedAcks++;
+  }
+
   ack(tuple: TaskTuple): void {
     if (tuple.settled) this.environment.acks.prepareRepeat();
     tuple.settled = true;
     const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
     stats.acked++;
     if (tuple.root !== null) {
-      this.trackedAcks++;
+      this.countTrackedAck(tuple);
       this.environment.acks.ack(tuple, this.context.thisTaskId);
       const { tracer } = this.outputs;
       if (tracer !== null && (tuple.root.isMarked || tuple.more !== null)) tracer.traceTuple("acked", tuple);

@@ -120,10 +120,9 @@ class ChildBoltTask extends BoltTask {
     super.execute(tuple);
   }
 
-  override ack(tuple: TaskTuple): void {
-    super.ack(tuple);
-    // The base class counted this ack as tracked, because every tuple has a placeholder root here.
-    if (tuple instanceof ChildTuple && !tuple.mayBeTracked) this.trackedAcks--;
+  /** Untracked tuples also have a placeholder root here. */
+  protected override countTrackedAck(tuple: TaskTuple): void {
+    if (!(tuple instanceof ChildTuple) || tuple.mayBeTracked) super.countTrackedAck(tuple);
   }
 
   /**
