@@ -80,7 +80,7 @@ export class ResultsClient {
     return this.#collect(await this.#options.calls.getTopologyInfoWithOpts(request, { timeoutMs }));
   }
 
-  /** Fetches only the watermarks and the counts of records, so no database is read. Rejects as `fetch` does. */
+  /** Takes the watermarks and record counts from the workers' results, and reads no database. Rejects like `fetch`. */
   async fetchProgress(info: TopologyInfo): Promise<TopologyProgress> {
     return this.#assemble(info, await this.#askWorkers(info, { entriesMax: defaultEntriesMax }));
   }
