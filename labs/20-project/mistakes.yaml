@@ -10,7 +10,7 @@ at-least-once:
     edit: payment-spout.ts
     from: "this.waiting.push(index);"
     to: ""
-    fails: does not emit a tuple again
+    fails: does not replay a tuple
   - name: keeps the state in memory
     edit: topology.ts
     from: '"sqlite"'
@@ -21,4 +21,4 @@ exactly-once:
     edit: ledger-bolt.ts
     from: "this.state.put(payment, 1);"
     to: ""
-    fails: takes a replayed tuple for a new one
+    fails: treats a replayed tuple as a new one

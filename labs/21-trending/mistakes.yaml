@@ -32,4 +32,4 @@ exactly-once:
     edit: board-bolt.ts
     from: "[...new Set(ids)]"
     to: "ids"
-    fails: takes a replayed tuple for a new one
+    fails: treats a replayed tuple as a new one

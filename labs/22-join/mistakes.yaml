@@ -41,4 +41,4 @@ exactly-once:
     edit: earnings-bolt.ts
     from: "this.state.put(ride, 1);"
     to: ""
-    fails: takes a replayed tuple for a new one
+    fails: treats a replayed tuple as a new one

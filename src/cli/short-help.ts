@@ -29,7 +29,7 @@ const groups: readonly (readonly [heading: Text, rows: readonly Row[]])[] = [
       ],
       [
         ["submit", "list", "kill"],
-        { en: "put it onto the cluster; list what runs; end it", zh: "提交到集群；列出运行中的；终止它" },
+        { en: "submit it to the cluster; list topologies; kill it", zh: "提交到集群；列出运行中的；终止它" },
       ],
       [
         ["results", "logs"],

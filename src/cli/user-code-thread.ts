@@ -19,7 +19,7 @@ interface ThreadGuard {
  * Opens a channel for one request. Afterwards it does not keep the thread alive, so a never-settling promise ends it.
  */
 export function connectToFirstThread<Remote, Local extends object>(): Channel<Remote, Local> {
-  const port = must(parentPort, "a channel to the first thread");
+  const port = must(parentPort, "a channel to the main thread");
   return new Channel({
     send: (message) => port.postMessage(message),
     onMessage: (handler) => port.once("message", handler),

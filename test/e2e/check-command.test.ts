@@ -19,8 +19,8 @@ describe("storm-lab check", () => {
     assert.match(stdout, /readfilesspout#1.*\n.*readfilesspout#2/);
     assert.match(stdout, /✗ +│? *lost: \[/);
     assert.match(stdout, /lab start groupings$/m);
-    const picture = /^ {2}picture +(.*key-split.*)$/m.exec(stdout)?.[1] ?? "";
-    assert.match(await readFile(picture, "utf8"), /^<svg.*wordcountbolt#2/s);
+    const diagram = /^ {2}diagram +(.*key-split.*)$/m.exec(stdout)?.[1] ?? "";
+    assert.match(await readFile(diagram, "utf8"), /^<svg.*wordcountbolt#2/s);
   });
 
   it("decides the exit code by --expect, says how many runs held, and repeats a run from its seed", async () => {
@@ -67,7 +67,10 @@ describe("storm-lab check", () => {
     const file = join(corpusFolder, "..", "reach.ts");
     assertThreeLines((await folder.run(2, file)).stderr, "SL-CHECK-CALLS");
     await writeFile(folder.directory.join("calls.txt"), "reach b\r\n\r\nreach a\r\n");
-    assert.match((await folder.run(0, "--seeds", "0", "--call", "reach a", file)).stdout, /answers to the calls/);
+    assert.match(
+      (await folder.run(0, "--seeds", "0", "--call", "reach a", file)).stdout,
+      /responses to the DRPC calls/,
+    );
     const { stdout } = await folder.run(8, "--seeds", "0", "--calls", "calls.txt", file, "shuffle");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),

@@ -19,7 +19,7 @@ describe("storm-lab check on real workers", () => {
     await folder.writeTopology(`${startProgram} collector.ack(tuple);`);
     const { stdout, stderr } = await folder.run(7, "--yes", "--seed", "10", "--output", "json", "topology.mjs");
     const { engine, properties } = JSON.parse(stdout) as CheckReport;
-    assert.match(stderr, /reaches outside: process echo/);
+    assert.match(stderr, /uses external systems: process echo/);
     assert.equal(engine, "processes");
     assert.match(properties[2]?.reason?.en ?? "", /does not see the result of "work"/);
   });

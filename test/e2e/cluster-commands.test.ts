@@ -55,7 +55,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await lab.run(["down", "--yes"]), /The cluster classroom is gone\.\n$/);
     await lab.assertNoneLeft();
     assert.equal(existsSync(lab.getFolder()), false);
-    assert.equal(await lab.run(["clusters"]), "no clusters; storm-lab up makes one\n");
+    assert.equal(await lab.run(["clusters"]), "no clusters; storm-lab up creates one\n");
   });
 
   it("keeps its data over a stop, and starts again after everything was killed", async () => {
@@ -230,7 +230,7 @@ describe("faults of a cluster", () => {
     assert.match(await lab.run(["fault", "pause", "supervisor1"]), /undo {2}storm-lab resume supervisor1/);
     await lab.run(["stop", "ui"]);
     assert.match(await lab.run(["fault", "list"]), /^nimbus1 was killed, or died\nsupervisor1 is paused\nundo/);
-    assert.equal(await lab.run(["fault", "heal"]), "mended: supervisor1; nimbus1\n");
+    assert.equal(await lab.run(["fault", "heal"]), "healed: supervisor1; nimbus1\n");
     assert.equal(await lab.run(["fault", "list"]), "no faults\n", "what was stopped in order is none");
     assert.match(await lab.run(["fault", "partition", "node7"], 2), /SL-CLUSTER-TARGET .*node7/);
   });
@@ -331,7 +331,7 @@ describe("down and init", { concurrency: 2 }, () => {
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const before = await lab.listProcesses();
     const refused = await lab.onTerminal(["up", "--pace", "storm"], "n\n");
-    assert.match(refused, /stop nimbus1 .*\n[\s\S]*Go on\? \[y\/N\][\s\S]*SL-CONFIRM nothing was changed/);
+    assert.match(refused, /stop nimbus1 .*\n[\s\S]*Continue\? \[y\/N\][\s\S]*SL-CONFIRM nothing was changed/);
     assert.match(await lab.onTerminal(["down"], "\n"), /Remove it, with its data\? \[y\/N\][\s\S]*SL-CONFIRM/);
     assert.deepEqual(await lab.listProcesses(), before);
     assert.match(await lab.onTerminal(["down"], "y\n"), /The cluster classroom is gone/);

@@ -142,7 +142,7 @@ describe("storm-lab zookeeper ensemble", () => {
   it("leaves no server running when it is killed in the foreground", async () => {
     await using directory = await createTemporaryDirectory();
     await using front = startEnsemble(directory, "--servers", "1", "--port-base", base, ...small);
-    await front.waitForLine(/^server 1 stands alone/, timeouts.command);
+    await front.waitForLine(/^server 1 is standalone/, timeouts.command);
     const running = await runForServers(directory, "status");
     await front.kill();
     await waitUntilGone(running);

@@ -71,7 +71,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     const said = await submit("bolt", "again");
     assert.match(
       said,
-      /^bolt goes on where its last run stopped \(count, lines\)\. To start anew, submit it with --replace --fresh\.$/m,
+      /^bolt resumes where its last run stopped \(count, lines\)\. To start over, submit it with --replace --fresh\.$/m,
     );
     assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);
     await engine.killTopologies("bolt");
@@ -90,7 +90,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("memory", "database");
     await appendFile(engine.getPath("input.txt"), "c\n");
     assert.doesNotMatch(await submit("memory", "fresh", "--fresh"), /--fresh/);
-    assert.match(await submit("database", "fresh", "--fresh"), /goes on with the Trident state in your database/);
+    assert.match(await submit("database", "fresh", "--fresh"), /continues with the Trident state in your database/);
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
     assert.match(
       await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss"),

@@ -47,7 +47,7 @@ describe("a state and its position", { timeout: timeouts.test }, () => {
       const moved = ["-c", `storm-lab.state.database=${toAddress(`${kind}-second.db`)}`];
       assert.match(await submit(moved, exitCodes.refused), /kept it in \S+first\.db, but now it names \S+second\.db/);
       assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /is restored into \S+second\.db/);
-      assert.match(await submit([]), /inherits the place .*second\.db.*goes on in \S+second\.db/s);
+      assert.match(await submit([]), /inherits the location .*second\.db.*continues in \S+second\.db/s);
       await assertCountsMore();
       const back = ["-c", "storm-lab.state.database=null"];
       assert.match(await submit(back, exitCodes.refused), /kept it in \S+second\.db, but now it names \S+first\.db/);
@@ -91,7 +91,7 @@ describe("a state and its position", { timeout: timeouts.test }, () => {
   it("are not shared with a second topology that has the same Trident stream", async () => {
     const { submit, assertCountsMore } = await begin("shared.txt", "changelog", toAddress("shared.db"));
     assert.match(await submit(["--name", "second"], exitCodes.refused), /runs with a stream "lines", too/);
-    assert.match(await submit([]), /also with --fresh \(lines\)/);
+    assert.match(await submit([]), /even with --fresh \(lines\)/);
     await assertCountsMore();
   });
 });

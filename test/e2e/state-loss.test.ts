@@ -52,6 +52,6 @@ it("names each loss, and loses a state only with --accept-state-loss", { timeout
   const removed = await lab.run(["down", "--yes", "--accept-state-loss"]);
   assert.match(
     removed,
-    /is gone\.\nThese state files stay: \S+state\.db \(\S+\)\nA plain submit refuses .*--fresh.*--from/,
+    /is gone\.\nThese state files are kept: \S+state\.db \(\S+\)\nSubmitting fails .*--fresh.*--from/,
   );
 });

@@ -112,7 +112,7 @@ describe("a program that calls StormSubmitter", () => {
       /\n✗ SL-PROGRAM-SUBMIT .*\n {2}why .*\n {2}try .*\n( +at .*\n)*$/,
       "no dump of the object",
     );
-    assert.doesNotMatch(none.stderr, /asking again/, "nobody waits where nothing names a cluster");
+    assert.doesNotMatch(none.stderr, /retrying every/, "nobody waits where nothing names a cluster");
   });
 
   it("fails with SL-TOPOLOGY-NAME for a name that Storm does not allow", async () => {

@@ -138,7 +138,7 @@ describe("the topology commands", () => {
       ["list", ...there, "-c", "storm.nimbus.retry.times=1", "-c", "storm.nimbus.retry.interval.millis=1"],
       4,
     );
-    assert.match(patient, /asking again every 0\.0 s/);
+    assert.match(patient, /retrying every 0\.0 s/);
   });
 
   it("time out with an error when nimbus accepts connections but does not respond", async () => {

@@ -84,10 +84,10 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     await using ps = startStormLab(lab, "ps");
     await ps.assertExit(0, soonMs);
     assert.match(ps.stdout, /^nimbus1 +node1 +running/m);
-    assert.match(ps.stdout, /^supervisor2 +node3 +host not reached/m);
+    assert.match(ps.stdout, /^supervisor2 +node3 +host unreachable/m);
     await using logs = startStormLab(lab, "logs", "nimbus");
     await logs.assertExit(0, soonMs);
-    assert.match(logs.stderr, /node3 is not reached/);
+    assert.match(logs.stderr, /node3 is unreachable/);
     await eventually(
       async () => /ZooKeeper: 2 of 3 serve/.test(await run("status")) || undefined,
       timeouts.largeCluster,

@@ -104,9 +104,9 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     const doctor = await waitForMatch("doctor", /SL-DOCTOR-STATE-UNREACHABLE/);
     const submit = await readOutput("submit", "--replace", "--name", "anew", ...getProgram("anew"));
     assert.match(submit, new RegExp(unreachable("anew")));
-    assert.doesNotMatch(submit, /goes on where its last run stopped|this run goes on with it/);
+    assert.doesNotMatch(submit, /resumes where its last run stopped|this run goes on with it/);
     const fresh = findHint(status, "anew", "--fresh");
-    assert.ok(submit.includes(`To begin anew, submit it with ${fresh.slice(-4).join(" ")}.`), submit);
+    assert.ok(submit.includes(`To start over, submit it with ${fresh.slice(-4).join(" ")}.`), submit);
 
     await run(...fresh);
     await assertCountsMore("anew");

@@ -76,7 +76,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await using declined = openTerminal("lab start 2 --in java");
     await declined.waitFor(question);
     declined.type("\r");
-    await declined.waitFor(/put OpenJDK.*Any other Java on the nodes.*\[Y\/n\]/s, timeouts.job);
+    await declined.waitFor(/put OpenJDK.*Other Java installations on the nodes.*\[Y\/n\]/s, timeouts.job);
     declined.type("n\r");
     assert.equal(await declined.exit(), 3);
     await using refused = start(`submit ${starter}`);

@@ -67,7 +67,7 @@ export function describeOutagesContract(machines: () => UnsteadyMachines): void 
   it("loses nothing when a machine is switched off, and on again", async (context) => {
     const summary = await runDuringWordCount("power", 20, async () => {
       await machines().powerOff("node2");
-      assert.match(await run("ps"), /^supervisor1 +node2 +(host not reached|stopped) /m);
+      assert.match(await run("ps"), /^supervisor1 +node2 +(host unreachable|stopped) /m);
       await machines().powerOn("node2");
       assert.match(await run("up", "--yes"), /✓ node2: start (zookeeper2|its container)/);
     });

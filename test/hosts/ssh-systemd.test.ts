@@ -35,7 +35,7 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
   it("restarts a host's daemons automatically when the host boots", async () => {
     const node2 = must(lab.hosts[1], "node2");
     await node2.powerOff();
-    assert.match(await run("ps"), /^supervisor1 +node2 +host not reached /m);
+    assert.match(await run("ps"), /^supervisor1 +node2 +host unreachable /m);
     await node2.powerOn();
     await waitForRow(/^supervisor1 +node2 +running /m);
     assert.match(await run("ssh", "node2", `systemctl status ${unit}`), /Active: active \(running\).+ supervisor /s);

@@ -48,7 +48,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
         await terminal.waitFor(new RegExp(question));
         terminal.type(enter);
       }
-      await terminal.waitFor(/The cluster classroom is up.*Go on to the labs/s, timeouts.job);
+      await terminal.waitFor(/The cluster classroom is up.*Continue to the labs/s, timeouts.job);
       terminal.type(enter);
       await terminal.waitFor(/▸ 1 {2}Five minutes/);
     });

@@ -42,7 +42,7 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await using lab = await createClusterHome();
     await lab.up();
     await using terminal = openDashboard(lab, [], { size: large });
-    await terminal.waitFor(/0 of 8 slots used[\s\S]*No topology runs/);
+    await terminal.waitFor(/0 of 8 slots used[\s\S]*No topology is running/);
     await lab.run(["submit", steady, "--folder", lab.directory.path, "--sentences", "1000000", "--rate", "200"]);
     await terminal.waitFor(
       /■\d+ recorded-word[\s\S]*recorded-word-count +● ACTIVE +3\/3 workers .* 3 of 8 slots used[\s\S]*tuples\/s[\s\S]*███/,

@@ -14,7 +14,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     await using lab = await createClusterHome();
     await lab.up();
     await using terminal = openDashboard(lab);
-    const waitForEnd = (command: string) => terminal.waitFor(new RegExp(`\\$ storm-lab ${command}.* ended with 0`));
+    const waitForEnd = (command: string) => terminal.waitFor(new RegExp(`\\$ storm-lab ${command}.* exit code 0`));
     await terminal.waitFor(/● live/);
     terminal.type("7");
     await terminal.waitFor(/▸ 1 {2}Five minutes +5 {2}○ not begun/);

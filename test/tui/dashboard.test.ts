@@ -61,14 +61,14 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     terminal.type(":deactivate rec\t\r");
     await terminal.waitFor(/type recorded-word-count to run/);
     terminal.type("recorded-word-count\r");
-    await terminal.waitFor(/\$ storm-lab deactivate recorded-word-count {3}\(ended with 0\)/);
+    await terminal.waitFor(/\$ storm-lab deactivate recorded-word-count {3}\(exit code 0\)/);
     terminal.type("2");
     await terminal.waitFor(/◐ INACTIVE/);
     terminal.resize(160, 50);
     terminal.type("1");
     await terminal.waitFor(/^ storm-lab › classroom › overview {60,}.*● live $/m);
     await lab.run(["down", "--yes"]);
-    await terminal.waitFor(/✗ ui daemon away for \d+ s, trying again/);
+    await terminal.waitFor(/✗ ui daemon unreachable for \d+ s, retrying/);
     await lab.up();
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);

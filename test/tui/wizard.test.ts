@@ -95,7 +95,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal(await first.exit(), 130);
     await first.waitFor(/Your answers are saved for the next time/);
     await using second = startWizard(directory, here);
-    await second.waitFor(/Go on with them/);
+    await second.waitFor(/Continue with them/);
     second.type(enter);
     await second.waitFor(/question 2 of 6[\s\S]*How large/);
     second.type(esc);

@@ -145,7 +145,7 @@ describe("the page", { skip: webSkipped }, () => {
     const page = await browser.open(url);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.locator(".edge.moving").nth(1).waitFor();
-    const rate = page.getByRole("img", { name: /^spout to split, shuffle: [1-9][\d.k]* tuples a second$/ });
+    const rate = page.getByRole("img", { name: /^spout to split, shuffle: [1-9][\d.k]* tuples per second$/ });
     await rate.waitFor();
     await page
       .locator(".graph")
@@ -280,14 +280,14 @@ describe("the page", { skip: webSkipped }, () => {
     const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.getByRole("button", { name: "Kill" }).click();
-    await page.getByRole("button", { name: "Leave it" }).click();
+    await page.getByRole("button", { name: "Cancel" }).click();
     await page.getByRole("button", { name: "Deactivate" }).click();
     await page.getByText("INACTIVE").waitFor();
     await page.getByRole("button", { name: "Kill" }).click();
-    await page.getByRole("button", { name: "Do it" }).click();
+    await page.getByRole("button", { name: "Confirm" }).click();
     await page.getByRole("status").filter({ hasText: "Done: Kill" }).waitFor();
     await page.getByRole("link", { name: "Cluster" }).click();
-    await page.getByText("No topology runs.").waitFor();
+    await page.getByText("No topology is running.").waitFor();
   });
 
   it("calls a DRPC function and shows its result", async () => {

@@ -10,4 +10,4 @@ exactly-once:
     edit: src/main/java/org/example/LedgerBolt.java
     from: 'payments.put(id, true);'
     to: ''
-    fails: takes a replayed tuple for a new one
+    fails: treats a replayed tuple as a new one

@@ -4,4 +4,4 @@ exactly-once:
     edit: src/main/java/org/example/BoardBolt.java
     from: 'ids.add((String) id);'
     to: 'ids.add(id + " " + ids.size());'
-    fails: takes a replayed tuple for a new one
+    fails: treats a replayed tuple as a new one

@@ -12,7 +12,7 @@ import type { ConfInput } from "./storm-conf.ts";
 export const apacheOption = {
   flags: "--apache <folder>",
   summary: {
-    en: "run Apache's own server instead, from this folder, in Java",
+    en: "run Apache's own Java server from this folder instead",
     zh: "改为运行该文件夹里 Apache 自己的服务器（Java）",
   },
 } as const satisfies OptionSpec;

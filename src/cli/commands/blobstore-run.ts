@@ -40,7 +40,7 @@ const texts = {
   deleted: { en: "Deleted the blob {key}.", zh: "已删除 blob {key}。" },
   aclSet: { en: "The access list of {key} is {acl} now.", zh: "{key} 的访问列表现在是 {acl}。" },
   aclUnchecked: {
-    en: "storm-lab's nimbus stores the access list, but does not check it. Whoever reaches nimbus can read and change the blob.",
+    en: "storm-lab's nimbus stores the access list, but does not enforce it. Anyone who reaches nimbus can read and change the blob.",
     zh: "storm-lab 的 nimbus 会保存访问列表，但不检查它。能连上 nimbus 的人都可以读取和修改这个 blob。",
   },
   replication: { en: "The replication factor of {key} is {count}.", zh: "{key} 的副本数是 {count}。" },
@@ -73,7 +73,7 @@ export async function runCreate(context: CommandContext, input: Input<"create">)
   // Nimbus would reject such a key with an AuthorizationException.
   if (!/^[\p{L}\p{M}\p{N}_ .-]+$/u.test(input.args.key))
     throw badOptionError("key", input.args.key, {
-      en: "made of letters, digits, blanks, . _ and -",
+      en: "made of letters, digits, spaces, . _ and -",
       zh: "由字母、数字、空格、. _ 和 - 组成的名字",
     });
   const replication = replicationFactor === undefined ? {} : { replication_factor: replicationFactor };
@@ -134,7 +134,7 @@ async function upload(
   const path = input.options.file;
   if (path === undefined && process.stdin.isTTY)
     throw badOptionError("--file", "", {
-      en: "given, unless a pipe brings the content",
+      en: "given, unless the content is piped in",
       zh: "一个文件，除非内容来自管道",
     });
   await using file = path === undefined ? null : await openFile(path, "r");

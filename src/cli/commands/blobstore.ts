@@ -30,7 +30,7 @@ const load = () => import("./blobstore-run.ts");
 export const blobstoreCommand = defineCommand({
   name: "blobstore",
   summary: {
-    en: "keep files in the cluster, which workers find in their working folder",
+    en: "store files in the cluster, and make them available in the workers' working folder",
     zh: "把文件存进集群，worker 可以在自己的工作目录里找到它们",
   },
   description: {
@@ -47,7 +47,7 @@ export const blobstoreCommand = defineCommand({
       name: "list",
       summary: { en: "show the blobs with their versions and access lists", zh: "显示 blob 及其版本和访问列表" },
       examples: [
-        ["blobstore list", { en: "all blobs, also the code of topologies", zh: "所有 blob，包括 topology 的代码" }],
+        ["blobstore list", { en: "all blobs, including topology code", zh: "所有 blob，包括 topology 的代码" }],
       ],
       args: [{ name: "[keys...]", summary: { en: "only these blobs", zh: "只显示这些 blob" } }],
       options: clientOptions,
@@ -81,7 +81,7 @@ export const blobstoreCommand = defineCommand({
       examples: [
         [
           "blobstore update stop-words -f stop.txt",
-          { en: "running workers get it, too", zh: "正在运行的 worker 也会收到" },
+          { en: "running workers receive the update", zh: "正在运行的 worker 也会收到" },
         ],
       ],
       args: [keyArg],
@@ -110,7 +110,10 @@ export const blobstoreCommand = defineCommand({
       name: "replication",
       summary: { en: "show or change the number of a blob's copies", zh: "显示或修改 blob 的副本数" },
       examples: [
-        ["blobstore replication --read stop-words", { en: "how many nimbuses have it", zh: "有几个 nimbus 保存着它" }],
+        [
+          "blobstore replication --read stop-words",
+          { en: "how many nimbuses have a copy", zh: "有几个 nimbus 保存着它" },
+        ],
       ],
       args: [keyArg],
       options: [
@@ -119,7 +122,7 @@ export const blobstoreCommand = defineCommand({
         {
           flags: "--update",
           summary: {
-            en: "set it to -r; only Apache Storm with HDFS can",
+            en: "set the number to the value of -r; only for Apache Storm with HDFS",
             zh: "改成 -r 的值；只有使用 HDFS 的 Apache Storm 支持",
           },
         },

@@ -18,7 +18,7 @@ const texts = {
     zh: "已写入 {file}：{count} 个文件，{megabytes} MB，适用于 {platform} {arch}",
   },
   bundleNext: {
-    en: "storm-lab bundle import FILE   or, where there is none yet, tar xzf FILE",
+    en: "storm-lab bundle import FILE   or, if storm-lab is not installed, tar xzf FILE",
     zh: "storm-lab bundle import FILE   还没有 storm-lab 的机器上用 tar xzf FILE",
   },
   bundleNextWindows: {
@@ -47,7 +47,7 @@ const texts = {
   },
   packagesImported: { en: "programs for nodes: {count|package}", zh: "供节点使用的程序：{count} 个软件包" },
   programKept: {
-    en: "this storm-lab stays in use; --dir unpacks the bundle's own",
+    en: "the installed storm-lab is unchanged; use --dir to unpack the bundled one",
     zh: "继续使用当前的 storm-lab；加 --dir 可以解压出离线包里的那一份",
   },
   jdkInstalled: { en: "the JDK: {folder}", zh: "JDK：{folder}" },

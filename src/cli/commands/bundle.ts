@@ -4,7 +4,7 @@ import { defineCommand } from "../define-command.ts";
 export const bundleCommand = defineCommand({
   name: "bundle",
   summary: {
-    en: "carry the program to machines without a network: export writes one archive, import unpacks it",
+    en: "transfer storm-lab to machines without a network: export writes one archive, import unpacks it",
     zh: "把程序带到没有网络的机器上：export 生成离线包，import 解压它",
   },
   description: {
@@ -23,7 +23,7 @@ export const bundleCommand = defineCommand({
       name: "export",
       summary: { en: "write the archive", zh: "生成离线包" },
       examples: [
-        ["bundle export storm-lab.tar.gz", { en: "onto a stick, for the class", zh: "写到 U 盘，带给全班" }],
+        ["bundle export storm-lab.tar.gz", { en: "for the class, such as on a USB drive", zh: "写到 U 盘，带给全班" }],
         ["bundle export storm-lab.tar.gz --java", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
         [
           "bundle export storm-lab.zip --for win32-x64",
@@ -37,7 +37,10 @@ export const bundleCommand = defineCommand({
       args: [
         {
           name: "<file>",
-          summary: { en: "where to write it; nothing is overwritten", zh: "写到哪里；已有的文件不会被覆盖" },
+          summary: {
+            en: "the archive to write; an existing file is not overwritten",
+            zh: "写到哪里；已有的文件不会被覆盖",
+          },
           completes: "file",
         },
       ],
@@ -45,7 +48,7 @@ export const bundleCommand = defineCommand({
         {
           flags: "--for <system>",
           summary: {
-            en: "the system of the machines there; npm fetches its Node. Default: this machine's. WSL 2 is Linux",
+            en: "the target platform, for which npm downloads Node. Default: this machine's. WSL 2 is Linux",
             zh: "目标机器的系统；npm 会下载对应的 Node。默认与本机相同。WSL 2 属于 Linux",
           },
           choices: ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64", "win32-x64"],
@@ -60,14 +63,14 @@ export const bundleCommand = defineCommand({
         {
           flags: "--jdk",
           summary: {
-            en: "include JDK 17 for the machines there and their Linux hosts, also for macOS and ARM64",
+            en: "include JDK 17 for the target machines and their Linux hosts, also for macOS and ARM64",
             zh: "带上 JDK 17，供目标机器和它们的 Linux 主机使用，也适用于 macOS 和 ARM64",
           },
         },
         {
           flags: "--file <file>",
           summary: {
-            en: "the cluster.yaml to use there; the bundle includes the programs that it names",
+            en: "the cluster.yaml for the target machines; the bundle includes the programs that it needs",
             zh: "要在目标机器上使用的 cluster.yaml：它用到的程序会一起带上",
           },
           completes: "file",
@@ -87,7 +90,13 @@ export const bundleCommand = defineCommand({
           { en: "unpack it, and print the next steps", zh: "解包，并显示接下来怎么做" },
         ],
       ],
-      args: [{ name: "<file>", summary: { en: "what export wrote", zh: "export 写出的文件" }, completes: "file" }],
+      args: [
+        {
+          name: "<file>",
+          summary: { en: "an archive from bundle export", zh: "export 写出的文件" },
+          completes: "file",
+        },
+      ],
       options: [
         {
           flags: "--dir <folder>",

@@ -16,7 +16,7 @@ export const checkCommand = defineCommand({
     ["check topology.ts orders.csv", { en: "is anything lost when a worker dies?", zh: "worker 崩溃时会丢数据吗？" }],
     [
       "check topology.ts --expect exactly-once",
-      { en: "fail if anything counts twice, too", zh: "有重复计算时也算不通过" },
+      { en: "also fail if anything is counted twice", zh: "有重复计算时也算不通过" },
     ],
     ["check topology.ts --result totals", { en: "compare only this published value", zh: "只比较这个发布的值" }],
     [
@@ -25,7 +25,7 @@ export const checkCommand = defineCommand({
     ],
     ['check reach.ts --call "reach foo.com/blog/1"', { en: "a DRPC function", zh: "DRPC 函数" }],
     ["check topology.ts --topic lines=lines.txt", { en: "a topology that reads Kafka", zh: "读取 Kafka 的 topology" }],
-    ["check topology.ts --seed 12", { en: "repeat the run that has shown a mistake", zh: "重现暴露出错误的那次运行" }],
+    ["check topology.ts --seed 12", { en: "replay the run that exposed a mistake", zh: "重现暴露出错误的那次运行" }],
     [
       "check app.jar org.example.WordCountTopology",
       { en: "a Java program, on real workers", zh: "Java 程序，运行在真实的 worker 上" },
@@ -51,7 +51,7 @@ export const checkCommand = defineCommand({
     {
       name: "<file>",
       summary: {
-        en: "whatever storm-lab local takes: a module, YAML, a jar, or a folder",
+        en: "a module, a YAML file, a jar or a folder, as for storm-lab local",
         zh: "storm-lab local 能运行的都行：模块、YAML、jar 或文件夹",
       },
     },
@@ -66,7 +66,7 @@ export const checkCommand = defineCommand({
     {
       flags: "--result <name>",
       summary: {
-        en: "the only result that counts: a published name, the id of a last bolt, bolt.field, or a file",
+        en: "compare only this result: a published name, the id of a terminal bolt, bolt.field, or a file",
         zh: "唯一算数的结果：发布的名字、末端 bolt 的 id、bolt.field，或一个文件",
       },
     },
@@ -95,13 +95,16 @@ export const checkCommand = defineCommand({
     },
     {
       flags: "--calls <file>",
-      summary: { en: "a file with one such call in each line", zh: "一个文件，每行是一个这样的调用" },
+      summary: {
+        en: "a file with one DRPC call per line, in the format of --call",
+        zh: "一个文件，每行是一个这样的调用",
+      },
     },
     {
       flags: "--topic <name=file>",
       repeatable: true,
       summary: {
-        en: "take the records of this topic from a file, one in each line, and not from Kafka",
+        en: "read this topic's records from a file, one per line, instead of from Kafka",
         zh: "这个 topic 的记录取自一个文件（每行一条），而不是 Kafka",
       },
     },
@@ -118,7 +121,7 @@ export const checkCommand = defineCommand({
       flags: "--sql <file>",
       repeatable: true,
       summary: {
-        en: "make the tables of the private MySQL with this file; by default, with the project's .sql files",
+        en: "create the tables of the private MySQL with this file; by default, with the project's .sql files",
         zh: "用这个文件在私有的 MySQL 里建表；默认用项目里的 .sql 文件",
       },
     },
@@ -126,7 +129,7 @@ export const checkCommand = defineCommand({
       flags: "--seeds <count>",
       type: integer(0, 100_000),
       summary: {
-        en: "the number of runs with random faults, besides the decisive ones; without it, 12 on the simulator and 2 on real workers",
+        en: "the number of runs with random faults, after the targeted ones. Default: 12 on the simulator, 2 on real workers",
         zh: "在决定性的故障之外，带随机故障的运行次数；不写时，模拟器上 12 次，真实 worker 上 2 次",
       },
     },
@@ -140,27 +143,27 @@ export const checkCommand = defineCommand({
     {
       flags: "--seed <number>",
       type: integer(0),
-      summary: { en: "repeat only this run with faults", zh: "有故障的运行只重现这一次" },
+      summary: { en: "replay only the fault run with this seed", zh: "有故障的运行只重现这一次" },
     },
     {
       flags: "--tuples <count>",
       type: integer(1, 100_000),
       summary: {
-        en: "stop each spout after this many tuples; without it, 500",
+        en: "stop each spout after this many tuples. Default: 500",
         zh: "每个 spout 发出这么多 tuple 后就停止；不写时是 500",
       },
     },
     {
       flags: "--svg <folder>",
       summary: {
-        en: "write the pictures here, not into storm-lab's own folder",
+        en: "write the diagrams to this folder instead of storm-lab's own",
         zh: "把图片写到这里，而不是 storm-lab 自己的文件夹",
       },
     },
     {
       flags: "-y, --yes",
       summary: {
-        en: "do not ask before code runs that uses databases, sockets or other programs",
+        en: "do not ask before running code that uses databases, sockets or other programs",
         zh: "运行会用到数据库、socket 或其他程序的代码之前不再询问",
       },
     },

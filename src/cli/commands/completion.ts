@@ -18,7 +18,7 @@ export const completionCommand = defineCommand({
   },
   description: {
     en:
-      "Besides commands and options it completes clusters that are there, their nodes and processes, topologies that run, and error " +
+      "Besides commands and options it completes existing clusters, their nodes and processes, running topologies, and error " +
       'codes. For this shell only: eval "$(storm-lab completion bash)"; for every shell, put the same line into ~/.bashrc or ~/.zshrc. ' +
       "fish reads ~/.config/fish/completions/storm-lab.fish. " +
       "For PowerShell: storm-lab completion powershell | Out-String | Invoke-Expression",

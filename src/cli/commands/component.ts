@@ -10,11 +10,11 @@ export const componentCommand = defineCommand({
   examples: [
     [
       "component labs/02-word-count/solution/topology.ts#split",
-      { en: "what a ShellBolt of Storm starts", zh: "Storm 的 ShellBolt 启动的就是这条命令" },
+      { en: "the command that Storm's ShellBolt starts", zh: "Storm 的 ShellBolt 启动的就是这条命令" },
     ],
   ],
   summary: {
-    en: "run one spout or bolt as a process that Storm's ShellSpout or ShellBolt talks with",
+    en: "run one spout or bolt as a subprocess of Storm's ShellSpout or ShellBolt",
     zh: "把一个 spout 或 bolt 作为进程运行，供 Storm 的 ShellSpout 或 ShellBolt 调用",
   },
   description: {
@@ -45,7 +45,7 @@ export const componentCommand = defineCommand({
     const at = componentArg.lastIndexOf("#");
     if (at <= 0 || at === componentArg.length - 1)
       throw badOptionError("<component>", componentArg, {
-        en: "FILE#ID: a topology's file, and one id of it",
+        en: "FILE#ID: a topology file and a component id",
         zh: "文件#ID：topology 的文件和其中一个 id",
       });
     if (process.stdin.isTTY) throw startedManuallyError(componentArg.slice(0, at));

@@ -9,9 +9,12 @@ import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 export const localConfValueCommand = defineCommand({
   name: "localconfvalue",
   examples: [
-    ["localconfvalue nimbus.seeds", { en: "where a client here looks for nimbus", zh: "这里的客户端到哪里找 nimbus" }],
+    [
+      "localconfvalue nimbus.seeds",
+      { en: "the nimbus hosts that clients on this machine use", zh: "这里的客户端到哪里找 nimbus" },
+    ],
   ],
-  summary: { en: "print the value that a key of storm.yaml has here", zh: "打印 storm.yaml 某个配置项在本机的值" },
+  summary: { en: "print the local value of a storm.yaml key", zh: "打印 storm.yaml 某个配置项在本机的值" },
   args: [{ name: "<key>", summary: { en: "such as nimbus.thrift.port", zh: "例如 nimbus.thrift.port" } }],
   options: confOptions,
   run: async (context, input) => {

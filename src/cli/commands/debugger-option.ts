@@ -5,7 +5,7 @@ import type { OptionSpec } from "../command.ts";
 export const debuggerOption = {
   flags: "--debugger",
   summary: {
-    en: "wait for a debugger at a port of 127.0.0.1, and let nothing time out at a breakpoint (storm-lab docs ide)",
+    en: "wait for a debugger on 127.0.0.1, and disable timeouts so that breakpoints work (storm-lab docs ide)",
     zh: "在 127.0.0.1 的一个端口上等待调试器，停在断点时不会超时（storm-lab docs ide）",
   },
 } as const satisfies OptionSpec;

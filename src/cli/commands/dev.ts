@@ -47,13 +47,13 @@ export const devCommand = defineCommand({
     ["dev WordCountTopology.java", { en: "Java, without Maven", zh: "Java，不需要 Maven" }],
   ],
   summary: {
-    en: "run a topology, show its results and errors, and run it again at each save",
+    en: "run a topology, show its results and errors, and run it again whenever you save",
     zh: "运行 topology，显示结果和错误，每次保存后重新运行",
   },
   description: {
     en:
       "Runs the topology as storm-lab local does. When you save the file, or one that it imports, the run ends and a new one begins. " +
-      "Each run starts anew: it removes the offsets and states that storm-lab keeps under the topology's name. " +
+      "Each run starts from scratch: it removes the offsets and states that storm-lab keeps under the topology's name. " +
       "Arguments after the file go to the topology.\n" +
       "With --cluster or --config, each run is a submit --replace --fresh. Ctrl-C kills the topology, and so does closing the terminal.",
     zh:
@@ -69,7 +69,7 @@ export const devCommand = defineCommand({
         en: "each save starts a new process, which the debugger would lose",
         zh: "每次保存都会启动新进程，调试器会断开",
       },
-      hint: { en: "write local for dev in the same command", zh: "把同一条命令里的 dev 换成 local" },
+      hint: { en: "run the same command with local instead of dev", zh: "把同一条命令里的 dev 换成 local" },
     },
   },
   takesRest: true,

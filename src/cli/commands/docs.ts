@@ -19,7 +19,10 @@ export const docsCommand = defineCommand({
     ["docs", { en: "the book, the contents and a search", zh: "书、目录和搜索" }],
     ["docs book/03-acking", { en: "one page", zh: "打开某一页" }],
     ["docs fields grouping", { en: "searches for these words", zh: "搜索这些词" }],
-    ["docs --no-open --port 8000", { en: "only serves it, on this port", zh: "只在这个端口上提供网页" }],
+    [
+      "docs --no-open --port 8000",
+      { en: "serve on this port without opening a browser", zh: "只在这个端口上提供网页" },
+    ],
   ],
   summary: { en: "read the book and all documents in a browser", zh: "在浏览器里阅读书和全部文档" },
   description: {

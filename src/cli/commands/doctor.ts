@@ -13,7 +13,7 @@ export const doctorCommand = defineCommand({
     en:
       "Checks the machine (Node, memory, disk, ports, names) and each cluster: ZooKeeper, daemons, workers, topologies. " +
       "With files or folders: each zoo.cfg and storm.yaml there, and the servers that they name, Apache's too; " +
-      "with a cluster.yaml, whether its machines are fit for it. " +
+      "with a cluster.yaml, whether its machines meet the requirements. " +
       "The exit code is 3 if something keeps a cluster from working, and 0 if there are at most warnings.",
     zh:
       "检查本机（Node、内存、磁盘、端口、主机名）和每个集群：ZooKeeper、nimbus、supervisor、worker、topology。" +
@@ -38,11 +38,11 @@ export const doctorCommand = defineCommand({
       "doctor cluster.yaml",
       { en: "before up: the machines that the file names", zh: "在 up 之前检查文件里列出的机器" },
     ],
-    ["doctor --fix", { en: "also show safe repairs, and make them", zh: "同时列出并执行安全的修复" }],
+    ["doctor --fix", { en: "also show safe fixes, and apply them", zh: "同时列出并执行安全的修复" }],
     [
       "doctor --report report.zip",
       {
-        en: "pack configurations, logs and findings for a helper, without secrets",
+        en: "pack configurations, logs and findings for a support request, without secrets",
         zh: "打包配置、日志和检查结果，方便求助；不含密码",
       },
     ],
@@ -51,7 +51,7 @@ export const doctorCommand = defineCommand({
     {
       name: "[files...]",
       summary: {
-        en: "zoo.cfg, storm.yaml, or folders that hold some; cluster.yaml",
+        en: "zoo.cfg, storm.yaml, or folders that contain them; cluster.yaml",
         zh: "zoo.cfg、storm.yaml，或包含它们的文件夹；cluster.yaml",
       },
       completes: "file",
@@ -68,7 +68,7 @@ export const doctorCommand = defineCommand({
     {
       flags: "--fix",
       summary: {
-        en: "show safe repairs, then make them: start stopped processes, write missing files, and restore lost code. No process is ended",
+        en: "show and apply safe fixes: start stopped processes, write missing files, and restore lost code. No process is ended",
         zh: "列出并执行安全的修复：启动已停止的进程，写入缺少的文件，恢复丢失的代码；不会结束任何进程",
       },
     },
@@ -76,7 +76,7 @@ export const doctorCommand = defineCommand({
     {
       flags: "--report <file>",
       summary: {
-        en: "write a zip archive with configurations, ends of logs, versions and findings",
+        en: "write a zip archive with configurations, log tails, versions and findings",
         zh: "写出一个 zip 文件，包含配置、日志末尾、版本和检查结果",
       },
     },

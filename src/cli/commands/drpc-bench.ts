@@ -16,7 +16,7 @@ export const drpcBenchCommand = defineCommand({
     ],
   ],
   summary: {
-    en: "call a function again and again: calls a second, and how long they take",
+    en: "benchmark a function: calls per second, and latency",
     zh: "反复调用一个函数：每秒多少次，每次多长时间",
   },
   description: {
@@ -33,13 +33,13 @@ export const drpcBenchCommand = defineCommand({
     {
       flags: "--clients <count>",
       type: integer(1),
-      summary: { en: "clients that call at the same time", zh: "同时调用的客户端数" },
+      summary: { en: "the number of concurrent clients", zh: "同时调用的客户端数" },
       default: 32,
     },
     {
       flags: "--calls <count>",
       type: integer(1),
-      summary: { en: "calls of all clients together", zh: "所有客户端一共调用多少次" },
+      summary: { en: "the total number of calls", zh: "所有客户端一共调用多少次" },
       default: 10000,
     },
     {

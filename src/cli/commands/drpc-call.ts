@@ -21,7 +21,7 @@ export const callOptions = [
   {
     flags: "--timeout <seconds>",
     type: integer(1),
-    summary: { en: "how long to wait for the answer", zh: "等待结果的秒数" },
+    summary: { en: "how long to wait for the response", zh: "等待结果的秒数" },
     default: 60,
   },
   ...clientOptions,
@@ -38,7 +38,7 @@ export const drpcCallCommand = defineCommand({
     { name: "<function>", summary: { en: "the function's name", zh: "函数名" } },
     {
       name: "[arguments]",
-      summary: { en: "the function's argument. Default: an empty text", zh: "函数的参数；省略时为空字符串" },
+      summary: { en: "the function's argument. Default: an empty string", zh: "函数的参数；省略时为空字符串" },
     },
   ],
   options: callOptions,

@@ -4,7 +4,7 @@ import { defineError, exitCodes } from "../../platform/base/index.ts";
 export const componentAloneError = defineError({
   code: "SL-COMPONENT-ALONE",
   meaning: {
-    en: "storm-lab component was started by a person. It takes its orders from a worker of Storm, over standard input.",
+    en: "storm-lab component was started by hand. It expects requests from a Storm worker on standard input.",
     zh: "storm-lab component 不能手动运行：它由 Storm 的 worker 启动，并从标准输入接收指令。",
   },
   hint: { en: "To run a topology: storm-lab local FILE.", zh: "运行 topology 请用 storm-lab local FILE。" },

@@ -9,7 +9,7 @@ import { printResult } from "./texts.ts";
 export const explainCommand = defineCommand({
   name: "explain",
   examples: [
-    ["explain SL-PORT-BUSY", { en: "what it means and what helps", zh: "它的意思和解决办法" }],
+    ["explain SL-PORT-BUSY", { en: "what the error means, and how to fix it", zh: "它的意思和解决办法" }],
     ["explain", { en: "every code", zh: "所有错误码" }],
   ],
   summary: {

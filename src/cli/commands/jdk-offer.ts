@@ -10,7 +10,7 @@ import { renderDownload } from "./java-output.ts";
 
 const texts = {
   question: {
-    en: "Install JDK {version} in {folder}? The download has {megabytes} MB. Any other Java stays as it is.",
+    en: "Install JDK {version} in {folder}? The download is {megabytes} MB. Other Java installations are not changed.",
     zh: "要把 JDK {version} 安装到 {folder} 吗？需要下载 {megabytes} MB。原有的 Java 保持不变。",
   },
   started: {

@@ -24,15 +24,15 @@ const examples = {
     ["lab start 1", { en: "begin lab 1; it takes five minutes", zh: "开始实验 1，需要五分钟" }],
     ["lab start 2 --in java", { en: "this lab and the later ones in Java", zh: "这个实验和后面的实验都用 Java" }],
     ["lab start my-lab.zip", { en: "a lab from your teacher", zh: "老师给的实验" }],
-    ["lab start", { en: "go on where you were", zh: "从上次停下的地方继续" }],
+    ["lab start", { en: "continue where you left off", zh: "从上次停下的地方继续" }],
     ["lab start 1 --lang zh --manual", { en: "in Chinese, one command at a time", zh: "用中文，一次一条命令" }],
   ],
-  show: [["lab show", { en: "the step again", zh: "再看一遍步骤" }]],
+  show: [["lab show", { en: "show the current step again", zh: "再看一遍步骤" }]],
   check: [["lab check", { en: "the exit code is 8 until the step is done", zh: "没有完成时退出码为 8" }]],
-  next: [["lab next", { en: "checks, and goes on", zh: "检查，然后继续" }]],
-  predict: [["lab predict 2", { en: "your guess, kept for later", zh: "你的猜测，留到后面对照" }]],
+  next: [["lab next", { en: "check the step, and advance", zh: "检查，然后继续" }]],
+  predict: [["lab predict 2", { en: "record your prediction", zh: "你的猜测，留到后面对照" }]],
   hint: [["lab hint", { en: "each step has three hints", zh: "每一步三条" }]],
-  solution: [["lab solution --anyway", { en: "also before the step is done", zh: "没有完成也看答案" }]],
+  solution: [["lab solution --anyway", { en: "even before the step is done", zh: "没有完成也看答案" }]],
   undo: [["lab undo", { en: "heal the faults, and start stopped daemons", zh: "恢复故障，启动守护进程" }]],
   reset: [
     ["lab reset", { en: "begin the step again", zh: "重新开始这一步" }],
@@ -47,8 +47,8 @@ const examples = {
   ],
   export: [["lab export my-lab", { en: "writes a zip for your students", zh: "生成给学生的 zip" }]],
   verify: [
-    ["lab verify my-lab", { en: "prove the lab in this folder", zh: "验证这个文件夹里的实验" }],
-    ["lab verify", { en: "prove all labs on a temporary cluster", zh: "在临时集群上验证所有实验" }],
+    ["lab verify my-lab", { en: "verify the lab in this folder", zh: "验证这个文件夹里的实验" }],
+    ["lab verify", { en: "verify all labs on a temporary cluster", zh: "在临时集群上验证所有实验" }],
     ["lab verify --static", { en: "check only the texts, without a cluster", zh: "只做静态检查，不启动集群" }],
   ],
 } as const satisfies Readonly<Record<string, readonly ExampleSpec[]>>;
@@ -61,20 +61,20 @@ export const labCommand = defineCommand({
   },
   description: {
     en:
-      "Begin with storm-lab lab start 1. A check asks the cluster, never you; the exit code is 8 until the step is done. " +
+      "Begin with storm-lab lab start 1. Checks inspect the real cluster; the exit code is 8 until the step is done. " +
       "Your progress is saved: lab start continues from there.",
     zh: "用 storm-lab lab start 1 开始。检查以集群的实际状态为准；步骤没有完成时退出码为 8。进度会保留：start 会从那里继续。",
   },
   subcommands: [
     createLabSubcommand(
       "list",
-      { en: "list the labs, and how far you are", zh: "列出实验和你的进度" },
+      { en: "list the labs and your progress", zh: "列出实验和你的进度" },
       async () => (await import("./lab/other-commands.ts")).runList,
     ),
     createLabSubcommand(
       "start",
       {
-        en: "begin a lab, or go on with it; on a terminal it stays and checks by itself",
+        en: "start or resume a lab; on a terminal it keeps running and checks automatically",
         zh: "开始或继续一个实验；在终端上会持续运行并自动检查",
       },
       async () => (await import("./lab/start.ts")).runStart,
@@ -95,7 +95,7 @@ export const labCommand = defineCommand({
             zh: "你写程序用的语言，后面的实验也沿用；第一个要写代码的实验会询问",
           },
         },
-        { flags: "--manual", summary: { en: "show the step and return", zh: "显示步骤后立即返回" } },
+        { flags: "--manual", summary: { en: "show the step and exit", zh: "显示步骤后立即返回" } },
         fetchJdkOption,
       ],
     ),
@@ -111,7 +111,7 @@ export const labCommand = defineCommand({
     ),
     createLabSubcommand(
       "next",
-      { en: "go on to the next step", zh: "进入下一步" },
+      { en: "advance to the next step", zh: "进入下一步" },
       async () => (await import("./lab/step-commands.ts")).runNext,
     ),
     createLabSubcommand(
@@ -139,7 +139,10 @@ export const labCommand = defineCommand({
     ),
     createLabSubcommand(
       "reset",
-      { en: "begin the step, or the lab, again: files and cluster", zh: "重新开始这一步或整个实验：文件和集群" },
+      {
+        en: "reset the files and the cluster to the start of the step or the lab",
+        zh: "重新开始这一步或整个实验：文件和集群",
+      },
       async () => (await import("./lab/other-commands.ts")).runReset,
       [{ name: "[what]", summary: { en: "step or lab; default: step", zh: "step 或 lab；默认为 step" } }],
     ),
@@ -174,7 +177,7 @@ export const labCommand = defineCommand({
     ),
     createLabSubcommand(
       "verify",
-      { en: "for authors: prove every check on a real cluster", zh: "供作者使用：在真实的集群上验证每个检查" },
+      { en: "for authors: verify every check on a real cluster", zh: "供作者使用：在真实的集群上验证每个检查" },
       async () => (await import("./lab/verify-run.ts")).runVerify,
       [
         {

@@ -30,7 +30,7 @@ export const localCommand = defineCommand({
       "local app.jar org.example.WordCountTopology",
       { en: "a Java program, in Apache Storm's own local mode", zh: "Java 程序，用 Apache Storm 自己的本地模式" },
     ],
-    ["local my-project --with kafka,redis", { en: "with Kafka and Redis beside it", zh: "同时启动 Kafka 和 Redis" }],
+    ["local my-project --with kafka,redis", { en: "with Kafka and Redis", zh: "同时启动 Kafka 和 Redis" }],
     [
       "local topology.yaml --filter dev.properties",
       { en: "a topology in YAML, with values for its variables", zh: "YAML 写的 topology，以及其中变量的值" },
@@ -43,7 +43,7 @@ export const localCommand = defineCommand({
   description: {
     en:
       "Runs a topology file, TypeScript, JavaScript or YAML, until its spouts are exhausted and nothing is pending. " +
-      "A run that reads Kafka stays until Ctrl-C.\n" +
+      "A run that reads Kafka continues until Ctrl-C.\n" +
       "Arguments after the file, such as --input FILE, go to the topology's own function, except local's own options in their long " +
       "form. After --, all arguments go to the topology.\n" +
       "A jar needs Java 17, and the class whose main submits the topology or makes a LocalCluster. The run ends when main has " +
@@ -58,7 +58,7 @@ export const localCommand = defineCommand({
     {
       name: "<file>",
       summary: {
-        en: "a module whose default export makes a topology; YAML, as for Storm's Flux; a jar; a Java source file; or a project's folder",
+        en: "a module whose default export builds a topology; YAML, as for Storm's Flux; a jar; a Java source file; or a project's folder",
         zh: "默认导出能生成 topology 的模块；Storm Flux 格式的 YAML；jar；Java 源文件；或项目的文件夹",
       },
     },

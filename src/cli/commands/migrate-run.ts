@@ -28,10 +28,10 @@ const texts = {
     zh: "DRPC 仍在 {places}：客户端不用改。迁移期间的调用可能会失败。",
   },
   nothing: {
-    en: "the cluster {name} runs by {engine}: nothing to do",
+    en: "the cluster {name} already runs on {engine}: nothing to do",
     zh: "集群 {name} 已经由 {engine} 运行：无需操作",
   },
-  done: { en: "The cluster {name} runs by {engine} now.", zh: "集群 {name} 现在由 {engine} 运行。" },
+  done: { en: "The cluster {name} now runs on {engine}.", zh: "集群 {name} 现在由 {engine} 运行。" },
 } as const satisfies Catalogue;
 
 export async function runMigrate(context: CommandContext, input: CommandInput<typeof migrateCommand>): Promise<void> {

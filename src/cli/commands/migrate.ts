@@ -11,8 +11,8 @@ export const migrateCommand = defineCommand({
       "migrate apache-storm --dry-run",
       { en: "show the plan, and check that it can work", zh: "显示迁移计划，并检查是否可行" },
     ],
-    ["migrate apache-storm", { en: "from now on it is a real Apache Storm", zh: "从现在起它就是真正的 Apache Storm" }],
-    ["migrate storm-lab", { en: "and back", zh: "再迁移回来" }],
+    ["migrate apache-storm", { en: "switch to Apache Storm", zh: "从现在起它就是真正的 Apache Storm" }],
+    ["migrate storm-lab", { en: "switch back to storm-lab", zh: "再迁移回来" }],
   ],
   summary: {
     en: "move a cluster with its topologies and data to Apache Storm, or back to storm-lab",
@@ -22,7 +22,7 @@ export const migrateCommand = defineCommand({
     en:
       "Keeps the topologies as they were submitted, stops them so that pending tuples can finish, changes engine and zookeeper in " +
       "cluster.yaml, starts the other servers on the same ZooKeeper data, and submits the topologies again. What cannot run there is " +
-      "named before anything is changed. When it fails half way, the same command goes on, and migrating to the old engine goes back.",
+      "reported before anything changes. If it fails midway, run it again to resume, or migrate to the old engine to roll back.",
     zh:
       "保存提交过的 topology，停止它们并让在途的 tuple 处理完，修改 cluster.yaml 里的 engine 和 zookeeper，用原来的 ZooKeeper 数据启动另一种服务器，再重新提交 topology。" +
       "如果有 topology 无法在目标引擎上运行，会在改动之前告诉你。中途失败时，再运行同一条命令可以继续；改用原来引擎的名字则会迁回。",
@@ -54,7 +54,7 @@ export const migrateCommand = defineCommand({
     {
       flags: "--state <address>",
       summary: {
-        en: "a Redis that takes the place of the SQLite files of states, such as redis://node1:6379/0",
+        en: "a Redis to replace the states' SQLite files, such as redis://node1:6379/0",
         zh: "用来取代状态的 SQLite 文件的 Redis，例如 redis://node1:6379/0",
       },
     },

@@ -31,7 +31,7 @@ const fileExistsError = defineError({
   hint: { en: "name another file", zh: "换一个文件名" },
   exitCode: exitCodes.conflict,
   describe: (file: string) => ({
-    what: { en: `${file} is there already`, zh: `${file} 已经存在` },
-    why: { en: "storm-lab overwrites no file of yours", zh: "storm-lab 不会覆盖你的文件" },
+    what: { en: `${file} already exists`, zh: `${file} 已经存在` },
+    why: { en: "storm-lab does not overwrite your files", zh: "storm-lab 不会覆盖你的文件" },
   }),
 });

@@ -20,7 +20,7 @@ const namePattern = /^[a-z0-9][a-z0-9._-]*$/;
 export const newCommand = defineCommand({
   name: "new",
   summary: {
-    en: "write a project with a word count, a test and a README, to begin with; or a lab",
+    en: "create a starter project with a word count, a test and a README, or create a lab",
     zh: "生成一个可以直接使用的项目：词频统计、测试和 README；或一个实验",
   },
   subcommands: [
@@ -105,7 +105,7 @@ function createProjectCommand(language: "java" | "typescript", summary: CommandS
 async function writeProject(context: CommandContext, name: string, language: "java" | "typescript"): Promise<void> {
   if (!namePattern.test(name))
     throw badOptionError("<name>", name, {
-      en: "small letters, digits, dots, - and _, with a letter or digit first",
+      en: "lowercase letters, digits, dots, - and _, with a letter or digit first",
       zh: "小写字母、数字、点、- 和 _，并以字母或数字开头",
     });
   await requireNewFile(name);

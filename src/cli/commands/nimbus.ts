@@ -17,13 +17,13 @@ export const nimbusCommand = defineCommand({
     ],
   ],
   summary: {
-    en: "run a nimbus until Ctrl-C: it takes topologies and places them",
+    en: "run a nimbus until Ctrl-C: it accepts and schedules topologies",
     zh: "在前台运行 nimbus，直到 Ctrl-C：它接收 topology 并分配到各个 worker",
   },
   description: {
     en:
-      "Gives topologies to the supervisors and keeps their code; speaks Storm 2.8's Thrift, so that Storm's own commands work with it. " +
-      "Reads storm.yaml as Storm does. Several nimbuses of one cluster agree on one that leads.",
+      "Assigns topologies to supervisors and stores their code; speaks Storm 2.8's Thrift, so that Storm's own commands work with it. " +
+      "Reads storm.yaml as Storm does. Several nimbuses of one cluster elect a leader.",
     zh: "把 topology 分给 supervisor 并保管它们的代码；使用 Storm 2.8 的 Thrift 协议，Storm 自己的命令也能用。和 Storm 一样读取 storm.yaml。同一集群的多个 nimbus 会选出一个 leader。",
   },
   options: [...confOptions, pidFileOption, apacheOption],

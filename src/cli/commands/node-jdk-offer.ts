@@ -22,7 +22,7 @@ import { warn } from "./texts.ts";
 
 const texts = {
   question: {
-    en: "Go on? Any other Java on the nodes stays as it is.",
+    en: "Continue? Other Java installations on the nodes are not changed.",
     zh: "继续吗？节点上原有的 Java 保持不变。",
   },
   skipped: {

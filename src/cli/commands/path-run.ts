@@ -25,7 +25,7 @@ const messages = {
     zh: "storm-lab 已加入 PATH：{file}。要撤销，请输入：storm-lab path remove",
   },
   thisTerminal: {
-    en: "New terminals know the command. In this one, type first:",
+    en: "The command works in new terminals. In this one, type first:",
     zh: "新打开的终端可以直接使用。在这个终端里，请先输入：",
   },
   removed: { en: "✓ removed storm-lab from {file}", zh: "✓ 已从 {file} 移除 storm-lab" },

@@ -4,7 +4,7 @@ import { defineCommand } from "../define-command.ts";
 export const pathCommand = defineCommand({
   name: "path",
   summary: {
-    en: "put the command storm-lab on your PATH, or take it away",
+    en: "add the storm-lab command to your PATH, or remove it",
     zh: "把 storm-lab 命令加入你的 PATH，或者移除它",
   },
   description: {
@@ -18,13 +18,13 @@ export const pathCommand = defineCommand({
       name: "add",
       summary: { en: "make storm-lab a command in every folder", zh: "让 storm-lab 在每个文件夹里都能使用" },
       examples: [["path add", { en: "what npm start offers", zh: "就是 npm start 询问的那件事" }]],
-      options: [{ flags: "-y, --yes", summary: { en: "ask nothing", zh: "不提问" } }],
+      options: [{ flags: "-y, --yes", summary: { en: "do not prompt", zh: "不提问" } }],
       run: async (context, { options }): Promise<void> => (await import("./path-run.ts")).runAdd(context, options.yes),
     }),
     defineCommand({
       name: "remove",
       summary: { en: "remove the script and the line that add has written", zh: "删除 add 写入的脚本和那一行" },
-      examples: [["path remove", { en: "your clusters and labs stay", zh: "你的集群和实验都会保留" }]],
+      examples: [["path remove", { en: "your clusters and labs are kept", zh: "你的集群和实验都会保留" }]],
       run: async (context): Promise<void> => (await import("./path-run.ts")).runRemove(context),
     }),
   ],

@@ -13,10 +13,13 @@ export const plotCommand = defineCommand({
       { en: "the last five minutes, as SVG", zh: "最近五分钟，SVG 格式" },
     ],
   ],
-  summary: { en: "draw the last hour of a topology, as PNG or SVG", zh: "把 topology 最近一小时的曲线画成 PNG 或 SVG" },
+  summary: {
+    en: "chart a topology's metrics for the last hour, as PNG or SVG",
+    zh: "把 topology 最近一小时的曲线画成 PNG 或 SVG",
+  },
   description: {
     en:
-      "Draws tuples a second, capacity and latencies of each component. Dashed lines mark ended workers, rebalances, kills and errors. " +
+      "Draws tuples per second, capacity and latencies of each component. Dashed lines mark ended workers, rebalances, kills and errors. " +
       "The ui daemon keeps these curves for an hour, also after a kill. With -o json the command prints the numbers instead.",
     zh:
       "画出每个组件的每秒 tuple 数、负载和延迟。虚线标出 worker 结束、rebalance、kill 和错误。" +

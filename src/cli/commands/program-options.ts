@@ -20,7 +20,7 @@ export const workersOption = {
   flags: "-w, --workers <count>",
   type: integer(1, workersMax),
   summary: {
-    en: "the number of workers; without a cluster, TypeScript has 1 by default, and those of Java share one process",
+    en: "the number of workers. Without a cluster, the default for TypeScript is 1, and Java workers share one process",
     zh: "worker 的数量；不使用集群时，TypeScript 默认是 1 个，Java 的 worker 都在一个进程里",
   },
 } as const satisfies OptionSpec;
@@ -103,7 +103,7 @@ export function onlyForJavaError(flag: string, file: string): StormLabError {
   const name = basename(file);
   return refusedOptionError(name, flag, {
     why: {
-      en: `it is only for Java, and ${name} is no Java topology`,
+      en: `it is only for Java, and ${name} is not a Java topology`,
       zh: `它只用于 Java，而 ${name} 不是 Java topology`,
     },
   });

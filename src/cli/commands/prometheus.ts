@@ -13,7 +13,7 @@ export const prometheusCommand = defineCommand({
   summary: { en: "run this machine's Prometheus for a cluster", zh: "为集群运行本机的 Prometheus" },
   options: [
     { flags: "--config <file>", summary: { en: "its prometheus.yml", zh: "它的 prometheus.yml" } },
-    { flags: "--listen <address>", summary: { en: "host:port of its page", zh: "它的网页的 主机:端口" } },
+    { flags: "--listen <address>", summary: { en: "host:port of its web UI", zh: "它的网页的 主机:端口" } },
     pidFileOption,
   ],
   run: async (context, { options }) => {

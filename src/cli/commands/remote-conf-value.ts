@@ -11,11 +11,11 @@ export const remoteConfValueCommand = defineCommand({
   examples: [
     [
       "remoteconfvalue topology.message.timeout.secs",
-      { en: "the time-out that nimbus gives topologies", zh: "nimbus 给 topology 的超时" },
+      { en: "the default message timeout on nimbus", zh: "nimbus 给 topology 的超时" },
     ],
   ],
   summary: {
-    en: "print the value that a key of storm.yaml has at nimbus",
+    en: "print nimbus's value of a storm.yaml key",
     zh: "打印 storm.yaml 某个配置项在 nimbus 上的值",
   },
   args: [{ name: "<key>", summary: { en: "such as nimbus.thrift.port", zh: "例如 nimbus.thrift.port" } }],

@@ -52,7 +52,7 @@ export async function runResults(context: CommandContext, input: CommandInput<ty
 
 function watchAllError(names: readonly string[]): StormLabError {
   return commandValueError({
-    what: { en: "--all and --watch do not go together", zh: "--all 和 --watch 不能一起用" },
+    what: { en: "--all and --watch cannot be used together", zh: "--all 和 --watch 不能一起用" },
     why: {
       en: "the workers would copy all their entries again and again",
       zh: "那样 worker 会一遍又一遍地复制所有条目",

@@ -8,8 +8,8 @@ export const resultsCommand = defineCommand({
   name: "results",
   examples: [
     ["results word-count", { en: "the results so far", zh: "到目前为止的结果" }],
-    ["results word-count --watch", { en: "the results while they change", zh: "实时显示结果的变化" }],
-    ["results word-count --all -o json", { en: "every entry, for a program", zh: "所有条目，供程序使用" }],
+    ["results word-count --watch", { en: "update the results as they change", zh: "实时显示结果的变化" }],
+    ["results word-count --all -o json", { en: "every entry, as JSON", zh: "所有条目，供程序使用" }],
   ],
   summary: { en: "show what a running topology publishes and prints", zh: "查看正在运行的 topology 发布和打印的内容" },
   description: {
@@ -38,7 +38,7 @@ export const resultsCommand = defineCommand({
     {
       flags: "-n, --rows <count>",
       type: integer(1, 10_000),
-      summary: { en: "the most rows of each table", zh: "每个表格最多显示多少行" },
+      summary: { en: "the maximum number of rows per table", zh: "每个表格最多显示多少行" },
       default: 10,
     },
     {

@@ -48,12 +48,12 @@ function describe(progress: SavepointProgress): { readonly step: Text; readonly 
     }
     case "saving":
       return {
-        step: { en: "The tasks save their states…", zh: "task 正在保存状态…" },
+        step: { en: "The tasks are saving their states…", zh: "task 正在保存状态…" },
         detail: formatEntries(progress.entries),
       };
     case "loading":
       return {
-        step: { en: "The tasks load their states…", zh: "task 正在加载状态…" },
+        step: { en: "The tasks are loading their states…", zh: "task 正在加载状态…" },
         detail: formatEntries(progress.entries),
       };
     case "downloading":

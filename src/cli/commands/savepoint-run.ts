@@ -38,7 +38,7 @@ export async function runSavepoint(
   const foreign = taken.foreignComponents.join(", ");
   if (foreign !== "") {
     const text = {
-      en: `The savepoint lacks the states of ${foreign}, since they are of your own classes. Back up their databases yourself.`,
+      en: `The savepoint lacks the states of ${foreign}, because they use your own classes. Back up their databases yourself.`,
       zh: `savepoint 里没有 ${foreign} 的状态，因为它们是你自己的类。请自行备份它们的数据库。`,
     };
     warn(context, text[language]);
@@ -64,7 +64,7 @@ function describe(name: string, file: string, { sections, bytes }: TakenSavepoin
     ...parts,
     isKilled
       ? { en: `${name} is killed.`, zh: `${name} 已终止。` }
-      : { en: `${name} goes on.`, zh: `${name} 继续运行。` },
-    { en: `To restore it, add ${option} to its submit.`, zh: `要恢复它，请在提交时加上 ${option}。` },
+      : { en: `${name} keeps running.`, zh: `${name} 继续运行。` },
+    { en: `To restore it, add ${option} when you submit it.`, zh: `要恢复它，请在提交时加上 ${option}。` },
   ];
 }

@@ -8,7 +8,7 @@ export const savepointCommand = defineCommand({
   summary: { en: "save a topology's states and positions in a file", zh: "把 topology 的状态和位置保存到一个文件里" },
   description: {
     en:
-      "Pauses the spouts, waits until nothing is pending, writes the states and the sources' positions as one file, and goes on. " +
+      "Pauses the spouts, waits until nothing is pending, writes the states and the sources' positions as one file, and resumes. " +
       "storm-lab submit --from FILE restores it, also on another cluster, on Apache Storm, and into another database.",
     zh:
       "暂停 spout，等到没有在途的 tuple，把状态和数据源的位置写成一个文件，然后继续运行。" +
@@ -16,7 +16,10 @@ export const savepointCommand = defineCommand({
   },
   examples: [
     ["savepoint word-count --to monday.savepoint", { en: "a backup", zh: "做一个备份" }],
-    ["savepoint word-count --to last.savepoint --kill", { en: "before it moves elsewhere", zh: "在迁移到别处之前" }],
+    [
+      "savepoint word-count --to last.savepoint --kill",
+      { en: "before moving the topology elsewhere", zh: "在迁移到别处之前" },
+    ],
   ],
   args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
   options: [
@@ -30,7 +33,7 @@ export const savepointCommand = defineCommand({
       flags: "--timeout <secs>",
       type: integer(1),
       summary: {
-        en: "how long it may take to come to rest. Default: two message timeouts, and 30 more",
+        en: "the timeout for pending tuples to finish. Default: two message timeouts plus 30 seconds",
         zh: "等待它静止的最长时间；默认是两个消息超时再加 30 秒",
       },
     },

@@ -37,7 +37,7 @@ export const allowHostOption = {
   },
   repeatable: true,
   summary: {
-    en: "let a Java program that has kafka, redis or mysql from storm-lab connect to this other machine",
+    en: "allow a Java program that uses storm-lab's kafka, redis or mysql to also connect to this host",
     zh: "允许使用 storm-lab 的 kafka、redis 或 mysql 的 Java 程序连接这台别的机器",
   },
 } as const satisfies OptionSpec;
@@ -68,7 +68,7 @@ export const untilOption = {
   flags: "--until <end>",
   choices: ["idle", "ctrl-c"],
   summary: {
-    en: "when a run without a cluster ends; by default, one that reads Kafka stays until ctrl-c, and others end when idle",
+    en: "when a run without a cluster ends; by default, one that reads Kafka continues until ctrl-c, and others end when idle",
     zh: "不使用集群的运行何时结束；默认情况下，读取 Kafka 的运行持续到 ctrl-c，其他运行在空闲（idle）时结束",
   },
 } as const satisfies OptionSpec;

@@ -22,7 +22,7 @@ export const simulateCommand = defineCommand({
     ["simulate", { en: "three nodes, half a minute of faults", zh: "三个节点，半分钟的故障" }],
     [
       "simulate --nodes 8 --seed 42 --faults partition,crash",
-      { en: "another run, the same each time", zh: "另一次运行，每次都相同" },
+      { en: "a different, reproducible run", zh: "另一次运行，每次都相同" },
     ],
     [
       "simulate --no-faults --duration 10",
@@ -30,7 +30,7 @@ export const simulateCommand = defineCommand({
     ],
     [
       'simulate --no-faults --topologies 0 --do "5 submit, 12 kill nimbus1, 20 heal nimbus1"',
-      { en: "only what you do, at these seconds", zh: "只做你指定的事，数字是秒" },
+      { en: "only your own actions, at the given seconds", zh: "只做你指定的事，数字是秒" },
     ],
     [
       "simulate --scenario zab",
@@ -43,15 +43,15 @@ export const simulateCommand = defineCommand({
     ],
   ],
   summary: {
-    en: "run a whole cluster on virtual time, with faults: a timeline, the same for the same seed",
+    en: "simulate a whole cluster with faults in virtual time, and print a timeline that the seed reproduces",
     zh: "在虚拟时间里运行一个有故障的完整集群：输出时间线，同样的种子结果相同",
   },
   description: {
     en:
       "Nothing is started on this machine: ZooKeeper servers, nimbuses, supervisors and workers are the real ones, but time, network, " +
-      "disks and processes are simulated, so that an hour takes a minute and any run can be seen again by its seed. " +
-      "Topologies are word counts. At the end it is checked whether the cluster has kept its promises; if not, the exit code is 1. " +
-      "With --step the world stands still and you choose what happens next: by keys on a terminal, else by lines of " +
+      "disks and processes are simulated, so that an hour takes a minute and any run can be reproduced from its seed. " +
+      "Topologies are word counts. Finally the cluster's guarantees are checked; if one is violated, the exit code is 1. " +
+      "With --step the simulation pauses and you choose what happens next: by keys on a terminal, else by lines of " +
       "standard input such as next.",
     zh:
       "本机上什么都不会启动：ZooKeeper、nimbus、supervisor 和 worker 都是真的，但时间、网络、磁盘和进程是模拟的，所以一小时只需一分钟，而且用种子可以重现任何一次运行。运行的 topology " +
@@ -97,13 +97,13 @@ export const simulateCommand = defineCommand({
     {
       flags: "--do <acts>",
       summary: {
-        en: "what you do, and at which second: submit; kill or pause HOST[:PORT]; partition HOST [HOST]; heal HOST",
+        en: "your actions, each with its time in seconds: submit; kill or pause HOST[:PORT]; partition HOST [HOST]; heal HOST",
         zh: "你在第几秒做什么：submit；kill 或 pause HOST[:PORT]；partition HOST [HOST]；heal HOST",
       },
     },
     {
       flags: "--save <file>",
-      summary: { en: "keep the timeline, with the command that reproduces it", zh: "保存时间线，以及能重现它的命令" },
+      summary: { en: "save the timeline, with the command that reproduces it", zh: "保存时间线，以及能重现它的命令" },
     },
     {
       flags: "--step <what>",
@@ -116,7 +116,7 @@ export const simulateCommand = defineCommand({
     {
       flags: "--scenario <name>",
       summary: {
-        en: 'play a short run of the book "How Storm works"; only --seed changes it',
+        en: 'run a short scenario from the book "How Storm works"; only --seed changes it',
         zh: "播放《Storm 是怎样工作的》里的一段短运行；只有 --seed 会改变它",
       },
       choices: ["word-count", "groupings", "exactly-once", "drpc", "zab"],
@@ -173,7 +173,7 @@ async function runFullSimulation(
   const actions = simulation.parseActions(options.do ?? "", nodes);
   if (typeof actions === "string")
     throw badOptionError("--do", actions, {
-      en: "acts in the order of time, such as 5 submit, 9.5 kill zk1",
+      en: "actions in time order, such as 5 submit, 9.5 kill zk1",
       zh: "按时间排序的动作，比如 5 submit, 9.5 kill zk1",
     });
   const run = { nodes, seed, topologies, faults: parseFaultKinds(options.faults, faultKinds), durationMs, actions };

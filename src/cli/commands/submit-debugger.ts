@@ -32,7 +32,7 @@ const texts = {
     zh: "连接过每个 worker 之后，tuple 才会流动；加上 -c topology.workers=1 就只有一个 worker",
   },
   unplaced: {
-    en: "each worker will wait for a debugger at 127.0.0.1 of its node: that of the slot 6700 at {port}, and so on",
+    en: "each worker will wait for a debugger at 127.0.0.1 of its node: slot 6700 at port {port}, and so on",
     zh: "每个 worker 都会在所在节点的 127.0.0.1 上等待调试器：slot 6700 对应端口 {port}，依此类推",
   },
 } as const;
@@ -47,10 +47,13 @@ export async function prepareDebugger(
   const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
   const layout = isOwn ? await loadCluster(provisionContext, cluster) : null;
   if (layout !== null && getTraits(layout.spec).createsMachines)
-    throw noDebuggerError({ en: "no IDE reaches the loopback of a container", zh: "IDE 连不上容器里的 loopback" });
+    throw noDebuggerError({
+      en: "an IDE cannot connect to a container's loopback address",
+      zh: "IDE 连不上容器里的 loopback",
+    });
   if ((await detectEngine(client.calls)) !== "storm-lab")
     throw noDebuggerError({
-      en: "Apache's supervisor ends a worker that waits for a debugger",
+      en: "Apache's supervisor kills a worker that waits for a debugger",
       zh: "Apache 的 supervisor 会结束等待调试器的 worker",
     });
   const { language, output } = context.globals;

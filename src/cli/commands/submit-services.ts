@@ -30,19 +30,19 @@ const texts = {
     zh: "要给集群加上缺少的服务，请运行 {command}，再加上 --replace 重新提交。",
   },
   absent: {
-    en: "The program uses {titles}, which the cluster does not have. That is right if the program has a server of its own.",
+    en: "The program uses {titles}, which the cluster does not have. That is fine if the program has a server of its own.",
     zh: "程序用到了 {titles}，而集群没有这些服务。如果程序有自己的服务器，这就没有问题。",
   },
   mapped: {
-    en: "The program's connections to {titles} lead to the cluster's own. Other machines need --allow-host. The workers log each address.",
+    en: "The program's connections to {titles} are redirected to the cluster. Other hosts need --allow-host. Workers log each address.",
     zh: "程序到 {titles} 的连接会被引到集群自己的服务。连接别的机器需要 --allow-host。worker 的日志会记下每个地址。",
   },
   external: {
-    en: "The program's connections to {title} on localhost lead to your own server at {address}.",
+    en: "The program's connections to {title} on localhost are redirected to your own server at {address}.",
     zh: "程序到 localhost 上 {title} 的连接会被引到你自己的服务器 {address}。",
   },
   unmapped: {
-    en: "On Apache Storm, the program's addresses stay as they are. The cluster's services are at {addresses}.",
+    en: "On Apache Storm, the program's addresses are not redirected. The cluster's services are at {addresses}.",
     zh: "在 Apache Storm 上，程序里的地址保持不变。集群的服务在 {addresses}。",
   },
 } as const satisfies Catalogue;

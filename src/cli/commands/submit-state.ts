@@ -25,13 +25,13 @@ function describeEvent(event: Exclude<StateEvent, { type: "state" }>): Text {
         .map(([key, value]) => `${key}=${String(value)}`)
         .join(", ");
       return {
-        en: `${event.name} inherits the place of its state from its last run: ${keys}`,
+        en: `${event.name} inherits the location of its state from its last run: ${keys}`,
         zh: `${event.name} 沿用上次运行时状态的位置：${keys}`,
       };
     }
     case "statesUnchecked":
       return {
-        en: `ZooKeeper did not answer, so the states of ${event.name} were not checked. A task whose state does not fit reports an error.`,
+        en: `ZooKeeper did not respond, so the states of ${event.name} were not checked. Tasks will report incompatible states.`,
         zh: `ZooKeeper 没有应答，所以没有检查 ${event.name} 的状态。状态不匹配的 task 会报告错误。`,
       };
     case "carryingOver":
@@ -43,22 +43,22 @@ function describeEvent(event: Exclude<StateEvent, { type: "state" }>): Text {
       const spouts = event.spouts.join(", ");
       return {
         en:
-          `The state goes on, but storm-lab has no position for ${spouts}. Tuples that such a spout emits again count twice. ` +
-          "To start anew, submit with --replace --fresh.",
+          `The state is kept, but storm-lab has no position for ${spouts}. Tuples that such a spout emits again count twice. ` +
+          "To start over, submit with --replace --fresh.",
         zh: `状态会接着使用，但 storm-lab 没有 ${spouts} 的位置。这样的 spout 再次发出的 tuple 会被统计两次。要从头开始，请在提交时加上 --replace --fresh。`,
       };
     }
     case "notInSavepoint": {
       const components = event.components.join(", ");
       return {
-        en: `The savepoint has nothing for ${components}. What is kept there may not fit the restored states and positions.`,
+        en: `The savepoint has no data for ${components}. Their stored data may not match the restored states and positions.`,
         zh: `savepoint 里没有 ${components} 的内容。那里保存的东西可能与恢复的状态和位置不一致。`,
       };
     }
     case "stateDivided": {
       const components = event.components.join(", ");
       return {
-        en: `One task had all keys of ${components}. They are divided rightly only if each key is the value of the grouping's fields.`,
+        en: `One task had all keys of ${components}. They are split correctly only if each key is the value of the grouping's fields.`,
         zh: `${components} 的所有 key 原来都在一个 task 里。只有每个 key 都是 grouping 字段的值，它们才会被正确分配。`,
       };
     }
@@ -72,17 +72,17 @@ function printStateNotice(context: CommandContext, name: string, notice: StateNo
   };
   for (const state of notice.states) printLine(context, describeStart(notice.start, state));
   print(notice.resumed, (components) => ({
-    en: `${name} goes on where its last run stopped (${components}). To start anew, submit it with --replace --fresh.`,
+    en: `${name} resumes where its last run stopped (${components}). To start over, submit it with --replace --fresh.`,
     zh: `${name} 从上次运行停下的地方继续（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
   }));
   print(notice.kafka, (components) => ({
-    en: `${name} reads on from the offsets of its Kafka group (${components}). To start anew, submit it with --replace --fresh.`,
+    en: `${name} resumes from the offsets of its Kafka group (${components}). To start over, submit it with --replace --fresh.`,
     zh: `${name} 从它的 Kafka group 的 offset 继续读（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
   }));
   print(notice.database, (components) => ({
     en:
-      `${name} goes on with the Trident state in your database, also with --fresh (${components}). ` +
-      "To empty it and start anew, submit it with --replace --fresh --accept-state-loss.",
+      `${name} continues with the Trident state in your database, even with --fresh (${components}). ` +
+      "To empty it and start over, submit it with --replace --fresh --accept-state-loss.",
     zh: `${name} 接着使用你的数据库里的 Trident 状态，加了 --fresh 也一样（${components}）。要清空它并从头开始，请在提交时加上 --replace --fresh --accept-state-loss。`,
   }));
   for (const missing of notice.missing) warn(context, escapeControls(describeMissingState(name, missing)[language]));
@@ -92,7 +92,7 @@ function printStateNotice(context: CommandContext, name: string, notice: StateNo
 function describeStart(start: StateNotice["start"], { name, database }: StateNotice["states"][number]): Text {
   const place = formatDatabase(database);
   if (start === "continued")
-    return { en: `The state "${name}" goes on in ${place.en}.`, zh: `状态 "${name}" 接着使用：${place.zh}。` };
+    return { en: `The state "${name}" continues in ${place.en}.`, zh: `状态 "${name}" 接着使用：${place.zh}。` };
   return { en: `The state "${name}" is restored into ${place.en}.`, zh: `状态 "${name}" 已恢复到 ${place.zh}。` };
 }
 
@@ -110,7 +110,7 @@ function describeMissingState(
         };
   const { fresh, restore } = formatRecoveryOptions(file, chosenHost === null ? supervisorHosts : [chosenHost]);
   return {
-    en: `${what.en}. To begin anew, submit it with ${fresh}. To restore a savepoint, submit it with ${restore}.`,
+    en: `${what.en}. To start over, submit it with ${fresh}. To restore a savepoint, submit it with ${restore}.`,
     zh: `${what.zh}。要从头开始，请在提交时加上 ${fresh}。要恢复 savepoint，请在提交时加上 ${restore}。`,
   };
 }

@@ -21,7 +21,7 @@ export const submitCommand = defineCommand({
     ],
     [
       "submit labs/02-word-count/solution/topology.ts --replace",
-      { en: "in place of the one that runs", zh: "替换正在运行的那个" },
+      { en: "replace the running topology", zh: "替换正在运行的那个" },
     ],
     [
       "submit labs/02-word-count/starter/driver.ts cluster",
@@ -40,14 +40,14 @@ export const submitCommand = defineCommand({
       { en: "the same, with a dependency that is not in the jar", zh: "同上，并带上 jar 里没有的 artifact" },
     ],
   ],
-  summary: { en: "put a topology onto a cluster", zh: "把 topology 提交到集群" },
+  summary: { en: "submit a topology to a cluster", zh: "把 topology 提交到集群" },
   description: {
     en:
       "Loads the file as storm-lab local does, packs it with every file that it imports, uploads it to nimbus, and says what runs where. " +
       "Arguments after the file, such as --input FILE, go to the topology, except submit's own options in their long form, " +
       "and -c with one of Storm's keys. " +
       "After --, all arguments go to the topology.\n" +
-      "Nimbus may be Apache Storm's: then storm-lab goes along to run the components there, and what Apache Storm cannot run " +
+      "Nimbus may be Apache Storm's: then storm-lab is uploaded too, to run the components there, and what Apache Storm cannot run " +
       "is refused (storm-lab docs engines).\n" +
       "A jar works as with `storm jar`: write the main class after it. That class runs here, with the remaining arguments, and submits. " +
       "This needs Java 17. A Java source file or a folder is compiled first (storm-lab docs java-sources).",
@@ -73,7 +73,7 @@ export const submitCommand = defineCommand({
     {
       flags: "--replace",
       summary: {
-        en: "kill a running topology of the same name, and go on with its states",
+        en: "kill a running topology of the same name, and keep its states",
         zh: "终止正在运行的同名 topology，并接着使用它的状态",
       },
     },
@@ -84,24 +84,27 @@ export const submitCommand = defineCommand({
     {
       flags: "--fresh",
       summary: {
-        en: "start anew: forget how far the spouts have read under this name, and the states of its bolts",
+        en: "start over: discard the spout positions and bolt states stored under this name",
         zh: "从头开始：清除这个名字下 spout 的读取进度和 bolt 的状态",
       },
     },
     {
       flags: "--from <file>",
       summary: {
-        en: "begin with the states and positions of a savepoint, in place of those that the topology has",
+        en: "restore the states and positions from a savepoint, replacing the current ones",
         zh: "从 savepoint 里的状态和位置开始，取代 topology 现有的状态和位置",
       },
     },
     acceptStateLossOption,
     debuggerOption,
-    { flags: "--no-wait", summary: { en: "return as soon as nimbus has taken it", zh: "nimbus 收下后立即返回" } },
+    {
+      flags: "--no-wait",
+      summary: { en: "return as soon as nimbus has accepted the topology", zh: "nimbus 收下后立即返回" },
+    },
     {
       flags: "--dry-run",
       summary: {
-        en: "make the topology, check it and show it; submit nothing",
+        en: "build, validate and show the topology without submitting it",
         zh: "只生成、检查并显示 topology，不提交",
       },
     },
@@ -119,7 +122,7 @@ export const submitCommand = defineCommand({
     "--with": {
       why: clusterHasServices,
       hint: suggest(
-        { en: "give it to up instead, such as: {0}", zh: "改为把它交给 up，例如：{0}" },
+        { en: "pass this option to up instead, such as: {0}", zh: "改为把它交给 up，例如：{0}" },
         "storm-lab up --with redis",
       ),
     },

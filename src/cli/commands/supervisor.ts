@@ -54,7 +54,7 @@ export const killWorkersCommand = defineCommand({
   name: "kill_workers",
   examples: [["kill_workers --config storm.yaml", { en: "all workers of this node", zh: "本节点的所有 worker" }]],
   summary: {
-    en: "end all workers of this node; its supervisor should not run",
+    en: "kill all workers of this node; stop its supervisor first",
     zh: "结束本节点的所有 worker；此时 supervisor 不应在运行",
   },
   options: confOptions,

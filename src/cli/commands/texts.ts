@@ -70,16 +70,16 @@ const texts = {
   isUp: { en: "The cluster {name} is up ({seconds} s).", zh: "集群 {name} 已启动（{seconds} 秒）。" },
   supervisors: { en: "{count}, with {slots|slot}", zh: "{count} 个，共 {slots} 个 slot" },
   folder: { en: "folder", zh: "文件夹" },
-  confirmContinue: { en: "Go on?", zh: "继续吗？" },
+  confirmContinue: { en: "Continue?", zh: "继续吗？" },
   remove: { en: "Remove it, with its data?", zh: "连同数据一起删除吗？" },
   isStopped: { en: "The cluster {name} is stopped; its data is kept.", zh: "集群 {name} 已停止，数据已保留。" },
   isGone: { en: "The cluster {name} is gone.", zh: "集群 {name} 已删除。" },
   stateFilesStay: {
-    en: "These state files stay: {files}",
+    en: "These state files are kept: {files}",
     zh: "这些状态文件会保留：{files}",
   },
   stateNeedsPosition: {
-    en: "A plain submit refuses a state whose position is gone. Add --fresh to begin anew, or --from FILE to restore a savepoint.",
+    en: "Submitting fails if a state's source position is gone. Add --fresh to start over, or --from FILE to restore a savepoint.",
     zh: "状态的读取位置丢失后，普通的 submit 会拒绝它。加上 --fresh 可以重新开始，加上 --from FILE 可以恢复 savepoint。",
   },
   writeOnHost: {
@@ -88,7 +88,7 @@ const texts = {
   },
   makeFolders: { en: "make {count|folder}", zh: "建立 {count} 个文件夹" },
   wroteFiles: { en: "wrote {count|folder or file|folders and files}", zh: "写好 {count} 个文件夹和文件" },
-  tookBack: { en: "took back {count|folder or file|folders and files}", zh: "撤销 {count} 个文件夹和文件" },
+  tookBack: { en: "rolled back {count|folder or file|folders and files}", zh: "撤销 {count} 个文件夹和文件" },
 
   // start, stop, restart, pause, resume
   started: { en: "started {ids}", zh: "已启动 {ids}" },
@@ -96,15 +96,15 @@ const texts = {
   restarted: { en: "restarted {ids}", zh: "已重新启动 {ids}" },
   paused: { en: "paused {ids}", zh: "已暂停 {ids}" },
   resumed: { en: "resumed {ids}", zh: "已恢复 {ids}" },
-  nothingToStart: { en: "nothing to start: none of it is stopped", zh: "没有要启动的：没有已停止的进程" },
-  nothingToStop: { en: "nothing to stop: none of it runs", zh: "没有要停止的：都没有在运行" },
+  nothingToStart: { en: "nothing to start: no matching process is stopped", zh: "没有要启动的：没有已停止的进程" },
+  nothingToStop: { en: "nothing to stop: no matching process is running", zh: "没有要停止的：都没有在运行" },
   nothingToRestart: { en: "nothing to restart", zh: "没有要重新启动的" },
-  nothingToResume: { en: "nothing to resume: none of it is paused", zh: "没有要恢复的：都没有暂停" },
+  nothingToResume: { en: "nothing to resume: no matching process is paused", zh: "没有要恢复的：都没有暂停" },
 
   // status, ps, clusters
   cluster: { en: "cluster {name}", zh: "集群 {name}" },
   noCommonHome: {
-    en: "storm-lab knows no folder that the users of all hosts may write to. Usually only root can make {home}. Set home: in the file",
+    en: "storm-lab found no folder that is writable on all hosts. Usually only root can create {home}. Set home: in the file",
     zh: "storm-lab 不知道哪个文件夹是各主机的用户都能写入的。{home} 通常只有 root 能创建。请修改文件里的 home:",
   },
   processHead: { en: "process", zh: "进程" },
@@ -118,11 +118,11 @@ const texts = {
   threadHead: { en: "thread", zh: "线程" },
   busyHead: { en: "busy", zh: "忙碌" },
   heldBack: {
-    en: "The bolt {component} is held back by one core. This restarts its workers with more:",
+    en: "The bolt {component} is limited by one core. To restart its workers with more, run:",
     zh: "bolt {component} 受限于一个核。这条命令会重启它的 worker，并用上更多的核：",
   },
   needsTasks: {
-    en: "The bolt {component} is held back by one core. Give it more executors in setBolt, and submit again.",
+    en: "The bolt {component} is limited by one core. Give it more executors in setBolt, and submit again.",
     zh: "bolt {component} 受限于一个核。在 setBolt 里给它更多的 executor，然后重新提交。",
   },
   componentHead: { en: "component", zh: "组件" },
@@ -144,17 +144,17 @@ const texts = {
   running: { en: "running", zh: "运行中" },
   isPaused: { en: "paused", zh: "已暂停" },
   notRunning: { en: "stopped", zh: "已停止" },
-  isLost: { en: "host not reached", zh: "主机连不上" },
-  logsLost: { en: "{node} is not reached: its logs are missing here", zh: "连不上 {node}：这里没有它的日志" },
+  isLost: { en: "host unreachable", zh: "主机连不上" },
+  logsLost: { en: "{node} is unreachable: its logs are missing here", zh: "连不上 {node}：这里没有它的日志" },
   password: { en: "password of {of}:", zh: "{of} 的密码：" },
   passphrase: { en: "passphrase of {of}:", zh: "{of} 的口令：" },
   newHostKey: {
-    en: "You connect to {host} for the first time. The {type} key of that machine is {fingerprint}. Is it the right one?",
+    en: "You are connecting to {host} for the first time. The {type} key of that machine is {fingerprint}. Is it the right one?",
     zh: "首次连接 {host}。它的 {type} 密钥指纹是 {fingerprint}。确认是这台机器吗？",
   },
   someRun: { en: "{running} of {all} run", zh: "{running}/{all} 在运行" },
   seconds: { en: "{seconds} s", zh: "{seconds} 秒" },
-  noClusters: { en: "no clusters; storm-lab up makes one", zh: "没有集群；storm-lab up 会创建一个" },
+  noClusters: { en: "no clusters; storm-lab up creates one", zh: "没有集群；storm-lab up 会创建一个" },
   noBrowser: {
     en: "no browser could be opened here ({failure}): open the address yourself",
     zh: "这里无法打开浏览器（{failure}）：请自己打开这个网址",
@@ -162,7 +162,7 @@ const texts = {
 
   // fault
   undo: { en: "undo", zh: "恢复" },
-  noneRuns: { en: "nothing of {what} runs", zh: "{what} 没有在运行" },
+  noneRuns: { en: "no process of {what} is running", zh: "{what} 没有在运行" },
   killed: { en: "killed {ids}", zh: "已杀掉 {ids}" },
   killedWorkers: { en: "killed {ids}; a supervisor starts each again", zh: "已杀掉 {ids}；supervisor 会重新启动它们" },
   cut: { en: "no network between {a} and {b}", zh: "{a} 与 {b} 之间网络不通" },
@@ -175,13 +175,13 @@ const texts = {
   noFaults: { en: "no faults", zh: "没有故障" },
   processPaused: { en: "{id} is paused", zh: "{id} 被暂停" },
   hasDied: { en: "{id} was killed, or died", zh: "{id} 被杀掉了，或自己崩溃了" },
-  nothingToHeal: { en: "nothing to mend", zh: "没有要恢复的" },
-  healed: { en: "mended: {faults}", zh: "已恢复：{faults}" },
+  nothingToHeal: { en: "nothing to heal", zh: "没有要恢复的" },
+  healed: { en: "healed: {faults}", zh: "已恢复：{faults}" },
 
   // submit, quickstart
   warning: { en: "warning", zh: "警告" },
   shortOption: {
-    en: "{short} is behind the file, so the program gets it. Write {long} for storm-lab's own option",
+    en: "{short} comes after the file, so the program gets it. Write {long} for storm-lab's own option",
     zh: "{short} 写在文件后面，所以传给了程序；如果指的是 storm-lab 的选项，请写成 {long}",
   },
   killedOld: { en: "Killed the old {name}.", zh: "已终止旧的 {name}。" },
@@ -191,11 +191,11 @@ const texts = {
   },
   noComponentErrors: { en: "No component of {name} has reported an error.", zh: "{name} 的组件都没有报告错误。" },
   anyPassword: {
-    en: "This MySQL takes any user and password, from everybody on this machine.",
+    en: "This MySQL accepts any user and password, from everybody on this machine.",
     zh: "这个 MySQL 接受任何用户名和密码，本机的所有人都能连接。",
   },
   anyPasswordOnNodes: {
-    en: "This MySQL takes any user and password, from everybody on the cluster's machines.",
+    en: "This MySQL accepts any user and password, from everybody on the cluster's machines.",
     zh: "这个 MySQL 接受任何用户名和密码，集群各台机器上的所有人都能连接。",
   },
   hasSqlFile: {
@@ -229,11 +229,11 @@ const texts = {
     zh: "已提交 {name}（代码 {size} kB）到 {cluster}，id 是 {id}",
   },
   wouldSubmit: {
-    en: "{name} ({size} kB of code) is in order, and not submitted",
+    en: "{name} ({size} kB of code) is valid, and was not submitted",
     zh: "{name}（代码 {size} kB）没有问题；没有提交",
   },
   packageIncomplete: {
-    en: "the package {name} is too large to go to the cluster whole. Only its imported files go. If it reads others, the workers fail.",
+    en: "the package {name} is too large to upload whole, so only its imported files are sent. If it reads others, the workers fail.",
     zh: "{name} 这个包太大，不能完整地送到集群。只送了被 import 的文件。如果它还要读别的文件，worker 会失败。",
   },
   foreignAddon: {
@@ -254,11 +254,11 @@ const texts = {
     zh: "storm-lab 自己已存入集群的 blob store，名为 {key}：那里的 worker 用它运行你的组件",
   },
   programNotCarried: {
-    en: "workers on other machines need storm-lab on their PATH: only a single executable can go along (npm run build:binary makes it)",
+    en: "workers on other machines need storm-lab on their PATH: only a single executable can be uploaded (see npm run build:binary)",
     zh: "其他机器上的 worker 的 PATH 中必须有 storm-lab：当前程序不是可以随 topology 发送的单个可执行文件（npm run build:binary 可生成）",
   },
   mavensOption: {
-    en: "{option} is an option of the program here; Maven's proxies and its folder stand in ~/.m2/settings.xml",
+    en: "{option} is passed to your program; configure Maven's proxies and local repository in ~/.m2/settings.xml",
     zh: "{option} 在这里是程序自己的选项；Maven 的代理和本地仓库写在 ~/.m2/settings.xml",
   },
   severalPrograms: { en: "{path} has {count} programs:", zh: "{path} 里有 {count} 个程序：" },
@@ -271,11 +271,11 @@ const texts = {
   getLibraries: { en: "get {names} from Maven Central", zh: "从 Maven Central 获取 {names}" },
   artifactLeftOut: { en: "{name} cannot be downloaded, and is left out.", zh: "{name} 无法下载，已略过。" },
   artifactReplaced: {
-    en: "{name} cannot be downloaded. Its release {release} takes its place.",
+    en: "{name} cannot be downloaded. Release {release} is used instead.",
     zh: "{name} 无法下载，改用它的正式版 {release}。",
   },
   getArtifacts: {
-    en: "get {names} and what they need, by Maven",
+    en: "get {names} and their dependencies with Maven",
     zh: "用 Maven 获取 {names} 及其依赖",
   },
   nothingSubmitted: {
@@ -283,10 +283,10 @@ const texts = {
     zh: "{program} 已结束，但没有提交任何 topology。它可能需要参数，例如一个名字",
   },
   noWorkers: { en: "it has no workers yet: {reason}", zh: "它还没有 worker：{reason}" },
-  notPlaced: { en: "nimbus has not placed it", zh: "nimbus 还没有分配它" },
+  notPlaced: { en: "nimbus has not scheduled it", zh: "nimbus 还没有分配它" },
   counted: { en: "counted in {seconds} s by a cluster of its own", zh: "在专用的集群上统计完毕，用时 {seconds} 秒" },
   staysForOthers: {
-    en: "The cluster {name} stays up: {topologies} of somebody else runs on it.",
+    en: "The cluster {name} stays up, because other topologies are running on it: {topologies}.",
     zh: "集群 {name} 继续运行：上面有别人的 {topologies}。",
   },
   staysUp: { en: "The cluster {name} stays up.", zh: "集群 {name} 会继续运行。" },
@@ -295,7 +295,7 @@ const texts = {
   lookDashboard: { en: "the cluster in this terminal, live", zh: "在这个终端里实时看集群" },
   lookPage: { en: "the same in a browser", zh: "在浏览器里看" },
   lookFirstLab: {
-    en: "break it and watch it mend itself, in five minutes",
+    en: "break it and watch it recover, in five minutes",
     zh: "五分钟：弄坏它，看它自己恢复",
   },
   lookSecondLab: {
@@ -308,13 +308,13 @@ const texts = {
   wroteServers: { en: "written under {folder}: {count|server}", zh: "已在 {folder} 下写好 {count} 台服务器" },
   foundServers: { en: "found under {folder}: {count|server}", zh: "在 {folder} 下找到 {count} 台服务器" },
   serverStopped: { en: "server {id} stopped", zh: "服务器 {id} 已停止" },
-  serverDidNotRun: { en: "server {id} did not run", zh: "服务器 {id} 本来就没有在运行" },
+  serverDidNotRun: { en: "server {id} was not running", zh: "服务器 {id} 本来就没有在运行" },
   ctrlCStops: { en: "Ctrl-C stops the servers", zh: "按 Ctrl-C 停止这些服务器" },
   connectTo: { en: "connect to {servers}", zh: "连接地址 {servers}" },
   leader: { en: "server {id} leads ({place})", zh: "服务器 {id} 是 leader（{place}）" },
   follower: { en: "server {id} follows ({place})", zh: "服务器 {id} 是 follower（{place}）" },
   observer: { en: "server {id} observes ({place})", zh: "服务器 {id} 是 observer（{place}）" },
-  standalone: { en: "server {id} stands alone ({place})", zh: "服务器 {id} 单独运行（{place}）" },
+  standalone: { en: "server {id} is standalone ({place})", zh: "服务器 {id} 单独运行（{place}）" },
   looking: {
     en: "server {id} runs, and looks for a majority ({place})",
     zh: "服务器 {id} 在运行，正在等待过半数的服务器（{place}）",
@@ -334,10 +334,10 @@ const texts = {
     en: "zookeeper server {id} looks for its ensemble, clients on port {port}; Ctrl-C stops it",
     zh: "zookeeper 服务器 {id} 正在寻找其他服务器，客户端端口 {port}；按 Ctrl-C 停止",
   },
-  noWorkersRan: { en: "no workers ran", zh: "没有 worker 在运行" },
+  noWorkersRan: { en: "no workers were running", zh: "没有 worker 在运行" },
   endedWorkers: { en: "ended workers on ports {ports}", zh: "已结束端口 {ports} 上的 worker" },
   healthy: { en: "healthy", zh: "健康" },
-  askingAgain: { en: "{what}; asking again every {seconds} s", zh: "{what}；每 {seconds} 秒重试一次" },
+  askingAgain: { en: "{what}; retrying every {seconds} s", zh: "{what}；每 {seconds} 秒重试一次" },
 
   // drpc bench
   answers: { en: "{name} answers; calling it with {clients|client}", zh: "{name} 有应答；{clients} 个客户端开始调用" },
@@ -365,7 +365,7 @@ const texts = {
     en: "{folder} is ready; README.md there shows the commands",
     zh: "{folder} 已生成；用法见其中的 README.md",
   },
-  worksIn: { en: "its relative paths count from {folder}", zh: "它的相对路径从 {folder} 算起" },
+  worksIn: { en: "its relative paths are resolved from {folder}", zh: "它的相对路径从 {folder} 算起" },
   startsStorm: {
     en: "{program} starts in Apache Storm's local mode",
     zh: "{program} 正在 Apache Storm 的本地模式中启动",
@@ -392,7 +392,7 @@ const texts = {
     zh: "正在等待集群发现新的 JDK；这可能需要半分钟",
   },
   idleProgramEnded: {
-    en: "The program has submitted nothing further for a while, so storm-lab has ended it. Any rest of its main has not run.",
+    en: "The program submitted nothing more for a while, so storm-lab stopped it. The rest of its main method did not run.",
     zh: "程序有一段时间没有再提交，所以 storm-lab 结束了它。如果 main 还没有返回，其中余下的代码就没有运行。",
   },
   toBeLoaded: { en: "{file} to be loaded", zh: "程序（{file}）启动" },
@@ -419,7 +419,7 @@ const texts = {
   },
   resultsWatched: { en: "{id}   Ctrl-C ends the watch", zh: "{id}   按 Ctrl-C 结束" },
   resultsAwaited: {
-    en: "No topology {name} runs. Waiting for one; Ctrl-C ends the wait.",
+    en: "No topology {name} is running. Waiting for one; Ctrl-C ends the wait.",
     zh: "没有叫 {name} 的 topology 在运行。正在等待；按 Ctrl-C 结束。",
   },
 

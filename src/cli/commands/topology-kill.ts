@@ -10,7 +10,7 @@ import { printText } from "./texts.ts";
 export const killCommand = defineCommand({
   name: "kill",
   examples: [
-    ["kill word-count", { en: "after the message time-out", zh: "等消息超时之后" }],
+    ["kill word-count", { en: "after the message timeout", zh: "等消息超时之后" }],
     ["kill word-count -w 0", { en: "at once", zh: "立即" }],
   ],
   summary: {
@@ -18,7 +18,7 @@ export const killCommand = defineCommand({
     zh: "终止 topology：spout 先停，处理完在途的 tuple，再结束 worker",
   },
   description: {
-    en: "Without --wait-time-secs the wait is the topology's message time-out.",
+    en: "Without --wait-time-secs the wait is the topology's message timeout.",
     zh: "没有 --wait-time-secs 时，等待时间为 topology 的消息超时。",
   },
   args: [
@@ -36,7 +36,7 @@ export const killCommand = defineCommand({
     },
     {
       flags: "-i, --ignore-errors",
-      summary: { en: "go on with the next one when one cannot be killed", zh: "某一个无法终止时，继续下一个" },
+      summary: { en: "continue with the next topology if one cannot be killed", zh: "某一个无法终止时，继续下一个" },
     },
   ],
   run: async (context, input) => {

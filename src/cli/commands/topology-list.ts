@@ -9,7 +9,7 @@ export const listCommand = defineCommand({
   name: "list",
   examples: [
     ["list", { en: "in the format of storm list", zh: "格式和 Storm 一样" }],
-    ["list -o json", { en: "for a program", zh: "供程序使用" }],
+    ["list -o json", { en: "as JSON, for scripts", zh: "供程序使用" }],
   ],
   summary: { en: "list the topologies of the cluster", zh: "列出集群上的 topology" },
   options: clientOptions,

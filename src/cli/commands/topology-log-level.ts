@@ -12,8 +12,11 @@ const levels = ["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"
 export const setLogLevelCommand = defineCommand({
   name: "set_log_level",
   examples: [
-    ["set_log_level word-count -l ROOT=DEBUG:30", { en: "more lines for half a minute", zh: "半分钟内记录更多日志" }],
-    ["set_log_level word-count -r ROOT", { en: "the usual level again", zh: "恢复原来的级别" }],
+    [
+      "set_log_level word-count -l ROOT=DEBUG:30",
+      { en: "more detailed logs for 30 seconds", zh: "半分钟内记录更多日志" },
+    ],
+    ["set_log_level word-count -r ROOT", { en: "restore the default level", zh: "恢复原来的级别" }],
   ],
   summary: { en: "set the levels at which the workers of a topology log", zh: "设置 topology 的 worker 的日志级别" },
   args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
@@ -22,12 +25,12 @@ export const setLogLevelCommand = defineCommand({
     {
       flags: "-l, --log-setting <logger=LEVEL[:seconds]>",
       type: { parse: parseSetting },
-      summary: { en: "such as ROOT=DEBUG:30; may be given again", zh: "例如 ROOT=DEBUG:30；可以多次使用" },
+      summary: { en: "such as ROOT=DEBUG:30; can be repeated", zh: "例如 ROOT=DEBUG:30；可以多次使用" },
       repeatable: true,
     },
     {
       flags: "-r, --remove-log-setting <logger>",
-      summary: { en: "back to the usual level; may be given again", zh: "恢复原来的级别；可以多次使用" },
+      summary: { en: "reset a logger to its default level; can be repeated", zh: "恢复原来的级别；可以多次使用" },
       repeatable: true,
     },
   ],

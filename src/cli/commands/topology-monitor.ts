@@ -38,7 +38,7 @@ export const monitorCommand = defineCommand({
     { flags: "-s, --stream <id>", summary: { en: "the stream to monitor", zh: "它的哪个 stream" }, default: "default" },
     {
       flags: "-w, --watch <what>",
-      summary: { en: "what is counted", zh: "统计哪一项" },
+      summary: { en: "the metric to show", zh: "统计哪一项" },
       default: "emitted",
       choices: ["emitted", "transferred", "acked", "failed"],
     },

@@ -24,7 +24,7 @@ export const rebalanceCommand = defineCommand({
     zh: "在集群上重新分配 topology，或改变它的 worker 数和 executor 数",
   },
   description: {
-    en: "The topology is deactivated, waits, and is placed again. -c sets keys of the topology's conf, as --topology-conf does.",
+    en: "The topology is deactivated, waits, and is rescheduled. -c sets keys of the topology's conf, as --topology-conf does.",
     zh: "topology 先停用，等待，然后重新分配。-c 设置 topology 的配置项，与 --topology-conf 相同。",
   },
   args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
@@ -43,7 +43,10 @@ export const rebalanceCommand = defineCommand({
     {
       flags: "-e, --executor <component=count>",
       type: { parse: parseExecutorCount },
-      summary: { en: "executors of a component; may be given again", zh: "某个组件的 executor 数；可以多次使用" },
+      summary: {
+        en: "the number of executors of a component; can be repeated",
+        zh: "某个组件的 executor 数；可以多次使用",
+      },
       repeatable: true,
     },
     {

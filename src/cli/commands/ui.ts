@@ -22,7 +22,7 @@ export const uiCommand = defineCommand({
   },
   description: {
     en:
-      "Answers Storm's paths under http://127.0.0.1:8080/api/v1/ (the list: /api/v1/openapi.json), and streams events at /api/v1/events. " +
+      "Serves Storm's REST API at http://127.0.0.1:8080/api/v1/ (the list: /api/v1/openapi.json), and streams events at /api/v1/events. " +
       "It listens on this machine alone unless ui.host says otherwise. Reads storm.yaml as Storm does.",
     zh:
       "在 http://127.0.0.1:8080/api/v1/ 下提供 Storm 的 REST 路径（列表见 /api/v1/openapi.json），在 /api/v1/events 推送事件。除非 ui.host " +

@@ -10,7 +10,7 @@ export const versionCommand = defineCommand({
   name: "version",
   examples: [
     ["version", { en: "the versions of storm-lab and Node", zh: "storm-lab 和 Node 的版本" }],
-    ["version -o json", { en: "for a program", zh: "供程序使用" }],
+    ["version -o json", { en: "as JSON, for scripts", zh: "供程序使用" }],
   ],
   summary: { en: "print the versions of storm-lab and Node", zh: "打印 storm-lab 和所用 Node 的版本" },
   run: async (context) => {

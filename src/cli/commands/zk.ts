@@ -7,7 +7,7 @@ import { zkSubcommands } from "./zk/zk-subcommands.ts";
 export const zkCommand = defineCommand({
   name: "zk",
   summary: {
-    en: "a shell for ZooKeeper in zkCli's language, or one of its commands",
+    en: "open a zkCli-compatible ZooKeeper shell, or run one of its commands",
     zh: "ZooKeeper 的 shell，命令与 zkCli 相同；也可以只运行一条命令",
   },
   examples: [

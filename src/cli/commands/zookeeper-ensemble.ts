@@ -34,8 +34,8 @@ export const ensembleCommand = defineCommand({
   description: {
     en:
       "Writes zk-cluster/8001, 8002, … (conf/zoo.cfg, bin/zkServer.sh) and zk-data/8001, 8002, … (data with myid, log), " +
-      "starts one process for each server, says who leads, and keeps running until Ctrl-C. Run again, it finds what " +
-      "it wrote and starts what does not run.",
+      "starts one process for each server, shows the leader, and keeps running until Ctrl-C. A second run reuses " +
+      "the files and starts only the stopped servers.",
     zh:
       "写出 zk-cluster/8001、8002……（conf/zoo.cfg、bin/zkServer.sh）和 zk-data/8001、8002……（数据、myid、日志），每台服务器一个进程，" +
       "告诉你谁是 leader，并留在前台直到 Ctrl-C。再次运行时，会沿用已写好的文件，启动没有在运行的服务器。",
@@ -62,7 +62,10 @@ export const ensembleCommand = defineCommand({
       summary: { en: "tickTime of the servers", zh: "服务器的 tickTime" },
       default: 2000,
     },
-    { flags: "--background", summary: { en: "return once a majority serves", zh: "多数服务器开始服务后就返回" } },
+    {
+      flags: "--background",
+      summary: { en: "return as soon as a majority is serving clients", zh: "多数服务器开始服务后就返回" },
+    },
   ],
   run: async (context, input): Promise<void> =>
     (await import("./zookeeper-ensemble-run.ts")).runEnsemble(context, input),
@@ -70,7 +73,7 @@ export const ensembleCommand = defineCommand({
     defineCommand({
       name: "start",
       examples: [["zookeeper ensemble start 2", { en: "start server 2 again", zh: "重新启动第二台" }]],
-      summary: { en: "start the servers that do not run, or one of them", zh: "启动没有在运行的服务器，或其中一台" },
+      summary: { en: "start all stopped servers, or one of them", zh: "启动没有在运行的服务器，或其中一台" },
       args: [one],
       options: [dir],
       run: async (context, input): Promise<void> =>
@@ -79,7 +82,7 @@ export const ensembleCommand = defineCommand({
     defineCommand({
       name: "stop",
       examples: [
-        ["zookeeper ensemble stop 2", { en: "lose one server", zh: "停掉一台服务器" }],
+        ["zookeeper ensemble stop 2", { en: "stop one server", zh: "停掉一台服务器" }],
         ["zookeeper ensemble stop", { en: "all of them", zh: "全部" }],
       ],
       summary: { en: "stop the servers, or one of them", zh: "停止服务器，或其中一台" },
@@ -90,8 +93,11 @@ export const ensembleCommand = defineCommand({
     }),
     defineCommand({
       name: "status",
-      examples: [["zookeeper ensemble status", { en: "who leads", zh: "谁是 leader" }]],
-      summary: { en: "who leads, who follows, who is stopped", zh: "谁是 leader，谁是 follower，谁停了" },
+      examples: [["zookeeper ensemble status", { en: "show the leader", zh: "谁是 leader" }]],
+      summary: {
+        en: "show whether each server is the leader, a follower or stopped",
+        zh: "谁是 leader，谁是 follower，谁停了",
+      },
       options: [dir],
       run: async (context, input): Promise<void> =>
         (await import("./zookeeper-ensemble-run.ts")).runEnsembleStatus(context, input),

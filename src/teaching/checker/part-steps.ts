@@ -105,7 +105,7 @@ async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Ver
   const ended = thread.exited.then(({ isOutOfMemory, reason }) =>
     isOutOfMemory
       ? createHangVerdict({
-          en: "Your code fills the memory: look for a loop that adds without end.",
+          en: "Your code ran out of memory: look for an infinite loop that keeps adding data.",
           zh: "你的代码把内存用完了：找找哪个循环在不停地添加东西。",
         })
       : createHangVerdict({

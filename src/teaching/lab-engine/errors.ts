@@ -5,7 +5,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 export const labNeedsError = defineError({
   code: "SL-LAB-NEEDS",
   meaning: {
-    en: "A lab lacks what it needs: supervisors, free slots, a UI that answers checks, a program, or another operating system.",
+    en: "A lab's requirement is missing: supervisors, free slots, a UI for its checks, a program, or another operating system.",
     zh: "缺少实验需要的东西：supervisor、空闲的 slot、能回答检查的 UI、某个程序，或合适的操作系统。",
   },
   hint: {

@@ -13,7 +13,7 @@ export interface JavaParts extends Pick<Lab, "solution" | "edits" | "files" | "s
   readonly mistakes: Mistakes;
 }
 
-const triedInTypeScript = { none: "the form in TypeScript tries them with the same check" };
+const triedInTypeScript = { none: "the TypeScript variant tests them with the same check" };
 
 export function withJava<Form extends Lab>(lab: Form, parts: JavaParts): Form {
   const folder = lab.folder === undefined ? `${getLabFolderName(lab)}/java` : "java";

@@ -266,7 +266,7 @@ const unreachableError = defineError({
   retriable: true,
   describe: (part: string, cluster: string) => ({
     what: { en: `the check could not reach ${part}`, zh: `检查连不上 ${part}` },
-    why: { en: "it is stopped, or the network does not reach it", zh: "它已经停止，或者网络不通" },
+    why: { en: "it is stopped, or unreachable over the network", zh: "它已经停止，或者网络不通" },
     hint: suggestCommand(`storm-lab status --cluster ${cluster}`),
   }),
 });

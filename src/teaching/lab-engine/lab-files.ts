@@ -204,7 +204,7 @@ const labFolderError = defineError({
   code: "SL-LAB-FOLDER",
   meaning: { en: "The folder for a lab's files is not empty.", zh: "存放实验文件的文件夹不是空的。" },
   hint: {
-    en: "Name another folder with --folder, or move what is there.",
+    en: "Name another folder with --folder, or move its contents elsewhere.",
     zh: "用 --folder 换一个文件夹，或移走那里的东西。",
   },
   exitCode: exitCodes.conflict,

@@ -23,7 +23,7 @@ const interruptions = {
   },
   /** `local` has reached a time limit of its own. */
   gaveUp: {
-    en: "the run did not finish: nothing moved for a long time. Run it yourself, and it says what it waits for",
+    en: "the run did not finish: it made no progress for a long time. Run it yourself to see what it waits for",
     zh: "这次运行没有完成：很长时间没有数据流动。请自己运行一次，它会说明在等什么",
   },
   killed: {

@@ -185,7 +185,7 @@ export class LabSession {
     try {
       return { baseline: (await baseline(await this.#createContext())) ?? null };
     } catch (error) {
-      this.#runtime.log.debug(`the cluster could not be asked: ${getErrorMessage(error)}`);
+      this.#runtime.log.debug(`the cluster could not be queried: ${getErrorMessage(error)}`);
       return {};
     }
   }

@@ -99,11 +99,11 @@ function clusterTooSmallError(
       zh: `实验 ${number} 需要 ${needs.supervisors} 个 supervisor 和 ${needs.freeSlots} 个空闲 slot，但集群 ${name} 只有 ${supervisors} 个和 ${slots} 个`,
     },
     why: {
-      en: "other topologies have the slots, or supervisors are down",
+      en: "other topologies are using the slots, or supervisors are down",
       zh: "slot 被其他 topology 占用了，或者有 supervisor 停止了",
     },
     hint: suggest(
-      { en: "{0}   makes room; or: {1}", zh: "{0}   腾出位置；或者：{1}" },
+      { en: "{0}   frees slots; or: {1}", zh: "{0}   腾出位置；或者：{1}" },
       `storm-lab scale supervisor=+1 --cluster ${name}`,
       `storm-lab lab start ${number} --cluster another`,
     ),

@@ -25,7 +25,7 @@ const messages = {
     zh: "{leader} 是 leader。{server} 的客户端创建 /kept。",
   },
   cutOff: { en: "The link between {leader} and {server} is cut.", zh: "{leader} 和 {server} 之间的链路断了。" },
-  created: { en: "The client hears that /kept was created.", zh: "客户端得知 /kept 已创建。" },
+  created: { en: "The client is told that /kept was created.", zh: "客户端得知 /kept 已创建。" },
   alone: {
     en: "{leader} is cut off from both. A client of {leader} creates /lost.",
     zh: "{leader} 与另外两台都断开了。它自己的客户端创建 /lost。",

@@ -33,8 +33,8 @@ function findNameTwice({ tracker }: Observer): string | null {
 export function findBrokenAnswer({ tracker }: Observer, { confirmedStates }: Student): string | null {
   const names = [...tracker.topologies.values()].map(({ name }) => name);
   for (const [name, what] of confirmedStates) {
-    if (what === "alive" && !names.includes(name)) return `${name} was submitted, nimbus said so, and is not there`;
-    if (what === "killed" && names.includes(name)) return `${name} was killed, nimbus said so, and is there`;
+    if (what === "alive" && !names.includes(name)) return `${name} is missing after a confirmed submit`;
+    if (what === "killed" && names.includes(name)) return `${name} still exists after a confirmed kill`;
   }
   return null;
 }

@@ -131,7 +131,7 @@ export class Simulation {
     const using = this.#student.run(durationMs);
     const submits = this.#scheduleActions();
     this.faultySinceMs = startMs;
-    await this.#runUntil(() => false, "the end of the faulty time", durationMs, true);
+    await this.#runUntil(() => false, "the end of the fault phase", durationMs, true);
     this.faultySinceMs = null;
     this.observer.afterPoll = null;
     this.injector.healAll();
@@ -167,7 +167,7 @@ export class Simulation {
   async #waitForConvergence(ceasedMs: number): Promise<void> {
     const { world, zooKeeper, timing } = this.cluster;
     const { removed } = this.observer.tracker;
-    let last: string | null = "nothing was looked at";
+    let last: string | null = "no check has run";
     let rightMs: number = Number.POSITIVE_INFINITY;
     const isOver = () => {
       last = this.#findDivergence();
@@ -178,12 +178,12 @@ export class Simulation {
       return this.#left.length === 0;
     };
     const endMs = ceasedMs + timing.convergeMsMax + timing.stayMs;
-    await this.#runUntil(isOver, "the cluster comes right", Math.max(0, endMs - world.nowMs), true);
+    await this.#runUntil(isOver, "the cluster converges", Math.max(0, endMs - world.nowMs), true);
     const within = `${timing.convergeMsMax / 1000} s without faults`;
     if (last !== null || rightMs - ceasedMs > timing.convergeMsMax) {
       if (last !== null && last === findBrokenAnswer(this.observer, this.#student))
         this.observer.failedChecks.add("as-told");
-      this.observer.reportViolation(`after ${within}: ${last ?? "it had only just come right"}`);
+      this.observer.reportViolation(`after ${within}: ${last ?? "it had only just converged"}`);
       return;
     }
     this.#convergedMs = rightMs - ceasedMs;

@@ -119,7 +119,7 @@ export class StateTracker {
         else this.assignments.set(name, gzipThrift(Assignment).decode(data));
         this.assignmentWrites++;
         if (data !== null && !this.topologies.has(name))
-          this.#listener.onViolation(`${name} is assigned and is no more`, "killed-is-killed");
+          this.#listener.onViolation(`${name} has an assignment but no longer exists`, "killed-is-killed");
     }
   }
 

@@ -74,7 +74,7 @@ const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<Event
   }),
   kill: ({ name, waitSecs }) => verbatim(`storm-lab kill ${name} -w ${waitSecs}`),
   rebalance: ({ name, workers }) => verbatim(`storm-lab rebalance ${name} -n ${workers}`),
-  "asks-again": ({ why }) => ({ en: `no answer yet, asks again: ${why}`, zh: `还没有应答，再问一次：${why}` }),
+  "asks-again": ({ why }) => ({ en: `no response yet, retrying: ${why}`, zh: `还没有应答，再问一次：${why}` }),
   "topology-created": ({ id }) => ({ en: `activates ${id}`, zh: `激活 ${id}` }),
   "topology-status": ({ id, status }) => ({ en: `${id} is ${status}`, zh: `${id} 的状态是 ${status}` }),
   "topology-removed": ({ id }) => ({ en: `killed ${id}: its slots are free again`, zh: `已结束 ${id}：收回它的 slot` }),
@@ -171,7 +171,7 @@ const faultMessages: Readonly<Record<FaultKind, (victim: Victim) => Text>> = {
 
 const recoveryMessages: Readonly<Record<FaultKind, (victim: Victim) => Text>> = {
   crash: (victim) => ({ en: `${victimLabels[victim].en} is started again`, zh: `${victimLabels[victim].zh}重新启动` }),
-  pause: (victim) => ({ en: `${victimLabels[victim].en} goes on`, zh: `${victimLabels[victim].zh}继续运行` }),
+  pause: (victim) => ({ en: `${victimLabels[victim].en} resumes`, zh: `${victimLabels[victim].zh}继续运行` }),
   partition: () => ({ en: "reaches the network again", zh: "重新连上网络" }),
   "session-expiry": () => ({ en: "reaches ZooKeeper again", zh: "重新连上 ZooKeeper" }),
   "clock-skew": () => ({ en: "clock is right again", zh: "时钟恢复准确" }),

@@ -6,7 +6,7 @@ import type { Child, Overrun } from "../../runtime/index.ts";
 const stoppedError = defineError({
   code: "SL-CHECK-STOPPED",
   meaning: {
-    en: "The process in which check runs the topology has ended, or does not answer.",
+    en: "The process in which check runs the topology has exited, or does not respond.",
     zh: "check 用来运行 topology 的进程结束了，或者没有应答。",
   },
   hint: suggest({ en: "see its output with: {0}", zh: "查看它的输出：{0}" }, "storm-lab local FILE"),
@@ -30,7 +30,7 @@ export function workerEndedError({ signal, code }: Awaited<Child["exited"]>, las
 }
 
 export const silentProcess = {
-  en: "the process that runs the topology does not answer",
+  en: "the process that runs the topology does not respond",
   zh: "运行 topology 的进程没有应答",
 };
 
@@ -65,7 +65,7 @@ export const unfinishedError = defineError({
   describe: ({ en, zh }: Text) => ({
     what: { en: `the check did not finish: ${en}`, zh: `检查没有完成：${zh}` },
     why: {
-      en: "this machine may be too busy; this is no verdict on the code",
+      en: "this machine may be too busy; this does not mean that the code is wrong",
       zh: "本机可能太忙；这不代表代码有错",
     },
   }),
@@ -78,7 +78,7 @@ export function lateRunError(): StormLabError {
 export const outsideRefusedError = defineError({
   code: "SL-CHECK-OUTSIDE",
   meaning: {
-    en: "The topology uses a socket, a database or a program. check would repeat that in each run, so it asks first.",
+    en: "The topology uses a socket, a database or a program. check would repeat its side effects in each run, so it asks first.",
     zh: "这个 topology 会用到 socket、数据库或其他程序。check 每次运行都会重复这些操作，所以先询问你。",
   },
   hint: {
@@ -88,11 +88,11 @@ export const outsideRefusedError = defineError({
   exitCode: exitCodes.usage,
   describe: (outside: readonly string[]) => ({
     what: {
-      en: `the topology was not checked, because its code reaches outside: ${outside.join(", ")}`,
+      en: `the topology was not checked, because its code uses external systems: ${outside.join(", ")}`,
       zh: `没有检查这个 topology，因为它的代码会访问外部：${outside.join("、")}`,
     },
     why: {
-      en: "check runs it many times, and would repeat all that it writes there",
+      en: "check runs it many times, and would repeat all of its writes",
       zh: "check 会运行它很多次，它对外部的每次写入都会重复",
     },
   }),
@@ -106,7 +106,7 @@ export const noCallsError = defineError({
     zh: "DRPC topology 没有得到调用，或者某个调用的函数不在这个 topology 里。",
   },
   hint: {
-    en: 'Give each call as --call "FUNCTION ARGUMENT", or as a line of the file behind --calls.',
+    en: 'Give each call as --call "FUNCTION ARGUMENT", or as a line of the file given to --calls.',
     zh: '用 --call "函数 参数" 给出每个调用，或者把它们逐行写进 --calls 后面的文件。',
   },
   exitCode: exitCodes.usage,

@@ -16,15 +16,15 @@ export const reasons = {
     zh: "这个 topology 没有 check 能比较的结果。请让它发布或保存一个与 task 数无关的结果。",
   },
   unfinished: {
-    en: "Even without faults, tuples fail or time out, and the run does not end. Mend that first.",
+    en: "Even without faults, tuples fail or time out, and the run does not end. Fix that first.",
     zh: "即使没有故障，tuple 也会失败或超时，运行停不下来。请先解决这个问题。",
   },
   workersDiffer: {
-    en: "Even without faults, the outcome differs with several workers. Mend that first.",
+    en: "Even without faults, the outcome differs with several workers. Fix that first.",
     zh: "即使没有故障，多个 worker 的结果也不一样。请先解决这个问题。",
   },
   notTried: { en: "This seed has no faults.", zh: "这个种子没有故障。" },
-  noRuns: { en: "No run with a fault has come to its end.", zh: "有故障的运行没有一次正常结束。" },
+  noRuns: { en: "No run with a fault finished.", zh: "有故障的运行没有一次正常结束。" },
 } as const satisfies Record<string, Text>;
 
 export function explainInstability(view: ComparedView): Text {
@@ -54,14 +54,14 @@ export function explainUnknownResult(name: string, { published, tuples, fields, 
 
 export function explainHarmlessDrops(bolt: string): Text {
   return {
-    en: `Nobody replays a tuple that is lost behind "${bolt}". None that check has tried matters. --exhaustive tries all.`,
+    en: `Tuples lost after "${bolt}" are not replayed. No tested loss changed the result; --exhaustive tests all of them.`,
     zh: `在 "${bolt}" 之后丢失的 tuple 没有人重发。check 试过的那些都不影响结果。--exhaustive 会试遍所有的。`,
   };
 }
 
 export function explainSplitReport(bolt: string): Text {
   return {
-    en: `The tasks of "${bolt}" report other numbers than one task does. check cannot tell whether they add up. Publish the result.`,
+    en: `The tasks of "${bolt}" report different numbers than one task. check cannot tell whether they add up. Publish the result.`,
     zh: `"${bolt}" 的多个 task 给出的数和单个 task 不同。check 无法判断它们合起来对不对。请把结果发布出来。`,
   };
 }
@@ -75,14 +75,14 @@ export function explainOtherInput(spout: string): Text {
 
 export function explainOutsideWriter(bolt: string): Text {
   return {
-    en: `A replayed tuple reaches "${bolt}" again. check cannot see whether its write outside counts twice.`,
+    en: `A replayed tuple reaches "${bolt}" again. check cannot see whether its external write counts twice.`,
     zh: `重发的 tuple 会再次到达 "${bolt}"。check 看不到它对外部的写入是否重复计算。`,
   };
 }
 
 export function explainHeldTuples(bolt: string): Text {
   return {
-    en: `After a fault, "${bolt}" holds a tuple for ever. That may follow from its loss, so mend that first.`,
+    en: `After a fault, "${bolt}" holds a tuple forever. Its data loss may be the cause, so fix that first.`,
     zh: `故障之后，"${bolt}" 一直留着一个 tuple。这可能是它丢失数据造成的，请先解决那个问题。`,
   };
 }
@@ -104,7 +104,7 @@ export function explainUnnoticedControl(view: ComparedView): Text {
 
 export function explainUnwrittenRest(bolt: string): Text {
   return {
-    en: `"${bolt}" writes only full batches, so each run leaves other tuples unwritten. Write the rest on a tick tuple.`,
+    en: `"${bolt}" writes only full batches, so each run leaves different tuples unwritten. Write the rest on a tick tuple.`,
     zh: `"${bolt}" 只在攒满一批时才写入，所以每次运行没写入的 tuple 都不同。请在收到 tick tuple 时写入剩下的。`,
   };
 }
@@ -116,7 +116,7 @@ export function explainUnreadFile(bolt: string, file: string, isEmpty: boolean):
       zh: `即使没有故障，"${bolt}" 留下的 ${file} 也是空的。请在 ack 之前 flush 每一行。`,
     };
   return {
-    en: `check cannot compare ${file}, which "${bolt}" writes. It is no text, or too long.`,
+    en: `check cannot compare ${file}, which "${bolt}" writes. It is binary, or too long.`,
     zh: `check 无法比较 "${bolt}" 写的 ${file}。它不是文本，或者太长。`,
   };
 }
@@ -130,7 +130,7 @@ export function noteSilentBolt(bolt: string): Text {
 
 export function noteRewrittenFile(component: string, file: string): Text {
   return {
-    en: `"${component}" rewrites ${file} in place. check has tried no kill in the middle of that. Write another file, and rename it.`,
+    en: `"${component}" rewrites ${file} in place. check did not test a kill during that write. Write a temporary file, and rename it.`,
     zh: `"${component}" 原地重写 ${file}。check 没有试过在重写的中途杀掉它。请先写另一个文件，再改名。`,
   };
 }
@@ -161,11 +161,11 @@ export function explainEmptyTopic(topic: string): Text {
 export function noteTopic({ name, records, hasMore }: TopicSummary): Text {
   if (hasMore)
     return {
-      en: `Each run has got the first ${pluralize(records, "record")} of the topic "${name}". --tuples changes that number.`,
+      en: `Each run received the first ${pluralize(records, "record")} of the topic "${name}". --tuples changes that number.`,
       zh: `每次运行都得到了 topic "${name}" 的前 ${records} 条记录。--tuples 可以改变这个数量。`,
     };
   return {
-    en: `Each run has got the ${pluralize(records, "record")} of the topic "${name}".`,
+    en: `Each run received the ${pluralize(records, "record")} of the topic "${name}".`,
     zh: `每次运行都得到了 topic "${name}" 的 ${records} 条记录。`,
   };
 }
@@ -187,7 +187,7 @@ export function noteUnstableView(view: ComparedView): Text {
 
 export function noteInventedInput(spout: string): Text {
   return {
-    en: `"${spout}" emits other values in each run, so it got those of the first run. check has not killed it.`,
+    en: `"${spout}" emits different values in each run, so check reused those of the first run, and did not kill it.`,
     zh: `"${spout}" 每次运行发出的值都不同，所以它用的是第一次运行的值。它的 worker 没有被杀掉过。`,
   };
 }
@@ -201,7 +201,7 @@ export function noteOneTask(spout: string): Text {
 
 export function noteGivingUp(spout: string, failures: number): Text {
   return {
-    en: `"${spout}" gives a tuple up when it has failed ${pluralize(failures, "time")}.`,
+    en: `"${spout}" stops replaying a tuple after it has failed ${pluralize(failures, "time")}.`,
     zh: `一个 tuple 失败 ${failures} 次之后，"${spout}" 就放弃它。`,
   };
 }
@@ -219,21 +219,21 @@ export function noteIgnored({ name, ignored = [] }: ComparedView): Text {
     ...(ignored.length > namesMax ? ["…"] : []),
   ];
   return {
-    en: `check has left out the time of day or the random value in ${names.join(", ")} (${shorten(name)}).`,
+    en: `check ignored the time of day or the random value in ${names.join(", ")} (${shorten(name)}).`,
     zh: `${names.join("、")}（${shorten(name)}）里的当前时间或随机值没有参与比较。`,
   };
 }
 
 export function noteOutside(outside: readonly string[]): Text {
   return {
-    en: `The code reaches outside (${outside.join(", ")}), so it ran in real processes, with real kills.`,
+    en: `The code uses external systems (${outside.join(", ")}), so it ran in real processes, with real kills.`,
     zh: `代码会访问外部（${outside.join("、")}），所以它运行在真实的进程里，进程也是真的被杀掉。`,
   };
 }
 
 function describeDependence(view: ComparedView): Text {
   const causes: Record<Instability, Text> = {
-    chance: { en: "chance, the clock or something outside", zh: "随机数、时钟或外部的东西" },
+    chance: { en: "randomness, the clock or an external system", zh: "随机数、时钟或外部的东西" },
     time: { en: "how fast the tuples come", zh: " tuple 到达的快慢" },
     order: { en: "the order of the tuples", zh: " tuple 的顺序" },
   };
@@ -253,7 +253,7 @@ function describeView(view: ComparedView): Text {
 
 export function noteFixedBatches(stream: string): Text {
   return {
-    en: `check has kept the position of the FixedBatchSpout "${stream}" after each kill. On a cluster, that spout would begin anew.`,
+    en: `check has kept the position of the FixedBatchSpout "${stream}" after each kill. On a cluster, that spout would start over.`,
     zh: `每次杀掉 worker 后，check 都保留了 FixedBatchSpout "${stream}" 的位置。在集群上，这个 spout 会从头开始。`,
   };
 }
@@ -269,7 +269,7 @@ export function noteSqlFile(path: string, error: string | undefined): Text {
 
 export function noteNoSqlFile(): Text {
   return {
-    en: "check has used an empty MySQL of its own. If the program does not make its tables, add --sql FILE.",
+    en: "check has used an empty MySQL of its own. If the program does not create its tables, add --sql FILE.",
     zh: "check 用的是它自己的一个空的 MySQL。如果程序不自己建表，请加上 --sql 文件。",
   };
 }

@@ -17,7 +17,7 @@ const terminalEditors = ["nano", "vim", "vi"];
 export async function findEditor(runtime: Runtime): Promise<Editor | null> {
   const { VISUAL, EDITOR } = runtime.processes.environment;
   const named = VISUAL || EDITOR || "";
-  // The value may be an unquoted path with spaces, or a command line, for which `stat` may fail.
+  // Best effort: the value may be an unquoted path with spaces, or a command line, for which `stat` may fail.
   const isPath = (await runtime.fs.stat(named).catch(() => null))?.kind === "file";
   const [program, ...args] = isPath ? [named] : splitWords(named);
   if (program !== undefined) return { program, args, hasWindow: false };

@@ -28,7 +28,7 @@ export async function beginRecording(
     const bytes = new TextEncoder().encode(`${JSON.stringify(value)}\n`);
     const at = end;
     if (at + bytes.length > bytesMax) {
-      failed(new Error(`a recording has ${bytesMax} bytes at the most`));
+      failed(new Error(`a recording is limited to ${bytesMax} bytes`));
       return;
     }
     end += bytes.length;

@@ -25,19 +25,19 @@ const texts = {
   titleEdit: { en: "The cluster of {file}", zh: "{file} 里的集群" },
   progress: { en: "question {number} of {total}", zh: "第 {number} 题，共 {total} 题" },
   keysText: {
-    en: "enter: take it   esc: back   ?: help   Ctrl-C: later",
+    en: "enter: accept   esc: back   ?: help   Ctrl-C: later",
     zh: "回车：确定   esc：上一题   ?：帮助   Ctrl-C：以后再说",
   },
   keysChoice: {
-    en: "arrows: choose   enter: take it   esc: back   ?: help   Ctrl-C: later",
+    en: "arrows: choose   enter: accept   esc: back   ?: help   Ctrl-C: later",
     zh: "方向键：选择   回车：确定   esc：上一题   ?：帮助   Ctrl-C：以后再说",
   },
   other: { en: "something else …", zh: "其他……" },
   scripts: {
-    en: "The one-key scripts start-all and stop-all are in {folder} on this machine.",
+    en: "The scripts start-all and stop-all are in {folder} on this machine.",
     zh: "一键脚本 start-all 和 stop-all 在本机的 {folder} 里。",
   },
-  offerLabs: { en: "Go on to the labs, in the dashboard?", zh: "现在打开仪表盘，开始做实验吗？" },
+  offerLabs: { en: "Continue to the labs in the dashboard?", zh: "现在打开仪表盘，开始做实验吗？" },
   sameAs: { en: "the same as", zh: "等同于命令" },
   file: { en: "cluster.yaml", zh: "cluster.yaml" },
   footprint: {
@@ -123,7 +123,7 @@ const texts = {
     en: "It adds a line to ~/.ssh/authorized_keys there, so that you can log in from this machine. The line stays there after down.",
     zh: "在那边的 ~/.ssh/authorized_keys 里加一行，从本机就能直接登录。down 之后它仍保留，手工 ssh 也能用。",
   },
-  keysSecret: { en: "enter: take it   esc: back", zh: "回车：确定   esc：返回" },
+  keysSecret: { en: "enter: accept   esc: back", zh: "回车：确定   esc：返回" },
   passwordOf: { en: "Password of {of}:", zh: "{of} 的密码：" },
   passwordWrong: {
     en: "the password was refused. For another user, press Esc and write user@node1",
@@ -144,7 +144,10 @@ const texts = {
   },
   namesAgain: { en: "I have added them: check again", zh: "已经加好了：再检查一次" },
   namesAgainNote: { en: "Add them as root on each of these hosts.", zh: "请在这些主机上用 root 加入。" },
-  namesTrying: { en: "Checking whether the hosts know each other …", zh: "正在检查主机能否互相解析名字……" },
+  namesTrying: {
+    en: "Checking whether the hosts can resolve each other's names …",
+    zh: "正在检查主机能否互相解析名字……",
+  },
   namesLeave: { en: "do not change /etc/hosts", zh: "不改 /etc/hosts" },
   namesLeaveNote: {
     en: "If you write addresses instead of names, the hosts need no names.",
@@ -225,7 +228,7 @@ const texts = {
   paceStorm: { en: "storm: Storm's own timeouts", zh: "storm：Storm 自己的超时" },
   paceStormNote: { en: "It takes half a minute or more, as in production.", zh: "和生产环境一样：半分钟以上。" },
   paceHelp: {
-    en: "Storm waits 30 seconds or more before it takes a silent worker for dead. classroom writes shorter timeouts into each storm.yaml.",
+    en: "Storm waits 30 seconds or more before it declares a silent worker dead. classroom writes shorter timeouts into each storm.yaml.",
     zh: "worker 没有心跳时，Storm 要等 30 秒以上才认为它崩溃了。课堂上这太久了；classroom 会在每个 storm.yaml 里写入较短的超时。",
   },
 
@@ -264,7 +267,7 @@ const texts = {
   },
 
   extrasAsk: { en: "What else should run?", zh: "还要运行什么？" },
-  extrasShort: { en: "besides", zh: "附加" },
+  extrasShort: { en: "extras", zh: "附加" },
   extrasSeveral: { en: "{others} and {last}", zh: "{others} 和 {last}" },
   extrasComma: { en: ", ", zh: "、" },
   extrasNone: { en: "neither", zh: "都不要" },
@@ -351,14 +354,14 @@ const texts = {
     en: "The login to {title} at {address} has failed. What now?",
     zh: "登录 {address} 上的 {title} 失败。怎么办？",
   },
-  serverAnyway: { en: "Go on anyway", zh: "仍然继续" },
+  serverAnyway: { en: "Continue anyway", zh: "仍然继续" },
   serverAnywayNote: {
     en: "You can set user and password under services in cluster.yaml.",
     zh: "可以在 cluster.yaml 的 services 里设置 user 和 password。",
   },
-  resumeAsk: { en: "You have answers from last time. Go on with them?", zh: "上次的回答还在。接着来吗？" },
-  resumeYes: { en: "go on", zh: "接着来" },
-  resumeYesNote: { en: "You go on at the question where you stopped.", zh: "从上次停下的那一题继续。" },
+  resumeAsk: { en: "You have answers from last time. Continue with them?", zh: "上次的回答还在。接着来吗？" },
+  resumeYes: { en: "continue", zh: "接着来" },
+  resumeYesNote: { en: "You continue at the question where you stopped.", zh: "从上次停下的那一题继续。" },
   resumeNo: { en: "start over", zh: "重新开始" },
   resumeNoNote: { en: "Your answers from last time are deleted.", zh: "上次的回答将被丢弃。" },
   resumeHelp: {

@@ -18,5 +18,5 @@ export const texts = {
   results: { en: "Results for “{query}”", zh: "“{query}”的搜索结果" },
   noResults: { en: "No page has these words. Try other words.", zh: "没有页面包含这些词。请换几个词试试。" },
   notFound: { en: "There is no such page", zh: "没有这一页" },
-  notFoundHint: { en: "Search for it, or look into the contents.", zh: "请搜索，或者查看目录。" },
+  notFoundHint: { en: "Search for it, or browse the contents.", zh: "请搜索，或者查看目录。" },
 } as const satisfies Catalogue;

@@ -26,7 +26,7 @@ export interface FoundLog extends Pick<LogFile, "host" | "name" | "size"> {
 export class UnreachableNodeError extends Error {
   constructor(host: string, cause?: unknown) {
     const reason = cause === undefined ? "" : ` (${getErrorMessage(cause)})`;
-    super(`No supervisor of storm-lab answers on ${host}${reason}. The command storm-lab logs needs none.`, { cause });
+    super(`No storm-lab supervisor responds on ${host}${reason}. Use storm-lab logs instead.`, { cause });
   }
 }
 

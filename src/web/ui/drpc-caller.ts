@@ -39,11 +39,11 @@ const busyError = defineError({
   exitCode: exitCodes.conflict,
   describe: () => ({
     what: {
-      en: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,
+      en: `${waitingMax} DRPC calls from the UI are still waiting for a response`,
       zh: `来自 UI 的 ${waitingMax} 个 DRPC 调用还在等待回答`,
     },
     why: {
-      en: "the UI is there to try functions out, not to call them by the thousand",
+      en: "the UI is meant for trying functions out, not for bulk calls",
       zh: "UI 是用来试用函数的，不是用来成千上万次地调用的",
     },
   }),

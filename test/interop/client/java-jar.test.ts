@@ -80,7 +80,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     );
     const { group, artifact, version } = capitalsNeed;
     const { stderr } = await submit([...args, "--artifacts", `${group}:${artifact}:${version}`]);
-    assert.match(stderr, /^get org\.apache\.commons:commons-text:1\.12\.0 and what they need, by Maven$/m);
+    assert.match(stderr, /^get org\.apache\.commons:commons-text:1\.12\.0 and their dependencies with Maven$/m);
     await waitForCount(results, `Storm ${lines}`);
     await cluster.run(["kill", "Capitals", "-w", "0"]);
     const wrong = await submit([...args, "--artifacts", `${group}:${artifact}:0`], 3);

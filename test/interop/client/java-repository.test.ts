@@ -63,7 +63,7 @@ describe("a repository with chapters", { skip: interopSkipped }, () => {
     const output = await runChapter("one");
     assert.match(output, /^read \[tea\]$/m);
     assert.match(output, /^package jar$/m);
-    assert.doesNotMatch(output, /by Maven/);
+    assert.doesNotMatch(output, /dependencies with Maven/);
   });
 
   it("gets the libraries that exist and those that nobody has named, and does nothing again in a second run", async () => {

@@ -92,7 +92,7 @@ describe("a rendered error", () => {
     ]) {
       assert.match(
         renderError(thrown, quiet, createRecordedTerminal()),
-        /^✗ SL-BUG .*\n {2}why {2}this is a mistake in storm-lab/,
+        /^✗ SL-BUG .*\n {2}why {2}this is a bug in storm-lab/,
       );
       assert.equal(getExitCode(thrown), 1);
     }

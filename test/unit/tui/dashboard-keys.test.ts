@@ -69,7 +69,7 @@ describe("the dashboard's keys", () => {
     assert.match(renderScreen(recordedModel, filtered), /ERROR two/);
     assert.doesNotMatch(renderScreen(recordedModel, filtered), /INFO one/);
     assert.equal(pressKeys(["escape"], filtered).state.filter, "");
-    assert.match(renderScreen(recordedModel, pressKeys(["9", "/", ...toKeys("zzz")]).state), /No line has “zzz”/);
+    assert.match(renderScreen(recordedModel, pressKeys(["9", "/", ...toKeys("zzz")]).state), /No line contains “zzz”/);
     const sorted = pressKeys(["5", "s"]).state;
     assert.match(renderScreen(recordedModel, sorted), /znode \/↓/);
     assert.match(JSON.stringify(pressKeys(["2", "y"]).effects), /word-count {2}● ACTIVE/);

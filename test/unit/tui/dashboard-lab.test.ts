@@ -40,7 +40,7 @@ describe("the lab view", () => {
       [/other text/, { body: "other text" }],
       [/Hint 1 of 3\n {2}Look at the top\./, { hints: ["Look at the top."] }],
       [/Why it matters\n {2}nimbus took your code/, { isDone: true, body: "" }],
-      [/Done\. n goes on/, { isDone: true, body: "" }],
+      [/Done\. Press n/, { isDone: true, body: "" }],
       [/Done\. Run the marked command/, { isDone: true }],
       [/did not finish/, { evidence: { met: false, isUnfinished: true, expected: "", seen: "", where: "" } }],
       [/Checking/, { isWatched: true, evidence: null }],

@@ -143,7 +143,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   [
     "3",
-    /split is held back by one core[\s\S]*\n storm-lab rebalance/,
+    /split is limited by one core[\s\S]*\n storm-lab rebalance/,
     (model) => ({
       ...model,
       cores: { threads: [], heldBack: [{ component: "split", command: "storm-lab rebalance" }] },
@@ -214,10 +214,14 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   [
     "9",
-    /\$ storm-lab list {3}\(ended with 4\)/,
+    /\$ storm-lab list {3}\(exit code 4\)/,
     (model) => ({ ...model, commands: [{ id: 1, atMs: 1, text: "storm-lab list", exitCode: 4, output: [] }] }),
   ],
-  ["1", /✗ ui daemon away for 7 s/, (model) => ({ ...model, connection: "away", nowMs: model.lastReceivedMs + 7000 })],
+  [
+    "1",
+    /✗ ui daemon unreachable for 7 s/,
+    (model) => ({ ...model, connection: "away", nowMs: model.lastReceivedMs + 7000 }),
+  ],
   ["1", /data 9 s old/, (model) => ({ ...model, nowMs: model.lastReceivedMs + 9000 })],
   ["1", /nobody leads/, (model) => ({ ...model, failure: { en: "nobody leads", zh: "没有 leader" } })],
 ];

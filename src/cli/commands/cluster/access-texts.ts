@@ -23,13 +23,13 @@ const texts = {
     en: "the file allows more than the cluster does now. It will {action}",
     zh: "文件允许的范围比集群现在的大。它将会{action}",
   },
-  stillAllowed: { en: "the entry {entry} still lets {source} in", zh: "{entry} 这一项仍然允许 {source} 连接" },
+  stillAllowed: { en: "the entry {entry} still allows {source}", zh: "{entry} 这一项仍然允许 {source} 连接" },
   laxHost: {
     en: "{host} still accepts {sources}. To close it: {command}",
     zh: "{host} 仍然接受 {sources}。要让它拒绝：{command}",
   },
   lostHosts: {
-    en: "the list of {hosts} is not known, since it cannot be reached",
+    en: "the allow list of {hosts} is unknown, because the connection failed",
     zh: "连不上 {hosts}，所以不知道它的列表",
   },
   firewallOffer: {
@@ -42,7 +42,7 @@ const texts = {
     zh: "storm-lab 正在通过 SSH 转发 {url} 的网页。请保持运行；按 Ctrl-C 结束。",
   },
   onlyAllowed: {
-    en: "Only the allow list can open this address. Without --print, storm-lab forwards the page through SSH.",
+    en: "Only machines on the allow list can open this address. Without --print, storm-lab forwards the page through SSH.",
     zh: "只有允许列表里的机器能打开这个网址。不加 --print，storm-lab 就会通过 SSH 转发网页。",
   },
   connectsDirectly: {

@@ -124,11 +124,11 @@ function hostsLeftOpenError(
       zh: `连不上 ${hosts.join("、")}，它仍会接受 ${sources.join("、")}`,
     },
     why: {
-      en: "each host has its own copy of the list. The other hosts are closed now",
+      en: "each host has its own copy of the list. The other hosts were updated",
       zh: "每台主机都有自己的一份列表。其他主机已经生效",
     },
     hint: suggest(
-      { en: "when it is back: {0}", zh: "等它恢复后再运行：{0}" },
+      { en: "when the host is reachable again: {0}", zh: "等它恢复后再运行：{0}" },
       `storm-lab allow ${args} --cluster ${cluster}`,
     ),
   });
@@ -136,7 +136,7 @@ function hostsLeftOpenError(
 
 function noSourceError(): StormLabError {
   return wrongUsageError({
-    what: { en: "the command does not say whom you mean", zh: "命令没有说明针对谁" },
+    what: { en: "no host or address was specified", zh: "命令没有说明针对谁" },
     why: {
       en: "--service and --remove need a host name, an address or a range",
       zh: "--service 和 --remove 需要主机名、地址或网段",
@@ -148,7 +148,7 @@ function noSourceError(): StormLabError {
 function noApacheError(name: string): StormLabError {
   return wrongUsageError({
     what: { en: `the cluster ${name} needs no firewall`, zh: `集群 ${name} 不需要防火墙` },
-    why: { en: "others can reach none of Apache's daemons there", zh: "别人连不到它的任何 Apache 守护进程" },
+    why: { en: "none of Apache's daemons is reachable from other machines", zh: "别人连不到它的任何 Apache 守护进程" },
     hint: { en: "leave --firewall out", zh: "去掉 --firewall" },
   });
 }

@@ -10,16 +10,16 @@ export const allowCommand = defineCommand({
     ["allow", { en: "who may connect now", zh: "现在谁可以连接" }],
     [
       "allow 192.168.1.0/24 --service ui --service drpc",
-      { en: "the class may look, and call functions", zh: "全班可以看网页、调用函数" },
+      { en: "let the class view the cluster and call DRPC functions", zh: "全班可以看网页、调用函数" },
     ],
-    ["allow 192.168.1.50", { en: "this machine may do everything", zh: "这台机器可以做任何事" }],
-    ["allow 192.168.1.50 --remove", { en: "and now it may not", zh: "收回它的权限" }],
+    ["allow 192.168.1.50", { en: "give one machine full access", zh: "这台机器可以做任何事" }],
+    ["allow 192.168.1.50 --remove", { en: "revoke that access", zh: "收回它的权限" }],
   ],
   summary: { en: "show or change who may connect to a cluster", zh: "查看或修改谁可以连接集群" },
   description: {
     en:
       "A cluster accepts only its own hosts and the allow list in its cluster.yaml. Your own commands use SSH, and need no entry. " +
-      "A change counts for the next connection, and nothing restarts. Whoever may use nimbus or every port can run programs on the hosts.",
+      "Changes apply to new connections, without a restart. Anyone with access to nimbus or to all ports can run programs on the hosts.",
     zh:
       "集群只接受它自己的主机和 cluster.yaml 里允许列表中的地址。你自己的命令通过 SSH 连接，不需要加入列表。" +
       "修改从下一次连接起生效，不会重启任何进程。能使用 nimbus 或所有端口的人，都能在主机上运行程序。",
@@ -43,7 +43,7 @@ export const allowCommand = defineCommand({
         zh: "只针对这个服务；可以多次使用。默认是所有端口",
       },
     },
-    { flags: "--remove", summary: { en: "take them off the list", zh: "把它们从列表里去掉" } },
+    { flags: "--remove", summary: { en: "remove these entries from the list", zh: "把它们从列表里去掉" } },
     {
       flags: "--firewall",
       summary: {

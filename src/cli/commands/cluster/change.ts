@@ -51,9 +51,9 @@ export const scaleCommand = defineCommand({
 
 export const upgradeCommand = defineCommand({
   name: "upgrade",
-  examples: [["upgrade --yes", { en: "topologies go on meanwhile", zh: "期间 topology 继续运行" }]],
+  examples: [["upgrade --yes", { en: "topologies keep running during the upgrade", zh: "期间 topology 继续运行" }]],
   summary: {
-    en: "let this version of storm-lab take over a running cluster, node by node",
+    en: "upgrade a running cluster to this version of storm-lab, node by node",
     zh: "把运行中的集群逐个节点升级到当前版本的 storm-lab",
   },
   description: {

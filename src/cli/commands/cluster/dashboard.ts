@@ -14,7 +14,7 @@ import { clusterOption, openProvisionContext, resolveLayout } from "./provision-
 
 export const dashboardCommand = defineCommand({
   name: "dashboard",
-  summary: { en: "follow a cluster in this terminal, and act on it", zh: "在这个终端里观察集群，并可以操作它" },
+  summary: { en: "monitor and control a cluster in this terminal", zh: "在这个终端里观察集群，并可以操作它" },
   description: {
     en: "Press ? to see the keys. Without a terminal, or with TERM=dumb, it prints the cluster's status after each change.",
     zh: "按 ? 显示按键。输出不是终端，或 TERM 为 dumb 时，集群状态每次变化都会打印出来。",
@@ -22,13 +22,19 @@ export const dashboardCommand = defineCommand({
   examples: [
     [
       "dashboard",
-      { en: "fill this terminal; q leaves it, the cluster stays up", zh: "占满这个终端；按 q 退出，集群继续运行" },
+      {
+        en: "open the dashboard; q quits it and leaves the cluster running",
+        zh: "占满这个终端；按 q 退出，集群继续运行",
+      },
     ],
-    ["dashboard --read-only", { en: "only look", zh: "只查看，不操作" }],
+    ["dashboard --read-only", { en: "view the cluster without changing it", zh: "只查看，不操作" }],
   ],
   options: [
     clusterOption,
-    { flags: "--read-only", summary: { en: "refuse whatever changes the cluster", zh: "拒绝任何会改变集群的操作" } },
+    {
+      flags: "--read-only",
+      summary: { en: "refuse commands that change the cluster", zh: "拒绝任何会改变集群的操作" },
+    },
     {
       flags: "--theme <theme>",
       summary: { en: "colours (env: NO_COLOR for plain)", zh: "颜色（环境变量 NO_COLOR：不用颜色）" },

@@ -22,12 +22,12 @@ export const downCommand = defineCommand({
   name: "down",
   examples: [
     ["down", { en: "remove the only cluster; this asks first", zh: "删除本机唯一的集群；会先询问" }],
-    ["down --keep-data", { en: "only end its processes", zh: "只结束它的进程" }],
+    ["down --keep-data", { en: "only stop its processes", zh: "只结束它的进程" }],
     ["down --all --yes", { en: "remove every cluster without asking", zh: "所有集群，不再询问" }],
   ],
   summary: { en: "stop a cluster and remove its folder", zh: "停止集群并删除它的文件夹" },
   description: {
-    en: "Ends its processes, workers among them, and removes its folder with all data and logs.",
+    en: "Stops the cluster's processes, including workers, and removes its folder with all data and logs.",
     zh: "结束它的所有进程（包括 worker），并删除它的文件夹以及其中的数据和日志。",
   },
   options: [
@@ -37,14 +37,14 @@ export const downCommand = defineCommand({
     {
       flags: "--keep-data",
       summary: {
-        en: "end the processes and keep the data; storm-lab up starts them again",
+        en: "stop the processes and keep the data; storm-lab up starts them again",
         zh: "只结束进程，保留数据；storm-lab up 可以重新启动",
       },
     },
     {
       flags: "--forget",
       summary: {
-        en: "forget the cluster even if a host does not answer; the files on that host stay",
+        en: "remove the cluster even if a host is unreachable; the files on that host remain",
         zh: "即使有主机连不上也删除集群记录；那台主机上的文件会留下",
       },
     },

@@ -52,7 +52,7 @@ export const faultCommand = defineCommand({
   subcommands: [
     createSubcommand(kill, {
       name: "kill",
-      summary: { en: "end processes at once, as kill -9 does", zh: "立即结束进程，和 kill -9 一样" },
+      summary: { en: "kill processes immediately, like kill -9", zh: "立即结束进程，和 kill -9 一样" },
       examples: [
         [
           "fault kill worker",
@@ -71,7 +71,7 @@ export const faultCommand = defineCommand({
     createSubcommand(pause, {
       name: "pause",
       summary: {
-        en: "freeze processes: they hold their connections and answer nobody",
+        en: "freeze processes: their connections stay open, but they do not respond",
         zh: "冻结进程：连接还在，但不再应答",
       },
       examples: [["fault pause supervisor1", { en: "it stops sending heartbeats", zh: "它不再发心跳" }]],
@@ -102,7 +102,10 @@ export const faultCommand = defineCommand({
     }),
     createSubcommand(list, {
       name: "list",
-      summary: { en: "show what is cut, slow, paused or killed", zh: "列出现有的故障：断网、延迟、暂停或杀掉的进程" },
+      summary: {
+        en: "list the active faults: partitions, delays, and paused or killed processes",
+        zh: "列出现有的故障：断网、延迟、暂停或杀掉的进程",
+      },
       examples: [["fault list", { en: "list the faults with their numbers", zh: "列出故障及其编号" }]],
     }),
     createSubcommand(heal, {

@@ -13,7 +13,7 @@ export const cannotEditError = defineError({
   },
   exitCode: exitCodes.unsupported,
   describe: (file: string) => ({
-    what: { en: `${file} cannot be edited by questions`, zh: `${file} 无法用提问的方式修改` },
+    what: { en: `${file} cannot be edited with the wizard`, zh: `${file} 无法用提问的方式修改` },
     why: {
       en: "it uses YAML anchors (& and *), so one change would affect several lines",
       zh: "有些行共用同一个值（YAML 的 & 和 *）：改一处会改变或丢失另一处",
@@ -37,10 +37,13 @@ export const nameTakenError = defineError({
   },
   exitCode: exitCodes.conflict,
   describe: (name: string) => ({
-    what: { en: `there is a cluster ${name} already`, zh: `已经有名为 ${name} 的集群` },
+    what: { en: `a cluster named ${name} already exists`, zh: `已经有名为 ${name} 的集群` },
     why: { en: "two clusters cannot have the same name", zh: "两个集群不能同名" },
     hint: suggest(
-      { en: "take another --name; {0}   uses the one that is there", zh: "用 --name 换一个名字；{0}   使用已有的那个" },
+      {
+        en: "choose another --name; {0}   uses the existing cluster",
+        zh: "用 --name 换一个名字；{0}   使用已有的那个",
+      },
       `storm-lab up --cluster ${name}`,
     ),
   }),

@@ -8,7 +8,7 @@ export const initCommand = defineCommand({
     ["init", { en: "ask questions, then write cluster.yaml here", zh: "在终端上提问，把 cluster.yaml 写到当前文件夹" }],
     [
       "init --yes --ports free --up",
-      { en: "the usual cluster on free ports, at once", zh: "默认规模的集群，用空闲端口，立即启动" },
+      { en: "the default cluster on free ports, without questions", zh: "默认规模的集群，用空闲端口，立即启动" },
     ],
     [
       "init --name lab2 --nodes 4 --file lab2.yaml",
@@ -23,22 +23,22 @@ export const initCommand = defineCommand({
     ["init --schema", { en: "for an editor that checks the file", zh: "供编辑器检查这个文件" }],
   ],
   summary: {
-    en: "plan a cluster: cluster.yaml with every key explained, and its one-key scripts",
+    en: "plan a cluster: write a commented cluster.yaml, and scripts that start and stop it",
     zh: "规划一个集群：写出带注释的 cluster.yaml 和一键启停脚本",
   },
   description: {
     en:
-      "On a terminal it asks what no flag has answered; enter takes what is offered, esc goes back, ? explains. Ctrl-C keeps the answers " +
+      "On a terminal it prompts for missing settings: Enter accepts the default, Esc goes back, ? shows help. Ctrl-C saves the answers " +
       "for the next time. Without a terminal, with CI set, or with --yes it asks nothing: the other answers are the defaults. " +
       "It overwrites nothing.",
     zh: "在终端上，命令行选项没有指定的设置会逐项询问：回车采用所示的值，esc 返回上一题，? 显示说明。按 Ctrl-C 会保留已有的回答，下次可以接着来。没有终端、设置了 CI 或加了 --yes 时不提问，没有指定的都用默认值。已有的文件不会被覆盖。",
   },
   options: [
-    { flags: "-f, --file <file>", summary: { en: "where to write it", zh: "写到哪个文件" }, default: "cluster.yaml" },
+    { flags: "-f, --file <file>", summary: { en: "the file to write", zh: "写到哪个文件" }, default: "cluster.yaml" },
     {
       flags: "--edit",
       summary: {
-        en: "change an existing file; its comments and other keys stay",
+        en: "edit an existing file, keeping its comments and other keys",
         zh: "修改已有的文件：注释和其他配置项都会保留",
       },
     },
@@ -61,7 +61,7 @@ export const initCommand = defineCommand({
     {
       flags: "--hosts <hosts>",
       summary: {
-        en: "the hosts with commas between them, each HOST or USER@HOST:PORT. This sets --target ssh and the number of supervisors",
+        en: "comma-separated hosts, each HOST or USER@HOST:PORT. This sets --target ssh and the number of supervisors",
         zh: "主机列表，用逗号分隔，每项写成 主机 或 用户@主机:端口；隐含 --target ssh，并决定 supervisor 数",
       },
     },
@@ -72,12 +72,15 @@ export const initCommand = defineCommand({
         zh: "各主机上存放 storm-lab 和集群的文件夹；默认在用户的主目录下，root 则在 /export/server 下",
       },
     },
-    { flags: "--name <name>", summary: { en: "what the cluster is called", zh: "集群的名字" } },
+    { flags: "--name <name>", summary: { en: "the cluster's name", zh: "集群的名字" } },
     {
       flags: "--zookeeper <count>",
       summary: { en: "ZooKeeper servers: 1, 3 or 5", zh: "ZooKeeper 服务器数：1、3 或 5" },
     },
-    { flags: "--nimbus <count>", summary: { en: "nimbuses; one of them leads", zh: "nimbus 数；其中一个是 leader" } },
+    {
+      flags: "--nimbus <count>",
+      summary: { en: "the number of nimbuses; one of them is the leader", zh: "nimbus 数；其中一个是 leader" },
+    },
     {
       flags: "--supervisors <count>",
       summary: { en: "how many supervisors; each gets its own node", zh: "supervisor 数；每个都是一个单独的节点" },
@@ -120,12 +123,12 @@ export const initCommand = defineCommand({
         zh: "使用主机时：还有谁可以使用 UI、日志和 DRPC。用逗号隔开的主机名、地址或网段，或 all；默认 nobody",
       },
     },
-    { flags: "--up", summary: { en: "bring it up afterwards", zh: "写好后直接启动" } },
+    { flags: "--up", summary: { en: "start the cluster afterwards", zh: "写好后直接启动" } },
     {
       flags: "--print",
       summary: { en: "only print cluster.yaml, and write nothing", zh: "只打印 cluster.yaml，不写任何文件" },
     },
-    { flags: "-y, --yes", summary: { en: "ask nothing", zh: "不提问" } },
+    { flags: "-y, --yes", summary: { en: "do not prompt", zh: "不提问" } },
     { flags: "--non-interactive", summary: { en: "the same as --yes", zh: "与 --yes 相同" } },
     {
       flags: "--schema",

@@ -28,9 +28,9 @@ interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "exa
 export const lifecycleCommands: readonly CommandSpec[] = [
   createLifecycleCommand({
     name: "start",
-    summary: { en: "start stopped processes with the data that they had", zh: "启动没有在运行的进程；数据保持不变" },
+    summary: { en: "start stopped processes with their existing data", zh: "启动没有在运行的进程；数据保持不变" },
     examples: [
-      ["start", { en: "everything that does not run", zh: "所有没有在运行的进程" }],
+      ["start", { en: "all stopped processes", zh: "所有没有在运行的进程" }],
       ["start supervisor1", { en: "one process", zh: "一个进程" }],
     ],
     messageKeys: ["started", "nothingToStart"],
@@ -38,7 +38,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
   }),
   createLifecycleCommand({
     name: "stop",
-    summary: { en: "end processes and keep their files", zh: "结束进程，保留文件" },
+    summary: { en: "stop processes and keep their files", zh: "结束进程，保留文件" },
     examples: [
       [
         "stop",
@@ -47,7 +47,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
           zh: "停止整个集群；storm-lab start 可以重新启动",
         },
       ],
-      ["stop node2", { en: "what runs on a node", zh: "一个节点上运行的所有进程" }],
+      ["stop node2", { en: "all processes of one node", zh: "一个节点上运行的所有进程" }],
     ],
     messageKeys: ["stopped", "nothingToStop"],
     endsProcesses: true,
@@ -55,7 +55,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
   }),
   createLifecycleCommand({
     name: "restart",
-    summary: { en: "end processes and start them again", zh: "结束进程，再重新启动" },
+    summary: { en: "stop processes and start them again", zh: "结束进程，再重新启动" },
     examples: [["restart nimbus", { en: "it reads its configuration again", zh: "重新读取配置" }]],
     messageKeys: ["restarted", "nothingToRestart"],
     endsProcesses: true,
@@ -67,8 +67,8 @@ export const lifecycleCommands: readonly CommandSpec[] = [
   }),
   createLifecycleCommand({
     name: "resume",
-    summary: { en: "let processes go on after fault pause", zh: "让被 fault pause 暂停的进程继续运行" },
-    examples: [["resume", { en: "all that was paused", zh: "所有被暂停的进程" }]],
+    summary: { en: "resume processes after fault pause", zh: "让被 fault pause 暂停的进程继续运行" },
+    examples: [["resume", { en: "all paused processes", zh: "所有被暂停的进程" }]],
     messageKeys: ["resumed", "nothingToResume"],
     action: (site, rows) => site.signal(rows.filter(isPaused), "SIGCONT"),
   }),

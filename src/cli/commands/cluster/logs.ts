@@ -8,7 +8,7 @@ export const logsCommand = defineCommand({
   name: "logs",
   examples: [
     ["logs", { en: "the last lines of all logs", zh: "所有日志的最后几行" }],
-    ["logs word-count -f", { en: "what a topology writes, as it comes", zh: "实时显示一个 topology 写的日志" }],
+    ["logs word-count -f", { en: "follow a topology's output", zh: "实时显示一个 topology 写的日志" }],
     [
       "logs nimbus --level warn -n 20",
       { en: "the last 20 warnings and errors of nimbus", zh: "nimbus 最近的 20 条警告和错误" },
@@ -20,7 +20,7 @@ export const logsCommand = defineCommand({
   },
   description: {
     en:
-      "A worker's log holds its own lines and what the topology's code prints. Lines of several logs come in the order of time, each " +
+      "A worker's log holds its own lines and what the topology's code prints. Lines from several logs are merged by time, each " +
       "with the name of its log in front.",
     zh: "worker 的日志里既有它自己的记录，也有 topology 代码打印的内容。多个日志的行按时间排列，每行前面是日志的名字。",
   },
@@ -43,7 +43,7 @@ export const logsCommand = defineCommand({
     {
       flags: "-n, --lines <count>",
       type: integer(0),
-      summary: { en: "how many of the last entries", zh: "显示最后多少条" },
+      summary: { en: "the number of recent entries to show", zh: "显示最后多少条" },
       default: 50,
     },
     {

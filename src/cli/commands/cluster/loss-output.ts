@@ -5,7 +5,7 @@ import { type Catalogue, createTranslator, type Language } from "../../../platfo
 const texts = {
   heading: { en: "What is lost or left behind:", zh: "会丢失或留下的内容：" },
   unknown: {
-    en: "The cluster is stopped or does not answer, so its topologies are not listed. storm-lab has found no state that would be lost.",
+    en: "The cluster is stopped or unreachable, so its topologies are not listed. storm-lab has found no state that would be lost.",
     zh: "集群已停止或没有应答，所以没有列出它的 topology。storm-lab 没有发现会丢失的状态。",
   },
   consent: {

@@ -9,7 +9,7 @@ import { openProvisionContext } from "./provision-context.ts";
 export const nodeCommand = defineCommand({
   name: "node",
   summary: {
-    en: "a node of a cluster on several hosts; storm-lab up calls it there",
+    en: "handle a request on one host of a multi-host cluster; called by storm-lab up",
     zh: "多主机集群中的一个节点；由 storm-lab up 在主机上调用",
   },
   hidden: true,

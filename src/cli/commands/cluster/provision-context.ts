@@ -28,7 +28,7 @@ export const clusterOption = {
 export const fileOption = {
   flags: "-f, --file <file>",
   summary: {
-    en: "the cluster file. It is enough for a cluster on hosts that another machine has made",
+    en: "the cluster file. For a cluster on hosts, this also works if another machine created it",
     zh: "集群文件；即使主机上的集群是别的机器创建的，有这个文件就够了",
   },
 } as const satisfies OptionSpec;
@@ -39,7 +39,7 @@ export const yesOption = {
 } as const satisfies OptionSpec;
 export const acceptStateLossOption = {
   flags: "--accept-state-loss",
-  summary: { en: "go on even if a running topology loses its state", zh: "即使运行中的 topology 会丢失状态也继续" },
+  summary: { en: "continue even if a running topology loses its state", zh: "即使运行中的 topology 会丢失状态也继续" },
 } as const satisfies OptionSpec;
 export const dryRunOption = {
   flags: "--dry-run",
@@ -55,7 +55,10 @@ export const retainOption = {
 
 export const paceOption = {
   flags: "--pace <pace>",
-  summary: { en: "time-outs: short ones, or Storm's own", zh: "超时：classroom 较短，storm 为 Storm 的默认值" },
+  summary: {
+    en: "the timeouts: short ones for a classroom, or Storm's defaults",
+    zh: "超时：classroom 较短，storm 为 Storm 的默认值",
+  },
   choices: ["classroom", "storm"],
 } as const satisfies OptionSpec;
 export const portsOption = {

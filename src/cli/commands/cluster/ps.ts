@@ -11,7 +11,7 @@ export const psCommand = defineCommand({
   name: "ps",
   examples: [
     ["ps", { en: "every process of the cluster", zh: "集群的每个进程" }],
-    ["ps -o json", { en: "for a program", zh: "供程序使用" }],
+    ["ps -o json", { en: "as JSON, for scripts", zh: "供程序使用" }],
   ],
   summary: {
     en: "list every process of a cluster: role, node, process id, ports, topology",

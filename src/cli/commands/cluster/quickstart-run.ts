@@ -300,7 +300,7 @@ function noSlotsError(topology: string, cluster: string): StormLabError {
       zh: "其他 topology 占满了 slot，quickstart 不会终止它们",
     },
     hint: suggest(
-      { en: "{0}   shows them;   {1}   makes room", zh: "{0}   查看它们；{1}   增加 slot" },
+      { en: "{0}   shows them;   {1}   frees their slots", zh: "{0}   查看它们；{1}   增加 slot" },
       `storm-lab list --cluster ${cluster}`,
       `storm-lab scale supervisor=+1 --cluster ${cluster}`,
     ),
@@ -315,7 +315,7 @@ function timeoutError(topology: string, { folder }: ClusterLayout): StormLabErro
       zh: `${topology} 在 ${timeoutMs / 1000} 秒内没有运行结束`,
     },
     why: {
-      en: "its workers do not start, or its spouts never say that they are exhausted",
+      en: "its workers do not start, or its spouts never report that they are exhausted",
       zh: "它的 worker 没有启动，或它的 spout 一直没有报告数据已发完",
     },
     hint: suggest(

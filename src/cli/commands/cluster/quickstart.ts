@@ -5,11 +5,8 @@ export const quickstartCommand = defineCommand({
   name: "quickstart",
   examples: [
     ["quickstart", { en: "a cluster that counts words", zh: "一个数单词的集群" }],
-    [
-      "quickstart --ask",
-      { en: "asks first, on a terminal, as npm start does", zh: "在终端上先提问，和 npm start 一样" },
-    ],
-    ["quickstart --keep", { en: "and stays up afterwards", zh: "结束后集群继续运行" }],
+    ["quickstart --ask", { en: "run the wizard first, as npm start does", zh: "在终端上先提问，和 npm start 一样" }],
+    ["quickstart --keep", { en: "keep the cluster running afterwards", zh: "结束后集群继续运行" }],
   ],
   summary: {
     en: "bring a cluster up and count the words of a text on it",
@@ -27,7 +24,7 @@ export const quickstartCommand = defineCommand({
     {
       name: "[file]",
       summary: {
-        en: "another topology that publishes results and comes to an end",
+        en: "another topology to run; it must publish results and finish",
         zh: "另一个 topology 文件；它要发布结果，并且会运行结束",
       },
     },
@@ -44,7 +41,7 @@ export const quickstartCommand = defineCommand({
       flags: "--keep",
       summary: { en: "keep the cluster running, even without a terminal", zh: "没有终端时也让集群继续运行" },
     },
-    { flags: "-y, --yes", summary: { en: "ask nothing", zh: "不提问" } },
+    { flags: "-y, --yes", summary: { en: "do not prompt", zh: "不提问" } },
   ],
   takesRest: true,
   run: async (context, input): Promise<number> => (await import("./quickstart-run.ts")).runQuickstart(context, input),

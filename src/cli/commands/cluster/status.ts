@@ -12,7 +12,7 @@ import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "
 export const statusCommand = defineCommand({
   name: "status",
   examples: [
-    ["status", { en: "is everything well?", zh: "一切正常吗？" }],
+    ["status", { en: "is the cluster healthy?", zh: "一切正常吗？" }],
     [
       "status --exit-code",
       { en: "for scripts: the exit code is 4 if something is wrong", zh: "用于脚本：有问题时退出码为 4" },

@@ -24,18 +24,18 @@ export const upCommand = defineCommand({
   name: "up",
   offersJdk: true,
   examples: [
-    ["up", { en: "a cluster of the usual size", zh: "默认规模的集群" }],
+    ["up", { en: "a cluster of the default size", zh: "默认规模的集群" }],
     ["up --dry-run", { en: "only show what would be done", zh: "只显示会做什么" }],
     [
       "up --file cluster.yaml --ports free",
-      { en: "as the file says, on ports that are free", zh: "按文件所写，用空闲端口" },
+      { en: "as described in the file, on free ports", zh: "按文件所写，用空闲端口" },
     ],
-    ["up --cluster two --supervisors 4", { en: "another cluster beside it", zh: "再启动一个集群" }],
-    ["up --with kafka,redis", { en: "with Kafka and Redis beside it", zh: "同时启动 Kafka 和 Redis" }],
-    ["up --with prometheus", { en: "and Prometheus watches it", zh: "并由 Prometheus 监控" }],
+    ["up --cluster two --supervisors 4", { en: "a second cluster", zh: "再启动一个集群" }],
+    ["up --with kafka,redis", { en: "with Kafka and Redis", zh: "同时启动 Kafka 和 Redis" }],
+    ["up --with prometheus", { en: "monitored by Prometheus", zh: "并由 Prometheus 监控" }],
   ],
   summary: {
-    en: "bring a cluster up, or change it to what its file says",
+    en: "start a cluster, or update it to match its cluster.yaml",
     zh: "启动集群，或按集群文件修改它",
   },
   description: {
@@ -66,7 +66,7 @@ export const upCommand = defineCommand({
     {
       flags: "--scheduler <file>",
       summary: {
-        en: "a .ts or .js file with a scheduler of your own; the value default goes back to Storm's",
+        en: "a .ts or .js file with a scheduler of your own; the value default restores Storm's",
         zh: "你自己写的调度器（.ts 或 .js 文件）；写 default 则换回 Storm 的",
       },
     },

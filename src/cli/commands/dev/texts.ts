@@ -15,7 +15,7 @@ const texts = {
     zh: "{signal} 终止了本次运行。保存文件即可重新运行。",
   },
   killed: { en: "Killed {name}.", zh: "已终止 {name}。" },
-  noAnswer: { en: "nimbus has not answered within {seconds} s", zh: "nimbus 在 {seconds} 秒内没有应答" },
+  noAnswer: { en: "nimbus did not respond within {seconds} s", zh: "nimbus 在 {seconds} 秒内没有应答" },
   notKilled: {
     en: "The topology may still run: {reason}. {command}   shows it",
     zh: "topology 可能还在运行：{reason}。用 {command}   查看",

@@ -19,7 +19,7 @@ export const doctorMessages = {
   "if-zookeeper-hosts": { en: "it reaches ZooKeeper ({value})", zh: "它连得上 ZooKeeper（{value}）" },
   and: { en: " and ", zh: "，并且" },
   depends: {
-    en: "{file}: whether {program} starts with this file depends on what is named below.",
+    en: "{file}: whether {program} starts with this file depends on the conditions below.",
     zh: "{file}：{program} 能否用这个文件启动，取决于下面指出的内容。",
   },
   "no-clients": {
@@ -34,16 +34,16 @@ export const doctorMessages = {
   "write-file": { en: "write {path}", zh: "写入 {path}" },
   "copy-file": { en: "copy {from} to {path}", zh: "把 {from} 复制成 {path}" },
   start: { en: "start {process} of {cluster}", zh: "启动 {cluster} 的 {process}" },
-  resume: { en: "let {process} of {cluster} go on", zh: "让 {cluster} 的 {process} 继续运行" },
+  resume: { en: "resume {process} of {cluster}", zh: "让 {cluster} 的 {process} 继续运行" },
   "restore-code": {
     en: "copy the code of {topology} from the supervisor of {node} to nimbus",
     zh: "把 {topology} 的代码从 {node} 的 supervisor 复制给 nimbus",
   },
   "forget-topology": {
-    en: "forget the topology {topology}, so that you can submit it again; its states stay",
+    en: "forget the topology {topology}, so that you can submit it again; its states are kept",
     zh: "放弃 topology {topology}，以便重新提交；它的状态会保留",
   },
-  ask: { en: "Do it?", zh: "现在执行吗？" },
+  ask: { en: "Apply these fixes?", zh: "现在执行吗？" },
   done: { en: "done", zh: "完成" },
   nothingSafe: { en: "The doctor has no safe repair for this.", zh: "没有可以安全自动修复的项目。" },
   node: { en: "node", zh: "节点" },
@@ -52,7 +52,7 @@ export const doctorMessages = {
   disk: { en: "disk", zh: "可用磁盘" },
   clock: { en: "clock", zh: "时钟" },
   system: { en: "system", zh: "系统" },
-  notReached: { en: "not reached", zh: "连不上" },
+  notReached: { en: "unreachable", zh: "连不上" },
   talked: {
     en: "It is a {role}. Tuples emitted: {count}{tuples}",
     zh: "它是一个 {role}，发出了 {count} 个 tuple{tuples}",

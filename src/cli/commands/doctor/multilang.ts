@@ -6,7 +6,7 @@ import { positiveNumber } from "../option-values.ts";
 export const doctorMultilangCommand = defineCommand({
   name: "multilang",
   summary: {
-    en: "try a spout or bolt in another language, and say what is wrong with it",
+    en: "test a spout or bolt in another language, and report its problems",
     zh: "试运行用其他语言写的 spout 或 bolt，并指出它的问题",
   },
   description: {
@@ -34,7 +34,7 @@ export const doctorMultilangCommand = defineCommand({
   args: [
     {
       name: "<file>",
-      summary: { en: "the script, or the folder in which its command works", zh: "脚本，或命令的工作目录" },
+      summary: { en: "the script, or the working folder of its command", zh: "脚本，或命令的工作目录" },
       completes: "file",
     },
   ],
@@ -50,7 +50,7 @@ export const doctorMultilangCommand = defineCommand({
     {
       flags: "-c, --conf <key=value>",
       summary: {
-        en: "a key of the topology's conf that the component reads; may be given again",
+        en: "a key of the topology's conf that the component reads; can be repeated",
         zh: "组件要读的 topology 配置项；可以多次使用",
       },
       repeatable: true,
@@ -58,7 +58,7 @@ export const doctorMultilangCommand = defineCommand({
     {
       flags: "--timeout-secs <seconds>",
       type: positiveNumber,
-      summary: { en: "how long each answer may take", zh: "每次应答最多等多久" },
+      summary: { en: "the timeout for each response", zh: "每次应答最多等多久" },
       default: 5,
     },
   ],

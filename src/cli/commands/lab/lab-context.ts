@@ -78,8 +78,8 @@ export function getCurrentSession(labContext: LabContext): LabSession {
   const current = findLabAt(labContext.file.progress, resolve());
   if (current !== null) return createSession(labContext, labContext.catalog.require(current));
   throw labNoneError({
-    what: { en: "no lab is under way", zh: "没有正在进行的实验" },
-    why: { en: "none was started here yet", zh: "这里还没有开始过实验" },
+    what: { en: "no lab is in progress", zh: "没有正在进行的实验" },
+    why: { en: "you have not started a lab here yet", zh: "这里还没有开始过实验" },
     hint: suggestCommand("storm-lab lab start 1"),
   });
 }
@@ -173,7 +173,7 @@ export function createMutedContext({ context }: LabContext): CommandContext {
 export const labNoneError = defineError({
   code: "SL-LAB-NONE",
   meaning: {
-    en: "The command needs a lab that is under way, and you have not started one.",
+    en: "The command needs a lab in progress, and you have not started one.",
     zh: "这条命令需要一个正在进行的实验，但你还没有开始任何实验。",
   },
   hint: { en: "storm-lab lab start 1", zh: "storm-lab lab start 1" },

@@ -155,7 +155,7 @@ function createClusterOpener(context: LabContext, { lab }: LabSession): () => Pr
 const labSolutionError = defineError({
   code: "SL-LAB-SOLUTION",
   meaning: {
-    en: "You asked for the solution, but the step is not done yet, or your teacher has kept the solution.",
+    en: "You asked for the solution, but the step is not done yet, or your teacher has withheld the solution.",
     zh: "这一步还没有完成，或者答案在老师那里，所以不显示答案。",
   },
   hint: {

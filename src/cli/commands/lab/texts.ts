@@ -19,14 +19,14 @@ export const labMessages = {
   folder: { en: "folder   {folder}", zh: "文件夹   {folder}" },
   cluster: { en: "cluster  {cluster}", zh: "集群     {cluster}" },
   terminal: {
-    en: "Where you type commands, type first:",
+    en: "First run this in the terminal that you will use for the lab:",
     zh: "在输入命令的终端里，先输入：",
   },
   ports: {
-    en: "ports    {moved} where others write {port}, and so on: those are in use here",
+    en: "ports    {moved} instead of {port}, and so on, because the usual ports are in use",
     zh: "端口     {port} 等端口在这台机器上已被占用，本实验改用 {moved} 等",
   },
-  resumed: { en: "You go on where you were.", zh: "接着上次的地方继续。" },
+  resumed: { en: "Continuing where you left off.", zh: "接着上次的地方继续。" },
   checking: { en: "checking …", zh: "正在检查……" },
   languages: {
     en: `You can write the labs' programs in two languages. Later labs follow your answer; lab start --in changes it.
@@ -76,7 +76,7 @@ export const labMessages = {
   keysWait: { en: "h hint · q quit · checked automatically", zh: "h 提示 · q 退出 · 自动检查" },
   keysPredict: { en: "{choices} your prediction · h hint · q quit", zh: "{choices} 你的预测 · h 提示 · q 退出" },
   left: {
-    en: "Your progress is saved: storm-lab lab start goes on here. What runs stays up.",
+    en: "Your progress is saved; storm-lab lab start resumes here. Nothing was stopped.",
     zh: "进度已保存，storm-lab lab start 从这里继续。集群仍在运行。",
   },
   kept: { en: "your own files are kept: {files}", zh: "你自己的文件已保留：{files}" },
@@ -84,11 +84,11 @@ export const labMessages = {
   resetLab: { en: "The lab begins again.", zh: "实验重新开始。" },
   killedTopology: { en: "killed {name}", zh: "已终止 {name}" },
   schedulerRemoved: { en: "nimbus uses Storm's scheduler again", zh: "nimbus 已换回 Storm 的调度器" },
-  healed: { en: "mended: {what}", zh: "已修复：{what}" },
+  healed: { en: "healed: {what}", zh: "已修复：{what}" },
   nothingToHeal: { en: "nothing is broken", zh: "没有需要修复的" },
   solutionLaid: { en: "The solution is in {folder}", zh: "答案在 {folder}" },
   solutionActs: { en: "and then", zh: "然后" },
-  goesOn: { en: "(goes on: terminal “{name}”)", zh: "（一直运行：终端“{name}”）" },
+  goesOn: { en: "(keeps running in terminal “{name}”)", zh: "（一直运行：终端“{name}”）" },
   stops: { en: "Ctrl-C in terminal “{name}”", zh: "在终端“{name}”里按 Ctrl-C" },
   writes: { en: "the file {file}:", zh: "文件 {file}：" },
   edits: { en: "in {file}:", zh: "在 {file} 里：" },
@@ -117,11 +117,11 @@ Remove the reason above from the solution or the task, or leave this check out o
   teacherNow: { en: "Your teacher: {text}", zh: "老师：{text}" },
   teacherAgo: { en: "Your teacher, {minutes} min ago: {text}", zh: "老师（{minutes} 分钟前）：{text}" },
   unlocked: {
-    en: "you may go on from step {step}, {title}, as it is: Enter, or storm-lab lab next",
+    en: "you may skip step {step}, {title}: Enter, or storm-lab lab next",
     zh: "第 {step} 步“{title}”可以直接跳过：按回车，或输入 storm-lab lab next",
   },
   faultBrought: {
-    en: "{command} was just run on your cluster. What do you see? storm-lab lab undo mends it.",
+    en: "{command} was just run on your cluster. What do you see? storm-lab lab undo heals it.",
     zh: "刚刚在你的集群上执行了 {command}。你看到了什么？storm-lab lab undo 可以修复。",
   },
   faultFailed: {

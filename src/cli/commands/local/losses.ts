@@ -8,5 +8,5 @@ export function warnOfLoss(context: CommandContext, loss: Loss): void {
   if (loss.count === 0) return;
   const { en, zh } = describeLoss(loss);
   const command = `${getShellCommand()} explain ${lossCodes[loss.kind]}`;
-  warn(context, { en: `${en}. This says why: ${command}`, zh: `${zh}。查看原因：${command}` });
+  warn(context, { en: `${en}. For details, run: ${command}`, zh: `${zh}。查看原因：${command}` });
 }

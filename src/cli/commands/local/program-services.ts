@@ -21,7 +21,7 @@ const texts = {
     zh: "要为这次运行在本机启动 {titles} 吗？如果程序有自己的服务器，请回答否。",
   },
   command: {
-    en: "This command starts {titles} on this machine, and leads the program there:",
+    en: "This command starts {titles} on this machine, and redirects the program's connections:",
     zh: "下面的命令会在本机启动 {titles}，并把程序引到那里：",
   },
   nextTime: { en: "Next time, type:", zh: "下次可以直接输入：" },

@@ -21,7 +21,7 @@ const texts = {
     zh: "在另一个终端里运行下面的命令，然后每行输入一条记录：",
   },
   held: {
-    en: "The program wants to end its topology now. It waits until Ctrl-C instead; --until idle lets it go on.",
+    en: "The program wants to end its topology now. It waits until Ctrl-C instead; --until idle lets it continue.",
     zh: "程序现在要结束它的 topology。storm-lab 让它等到你按 Ctrl-C 为止；加上 --until idle 就不再等。",
   },
 } as const satisfies Catalogue;

@@ -23,8 +23,11 @@ export function splitLine(line: string): string[] {
     if (word.length > 1 && word.at(-1) === word[0]) return word.slice(1, -1);
     throw wrongUsageError({
       what: { en: `the quote before ${word.slice(1)} is not closed`, zh: `${word.slice(1)} 前面的引号没有闭合` },
-      why: { en: "a word that begins with a quote ends with the same one", zh: "以引号开始的词，要以同样的引号结束" },
-      hint: { en: `add ${word[0]} behind the data`, zh: `在数据后面加上 ${word[0]}` },
+      why: {
+        en: "a word that begins with a quote must end with the same quote",
+        zh: "以引号开始的词，要以同样的引号结束",
+      },
+      hint: { en: `add ${word[0]} after the data`, zh: `在数据后面加上 ${word[0]}` },
     });
   });
 }

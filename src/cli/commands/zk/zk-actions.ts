@@ -223,7 +223,7 @@ function formatLines(lines: readonly string[]): string {
 
 function noLimitError(): Error {
   return wrongUsageError({
-    what: { en: "setquota has got no limit", zh: "setquota 缺少限制" },
+    what: { en: "setquota needs a limit", zh: "setquota 缺少限制" },
     why: { en: "a quota limits the nodes or the bytes", zh: "配额限制的是节点数或字节数" },
     hint: {
       en: "add -n 10 for ten nodes, or -b 1000 for 1000 bytes",

@@ -219,7 +219,7 @@ export class ZkShell implements AsyncDisposable {
     // A successful `redo` is stored as the command that it repeated, so only current or failed lines contain `redo`.
     if (line === undefined || splitLine(line).includes("redo"))
       throw badOptionError("number", `${number}`, {
-        en: "that of an earlier command, as history shows it",
+        en: "the number of an earlier command, as shown by history",
         zh: "history 列出的某条命令的编号",
       });
     this.#history.set(this.#lineNumber, line);

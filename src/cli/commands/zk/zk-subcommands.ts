@@ -38,7 +38,7 @@ const readCommands = [
       watchOption,
       {
         flags: "-R, --recursive",
-        summary: { en: "everything below, one path a line", zh: "下面的所有节点，每行一个路径" },
+        summary: { en: "list all descendants, one path per line", zh: "下面的所有节点，每行一个路径" },
       },
     ],
   }),
@@ -104,12 +104,12 @@ const writeCommands = [
       },
       {
         flags: "-e, --ephemeral",
-        summary: { en: "the node ends with the session", zh: "临时节点：会话结束时自动删除" },
+        summary: { en: "the node is deleted when the session ends", zh: "临时节点：会话结束时自动删除" },
       },
       {
         flags: "-c, --container",
         summary: {
-          en: "ZooKeeper deletes the node some time after its last child",
+          en: "ZooKeeper deletes the node some time after its last child is deleted",
           zh: "最后一个子节点消失一段时间后自动删除",
         },
       },
@@ -121,7 +121,7 @@ const writeCommands = [
           zh: "节点没有子节点，且在这段时间内没有被修改，就自动删除",
         },
       },
-      { flags: "-p, --parents", summary: { en: "create missing nodes above it", zh: "同时创建缺少的父节点" } },
+      { flags: "-p, --parents", summary: { en: "create missing parent nodes", zh: "同时创建缺少的父节点" } },
     ],
   }),
   define("set", {
@@ -152,7 +152,7 @@ const writeCommands = [
   }),
   define("rmr", {
     summary: { en: "deleteall, as ZooKeeper 3.4 calls it", zh: "即 deleteall，这是 ZooKeeper 3.4 的写法" },
-    examples: [["zk rmr /lab --yes", { en: "without a question", zh: "不询问，直接删除" }]],
+    examples: [["zk rmr /lab --yes", { en: "without confirmation", zh: "不询问，直接删除" }]],
     args: [pathArg],
     options: deleteAllOptions,
   }),
@@ -232,12 +232,12 @@ const quotaCommands = [
       {
         flags: "-n, --count <n>",
         type: integer(1),
-        summary: { en: "a soft limit of nodes, which refuses nothing", zh: "节点数的软限制，超出也不拒绝" },
+        summary: { en: "a soft limit on the number of nodes; not enforced", zh: "节点数的软限制，超出也不拒绝" },
       },
       {
         flags: "-b, --bytes <n>",
         type: integer(0),
-        summary: { en: "a soft limit of bytes, which refuses nothing", zh: "字节数的软限制，超出也不拒绝" },
+        summary: { en: "a soft limit on the number of bytes; not enforced", zh: "字节数的软限制，超出也不拒绝" },
       },
       {
         flags: "-N, --count-hard-limit <n>",
@@ -288,7 +288,10 @@ const serverCommands = [
     options: [statOption, watchOption],
   }),
   define("four-letter", {
-    summary: { en: "ask a server one of ZooKeeper's four-letter words", zh: "向服务器发送 ZooKeeper 的四字命令" },
+    summary: {
+      en: "send one of ZooKeeper's four-letter-word commands to a server",
+      zh: "向服务器发送 ZooKeeper 的四字命令",
+    },
     examples: [
       ["zk four-letter srvr", { en: "is it leader or follower?", zh: "它是 leader 还是 follower？" }],
       ["zk four-letter mntr --server 127.0.0.1:2182", { en: "the server's metrics", zh: "它的监控指标" }],
@@ -319,8 +322,11 @@ const shellOnlyCommands = [
     summary: { en: "remove the session's watches on a node", zh: "移除本会话在节点上的监听" },
     args: [pathArg],
     options: [
-      { flags: "-c, --children", summary: { en: "only that of ls -w", zh: "只移除 ls -w 的" } },
-      { flags: "-d, --data", summary: { en: "only that of get -w and stat -w", zh: "只移除 get -w 和 stat -w 的" } },
+      { flags: "-c, --children", summary: { en: "only the watch set by ls -w", zh: "只移除 ls -w 的" } },
+      {
+        flags: "-d, --data",
+        summary: { en: "only the watch set by get -w or stat -w", zh: "只移除 get -w 和 stat -w 的" },
+      },
       { flags: "-a, --any", summary: { en: "all of them, which is the default", zh: "全部移除，这是默认做法" } },
     ],
   }),
@@ -331,11 +337,19 @@ const shellOnlyCommands = [
   define("history", { summary: { en: "list the last commands with their numbers", zh: "列出最近的命令和它们的编号" } }),
   define("redo", {
     summary: { en: "run a command of the history again", zh: "再次运行历史中的一条命令" },
-    args: [{ name: "<number>", type: integer(0), summary: { en: "as history shows it", zh: "history 显示的编号" } }],
+    args: [
+      {
+        name: "<number>",
+        type: integer(0),
+        summary: { en: "the command's number in the history", zh: "history 显示的编号" },
+      },
+    ],
   }),
   define("connect", {
     summary: { en: "close the session, and open a new one", zh: "关闭当前会话，打开新的会话" },
-    args: [{ name: "[servers]", summary: { en: "host:port. Default: the same", zh: "host:port；默认不变" } }],
+    args: [
+      { name: "[servers]", summary: { en: "host:port. Default: the current servers", zh: "host:port；默认不变" } },
+    ],
   }),
   define("close", {
     summary: { en: "close the session, which deletes its ephemeral nodes", zh: "关闭会话，它的临时节点随即被删除" },
@@ -395,5 +409,5 @@ function parseSwitch(text: string, name: string): boolean {
 
 function parseWord(text: string, name: string): string {
   if (/^[a-z]{4}$/.test(text)) return text;
-  throw badOptionError(name, text, { en: "four small letters, such as srvr", zh: "四个小写字母，例如 srvr" });
+  throw badOptionError(name, text, { en: "four lowercase letters, such as srvr", zh: "四个小写字母，例如 srvr" });
 }

@@ -153,7 +153,7 @@ function requireActions(text: string, nodes: number): Action[] {
 const simActError = defineError({
   code: "SL-SIM-ACT",
   meaning: {
-    en: "The playground's address names an action that is not possible in this cluster.",
+    en: "The playground's URL contains an action that is not possible in this cluster.",
     zh: "playground 的网址里有一个这个集群做不了的操作。",
   },
   hint: { en: "ask for the link again, or begin a new run", zh: "重新索取链接，或者开始新的一次运行" },

@@ -85,7 +85,7 @@ const impossibleChoiceError = defineError({
     what: { en: `"${requested}" is not possible now`, zh: `现在做不了 “${requested}”` },
     why: { en: `possible steps: ${possible.join(", ")}`, zh: `现在能做的有：${possible.join("、")}` },
     hint: {
-      en: "choose one of these, or next for the step that would happen by itself",
+      en: "choose one of these, or next for the default step",
       zh: "从中选一个，或用 next：执行本来会发生的那一步",
     },
   }),

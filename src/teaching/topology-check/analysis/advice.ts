@@ -13,7 +13,7 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "按统计所用的 key 使用 fields grouping。",
   },
   "order-changed": {
-    en: "Use a fields grouping on that key, from the spout on.",
+    en: "Use a fields grouping on that key, at every step from the spout.",
     zh: "从 spout 开始，一路按这个 key 使用 fields grouping。",
   },
   "shared-variable": {
@@ -21,7 +21,7 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "把数据放进 tuple，或者放进 bolt 自己的字段。",
   },
   "no-message-id": {
-    en: "Give each emit of the spout a message id, also a replay. Ack in every bolt.",
+    en: "Give each emit of the spout a message id, including replays. Ack in every bolt.",
     zh: "给 spout 的每次 emit 一个 message id，重发时也要给。在每个 bolt 里 ack。",
   },
   "missing-ack": {
@@ -37,7 +37,7 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "按 id 保留每个 tuple 的值的副本，重发这个副本。",
   },
   "unanchored-emit": {
-    en: "Pass each input that the tuple comes from to emit, as its anchors.",
+    en: "Pass all inputs that the new tuple derives from to emit as anchors.",
     zh: "把这个 tuple 来自的每个输入都作为锚点传给 emit。",
   },
   "early-ack": {
@@ -49,7 +49,7 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "在保存结果的那个 bolt 里按 id 去重。",
   },
   "late-replay": {
-    en: "Count the stream of late tuples, too. If the window is a join, keep its open halves in a state instead.",
+    en: "Count the stream of late tuples, too. If the window is a join, keep its unmatched tuples in a state instead.",
     zh: "把迟到 tuple 的 stream 也统计进去。如果这个窗口是 join，则改为把还没配对的一半放进状态。",
   },
   "file-overwritten": {
@@ -77,11 +77,11 @@ const tridentAdvice: Partial<typeof advice> = {
     zh: "在这个操作之前按 key 加上 groupBy 或 partitionBy。",
   },
   "no-replay": {
-    en: "Let the spout emit the same tuples when it is asked for a batch again.",
+    en: "Make the spout emit the same tuples when a batch is replayed.",
     zh: "再次被要求发出同一个批次时，让 spout 发出同样的 tuple。",
   },
   "replay-ignored": {
-    en: "Let spouts, filters and functions give the same tuples for a replayed batch. Remember things only in a state.",
+    en: "Make spouts, filters and functions produce the same tuples for a replayed batch. Keep data only in a state.",
     zh: "让 spout、filter 和函数对重发的批次给出同样的 tuple。要记住的东西只放在状态里。",
   },
   "state-in-memory": { en: "Use a state that is kept in a database.", zh: "改用保存在数据库里的状态。" },
@@ -128,7 +128,7 @@ export function chooseAdvice({ cause, component, property, file, database, emit,
   const isSpout = run.nodes.some(({ id, kind }) => id === component && kind === "spout");
   if (cause === "state-in-memory" && property === "nothing-twice" && run.hasBatches && isSpout)
     return {
-      en: "Let the id of a batch decide its tuples, and not a position in a field.",
+      en: "Derive a batch's tuples from its id, not from a position stored in a field.",
       zh: "让批次的 id 决定它的 tuple，而不是字段里记的位置。",
     };
   return (run.hasBatches ? tridentAdvice[cause] : undefined) ?? advice[cause];

@@ -126,7 +126,7 @@ export function describeParallelMistake(
   if (cause === "key-split" && isTrident)
     return join(
       {
-        en: `Tuples that belong together reach different ones of the ${tasks} partitions of ${bolt}`,
+        en: `Tuples that belong together are spread over the ${tasks} partitions of ${bolt}`,
         zh: `属于一起的 tuple 分散到了 ${bolt} 的 ${tasks} 个分区`,
       },
       effect,
@@ -148,7 +148,7 @@ export function describeParallelMistake(
       effect,
     );
   if (cause !== "shared-variable")
-    return join({ en: `${bolt} gives another outcome in parallel`, zh: `${bolt} 并行运行时结果不同` }, effect);
+    return join({ en: `${bolt} gives a different outcome in parallel`, zh: `${bolt} 并行运行时结果不同` }, effect);
   return isOneWorker
     ? join(
         {
@@ -254,11 +254,11 @@ export function explainLostTuple({ cause, component, isDiverted, file, database,
       zh: `${name} 的 tuple 没有被跟踪，丢了就无法重发`,
     },
     "no-replay": {
-      en: `${name} does not emit a tuple again that has failed or was never acked`,
+      en: `${name} does not replay a tuple that failed or was never acked`,
       zh: `${name} 没有重发失败的或没收到 ack 的 tuple`,
     },
     "unanchored-emit": {
-      en: `${name} emits without an anchor to each of its inputs, so the spout does not hear of a loss`,
+      en: `${name} emits without an anchor to each of its inputs, so the spout is not notified of a loss`,
       zh: `${name} 发出 tuple 时没有锚定它的每个输入，spout 不知道它丢了`,
     },
     "early-ack": {
@@ -266,11 +266,11 @@ export function explainLostTuple({ cause, component, isDiverted, file, database,
       zh: `${name} 还没做完就 ack 了 tuple，所以没有人重发它`,
     },
     "replay-ignored": {
-      en: `${name} leaves out a replayed tuple, although its first attempt was lost`,
+      en: `${name} skips a replayed tuple, although its first attempt was lost`,
       zh: `${name} 跳过了重发的 tuple，但它的第一次尝试已经丢了`,
     },
     "replay-changed": {
-      en: `${name} replays a failed tuple with other values`,
+      en: `${name} replays a failed tuple with different values`,
       zh: `${name} 重发失败的 tuple 时，值已经变了`,
     },
     "file-overwritten": {
@@ -304,7 +304,7 @@ function describeLostWrite(cause: Cause, bolt: string, database: string): Text {
     };
   if (cause === "replay-ignored")
     return {
-      en: `${bolt} dies between two writes to ${database}, and then leaves out the replay as one that it has seen`,
+      en: `${bolt} dies between two writes to ${database}, and then skips the replay as a duplicate`,
       zh: `${bolt} 在对 ${database} 的两次写入之间崩溃，之后把重发的 tuple 当成见过的跳过了`,
     };
   return {
@@ -316,11 +316,11 @@ function describeLostWrite(cause: Cause, bolt: string, database: string): Text {
 export function describeReplay(component: string, effect: Text, isBatch: boolean): Text {
   if (isBatch)
     return join(
-      { en: `"${component}" takes a replayed batch for a new one`, zh: `"${component}" 把重发的批次当成了新的` },
+      { en: `"${component}" treats a replayed batch as a new one`, zh: `"${component}" 把重发的批次当成了新的` },
       effect,
     );
   return join(
-    { en: `"${component}" takes a replayed tuple for a new one`, zh: `"${component}" 把重发的 tuple 当成了新的` },
+    { en: `"${component}" treats a replayed tuple as a new one`, zh: `"${component}" 把重发的 tuple 当成了新的` },
     effect,
   );
 }
@@ -328,7 +328,7 @@ export function describeReplay(component: string, effect: Text, isBatch: boolean
 export function describeRepeat(component: string, effect: Text): Text {
   return join(
     {
-      en: `"${component}" knows only in memory what it has seen, so it repeats that after its worker's death`,
+      en: `"${component}" tracks what it has seen only in memory, so it repeats that work after its worker dies`,
       zh: `"${component}" 只在内存里记着它见过什么，所以 worker 崩溃后它会重复`,
     },
     effect,

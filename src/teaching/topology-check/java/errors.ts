@@ -61,7 +61,7 @@ const createError = defineError({
 export const topicUnreadError = defineError({
   code: "SL-CHECK-TOPIC",
   meaning: {
-    en: "check cannot read the topic of a spout for Kafka, so it has no input.",
+    en: "check cannot read the topic of a Kafka spout, so it has no input.",
     zh: "check 读不到 Kafka spout 的 topic，所以没有输入。",
   },
   hint: {

@@ -98,7 +98,7 @@ async function readPartitions(reader: KafkaReader, recordsMax: number): Promise<
       const [fetched] = await reader.fetch(leader, [{ topic, partition, offset }]);
       if (fetched?.kind === "old format") throw oldFormatError(name, offset);
       if (fetched?.kind !== "records")
-        throw new Error(`Kafka does not give the records of ${name} at offset ${offset}`);
+        throw new Error(`Kafka did not return the records of ${name} at offset ${offset}`);
       // An open transaction blocks the remaining records.
       if (fetched.next === offset) break;
       records = [...records, ...fetched.records].slice(0, recordsMax);

@@ -20,7 +20,7 @@ export const messages = {
   },
   seed: { en: "Seed", zh: "种子" },
   nodes: { en: "Nodes", zh: "节点数" },
-  isRandom: { en: "The seed causes faults", zh: "随机制造故障" },
+  isRandom: { en: "Random faults", zh: "随机制造故障" },
   anew: { en: "New run", zh: "重新开始" },
   play: { en: "Play", zh: "播放" },
   stop: { en: "Stop time", zh: "暂停时间" },
@@ -68,7 +68,7 @@ export const messages = {
   timeline: { en: "Timeline", zh: "时间线" },
   goTo: { en: "Go back to this line", zh: "回到这一行" },
   share: {
-    en: "The page's address shows this run to anybody who has the file. This command prints the same timeline:",
+    en: "This page's URL reproduces the run for anyone who has the file. This command prints the same timeline:",
     zh: "任何有这个文件的人都能用本页的网址看到同一次运行。下面的命令输出同样的时间线：",
   },
   next: { en: "Next step", zh: "下一步" },

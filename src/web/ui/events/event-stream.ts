@@ -43,7 +43,7 @@ export function createEventStream(
 const keepAliveEveryMs = 15_000;
 
 /**
- * `runId` identifies this run of the daemon, to reject ids from earlier runs. A reconnecting client sends `lastEventId`.
+ * `runId` identifies this run of the daemon, to reject ids from earlier runs. `lastEventId` is set on a reconnect.
  */
 export function streamStart({ log, snapshot }: ClusterWatcher, runId: string, lastEventId: string | null): StreamStart {
   const seq = log.lastSeq;

@@ -23,31 +23,41 @@ const rebalanceBody = z
 const disabled = z.strictObject({ status: z.enum(["disabled"]), message: z.string() });
 
 export const actionRoutes: readonly Route[] = [
-  post("topology/{id}/activate", "start its spouts", { answer: done }, async ({ nimbus }, { params: { id = "" } }) => {
-    await nimbus.activate({ name: await fetchName(nimbus, id) });
-    return toSuccess("activate", id);
-  }),
-  post("topology/{id}/deactivate", "stop its spouts", { answer: done }, async ({ nimbus }, { params: { id = "" } }) => {
-    await nimbus.deactivate({ name: await fetchName(nimbus, id) });
-    return toSuccess("deactivate", id);
-  }),
+  post(
+    "topology/{id}/activate",
+    "activate a topology's spouts",
+    { answer: done },
+    async ({ nimbus }, { params: { id = "" } }) => {
+      await nimbus.activate({ name: await fetchName(nimbus, id) });
+      return toSuccess("activate", id);
+    },
+  ),
+  post(
+    "topology/{id}/deactivate",
+    "deactivate a topology's spouts",
+    { answer: done },
+    async ({ nimbus }, { params: { id = "" } }) => {
+      await nimbus.deactivate({ name: await fetchName(nimbus, id) });
+      return toSuccess("deactivate", id);
+    },
+  ),
   post(
     "topology/{id}/rebalance/{wait}",
-    "assign it again after this many seconds, with other numbers of workers and executors",
+    "rebalance a topology after the wait time, with new numbers of workers and executors",
     { body: rebalanceBody, answer: done },
     rebalance,
   ),
-  post("topology/{id}/kill/{wait}", "end it after so many seconds", { answer: done }, kill),
-  post("topology/{id}/debug/{action}/{pct}", "log so many percent of its tuples", { answer: done }, setDebug),
+  post("topology/{id}/kill/{wait}", "kill a topology after the wait time", { answer: done }, kill),
+  post("topology/{id}/debug/{action}/{pct}", "log a percentage of a topology's tuples", { answer: done }, setDebug),
   post(
     "topology/{id}/component/{component}/debug/{action}/{pct}",
-    "log so many percent of the tuples of a component",
+    "log a percentage of a component's tuples",
     { answer: done },
     setDebug,
   ),
   post(
     "topology/{id}/logconfig",
-    "set levels of its loggers",
+    "set a topology's log levels",
     { body: logConfigWantedShape, answer: logConfigShape },
     async ({ nimbus }, { params: { id = "" }, body }) => {
       await nimbus.setLogConfig({ name: id, config: toLogConfig(body) });
@@ -100,7 +110,7 @@ async function kill({ nimbus }: ApiContext, { params: { id = "", wait = "" } }: 
 async function setDebug({ nimbus }: ApiContext, { params }: ApiCall<unknown>) {
   const { id = "", component = "", action = "", pct = "" } = params;
   if (action !== "enable" && action !== "disable")
-    throw new BadPathError(`debug is to enable or disable, not to ${action}`);
+    throw new BadPathError(`the debug action must be enable or disable, not ${action}`);
   const samplingPercentage = parseInteger("the percentage", pct);
   if (samplingPercentage > 100) throw new BadPathError(`a percentage is at most 100, not ${pct}`);
   await nimbus.debug({ name: await fetchName(nimbus, id), component, enable: action === "enable", samplingPercentage });

@@ -21,7 +21,7 @@ import type { ApiContext } from "./api-context.ts";
 import { get, post, type Route } from "./route.ts";
 
 export const ownRoutes: readonly Route[] = [
-  get("storm-lab/ensemble", "the ZooKeeper servers, and who leads", ensembleShape, async ({ fetchEnsemble }) => ({
+  get("storm-lab/ensemble", "the ZooKeeper servers and their roles", ensembleShape, async ({ fetchEnsemble }) => ({
     members: await fetchEnsemble(),
   })),
   get("storm-lab/nodes", "the names of the nodes that share this machine", nodesShape, async ({ listNodes }) => ({
@@ -29,11 +29,11 @@ export const ownRoutes: readonly Route[] = [
   })),
   get(
     "storm-lab/sessions",
-    "ZooKeeper's sessions, with the nodes that go with them; null where 4lw.commands.whitelist does not allow it",
+    "ZooKeeper's sessions, with their ephemeral nodes; null where 4lw.commands.whitelist does not allow it",
     sessionsShape,
     async ({ fetchSessions }) => ({ sessions: await fetchSessions() }),
   ),
-  get("storm-lab/logs", "every log there is, with a link to it", logsShape, async ({ listLogs, links }) => {
+  get("storm-lab/logs", "all logs, with links", logsShape, async ({ listLogs, links }) => {
     const { logs, unreachable } = await listLogs();
     return {
       logs: logs.map((each) => ({ ...each, link: links.getFileLink(each.host, each.name, each.isDaemon) })),
@@ -49,25 +49,25 @@ export const ownRoutes: readonly Route[] = [
   ),
   get(
     "storm-lab/topology/{id}/tuples",
-    "tuples of a debugged spout, with all that became of them, newest first",
+    "the traced tuple trees of a topology in debug mode, newest first",
     treesShape,
     async ({ readTupleTrees }, { params: { id = "" } }) => ({ trees: await readTupleTrees(id) }),
   ),
   get(
     "storm-lab/topology/{id}/curves",
-    "the last hour of each component, with marks; a name works as the id, too",
+    "each component's metrics for the last hour, with event markers; the id may be a topology name",
     curvesShape,
     async ({ findCurves }, { params: { id = "" } }) => ({ curves: findCurves(id) }),
   ),
   get(
     "storm-lab/topology/{id}/results",
-    "what its tasks publish and store, as tables, and the last lines that they have printed",
+    "a topology's published and stored results as tables, and its last printed lines",
     resultsShape,
     ({ fetchResults }, { params: { id = "" } }) => fetchResults(id),
   ),
   get(
     "storm-lab/topology/{id}/pipeline",
-    "the user's names of its components, with their services, lags and watermarks",
+    "the readable names of a topology's components, with their services, lags and watermarks",
     pipelineShape,
     ({ fetchPipeline }, { params: { id = "" } }) => fetchPipeline(id),
   ),
@@ -82,14 +82,14 @@ export const ownRoutes: readonly Route[] = [
   ),
   post(
     "storm-lab/drpc",
-    "call a function that a topology answers",
+    "call a DRPC function",
     { body: callShape, answer: resultShape },
     async ({ callFunction, nowMs }, { body: { functionName, args } }) => {
       const startMs = nowMs();
       return { result: await callFunction(functionName, args), ms: nowMs() - startMs };
     },
   ),
-  get("storm-lab/happenings", "what has happened of late, oldest first", happeningsShape, getEvents),
+  get("storm-lab/happenings", "recent events, oldest first", happeningsShape, getEvents),
 ];
 
 async function getEvents({ listEvents }: ApiContext) {

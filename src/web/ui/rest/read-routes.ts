@@ -38,10 +38,10 @@ export const readRoutes: readonly Route[] = [
     z.record(z.string(), z.unknown()),
     async ({ nimbus }) => redactConf(readJson(await nimbus.getNimbusConf({})) as Readonly<Record<string, unknown>>),
   ),
-  get("cluster/summary", "the cluster in numbers", clusterSummaryShape, async (world) =>
+  get("cluster/summary", "the cluster's summary", clusterSummaryShape, async (world) =>
     buildClusterSummary(await world.nimbus.getClusterInfo({}), world),
   ),
-  get("nimbus/summary", "the nimbuses, and who leads", nimbusSummaryShape, async (world) =>
+  get("nimbus/summary", "the nimbuses and their roles", nimbusSummaryShape, async (world) =>
     buildNimbusSummary(await world.nimbus.getClusterInfo({}), world),
   ),
   get("supervisor/summary", "the supervisors", supervisorSummaryShape, async (world) =>
@@ -60,30 +60,36 @@ export const readRoutes: readonly Route[] = [
   get("topology-workers/{id}", "where a topology runs", topologyWorkersShape, async (world, { params: { id = "" } }) =>
     buildTopologyWorkers(await world.nimbus.getTopologyInfo({ id }), world),
   ),
-  get("topology/{id}", "a topology with its numbers, components and workers", topologyPageShape, getTopology, [
+  get("topology/{id}", "a topology with its statistics, components and workers", topologyPageShape, getTopology, [
     "window",
     "sys",
   ]),
   get("topology/{id}/metrics", "the same, as in Storm's UI", topologyPageShape, getTopology, ["window", "sys"]),
-  get("storm-lab/topology/{id}/streams", "its numbers by stream", topologyMetricsShape, getMetrics, ["window", "sys"]),
-  get("topology/{id}/lag", "how far its Kafka spouts are behind", lagShape, getLag),
-  get("topology/{id}/visualization-init", "the streams of its graph", visualizationInitShape, getVisualizationInit, [
+  get("storm-lab/topology/{id}/streams", "a topology's statistics by stream", topologyMetricsShape, getMetrics, [
     "window",
     "sys",
   ]),
+  get("topology/{id}/lag", "the lag of a topology's Kafka spouts", lagShape, getLag),
+  get(
+    "topology/{id}/visualization-init",
+    "the streams of a topology's graph",
+    visualizationInitShape,
+    getVisualizationInit,
+    ["window", "sys"],
+  ),
   get("topology/{id}/visualization", "its graph", visualizationShape, getVisualization, ["window", "sys"]),
   get("topology/{id}/component/{component}", "one component with its executors", componentPageShape, getComponent, [
     "window",
     "sys",
   ]),
-  get("topology/{id}/logconfig", "the levels of its loggers", logConfigShape, async ({ nimbus }, { params }) =>
+  get("topology/{id}/logconfig", "a topology's log levels", logConfigShape, async ({ nimbus }, { params }) =>
     logConfig(await nimbus.getLogConfig({ name: params.id ?? "" })),
   ),
-  get("owner-resources", "what each owner has", ownersShape, async (world) =>
+  get("owner-resources", "the resources of each owner", ownersShape, async (world) =>
     buildOwnerList(await world.nimbus.getOwnerResourceSummaries({}), world),
   ),
-  get("owner-resources/{id}", "what one owner has", ownerShape, getOwner),
-  get("history/summary", "every topology that there was", historyShape, async ({ nimbus }) =>
+  get("owner-resources/{id}", "the resources of one owner", ownerShape, getOwner),
+  get("history/summary", "the history of all topologies", historyShape, async ({ nimbus }) =>
     // Omit the user, because Apache's nimbus filters by user even if the name is empty.
     buildHistory(await nimbus.getTopologyHistory({})),
   ),

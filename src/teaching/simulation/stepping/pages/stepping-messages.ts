@@ -8,8 +8,8 @@ export const steppingMessages = {
   election: { en: "Three ZooKeeper servers elect a leader", zh: "三个 ZooKeeper 服务器选举 leader" },
   ack: { en: "One sentence, and the acks of its tuples", zh: "一个句子，以及它的 tuple 的 ack" },
   place: { en: "seed {seed} · step {step}", zh: "种子 {seed} · 第 {step} 步" },
-  onTheWay: { en: "On their way", zh: "在路上" },
-  nothingOnTheWay: { en: "Nothing is on its way.", zh: "路上没有消息。" },
+  onTheWay: { en: "In flight", zh: "在路上" },
+  nothingOnTheWay: { en: "No message is in flight.", zh: "路上没有消息。" },
   behind: { en: "and {count} behind it", zh: "后面还有 {count} 条" },
 
   // The English text of a step is identical to its command.
@@ -41,13 +41,13 @@ export const steppingMessages = {
   failed: { en: "failed", zh: "已 fail" },
   ledger: { en: "acker's ledger", zh: "acker 的账本" },
   counted: { en: "counted so far", zh: "目前的计数" },
-  ledgerEmpty: { en: "no entry of this tree", zh: "没有这棵树的记录" },
+  ledgerEmpty: { en: "no entry for the tree", zh: "没有这棵树的记录" },
   init: { en: "new tree", zh: "新的树" },
   tellsAck: { en: "ack", zh: "ack" },
   tellsFail: { en: "fail", zh: "fail" },
   complete: { en: "the tree is complete", zh: "整棵树已完成" },
   oldTree: { en: "old tree", zh: "旧的树" },
-  givenUp: { en: "belongs to a tree that was given up", zh: "属于已放弃的那棵树" },
+  givenUp: { en: "belongs to a tree that timed out", zh: "属于已放弃的那棵树" },
 
   "changed.epoch": {
     en: "{server} votes for {leader} now: its epoch is newer.",
@@ -78,11 +78,11 @@ export const steppingMessages = {
     zh: "{server} 仍投 {leader}：历史相同，但 id 更大。",
   },
   "kept.same": {
-    en: "{server} hears of one more vote for {leader}.",
+    en: "{server} receives one more vote for {leader}.",
     zh: "{server} 又收到一票，投给 {leader}。",
   },
   "kept.earlier-round": {
-    en: "{server} stays with {leader}: that vote is of an earlier round.",
+    en: "{server} stays with {leader}: that vote is from an earlier round.",
     zh: "{server} 仍投 {leader}：那一票属于更早的一轮。",
   },
   "kept.later-round": {
@@ -90,7 +90,7 @@ export const steppingMessages = {
     zh: "{server} 进入更新的一轮，投给 {leader}。",
   },
   decidesSoon: {
-    en: "{server} knows of a majority: it decides in 0.2 s, unless a better vote comes.",
+    en: "{server} sees a majority: it decides in 0.2 s, unless a better vote comes.",
     zh: "{server} 已收到过半数的票：0.2 秒内没有更好的票，它就确定结果。",
   },
   leading: { en: "{server} is LEADING.", zh: "{server} 进入 LEADING 状态。" },
@@ -105,7 +105,7 @@ export const steppingMessages = {
     en: "The vote is lost, and the connection with it. They will connect again.",
     zh: "这一票丢了，连接也断了。它们之后会重新连接。",
   },
-  votedAgain: { en: "Nobody answered: votes are told again.", zh: "没有人回应，于是再次发出自己的票。" },
+  votedAgain: { en: "No server responded, so the votes are sent again.", zh: "没有人回应，于是再次发出自己的票。" },
   nothing: { en: "Nothing happens for {seconds} s.", zh: "{seconds} 秒内什么都没有发生。" },
 
   executes: { en: '{by} executes "{text}", and acks it.', zh: "{by} 执行 “{text}”，并 ack 它。" },
@@ -114,28 +114,28 @@ export const steppingMessages = {
     zh: "{by} 执行 “{text}”：发出 {emitted} 个 tuple，然后 ack 它。",
   },
   executesTwice: {
-    en: '{by} executes "{text}" from the tree that was given up: it will be processed twice.',
+    en: '{by} executes "{text}" from the tree that timed out: it will be processed twice.',
     zh: "{by} 执行了已放弃的那棵树的 “{text}”：它会被处理两次。",
   },
   toldAcker: {
-    en: "The acker XORs what {by} says into its ledger.",
+    en: "The acker XORs the value from {by} into its ledger.",
     zh: "acker 把 {by} 发来的值异或进账本。",
   },
   zero: {
-    en: "That makes 0: every tuple is acked. The acker strikes the entry, and tells the spout.",
+    en: "The result is 0: every tuple is acked. The acker removes the entry, and tells the spout.",
     zh: "结果为 0：所有 tuple 都已 ack。acker 删掉这条记录，并通知 spout。",
   },
-  toldTooLate: { en: "Too late: the spout has given up that tree.", zh: "太晚了：spout 已经放弃了那棵树。" },
+  toldTooLate: { en: "Too late: that tree has already timed out.", zh: "太晚了：spout 已经放弃了那棵树。" },
   spoutAcked: {
     en: "ack() of the spout is called: the sentence is done.",
     zh: "spout 的 ack() 被调用：这个句子处理完了。",
   },
   spoutFailed: {
-    en: "No end after {seconds} s: fail() of the spout is called.",
+    en: "Timeout after {seconds} s: fail() of the spout is called.",
     zh: "{seconds} 秒后仍未完成：spout 的 fail() 被调用。",
   },
   emittedAgain: { en: "It emits the sentence again, as a new tree.", zh: "它再次发出这个句子，成为一棵新的树。" },
-  lostMessage: { en: "What {from} told {to} is lost.", zh: "{from} 发给 {to} 的消息丢了。" },
+  lostMessage: { en: "The message from {from} to {to} is lost.", zh: "{from} 发给 {to} 的消息丢了。" },
 
   keyNext: { en: "Enter next", zh: "回车 下一步" },
   keyDeliver: { en: "1-{count} deliver that one", zh: "1-{count} 送达那一条" },
@@ -149,11 +149,11 @@ export const steppingMessages = {
   keyQuit: { en: "q quit", zh: "q 退出" },
   which: { en: "{what}: which?  {choices}  Esc none", zh: "{what}：哪一个？  {choices}  Esc 取消" },
   stepsAreIn: {
-    en: "Your steps are in {file}: the same command goes on there.",
+    en: "Your steps are in {file}: run the same command to resume.",
     zh: "你的步骤保存在 {file}，再次运行同一条命令会从那里继续。",
   },
   notKept: {
-    en: "Your steps were not kept: --steps FILE keeps them.",
+    en: "Your steps were not saved: --steps FILE saves them.",
     zh: "步骤没有保存。用 --steps FILE 可以保存。",
   },
 } as const satisfies Catalogue;
