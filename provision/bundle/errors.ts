@@ -12,17 +12,17 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 const invalidBundleError = defineError({
   code: "SL-BUNDLE-DAMAGED",
   meaning: {
-    en: "A bundle was cut off or changed on its way, holds something that export does not write, or cannot be read.",
+    en: "A bundle is truncated, corrupted or unreadable, or contains a file that export does not write.",
     zh: "离线包无法读取、在传输中被截断或改动，或含有不是 export 写入的内容。",
   },
-  hint: { en: "copy it once more, and compare the sizes", zh: "再复制一次，并比较文件大小" },
+  hint: { en: "copy it again, and compare the file sizes", zh: "再复制一次，并比较文件大小" },
 });
 
 export function bundleDamagedError(file: string, why: Text): StormLabError {
   return invalidBundleError({
     what: { en: `${file} was not unpacked: ${why.en}`, zh: `没有解压 ${file}：${why.zh}` },
     why: {
-      en: "it was cut off or changed on its way, or storm-lab bundle export did not write it",
+      en: "it was truncated or corrupted in transfer, or storm-lab bundle export did not write it",
       zh: "它在传输中被截断或改动了，或者它不是 storm-lab bundle export 生成的",
     },
     exitCode: exitCodes.preflight,
@@ -38,8 +38,8 @@ export const pathOccupiedError = defineError({
   },
   exitCode: exitCodes.conflict,
   describe: (path: string) => ({
-    what: { en: `${path} is there already`, zh: `${path} 已经存在` },
-    why: { en: "bundle overwrites nothing", zh: "bundle 不会覆盖任何东西" },
+    what: { en: `${path} already exists`, zh: `${path} 已经存在` },
+    why: { en: "the bundle command never overwrites files", zh: "bundle 不会覆盖任何东西" },
   }),
 });
 
@@ -86,9 +86,9 @@ export const bundleNotNeededError = defineError({
   hint: { en: "Copy the file.", zh: "直接复制这个文件。" },
   exitCode: exitCodes.usage,
   describe: (executable: string) => ({
-    what: { en: "this storm-lab is one file already", zh: "这个 storm-lab 本身就是单个文件" },
+    what: { en: "this storm-lab is already a single file", zh: "这个 storm-lab 本身就是单个文件" },
     why: {
-      en: "without --java, --jdk or --file, the bundle would hold nothing else",
+      en: "without --java, --jdk or --file, the bundle would contain nothing else",
       zh: "不加 --java、--jdk 或 --file，离线包里就没有别的内容",
     },
     hint: {
@@ -111,7 +111,7 @@ export function bundleUnreadableError(file: string, error: NodeJS.ErrnoException
   return invalidBundleError({
     what: { en: `${file} cannot be read (${error.code})`, zh: `无法读取 ${file}（${error.code}）` },
     why: {
-      en: "it is not there, is a folder, or belongs to somebody else",
+      en: "it does not exist, is a folder, or belongs to another user",
       zh: "它不存在、是个文件夹，或者属于别的用户",
     },
     hint: { en: "give the path of the archive that bundle export wrote", zh: "给出 bundle export 生成的压缩包的路径" },

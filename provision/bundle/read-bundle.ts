@@ -33,7 +33,7 @@ export async function* readBundle(runtime: Runtime, file: string): AsyncGenerato
     const quoted = JSON.stringify(path);
     if (!isSafePath(path)) throw damaged(`${quoted} would be outside the folder`, `${quoted} 会落在文件夹之外`);
     if (content.kind !== "file") throw damaged(`${quoted} is not a plain file`, `${quoted} 不是普通文件`);
-    if (found.has(path)) throw damaged("a file is in it twice", "有一个文件出现了两次");
+    if (found.has(path)) throw damaged("it contains a file twice", "有一个文件出现了两次");
     bytes += content.size;
     if (bytes > bytesMax) throw damaged("it is too large", "它太大了");
     const chunks: Uint8Array[] = [];

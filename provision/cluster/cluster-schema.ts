@@ -47,7 +47,7 @@ const safeArgument = (message: string) => z.string(message).regex(/^[\w.:~/@%+][
 const hostName = safeArgument(encodeMessage({ en: "must be the name or address of a host", zh: "必须是主机名或地址" }));
 
 const memorySize = encodeMessage({ en: "must be a size such as 512m or 2g", zh: "必须是大小，例如 512m 或 2g" });
-const processors = encodeMessage({ en: "must be a number from 0.1", zh: "必须是不小于 0.1 的数字" });
+const processors = encodeMessage({ en: "must be a number of at least 0.1", zh: "必须是不小于 0.1 的数字" });
 const mountList = encodeMessage({
   en: "must be a list of folders such as ./data:/data or /srv/texts:/texts:ro, without ~",
   zh: "必须是文件夹的列表，例如 ./data:/data 或 /srv/texts:/texts:ro，不能用 ~",
@@ -99,7 +99,7 @@ const addressMessage = encodeMessage({
   zh: "必须写成 主机:端口，例如 node1:6379",
 });
 const loginText = z.string(
-  encodeMessage({ en: "must be a text; put a number in quotes", zh: "必须是文本；数字请加上引号" }),
+  encodeMessage({ en: "must be a string; put a number in quotes", zh: "必须是文本；数字请加上引号" }),
 );
 const serviceName = z.enum(allServices, servicesMessage);
 const externalServer = z.strictObject(
@@ -138,7 +138,10 @@ const schema = z.strictObject(
       .string(encodeMessage({ en: "must be a path", zh: "必须是路径" }))
       .regex(
         /^(\/[\w.-]+)+$/,
-        encodeMessage({ en: "must be an absolute path of plain letters", zh: "必须是只含普通字符的绝对路径" }),
+        encodeMessage({
+          en: "must be an absolute path without special characters",
+          zh: "必须是只含普通字符的绝对路径",
+        }),
       )
       .default(defaultSpec.home)
       .describe("The folder for storm-lab and its clusters on hosts and in containers."),
@@ -202,7 +205,7 @@ const schema = z.strictObject(
       existing: z
         .array(z.string(serverAddress).regex(/^[\w.-]+:\d{1,5}$/, serverAddress), serverAddress)
         .default([])
-        .describe("ZooKeeper servers that run already, as host:port. The cluster then starts none."),
+        .describe("External ZooKeeper servers, as host:port. The cluster then starts none."),
     }).default({ ...defaultSpec.zookeeper, existing: [] }),
     nimbus: section({
       count: integerWithDefault(1, 5, defaultSpec.nimbus.count, "The number of nimbuses. One of them leads."),

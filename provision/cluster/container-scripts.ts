@@ -14,7 +14,7 @@ run up --file "$here/cluster.yaml"
 /** Returns stop-all.sh, which stops the daemons but leaves the containers running with their data. */
 export function stopContainersScript(cluster: string, program: readonly string[]): string {
   return `${buildHead("Stops the daemons and workers", cluster, program)}
-# Nimbus ends first, so that every worker keeps its slot.
+# Nimbus stops first, so that every worker keeps its slot.
 run stop nimbus --accept-state-loss
 run stop --accept-state-loss
 `;

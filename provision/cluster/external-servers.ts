@@ -29,7 +29,7 @@ export function buildServersFile({ services }: ClusterSpec, folder: string): Des
 export function findServerMistake(spec: ClusterSpec, server: ExternalServer): Text | null {
   const { title, hasLogin = false } = getService(server.name);
   if (spec.services?.some((other) => other !== server && getEntryName(other) === server.name))
-    return { en: `names ${server.name}, as another entry does`, zh: `和另一项都写了 ${server.name}` };
+    return { en: `names ${server.name}, which is already listed`, zh: `和另一项都写了 ${server.name}` };
   if (!hasLogin && (server.user ?? server.password) !== undefined)
     return {
       en: `must have no user or password: storm-lab cannot log in to ${title}`,
@@ -37,7 +37,7 @@ export function findServerMistake(spec: ClusterSpec, server: ExternalServer): Te
     };
   if (getTraits(spec).sharesMachine || !isLoopback(toEndpoint(server).host)) return null;
   return {
-    en: "must have an address that all nodes reach, not one on loopback",
+    en: "must have an address that all nodes reach, not a loopback address",
     zh: "的地址必须是所有节点都能访问的，不能是回环地址",
   };
 }

@@ -67,7 +67,7 @@ ${lines.join("\n")}
 for each in $tables; do rule $each -I INPUT -j $new; done
 remove $chain
 for each in $tables; do rule $each -E $new $chain; done
-# storm-lab keeps the rules up to date if it can use root itself, and so not after sudo with a password.
+# storm-lab keeps the rules up to date only if it has root access without a password.
 [ -n "$SUDO_USER" ] || : >"$marker"
 `;
 }

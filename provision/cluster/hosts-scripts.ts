@@ -17,7 +17,7 @@ export function startHostsScript(layout: ClusterLayout): string {
 export function stopHostsScript(layout: ClusterLayout): string {
   const nimbusNodes = layout.nodes.filter((node) => hasNimbus(layout, node));
   return buildHostsScript(layout, "stop-all.sh", "Stops", [
-    "# Nimbus ends first, so that every worker keeps its slot.",
+    "# Nimbus stops first, so that every worker keeps its slot.",
     "only=nimbus",
     listLogins(layout, nimbusNodes),
     "only=",
@@ -44,7 +44,7 @@ function buildHostsScript(
 # ${does} the cluster ${spec.name}: it runs ${name} on each host. storm-lab wrote this file. You can read and run it.
 script=${quoteShellArg(`${folder}/${name}`)}
 
-# on NODE WORDS…: WORDS are the arguments that ssh needs to log in there.
+# on NODE ARGS…: ARGS are the ssh arguments for logging in to the node.
 on() {
   local node=$1
   shift

@@ -80,7 +80,7 @@ ending=
 trap 'ending=1' TERM INT
 text=$(<keep-running.sh)
 while [ -z "$ending" ] && [ -e keep-running.sh ]; do
-  # storm-lab up writes this file anew when the node gets other daemons.
+  # storm-lab up rewrites this file when the node's daemons change.
   [ "$text" = "$(<keep-running.sh)" ] || exec "$here/keep-running.sh"
   for_each_daemon keep
   sleep 1

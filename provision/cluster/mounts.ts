@@ -40,7 +40,7 @@ function overlaps(one: string, other: string): boolean {
 const containerMountError = defineError({
   code: "SL-CONTAINER-MOUNT",
   meaning: {
-    en: "A folder that cluster.yaml mounts into the containers does not exist, or its place there is taken.",
+    en: "A folder that cluster.yaml mounts into the containers does not exist, or its mount point is already in use.",
     zh: "cluster.yaml 要挂载到容器里的文件夹不存在，或它在容器里的位置已被占用。",
   },
   hint: {

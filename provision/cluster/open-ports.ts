@@ -33,7 +33,7 @@ export function describeUncheckedPorts(layout: ClusterLayout): Text | null {
   if (unchecked.length === 0) return null;
   const ports = formatPorts(unchecked);
   return {
-    en: `Apache's programs know no allow list: anybody who can connect to port ${ports} can run programs there. Use a firewall.`,
+    en: `Apache's programs ignore the allow list: anybody who can connect to port ${ports} can run programs there. Use a firewall.`,
     zh: `Apache 的程序没有允许列表：能连上端口 ${ports} 的人都能在那里运行程序。请用防火墙挡住别人。`,
   };
 }
@@ -43,7 +43,7 @@ function describeFirewallPorts({ daemons }: ClusterLayout): Text {
   const all = formatPorts(ports);
   const users = formatPorts(ports.filter(({ isInner }) => isInner !== true));
   return {
-    en: `Firewall: open ports ${all} between the hosts, and ports ${users} for those whom you allow.`,
+    en: `Firewall: open ports ${all} between the hosts, and ports ${users} for the users that you allow.`,
     zh: `防火墙：各主机之间需要端口 ${all}；你允许的人需要 ${users}。`,
   };
 }

@@ -3,17 +3,17 @@ import { type Catalogue, fillText, type Text } from "../../src/platform/i18n/ind
 
 const portUses = {
   clients: { en: "clients of ZooKeeper server {owner}", zh: "ZooKeeper 服务器 {owner} 的客户端" },
-  quorum: { en: "the quorum, ZooKeeper server {owner}", zh: "ZooKeeper 服务器 {owner} 的同步" },
-  election: { en: "the election, ZooKeeper server {owner}", zh: "ZooKeeper 服务器 {owner} 的选举" },
+  quorum: { en: "the quorum port of ZooKeeper server {owner}", zh: "ZooKeeper 服务器 {owner} 的同步" },
+  election: { en: "the election port of ZooKeeper server {owner}", zh: "ZooKeeper 服务器 {owner} 的选举" },
   serverMetrics: { en: "metrics of ZooKeeper server {owner}", zh: "ZooKeeper 服务器 {owner} 的指标" },
   nimbus: { en: "nimbus on {owner}", zh: "{owner} 上的 nimbus" },
   nimbusMetrics: { en: "metrics of nimbus on {owner}", zh: "{owner} 上 nimbus 的指标" },
   supervisor: { en: "the supervisor of {owner}", zh: "{owner} 的 supervisor" },
   supervisorMetrics: { en: "metrics of the supervisor of {owner}", zh: "{owner} 上 supervisor 的指标" },
   worker: { en: "a worker of {owner}", zh: "{owner} 的 worker" },
-  drpc: { en: "calls of functions on {owner}", zh: "{owner} 上的函数调用" },
-  drpcInvocations: { en: "topologies that fetch calls on {owner}", zh: "topology 在 {owner} 上获取调用" },
-  drpcHttp: { en: "calls over HTTP on {owner}", zh: "{owner} 上的 HTTP 调用" },
+  drpc: { en: "DRPC calls on {owner}", zh: "{owner} 上的函数调用" },
+  drpcInvocations: { en: "DRPC invocations on {owner}", zh: "topology 在 {owner} 上获取调用" },
+  drpcHttp: { en: "DRPC over HTTP on {owner}", zh: "{owner} 上的 HTTP 调用" },
   ui: { en: "the UI on {owner}", zh: "{owner} 上的 UI" },
   logviewer: { en: "the log viewer on {owner}", zh: "{owner} 上的日志查看器" },
 } as const satisfies Catalogue;

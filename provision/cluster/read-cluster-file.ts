@@ -65,7 +65,7 @@ function invalidFileError(what: Text): StormLabError {
   return clusterFileError({
     what,
     why: {
-      en: "a cluster file must be YAML, with known keys and with values that fit them",
+      en: "a cluster file must be YAML, with known keys and valid values",
       zh: "集群文件必须是 YAML，键必须是已知的，值必须符合要求",
     },
     hint: suggest(
@@ -82,7 +82,7 @@ function wrongOptionError(what: Text): StormLabError {
   return clusterFileError({
     what,
     why: {
-      en: "the command sets this key of the cluster file to a value that does not fit",
+      en: "the command sets this key of the cluster file to an invalid value",
       zh: "命令给集群文件的这个键设了不合要求的值",
     },
     hint: { en: "run the command again with a value that is allowed above", zh: "换成上面允许的值，再运行这条命令" },
@@ -91,7 +91,7 @@ function wrongOptionError(what: Text): StormLabError {
 
 const missingFileError = defineError({
   code: "SL-CLUSTER-FILE-MISSING",
-  meaning: { en: "The cluster file that was named is not there.", zh: "指定的集群文件不存在。" },
+  meaning: { en: "The specified cluster file does not exist.", zh: "指定的集群文件不存在。" },
   hint: {
     en: "Write one with storm-lab init, or leave --file out: up then makes a cluster of the default size.",
     zh: "用 storm-lab init 写一份，或去掉 --file：up 会创建一个默认规模的集群。",

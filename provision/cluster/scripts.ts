@@ -17,7 +17,7 @@ export const startFunction = `export STORM_LAB_FAULTS=$PWD/run/faults.json
 export STORM_LAB_SERVERS="${getServersFilePath("$PWD")}"
 # The daemons find the JDK and the servers that storm-lab has installed in this folder.
 case $PWD in */clusters/*) export STORM_LAB_HOME=\${PWD%/clusters/*} ;; esac
-# start NODE NAME PIDFILE FOLDER OUTPUT WORDS…: in the background, unless it runs.
+# start NODE NAME PIDFILE FOLDER OUTPUT ARGS…: starts a daemon in the background, unless it is already running.
 start() {
   export STORM_LAB_NODE=$1
   local name=$2 pid_file=$3 folder=$4 output=$5
@@ -79,7 +79,7 @@ export function stopAllScript(layout: ClusterLayout, program: readonly string[],
         ...stopLines(layout, daemon),
       ]);
   const lines = [
-    "# Nimbus ends first, so that every worker keeps its slot.",
+    "# Nimbus stops first, so that every worker keeps its slot.",
     ...listLines(true),
     'if [ "$1" = nimbus ]; then exit; fi',
     ...listLines(false),
@@ -89,7 +89,7 @@ export function stopAllScript(layout: ClusterLayout, program: readonly string[],
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
 ${buildProgramLines(program)}
 ${pidFileFunctions}${isKept ? `\n${buildLockLines("run")}` : ""}
-# stop NAME PIDFILE: asks it to end, and after ten seconds makes it.
+# stop NAME PIDFILE: sends SIGTERM, and SIGKILL after ten seconds.
 stop() {
   local pid left=100
   if ! pid=$(running "$2"); then

@@ -64,7 +64,7 @@ function formatSupervisors({ target, hosts, supervisors: { count } }: ClusterSpe
 
 function formatExistingServers({ zookeeper: { existing } }: ClusterSpec): string {
   if (existing.length === 0) return "";
-  return `\n  # These servers run already. The cluster starts none.\n  existing: ${JSON.stringify(existing)}`;
+  return `\n  # External servers that are already running. The cluster starts none of its own.\n  existing: ${JSON.stringify(existing)}`;
 }
 
 function formatServices({ services }: ClusterSpec): string {
@@ -72,7 +72,7 @@ function formatServices({ services }: ClusterSpec): string {
   const comment = `# Servers beside the cluster: ${allServices.join(", ")}.`;
   if (listExternalServers(services).length === 0)
     return `${comment}\nservices: [${listManagedServices(services).join(", ")}]\n\n`;
-  return `${comment} One with an address is your own.\n${formatYaml({ services })}\n`;
+  return `${comment} An entry with an address is your own server.\n${formatYaml({ services })}\n`;
 }
 
 function formatPrometheus({ prometheus }: ClusterSpec): string {

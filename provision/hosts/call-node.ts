@@ -88,7 +88,7 @@ export function noResponseError(host: Host, code: number | null, stderr: string)
   const output = stderr.trim().split("\n").slice(0, linesShown).join(" · ");
   return hostProgramError({
     what: {
-      en: `storm-lab on ${host.name} (${host.address}) ended without an answer (code ${code}): ${output || "it printed nothing"}`,
+      en: `storm-lab on ${host.name} (${host.address}) exited without a response (code ${code}): ${output || "it printed nothing"}`,
       zh: `${host.name}（${host.address}）上的 storm-lab 没有应答就结束了（退出码 ${code}）：${output || "没有任何输出"}`,
     },
     why: {

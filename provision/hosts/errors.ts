@@ -12,7 +12,7 @@ export const hostConnectionError = defineError({
 export const hostLeftError = defineError({
   code: "SL-HOST-LEFT",
   meaning: {
-    en: "A command could not reach a host. It has done its work on the others, and that host is as it was.",
+    en: "A command could not reach a host. It completed on the other hosts, and left that host unchanged.",
     zh: "命令连不上某台主机。其他主机上的工作已经完成，那台主机保持原样。",
   },
   hint: {
@@ -25,11 +25,11 @@ export const hostLeftError = defineError({
 export const hostProgramError = defineError({
   code: "SL-HOST-PROGRAM",
   meaning: {
-    en: "storm-lab on a host of the cluster ended without an answer, or could not read its logs.",
+    en: "storm-lab on a host of the cluster exited without a response, or could not read its logs.",
     zh: "集群某台主机上的 storm-lab 没有应答就结束了，或者读不了那里的日志。",
   },
   hint: {
-    en: "Run `storm-lab up`: it installs the right version there. If the error comes again, read the program's output.",
+    en: "Run `storm-lab up`: it installs the right version there. If the error persists, read the program's output.",
     zh: "运行 storm-lab up，它会在主机上安装正确的版本；如果仍然失败，请查看程序的输出。",
   },
   exitCode: exitCodes.preflight,

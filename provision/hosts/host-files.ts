@@ -29,7 +29,7 @@ export function createHostFiles(runtime: Runtime, host: Host, tempPath: string):
 function readRefusedError(node: string, path: string, reason: string): StormLabError {
   return hostFileError({
     what: { en: `${path} on ${node} cannot be read`, zh: `无法读取 ${node} 上的 ${path}` },
-    why: { en: `the host says: ${reason}`, zh: `主机返回：${reason}` },
+    why: { en: `the host reports: ${reason}`, zh: `主机返回：${reason}` },
     hint: { en: "correct that on the host, and run the command again", zh: "在那台主机上改正后再运行一次" },
   });
 }

@@ -72,7 +72,8 @@ export class HostPool implements Hosts, AsyncDisposable {
     const route = this.#routes.get(options.host);
     if (route === undefined || this.#direct.has(route.spec.name)) return null;
     const { spec, number, name } = route;
-    const connectFrom = (host: Host) => must(host.connect?.({ ...options, host: name }), "a way from a host over SSH");
+    const connectFrom = (host: Host) =>
+      must(host.connect?.({ ...options, host: name }), "port forwarding on an SSH host");
     try {
       // Prefer an existing login to the host itself over the entry host, because it still works during a partition.
       const own = this.#loggedIn.get(getHostKey(spec, number));

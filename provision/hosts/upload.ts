@@ -56,7 +56,7 @@ export async function uploadFile(
     const bytes = trackProgress(readFrom(runtime, local, begin, size), begin);
     await runScript(begin === 0 ? 'cat >"$1.part"' : 'cat >>"$1.part"', bytes);
     if ((await runScript(installScript)).code === 0) return;
-    if (isLastTry) throw writeRefusedError(host.name, remote, "the file was damaged on its way");
+    if (isLastTry) throw writeRefusedError(host.name, remote, "the file was corrupted in transfer");
   }
 
   async function* trackProgress(bytes: AsyncIterable<Uint8Array>, begin: number): AsyncGenerator<Uint8Array> {

@@ -35,7 +35,7 @@ const daemonRunningError = defineError({
     zh: "守护进程的 pid 文件里记录的进程还在运行。",
   },
   hint: {
-    en: "Let that process run, or end it first. To run two daemons side by side, give each its own pid file.",
+    en: "Let that process run, or stop it first. To run two daemons side by side, give each its own pid file.",
     zh: "不必重复启动；确实要重启，就先结束那个进程。同时运行的守护进程要使用不同的 pid 文件。",
   },
   exitCode: exitCodes.conflict,
@@ -46,7 +46,7 @@ const daemonRunningError = defineError({
       zh: "一个守护进程只启动一次，并有自己的 pid 文件",
     },
     hint: suggest(
-      { en: "end it with   {0}   or name another --pid-file", zh: "{0}   结束它；或者换一个 --pid-file" },
+      { en: "stop it with   {0}   or use another --pid-file", zh: "{0}   结束它；或者换一个 --pid-file" },
       formatKillCommand(pid),
     ),
   }),

@@ -1,5 +1,5 @@
 /** Shell functions for pid files (see managed-process.ts). They compute the same process identities as the Runtime. */
-export const pidFileFunctions = `# identity PID: what tells this process from a later one with the same number.
+export const pidFileFunctions = `# identity PID: prints a token that distinguishes the process from a later one with the same pid.
 identity() {
   if [ -d /proc/self ] && [ "$STORM_LAB_PLATFORM" != darwin ]; then
     echo "$(cat /proc/sys/kernel/random/boot_id):$(sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | cut -d' ' -f20)"
@@ -8,7 +8,7 @@ identity() {
   fi
 }
 
-# running FILE: the number in this pid file, if that process is still the one that wrote it.
+# running FILE: prints the pid in this file, if that process is still the one that wrote it.
 running() {
   local pid known
   read -r pid known 2>/dev/null <"$1.identity" || return 1

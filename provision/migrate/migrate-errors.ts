@@ -56,10 +56,10 @@ export function leftoversError(things: readonly string[]): StormLabError {
       zh: `集群里还有 ${things.join(", ")}，它们没有被保存`,
     },
     why: {
-      en: "nimbus does not run, or somebody has submitted something at this moment",
+      en: "nimbus is not running, or something was submitted just now",
       zh: "nimbus 没有在运行，或刚刚有人提交了新的内容",
     },
-    hint: suggest({ en: "{0}   then the same command again", zh: "{0}   然后再运行同一条命令" }, "storm-lab start"),
+    hint: suggest({ en: "{0}   then run the same command again", zh: "{0}   然后再运行同一条命令" }, "storm-lab start"),
   });
 }
 
@@ -83,12 +83,15 @@ export const stillRunningError = defineError({
     en: "A topology that was stopped for a migration did not end in time.",
     zh: "为迁移而停止的 topology 没有按时结束。",
   },
-  hint: suggest({ en: "{0}   then the same command again", zh: "{0}   然后再运行同一条命令" }, "storm-lab logs nimbus"),
+  hint: suggest(
+    { en: "{0}   then run the same command again", zh: "{0}   然后再运行同一条命令" },
+    "storm-lab logs nimbus",
+  ),
   exitCode: exitCodes.deadline,
   describe: (ids: readonly string[]) => ({
     what: { en: `${ids.join(", ")} did not end in time`, zh: `${ids.join(", ")} 没有按时结束` },
     why: {
-      en: "nimbus should remove a killed topology after its wait time; it hangs, or no longer leads",
+      en: "nimbus should remove a killed topology after its wait time; it hangs, or is no longer the leader",
       zh: "nimbus 应在等待时间后移除 topology；它没有这样做，或已不是 leader",
     },
   }),
@@ -101,7 +104,7 @@ export const migrationInterruptedError = defineError({
     zh: "storm-lab migrate 被中断。已经保存的内容还在集群的文件夹里。",
   },
   hint: {
-    en: "Run the same command again to go on, or name the old engine to go back.",
+    en: "Run the same command again to continue, or name the old engine to go back.",
     zh: "再运行同一条命令可以继续；改用原来引擎的名字则会迁回。",
   },
   exitCode: exitCodes.interrupted,
@@ -138,7 +141,7 @@ export function needsRedisError(engine: string, topologies: readonly RunningTopo
       zh: `${names} 必须从 SQLite 移到 Redis；没有做任何改动`,
     },
     why: {
-      en: `a task may start on any host, but its state lies on one (${files})`,
+      en: `a task may start on any host, but its state is stored on only one (${files})`,
       zh: `task 可能在任何主机上启动，而它的状态只在一台上（${files}）`,
     },
     hint: suggest({ en: "name a Redis that all hosts reach: {0}", zh: "请指定所有主机都能访问的 Redis：{0}" }, command),
@@ -166,7 +169,7 @@ export function sameStateNameError(state: string, owners: readonly string[]): St
       en: `several Trident states are named "${state}" (${owners.join(", ")}); nothing was changed`,
       zh: `有几个 Trident 状态都叫 "${state}"（${owners.join(", ")}）；没有做任何改动`,
     },
-    why: { en: "in one Redis, each would replace the other", zh: "在同一个 Redis 里，它们会互相覆盖" },
+    why: { en: "in a shared Redis, they would overwrite each other", zh: "在同一个 Redis 里，它们会互相覆盖" },
     hint: {
       en: "move one of them first: take its savepoint, and submit it with --from and another database",
       zh: "请先移走其中一个：给它做 savepoint，再用 --from 和另一个数据库提交",

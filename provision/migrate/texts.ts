@@ -4,7 +4,7 @@ import { type Catalogue, fillText, type Text, type ValueArgs } from "../../src/p
 const texts = {
   summary: { en: "migrate the cluster {name} to {engine}", zh: "把集群 {name} 迁移到 {engine}" },
   goOnSummary: {
-    en: "go on with the migration of the cluster {name} to {engine}",
+    en: "continue the migration of the cluster {name} to {engine}",
     zh: "继续把集群 {name} 迁移到 {engine}",
   },
   keep: {
@@ -24,11 +24,11 @@ const texts = {
     zh: "把 {names} 的状态从 {host} 上的 {file} 移到 {database}；文件会保留",
   },
   stop: {
-    en: "stop {names}: the spouts first, then what is under way gets time to end",
+    en: "stop {names}: the spouts first, then wait for pending tuples",
     zh: "停止 {names}：先停 spout，再留时间处理完在途的 tuple",
   },
   daemons: {
-    en: "stop nimbus and the supervisors, and remove what only they can read",
+    en: "stop nimbus and the supervisors, and remove their engine-specific data",
     zh: "停止 nimbus 和 supervisor，删除只有它们能读的状态",
   },
   file: {
@@ -42,7 +42,7 @@ const texts = {
   submit: { en: "submit {names} again", zh: "重新提交 {names}" },
   submitBlobs: { en: "store the blobs again", zh: "重新存入 blob" },
   broken: {
-    en: "nothing is lost: storm-lab migrate {to} goes on, storm-lab migrate {from} goes back",
+    en: "nothing is lost: storm-lab migrate {to} continues, storm-lab migrate {from} goes back",
     zh: "没有丢失任何东西：storm-lab migrate {to} 会继续，storm-lab migrate {from} 会退回",
   },
 } as const satisfies Catalogue;

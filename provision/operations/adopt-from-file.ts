@@ -51,7 +51,7 @@ export async function adoptBeforeUp(
   if (hosts === null) return file;
   const order = hosts.map(({ host }) => host).join(", ");
   onWarning({
-    en: `the file has the hosts in another order than the running cluster. Each host keeps its node. The order is: ${order}`,
+    en: `the file lists the hosts in a different order than the running cluster. Each host keeps its node. The order is: ${order}`,
     zh: `文件里主机的顺序和运行中的集群不同。每台主机仍是原来的节点。实际顺序是：${order}`,
   });
   return { ...file, text: editClusterFile(file.text, ["hosts"], hosts) };

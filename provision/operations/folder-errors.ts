@@ -34,7 +34,7 @@ const reasons: Readonly<Record<string, Reason>> = {
     hint: { en: "choose another folder with STORM_LAB_HOME", zh: "用 STORM_LAB_HOME 换一个文件夹" },
   },
   ENOSPC: { why: { en: "the disk is full", zh: "磁盘满了" }, hint: moreSpace },
-  EDQUOT: { why: { en: "this user's share of the disk is used up", zh: "这个用户的磁盘配额用完了" }, hint: moreSpace },
+  EDQUOT: { why: { en: "this user's disk quota is exceeded", zh: "这个用户的磁盘配额用完了" }, hint: moreSpace },
   ENOTDIR: blockedByFile,
   EEXIST: blockedByFile,
 };
@@ -60,7 +60,7 @@ const clusterFolderError = defineError({
     zh: "集群的文件夹无法写入：没有权限、磁盘已满，或已有同名的文件。",
   },
   hint: {
-    en: "Choose another folder with STORM_LAB_HOME, or correct what the error names.",
+    en: "Choose another folder with STORM_LAB_HOME, or fix the reported problem.",
     zh: "用 STORM_LAB_HOME 换一个文件夹，或解决错误信息里指出的问题。",
   },
   exitCode: exitCodes.preflight,

@@ -112,7 +112,7 @@ function requireWritable({ runtime }: ProvisionContext, path: string): Promise<v
 const notWritableError = defineError({
   code: "SL-INIT-FOLDER",
   meaning: {
-    en: "init cannot write its file: the folder is not there, or may not be written to.",
+    en: "init cannot write its file: the folder does not exist or is not writable.",
     zh: "init 无法写出文件：文件夹不存在，或没有写权限。",
   },
   hint: {
@@ -122,7 +122,7 @@ const notWritableError = defineError({
   exitCode: exitCodes.preflight,
   describe: (path: string, error: FsError) => ({
     what: { en: `nothing can be written to ${path} (${error.code})`, zh: `${path} 无法写入（${error.code}）` },
-    why: { en: "it is not there, or belongs to somebody else", zh: "它不存在，或属于别人" },
+    why: { en: "it does not exist, or belongs to another user", zh: "它不存在，或属于别人" },
     cause: error,
   }),
 });
@@ -140,7 +140,7 @@ const fileExistsError = defineError({
   ),
   exitCode: exitCodes.conflict,
   describe: (file: string) => ({
-    what: { en: `${file} is there already`, zh: `${file} 已经存在` },
-    why: { en: "init overwrites nothing", zh: "init 不会覆盖任何文件" },
+    what: { en: `${file} already exists`, zh: `${file} 已经存在` },
+    why: { en: "init never overwrites a file", zh: "init 不会覆盖任何文件" },
   }),
 });

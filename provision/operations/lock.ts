@@ -47,7 +47,7 @@ const clusterBusyError = defineError({
   code: "SL-CLUSTER-BUSY",
   meaning: { en: "Another command is changing the cluster.", zh: "另一个命令正在修改这个集群。" },
   hint: {
-    en: "Wait until it has ended. A command that was killed leaves no lock behind: the next one takes it over.",
+    en: "Wait until it has finished. A command that was killed leaves no lock behind: the next one takes it over.",
     zh: "等它结束。被杀掉的命令不会留下锁：下一个命令会接管。",
   },
   exitCode: exitCodes.conflict,
@@ -58,6 +58,6 @@ const clusterBusyError = defineError({
       en: "another up, down, start, stop or scale is running for it",
       zh: "另一个 up、down、start、stop 或 scale 正在处理它",
     },
-    hint: { en: "wait until it has ended, then run the command again", zh: "等它结束，再运行这个命令" },
+    hint: { en: "wait until it has finished, then run the command again", zh: "等它结束，再运行这个命令" },
   }),
 });

@@ -56,12 +56,12 @@ export function otherClusterError(address: string, cluster: string | null): Stor
   return clusterOtherError({
     what: describeOtherCluster(address),
     why: {
-      en: "your cluster does not run there, and the other one has taken its address",
+      en: "your cluster is not running, and the other cluster has taken its address",
       zh: "你的集群没有在那里运行，另一个集群占用了它的地址",
     },
     hint:
       cluster === null
-        ? { en: "get the cluster's present storm.yaml from its owner", zh: "请向集群的所有者要它现在的 storm.yaml" }
+        ? { en: "get the cluster's current storm.yaml from its owner", zh: "请向集群的所有者要它现在的 storm.yaml" }
         : suggestFreePorts(cluster),
   });
 }
@@ -74,12 +74,12 @@ export function unnamedClusterError(address: string): StormLabError {
       zh: `你没有集群，而 ${describeOtherCluster(address).zh}`,
     },
     why: {
-      en: "another user has made it, or you have with another STORM_LAB_HOME",
+      en: "another user created it, or you did with a different STORM_LAB_HOME",
       zh: "它是别的用户创建的，或是你用另一个 STORM_LAB_HOME 创建的",
     },
     hint: suggest(
       {
-        en: "{0}   makes your own; if you may use the other one, name its storm.yaml with --config",
+        en: "{0}   creates your own; if you may use the other one, name its storm.yaml with --config",
         zh: "{0}   创建你自己的集群；如果你可以使用那个集群，请用 --config 指定它的 storm.yaml",
       },
       "storm-lab up --ports free",

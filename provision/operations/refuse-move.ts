@@ -46,7 +46,7 @@ async function refuseOlderStorm(
   if (isUnknown || !(await isStorm3(before)) || (await isStorm3(spec))) return;
   throw moveRefusedError(
     {
-      en: `the cluster ${spec.name} runs Apache Storm 3, and up does not take it back to Storm 2`,
+      en: `the cluster ${spec.name} runs Apache Storm 3, and up cannot downgrade it to Storm 2`,
       zh: `集群 ${spec.name} 运行的是 Apache Storm 3，up 不会把它退回 Storm 2`,
     },
     { en: "Storm 2 cannot read what Storm 3 has stored", zh: "Storm 2 读不了 Storm 3 存的数据" },

@@ -37,11 +37,11 @@ export function summarizeRoles(
     countUp(role) === 0 ? [] : [summarize(role, { en: `${title}: ${en}`, zh: `${title}：${zh}` })];
   const urls = listUiUrls(layout).join("  ");
   const drpc = {
-    en: `DRPC: ${countUp("drpc")} of ${count("drpc")} take calls`,
+    en: `DRPC: ${countUp("drpc")} of ${count("drpc")} accept calls`,
     zh: `DRPC：${countUp("drpc")}/${count("drpc")} 可以调用`,
   };
   const { processes, summary } = facts;
-  const running = { en: `processes: ${processes.length} run`, zh: `进程：${processes.length} 个在运行` };
+  const running = { en: `processes: ${processes.length} running`, zh: `进程：${processes.length} 个在运行` };
   return [
     summarize("zookeeper", describeEnsemble(facts)),
     summarize("nimbus", describeLeader(facts), summary !== null),

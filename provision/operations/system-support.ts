@@ -22,7 +22,7 @@ const systemError = defineError({
   describe: () => ({
     what: { en: "engine: apache-storm does not work on Windows", zh: "engine: apache-storm 不能在 Windows 上使用" },
     why: {
-      en: "Apache's daemons need symbolic links, which only an administrator can make there",
+      en: "Apache's daemons need symbolic links, which only an administrator can create on Windows",
       zh: "Apache 的守护进程需要符号链接，而在 Windows 上只有管理员能创建",
     },
     hint: {

@@ -133,7 +133,7 @@ export interface PlanStep {
 export function describeAction(action: Action): Text {
   switch (action.kind) {
     case "folder":
-      return { en: `make ${action.path}/`, zh: `建立 ${action.path}/` };
+      return { en: `create ${action.path}/`, zh: `建立 ${action.path}/` };
     case "restrict":
       return { en: `let only its owner read ${action.path}/`, zh: `只允许所有者读取 ${action.path}/` };
     case "file":

@@ -80,7 +80,7 @@ function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
   return loss.kind === "memory"
     ? { en: `${topology} loses its state in memory (${names})`, zh: `${topology} 会丢失内存里的状态（${names}）` }
     : {
-        en: `${topology} loses its position (${names}), so a later submit cannot go on from there`,
+        en: `${topology} loses its position (${names}), so a later submit cannot continue from there`,
         zh: `${topology} 会丢失读取位置（${names}），以后再提交无法从那里继续`,
       };
 }
@@ -90,7 +90,7 @@ function describeServiceLoss(loss: ServiceLoss): Text {
   const verb =
     loss.outcome === "deleted"
       ? { en: "loses", zh: "会丢失" }
-      : { en: "ends, and leaves behind", zh: "会终止，并留下" };
+      : { en: "stops, and leaves behind", zh: "会终止，并留下" };
   const contents = describeContents(loss);
   const users = describeUsers(loss);
   return { en: `${title} ${verb.en} ${contents.en}${users.en}`, zh: `${title} ${verb.zh}${contents.zh}${users.zh}` };
@@ -132,7 +132,7 @@ function describeUnknownLoss({ place, name }: UnknownLoss): Text {
       };
     case "host":
       return {
-        en: `${name} runs no worker any more, and may have a state`,
+        en: `${name} no longer runs a worker, and may have a state`,
         zh: `${name} 不再运行 worker，那里可能有状态`,
       };
     case "path":
@@ -205,7 +205,7 @@ function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: b
       zh: "集群已停止或没有应答，所以无法得知它有哪些状态",
     },
     hint: {
-      en: `${start}   starts its daemons; ${up}   also makes missing containers; if you need no state, use ${accept}`,
+      en: `${start}   starts its daemons; ${up}   also creates missing containers; if you need no state, use ${accept}`,
       zh: `${start}   启动它的守护进程；${up}   还会创建缺少的容器；如果不需要任何状态，请使用 ${accept}`,
       commands: hasOption ? [start, up] : [start, up, accept],
     },

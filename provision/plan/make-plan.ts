@@ -217,7 +217,7 @@ const reasons = {
   address: { en: "its host has a new address", zh: "它的主机换了地址" },
   kept: { en: "its data is kept", zh: "数据会保留" },
   removed: { en: "the cluster is removed", zh: "集群要删除" },
-  orphan: { en: "its supervisor does not run", zh: "它的 supervisor 没有在运行" },
+  orphan: { en: "its supervisor is not running", zh: "它的 supervisor 没有在运行" },
 } as const satisfies Catalogue;
 
 function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why: Text): Action[] {
@@ -236,7 +236,7 @@ export function verifyText({ spec, daemons }: ClusterLayout): Text {
       ? { en: "the ZooKeeper server serves", zh: "ZooKeeper 服务器可用" }
       : { en: "a majority of the ZooKeeper servers serves", zh: "多数 ZooKeeper 服务器可用" };
   const registered = pluralize(supervisors.count, "supervisor is", "supervisors are");
-  const calls = drpc.count === 0 ? { en: "", zh: "" } : { en: ", DRPC takes calls", zh: "，DRPC 可以调用" };
+  const calls = drpc.count === 0 ? { en: "", zh: "" } : { en: ", DRPC accepts calls", zh: "，DRPC 可以调用" };
   const shown = ui.count === 0 ? { en: "", zh: "" } : { en: ", the UI answers", zh: "，UI 有应答" };
   const titles = listServiceDaemons(daemons).map(({ role }) => serviceTitles[role]);
   const serving = {

@@ -127,7 +127,7 @@ export function lostCodeError(cluster: string, lost: readonly LostTopology[]): S
     code: "SL-DOCTOR-CODE-LOST",
     what: describeLostCode(lost),
     why: {
-      en: "nimbus has lost its disk, and ZooKeeper still knows the topologies",
+      en: "nimbus has lost its disk, and ZooKeeper still lists the topologies",
       zh: "nimbus 的磁盘内容丢了，而 ZooKeeper 还记得这些 topology",
     },
     hint: suggestCodeRepair(cluster),

@@ -81,7 +81,7 @@ const clusterElsewhereError = defineError({
     },
     hint: suggest(
       {
-        en: `type   {0}   on ${computer}; if that computer is off, or was this one with an earlier name: {1}`,
+        en: `type   {0}   on ${computer}; if that computer is off, or is this computer under an old name: {1}`,
         zh: `在 ${computer} 上输入   {0}   如果那台电脑已关机，或它就是改名之前的本机：{1}`,
       },
       `storm-lab stop --cluster ${name}`,

@@ -59,7 +59,7 @@ const portBusyError = defineError({
     zh: "守护进程需要的端口被别的程序占用了。",
   },
   hint: suggest(
-    { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
+    { en: "{0}   chooses other ports; or stop that program", zh: "{0}   改用别的端口；或结束那个程序" },
     "storm-lab up --ports free",
   ),
   exitCode: exitCodes.conflict,
@@ -106,7 +106,7 @@ export async function requireSurvival(runtime: Runtime, launched: readonly Launc
 const daemonEndedError = defineError({
   code: "SL-DAEMON-ENDED",
   meaning: {
-    en: "A daemon ended while the cluster was coming up: its configuration, its ports or its data do not allow it to run.",
+    en: "A daemon exited during startup because of a problem with its configuration, its ports or its data.",
     zh: "集群启动时有守护进程退出了：它的配置、端口或数据有问题。",
   },
   hint: { en: "Read the end of the log that is named.", zh: "查看错误信息里那份日志的末尾。" },
@@ -129,20 +129,23 @@ const daemonEndedError = defineError({
     hint: string | null;
   }) => ({
     what: {
-      en: `${id} ended while it started (${signal ?? `code ${code}`}): ${what || "it printed nothing"}`,
+      en: `${id} exited during startup (${signal ?? `code ${code}`}): ${what || "it printed nothing"}`,
       zh: `${id} 启动时退出了（${signal ?? `退出码 ${code}`}）：${what || "它什么都没有打印"}`,
     },
     why,
     hint: isUndone
       ? suggest(
           {
-            en: `${hint ?? "correct what it names"}; {0}   tries again, and keeps the logs if it fails`,
+            en: `${hint ?? "fix the reported problem"}; {0}   tries again, and keeps the logs if it fails`,
             zh: `${hint ?? "解决它指出的问题"}；{0}   会再试一次，失败时保留日志`,
           },
           "storm-lab up --retain",
         )
       : suggest(
-          { en: `${hint ?? "correct what it names"}; then: {0}`, zh: `${hint ?? "解决它指出的问题"}；然后运行：{0}` },
+          {
+            en: `${hint ?? "fix the reported problem"}; then: {0}`,
+            zh: `${hint ?? "解决它指出的问题"}；然后运行：{0}`,
+          },
           `storm-lab start ${id}`,
         ),
   }),

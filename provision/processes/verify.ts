@@ -21,7 +21,7 @@ const javaTimeoutMs = 120_000;
 const pollMs = 50;
 /** The interval between checks for lost code while no nimbus is the leader. */
 const lostCodeEveryMs = 4000;
-const leadingNimbus = { en: "a nimbus that leads", zh: "一个成为 leader 的 nimbus" };
+const leadingNimbus = { en: "a nimbus leader", zh: "一个成为 leader 的 nimbus" };
 
 export interface VerifyOptions {
   /** The daemons that were just started. The wait fails if one of them exits. Default: none. */

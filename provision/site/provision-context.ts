@@ -121,7 +121,7 @@ const clusterNoneError = defineError({
   code: "SL-CLUSTER-NONE",
   meaning: { en: "This machine does not have the cluster that you named.", zh: "本机没有指定的集群。" },
   hint: {
-    en: "`storm-lab clusters` lists the clusters. `storm-lab up` makes one.",
+    en: "`storm-lab clusters` lists the clusters. `storm-lab up` creates one.",
     zh: "storm-lab clusters 列出已有的集群；storm-lab up 创建一个。",
   },
   exitCode: exitCodes.noCluster,
@@ -136,10 +136,10 @@ const clusterNoneError = defineError({
     },
     hint:
       names.length === 0
-        ? suggest({ en: "{0}   makes one", zh: "{0}   会创建一个" }, "storm-lab up")
+        ? suggest({ en: "{0}   creates one", zh: "{0}   会创建一个" }, "storm-lab up")
         : suggest(
             {
-              en: `name one of these, such as --cluster ${names[0]}; {0}   makes a new one`,
+              en: `name one of these, such as --cluster ${names[0]}; {0}   creates a new one`,
               zh: `指定其中一个，例如 --cluster ${names[0]}；{0}   会新建一个`,
             },
             `storm-lab up --cluster ${name ?? "NAME"}`,

@@ -26,7 +26,7 @@ export function requireSame(found: EnsembleLayout, expected: EnsembleLayout): vo
 export const noEnsembleError = defineError({
   code: "SL-ZK-ENSEMBLE-NONE",
   meaning: {
-    en: "The folder holds no ensemble, or not the server that was named.",
+    en: "The folder contains no ensemble, or the ensemble does not have the specified server.",
     zh: "文件夹里没有 ZooKeeper 集群（ensemble），或没有指定的那台服务器。",
   },
   hint: {
@@ -47,7 +47,7 @@ export const noEnsembleError = defineError({
       },
       hint:
         id === undefined
-          ? suggest({ en: "{0}   makes one", zh: "{0}   会创建一个" }, `storm-lab zookeeper ensemble --dir ${there}`)
+          ? suggest({ en: "{0}   creates one", zh: "{0}   会创建一个" }, `storm-lab zookeeper ensemble --dir ${there}`)
           : suggestCommand(`storm-lab zookeeper ensemble status --dir ${there}`),
     };
   },
@@ -114,7 +114,7 @@ const zkEnsembleExistsError = defineError({
 const zkEnsembleStartError = defineError({
   code: "SL-ZK-ENSEMBLE-START",
   meaning: {
-    en: "A server ended while it started: its configuration, its ports or its data do not allow it to run.",
+    en: "A server exited during startup because of a problem with its configuration, its ports or its data.",
     zh: "一台服务器启动时就退出了：它的配置、端口或数据有问题。",
   },
   hint: {
@@ -135,7 +135,7 @@ const zkEnsembleStartError = defineError({
     hint: string | null;
     outputFile: string;
   }) => ({
-    what: { en: `server ${id} ended while it started: ${what}`, zh: `服务器 ${id} 启动时退出了：${what}` },
+    what: { en: `server ${id} exited during startup: ${what}`, zh: `服务器 ${id} 启动时退出了：${what}` },
     why,
     hint: hint === null ? { en: `read ${outputFile}`, zh: `查看 ${outputFile}` } : verbatim(hint),
   }),

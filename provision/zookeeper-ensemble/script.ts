@@ -25,7 +25,7 @@ case "$1" in
   start | restart) true >${keepFile} ;;
   stop | start-foreground) rm -f ${keepFile} ;;
 esac
-# The server in the foreground keeps this process's number.
+# The server in the foreground keeps this process's pid.
 [ "$1" != start-foreground ] || rm -f "$lock"
 
 `;
@@ -83,7 +83,7 @@ start() {
     sleep 0.1
     left=$((left - 1))
   done
-  # The process runs. If its configuration or its ports are wrong, it ends soon.
+  # The process runs. If its configuration or its ports are wrong, it will exit shortly.
   sleep 1
   if running "$pid_file" >/dev/null; then
     echo STARTED

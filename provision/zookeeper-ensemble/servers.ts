@@ -114,7 +114,7 @@ function portBusyError(port: number, use: Text, cause: NetError): StormLabError 
     },
     why: { en: "another ZooKeeper, or another program, listens there", zh: "那里有另一个 ZooKeeper 或别的程序在监听" },
     hint: {
-      en: "end the other program; a new ensemble can take other ports: run the command again with --port-base 16000",
+      en: "stop the other program; a new ensemble can use other ports: run the command again with --port-base 16000",
       zh: "结束那个程序；新建的集群也可以换端口：加上 --port-base 16000 再运行",
     },
     exitCode: exitCodes.conflict,

@@ -143,10 +143,10 @@ export class ConnectionTable {
     while (this.#connections.size >= connectionsMax) {
       const idle = this.#findMostIdle();
       if (idle === undefined) {
-        this.logClose(newcomer, "all connections wait for answers");
+        this.logClose(newcomer, "all connections are waiting for responses");
         return false;
       }
-      this.logClose(idle, `it is the most idle of ${connectionsMax}, and another one wants to connect`);
+      this.logClose(idle, `it is the longest idle of ${connectionsMax}, and another one wants to connect`);
       this.#connections.delete(idle);
       idle.destroy();
     }

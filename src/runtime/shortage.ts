@@ -50,7 +50,7 @@ const tooManyFilesError = defineError({
     zh: "一个进程或整台机器打开的文件和连接数已达上限。",
   },
   hint: {
-    en: "raise the limit (LimitNOFILE= of a systemd unit, nofile in /etc/security/limits.conf), then start it again",
+    en: "raise the limit (LimitNOFILE= of a systemd unit, nofile in /etc/security/limits.conf), then restart the process",
     zh: "提高上限（systemd 单元的 LimitNOFILE=，或 /etc/security/limits.conf 的 nofile），然后重新启动",
   },
   exitCode: exitCodes.preflight,

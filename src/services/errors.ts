@@ -51,7 +51,7 @@ export const servicePortError = defineError({
     en: "The port of Kafka, its ZooKeeper, Redis or MySQL is taken by a program that does not answer like that server.",
     zh: "Kafka、它的 ZooKeeper、Redis 或 MySQL 的端口被别的程序占用，而那个程序的应答不像这种服务器。",
   },
-  hint: { en: "End that program, or repair that server.", zh: "结束那个程序，或修好那台服务器。" },
+  hint: { en: "Stop that program, or repair that server.", zh: "结束那个程序，或修好那台服务器。" },
   exitCode: exitCodes.conflict,
   describe: (title: string, address: string) => ({
     what: {
@@ -59,11 +59,11 @@ export const servicePortError = defineError({
       zh: `有程序在监听 ${address}，但它的应答不像正常工作的 ${title}`,
     },
     why: {
-      en: `programs expect ${title} at this port, so storm-lab takes no other`,
+      en: `programs expect ${title} at this port, so storm-lab cannot use another`,
       zh: `程序都到这个端口找 ${title}，所以 storm-lab 不会改用别的端口`,
     },
     hint: suggest(
-      { en: "{0}   shows which program it is; end it, or repair it", zh: "{0}   显示是哪个程序；结束它，或修好它" },
+      { en: "{0}   shows which program it is; stop it, or repair it", zh: "{0}   显示是哪个程序；结束它，或修好它" },
       listPortsCommand,
     ),
   }),
@@ -76,7 +76,7 @@ export const serviceRunsError = defineError({
     zh: "集群无法启动它的 Kafka、Redis 或 MySQL，因为别的程序占用了那个端口。",
   },
   hint: {
-    en: "If that is your own server, give its address under services in cluster.yaml. Otherwise end that program.",
+    en: "If that is your own server, give its address under services in cluster.yaml. Otherwise stop that program.",
     zh: "如果那是你自己的服务器，请在 cluster.yaml 的 services 里写上它的地址；否则结束那个程序。",
   },
   exitCode: exitCodes.conflict,
@@ -92,7 +92,7 @@ export const serviceRunsError = defineError({
         }
       : { en: "", zh: "" };
     const use = {
-      en: `to use your own ${title}, ${first.en}run {0}   or write in cluster.yaml: ${entry}   Otherwise end that program;`,
+      en: `to use your own ${title}, ${first.en}run {0}   or write in cluster.yaml: ${entry}   Otherwise stop that program;`,
       zh: `要使用你自己的 ${title}，请${first.zh}运行 {0}   或在 cluster.yaml 里写：${entry}   否则请结束那个程序；`,
     };
     const find = host === undefined ? listPortsCommand : "sudo ss -ltnp";
@@ -103,7 +103,7 @@ export const serviceRunsError = defineError({
         zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}${isLoopback ? "（仅回环地址）" : ""}`,
       },
       why: {
-        en: `it may be your own ${title}, that of another cluster, or that of a local or dev that still runs`,
+        en: `it may be your own ${title}, or belong to another cluster or to a running local or dev command`,
         zh: `它可能是你自己的 ${title}，也可能属于另一个集群，或仍在运行的 local 或 dev`,
       },
       hint: suggest(
@@ -118,17 +118,17 @@ export const serviceRunsError = defineError({
 export const serviceStartError = defineError({
   code: "SL-SERVICE-START",
   meaning: {
-    en: "Kafka, its ZooKeeper, Redis or MySQL ended while it started, or did not answer in time.",
+    en: "Kafka, its ZooKeeper, Redis or MySQL exited during startup, or did not respond in time.",
     zh: "Kafka、它的 ZooKeeper、Redis 或 MySQL 在启动时退出了，或没有及时应答。",
   },
   hint: {
-    en: "Correct what the server's own message names. On a slow machine, set STORM_LAB_TIMEOUT_FACTOR to 3.",
+    en: "Fix the problem that the server reports. On a slow machine, set STORM_LAB_TIMEOUT_FACTOR to 3.",
     zh: "解决服务器自己的消息指出的问题。机器很慢时，把 STORM_LAB_TIMEOUT_FACTOR 设为 3。",
   },
   exitCode: exitCodes.preflight,
   describe: (title: string, hasEnded: boolean, lastError: string) => ({
     what: hasEnded
-      ? { en: `${title} ended while it started`, zh: `${title} 启动时退出了` }
+      ? { en: `${title} exited during startup`, zh: `${title} 启动时退出了` }
       : { en: `${title} has started, but did not answer in time`, zh: `${title} 已启动，但没有及时应答` },
     why: lastError === "" ? { en: "it printed nothing", zh: "它什么都没有打印" } : verbatim(lastError),
   }),
@@ -190,7 +190,7 @@ export const noKafkaError = defineError({
   describe: (address: string) => ({
     what: { en: `no Kafka runs at ${address}`, zh: `${address} 上没有 Kafka 在运行` },
     why: {
-      en: "nobody has started it, it still starts, or it has ended with its command",
+      en: "it was not started, is still starting, or stopped when the command that started it exited",
       zh: "还没有启动它，它还在启动，或者它已经随启动它的命令结束了",
     },
   }),

@@ -65,7 +65,7 @@ function notSingleFileError(path: string | null): StormLabError {
           },
     hint: suggest(
       {
-        en: "{0}   in the sources makes dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
+        en: "{0}   in the sources builds dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
         zh: "在源码中运行 {0} 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",
       },
       "npm run build:binary",

@@ -46,7 +46,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     const status = await lab.run(["status", "--exit-code"]);
     assert.match(status, /✓ ZooKeeper: 3 of 3 serve/);
     assert.match(status, /✓ supervisors: 2 of 2, 0 of 8 slots used/);
-    assert.match(status, /✓ DRPC: 1 of 1 take calls/);
+    assert.match(status, /✓ DRPC: 1 of 1 accept calls/);
     assert.match(status, /✓ UI: http:\/\/127\.0\.0\.1:\d+/);
     const [row] = JSON.parse(await lab.run(["clusters", "-o", "json"])) as { name: string; running: number }[];
     assert.deepEqual([row?.name, row?.running], ["classroom", 8]);

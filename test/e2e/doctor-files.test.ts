@@ -136,7 +136,7 @@ describe("the doctor's checks of configuration files", () => {
       files.map(({ apache, stormLab, causes }) => [apache, stormLab, ...causes.map(({ id }) => id)].join(" ")),
       ["starts refuses", "starts-if refuses myid", "fails refuses no-snapshot"],
     );
-    assert.match(child.stdout, /myid is missing; it has to hold 2/);
+    assert.match(child.stdout, /myid is missing; it must contain 2/);
     assert.doesNotMatch(child.stdout, /ZOO-SAMPLE/);
 
     await writeFile(directory.join("docker-compose.yml"), "services:\n  nimbus:\n    image: storm\n");

@@ -106,7 +106,7 @@ async function misnameNimbus(lab: ClusterHome): Promise<void> {
   );
   await lab.run(["start", "nimbus1"]);
   const found = await waitForFinding(lab, "NAME NIMBUS-NAME");
-  assert.match(found.find(({ code }) => code === "SL-DOCTOR-NIMBUS-NAME")?.what ?? "", /nimbus leads as n{70}:\d+/);
+  assert.match(found.find(({ code }) => code === "SL-DOCTOR-NIMBUS-NAME")?.what ?? "", /the nimbus leader n{70}:\d+/);
 }
 
 async function report(lab: ClusterHome): Promise<void> {

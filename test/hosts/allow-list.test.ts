@@ -129,7 +129,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await run("stop", "nimbus");
     second.unplug();
     const error = await runFailing(lab, exitCodes.partlyDone, "start").finally(() => second.plug());
-    assert.match(error, /the command is done for .*nimbus1.*, but has failed on node2/);
+    assert.match(error, /the command succeeded for .*nimbus1.*, but has failed on node2/);
     await run("up", "--yes");
   });
 

@@ -57,7 +57,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     const [, , third = 0, fourth = 0] = await eventually(listStarts, timeouts.largeCluster, "four starts of drpc1");
     assert.ok(fourth - third >= 7000, `the third pause was ${fourth - third} ms`);
     await run("stop", "drpc1");
-    await assert.rejects(run("start", "drpc1"), /SL-DAEMON-ENDED drpc1 ended while it started.*storm\.yaml/);
+    await assert.rejects(run("start", "drpc1"), /SL-DAEMON-ENDED drpc1 exited during startup.*storm\.yaml/);
     await run("ssh", "node1", `cat /tmp/good >${yaml}`);
     await waitForNewProcess("drpc1", old);
   });
@@ -102,7 +102,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
   it("stay away when a plan has removed them, and the others still start again", async () => {
     await writeFile(lab.folder.join("cluster.yaml"), `${small}drpc: { count: 0 }\n`);
     // The new container begins to start the old daemons while the plan is made.
-    assert.match(await run("up", "--yes"), /✓ node1: make its container again with other ports/);
+    assert.match(await run("up", "--yes"), /✓ node1: recreate its container with different ports/);
     const old = await getPid("ui1");
     await run("ssh", "node1", `kill -9 ${old}`);
     await waitForNewProcess("ui1", old);
@@ -129,7 +129,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listRows(), before);
     await run("ssh", "node1", "echo in the image >/mark");
     await lab.docker("commit", "--change", 'ENTRYPOINT ["/bin/false"]', "--change", "USER 7", node1, "mine:1");
-    assert.match(await run("up", "--yes"), /make its container again with other image, mounts/);
+    assert.match(await run("up", "--yes"), /recreate its container with different image, mounts/);
     const text = await run("ssh", "node1", "cat /mark /texts/a.txt; touch /texts/b 2>/dev/null || echo read-only");
     assert.equal(text, "in the image\nfrom here\nread-only\n");
     assert.match(await run("up", "--yes"), /^the cluster three is up: nothing to do\n/);

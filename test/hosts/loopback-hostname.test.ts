@@ -70,8 +70,8 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
       await using _servers = await startServers(zooConfig, /Cannot open channel/);
       await using doctor = startOn("node1", "doctor zoo.cfg");
       await doctor.assertExit(3, timeouts.command);
-      assert.match(doctor.stdout, /SL-DOCTOR-ZK-LOOPBACK this server's own name node1 leads to 127\.0\.1\.1 here/);
-      assert.doesNotMatch(doctor.stdout, /start it|SL-DOCTOR-ZK-PEER/);
+      assert.match(doctor.stdout, /SL-DOCTOR-ZK-LOOPBACK this server's own name node1 resolves to 127\.0\.1\.1 here/);
+      assert.doesNotMatch(doctor.stdout, /start it|start the server|SL-DOCTOR-ZK-PEER/);
     }
     await using _servers = await startServers(`${zooConfig}quorumListenOnAllIPs=true\n`, /LEADING|FOLLOWING/);
     await using doctor = startOn("node1", "doctor zoo.cfg");
@@ -81,7 +81,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
   async function assertUpNamesHost(): Promise<void> {
     await using up = startStormLab(lab, "up", "--yes");
     await up.assertExit(3, timeouts.largeCluster);
-    assert.match(up.stderr, /SL-DOCTOR-HOST-LOOPBACK node1: its own name node1 leads to 127\.0\.1\.1 there/);
+    assert.match(up.stderr, /SL-DOCTOR-HOST-LOOPBACK node1: the host resolves its own name node1 to 127\.0\.1\.1/);
   }
 
   it("are reported by the first up", async () => {

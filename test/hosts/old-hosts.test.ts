@@ -94,7 +94,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     const env = { ...buildEnv(), STORM_LAB_EXECUTABLE: file };
     await using up = startProcess(program, ["up", "--yes"], { cwd: lab.localHome, env });
     await up.assertExit(3, timeouts.cluster);
-    assert.match(up.stderr, /SL-DOCTOR-HOST-LIBRARY .*it lacks glibc 2\.28/);
+    assert.match(up.stderr, /SL-DOCTOR-HOST-LIBRARY .*the host lacks glibc 2\.28/);
   });
 
   it("is accepted by the wizard, which names a host like CentOS 6 at the first login", async () => {
@@ -104,7 +104,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     terminal.type("\u001b[B\r");
     await terminal.waitFor(/Which hosts/);
     terminal.type(`${lab.hosts.map(({ address }) => `${hostUser.name}@${address}`).join()}\r`);
-    await terminal.waitFor(new RegExp(`[^,] ${getHost(3).address}: it runs Linux 2\\.6[^]*CentOS\\s+7`));
+    await terminal.waitFor(new RegExp(`[^,] ${getHost(3).address}: the host runs Linux 2\\.6[^]*CentOS\\s+7`));
   });
 
   it("runs a cluster, which down removes although somebody has deleted the executable", async () => {

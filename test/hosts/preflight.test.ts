@@ -91,9 +91,6 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
       names.map(({ alias }) => alias),
     );
     const text = await stormLab(3, "doctor", "cluster.yaml");
-    assert.match(
-      text,
-      /SL-DOCTOR-HOST-UNKNOWN storm1, storm2, storm3: it does not know the name storm1, storm2, storm3/,
-    );
+    assert.match(text, /SL-DOCTOR-HOST-UNKNOWN storm1, storm2, storm3: the host cannot resolve storm1, storm2, storm3/);
   });
 });

@@ -31,7 +31,9 @@ describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, 
     await using first = onTerminal("up", "--yes");
     await first.waitFor(/node1: put storm-lab at \S+ {2}[1-9]\d* %\n/);
     first.type(ctrlC);
-    await first.waitFor(/the work on node\d was interrupted\nrun the same command again: it goes on where it stopped/);
+    await first.waitFor(
+      /the work on node\d was interrupted\nrun the same command again: it continues where it stopped/,
+    );
     assert.equal(await first.exit(), 130);
     const begun = must(
       listRemotePrograms().find((path) => existsSync(`${path}.part`)),

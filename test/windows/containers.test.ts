@@ -50,13 +50,13 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
   });
 
   it("shows the download of the image in the plan", async () => {
-    assert.match(await run("up", "--dry-run"), /download .*\d+ MB.*make its container/s);
+    assert.match(await run("up", "--dry-run"), /download .*\d+ MB.*create its container/s);
   });
 
   it("makes the image, and starts the cluster", async () => {
     await provideMirror(["image", "redis"]);
     shareDownloads(join(windows.home, ".storm-lab"));
-    assert.match(await run("up", "--yes", "--file", "cluster.yaml"), /make its container.*127\.0\.0\.1:2183/s);
+    assert.match(await run("up", "--yes", "--file", "cluster.yaml"), /create its container.*127\.0\.0\.1:2183/s);
     assert.match(await run("status", "--exit-code"), /supervisors: 2 of 2/);
   });
 
@@ -66,7 +66,7 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
     });
 
   it("gives node1 a Redis, which the laptop lacks", async () => {
-    assert.doesNotMatch(await run("up", "--yes", "--with", "redis"), /container again/);
+    assert.doesNotMatch(await run("up", "--yes", "--with", "redis"), /recreate its container/);
     assert.equal(await run("ssh", "node1", "redis-cli", "ping"), "PONG\n");
   });
 

@@ -110,7 +110,7 @@ function describeStart(configFile: string, isSupported: boolean): Text {
   const en = `${apache}   starts Apache's server`;
   const zh = `${apache}   启动 Apache 的服务器`;
   if (!isSupported) return { en, zh };
-  return { en: `${en}; ${own}   starts storm-lab's instead`, zh: `${zh}；${own}   改用 storm-lab 的服务器` };
+  return { en: `${en}; ${own}   starts storm-lab's server instead`, zh: `${zh}；${own}   改用 storm-lab 的服务器` };
 }
 
 /** Returns true if there is no sign that this ensemble member is meant to run on this machine. */

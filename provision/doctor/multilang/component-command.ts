@@ -80,7 +80,7 @@ const noProgramError = defineError({
   },
   exitCode: exitCodes.usage,
   describe: (file: string, isFolder: boolean) => ({
-    what: { en: `nothing says which program runs ${file}`, zh: `看不出用哪个程序运行 ${file}` },
+    what: { en: `cannot tell which program runs ${file}`, zh: `看不出用哪个程序运行 ${file}` },
     why: isFolder
       ? {
           en: "it is a folder, so the command must name the program and the script in it",

@@ -58,7 +58,7 @@ export class ComponentProcess implements AsyncDisposable {
   ): Promise<ComponentProcess> {
     const [program = "", ...args] = argv;
     const child = await runtime.processes.spawn({ program, args, cwd, output: "talk" });
-    const component = new ComponentProcess(runtime, child, must(child.pipe, "the pipe of a child that talks"));
+    const component = new ComponentProcess(runtime, child, must(child.pipe, "the child's input and output pipe"));
     component.send(first);
     return component;
   }

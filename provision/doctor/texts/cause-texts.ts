@@ -14,14 +14,14 @@ export const causeTexts = {
   },
   "template-variable": {
     what: {
-      en: "{variable} is a variable of a template. The start fails until it is replaced",
+      en: "{variable} is a template variable. Startup fails until it is replaced",
       zh: "{variable} 是模板的变量；不替换就启动不了",
     },
     hint: { en: "replace it with the real value, then check the file again", zh: "换成真正的值，然后再检查一次" },
   },
   "template-variable-kept": {
     what: {
-      en: "{variable} is a variable of a template. The program does not replace it",
+      en: "{variable} is a template variable. The program does not replace it",
       zh: "{variable} 是模板的变量，程序不会替换它",
     },
     hint: { en: "replace it with the real value", zh: "换成真正的值" },
@@ -38,7 +38,7 @@ export const causeTexts = {
       en: "{key} begins with ~. Java makes a folder named ~, and does not use your home folder",
       zh: "{key} 以 ~ 开头；Java 会建一个名叫 ~ 的文件夹，而不是用主目录",
     },
-    hint: { en: "write the whole path", zh: "写完整的路径" },
+    hint: { en: "write the full path", zh: "写完整的路径" },
   },
   "not-a-port": {
     what: { en: '{key} is "{value}", which is not a port', zh: '{key} 是 "{value}"，这不是端口号' },
@@ -60,7 +60,7 @@ export const causeTexts = {
   },
   tls: {
     what: {
-      en: "{key} turns on TLS, which needs key stores. ZooKeeper's port for clients also needs Netty as serverCnxnFactory",
+      en: "{key} turns on TLS, which needs key stores. ZooKeeper's client port also needs Netty as serverCnxnFactory",
       zh: "{key} 启用了 TLS，需要密钥库；ZooKeeper 的客户端端口还需要把 serverCnxnFactory 设为 Netty",
     },
     hint: { en: "provide them on the machine, or remove the line", zh: "在机器上准备好它们，或者删掉这一行" },
@@ -74,11 +74,11 @@ export const causeTexts = {
   },
   folder: {
     what: {
-      en: "{key} is {value}. This machine has no such folder, so the program must be allowed to make it",
+      en: "{key} is {value}. This machine has no such folder, so the program must be allowed to create it",
       zh: "{key} 是 {value}；本机没有这个文件夹，程序必须有权限创建它",
     },
     hint: {
-      en: "make the folder for the user who starts the program, or name another one",
+      en: "create the folder for the user who starts the program, or choose another folder",
       zh: "为启动程序的用户建好这个文件夹，或者换一个",
     },
   },

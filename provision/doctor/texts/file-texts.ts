@@ -5,10 +5,13 @@ export const fileTexts = {
   "SL-DOCTOR-FILE-DEPENDS": {
     what: { en: "{problem}", zh: "{problem}" },
     why: {
-      en: "the start needs this from the machine, and the file alone cannot provide it",
+      en: "startup also depends on the machine's setup, which the file does not show",
       zh: "启动需要机器满足这个条件，只靠文件本身做不到",
     },
-    hint: { en: "check what is named on the machine that uses the file", zh: "在使用这个文件的机器上检查指出的内容" },
+    hint: {
+      en: "check this requirement on the machine that uses the file",
+      zh: "在使用这个文件的机器上检查指出的内容",
+    },
   },
   "SL-DOCTOR-FILE-MISTAKE": {
     what: { en: "{problem}", zh: "{problem}" },
@@ -16,7 +19,7 @@ export const fileTexts = {
       en: "this does not keep ZooKeeper or nimbus from starting, but it is probably not what you meant",
       zh: "这不妨碍 ZooKeeper 或 nimbus 启动，但多半不是你的本意",
     },
-    hint: { en: "correct the line that is named", zh: "改正指出的那一行" },
+    hint: { en: "correct the reported line", zh: "改正指出的那一行" },
   },
   "SL-DOCTOR-FILE-UNSUPPORTED": {
     what: {
@@ -28,7 +31,7 @@ export const fileTexts = {
       zh: "storm-lab 有自己的守护进程，例如 storm-lab zookeeper 和 storm-lab nimbus；它们比 Apache 的更严格",
     },
     hint: {
-      en: "change the line only if storm-lab's own daemons shall use the file",
+      en: "change the line only if storm-lab's own daemons will use the file",
       zh: "只有要给 storm-lab 自己的守护进程用时，才需要改这一行",
     },
   },

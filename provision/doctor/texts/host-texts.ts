@@ -4,10 +4,10 @@ import type { DoctorText } from "./doctor-text.ts";
 export const hostTexts = {
   "SL-DOCTOR-HOST-SYSTEM": {
     what: {
-      en: "it runs {kernel} on {processor}, but the program is built for Linux on {wanted}",
+      en: "the host runs {kernel} on {processor}, but the program is built for Linux on {wanted}",
       zh: "系统是 {processor} 上的 {kernel}，而程序是给 {wanted} 上的 Linux 的",
     },
-    why: { en: "the program is one file for one kind of machine", zh: "程序是单个文件，只适合一种机器" },
+    why: { en: "the executable runs on only one operating system and processor", zh: "程序是单个文件，只适合一种机器" },
     hint: {
       en: "npm run build:binary -- --arch arm64   builds it for ARM; name that file in STORM_LAB_EXECUTABLE",
       zh: "npm run build:binary -- --arch arm64 可生成 ARM 版本，用 STORM_LAB_EXECUTABLE 指明",
@@ -15,7 +15,7 @@ export const hostTexts = {
   },
   "SL-DOCTOR-HOST-KERNEL": {
     what: {
-      en: "it runs Linux {release}, but storm-lab needs {needed} or newer",
+      en: "the host runs Linux {release}, but storm-lab needs {needed} or newer",
       zh: "它的内核是 Linux {release}，而 storm-lab 需要 {needed} 或更新版本",
     },
     why: {
@@ -26,7 +26,7 @@ export const hostTexts = {
   },
   "SL-DOCTOR-HOST-LIBRARY": {
     what: {
-      en: "it lacks {library}, and this build of storm-lab does not bring it",
+      en: "the host lacks {library}, and this build of storm-lab does not include it",
       zh: "它没有 {library}，而这个 storm-lab 构建时也没有带上",
     },
     why: {
@@ -40,30 +40,30 @@ export const hostTexts = {
   },
   "SL-DOCTOR-HOST-HOME": {
     what: {
-      en: "no program can be put into {home} and run there ({problem})",
+      en: "cannot install and run a program in {home} ({problem})",
       zh: "无法把程序放到 {home} 并在那里运行（{problem}）",
     },
     why: {
       en: "the folder belongs to another user, or its disk is full, read-only or mounted with noexec",
       zh: "文件夹属于别的用户，或磁盘已满、只读、以 noexec 挂载",
     },
-    hint: { en: "name another folder as home in cluster.yaml", zh: "在 cluster.yaml 的 home 里写另一个文件夹" },
+    hint: { en: "set home in cluster.yaml to another folder", zh: "在 cluster.yaml 的 home 里写另一个文件夹" },
   },
   "SL-DOCTOR-HOST-MEMORY": {
     what: {
-      en: "{available} MB of memory are free; its part of the cluster takes {idle} MB, and {full} MB with a worker in every slot",
+      en: "{available} MB of memory are free; this host's node needs {idle} MB, and {full} MB with a worker in every slot",
       zh: "可用内存 {available} MB；它承担的部分需要 {idle} MB，每个 slot 都有 worker 时需要 {full} MB",
     },
-    why: { en: "with too little memory the system ends processes", zh: "内存不够时系统会杀掉进程" },
+    why: { en: "the system kills processes when memory runs out", zh: "内存不够时系统会杀掉进程" },
     hint: {
       en: "give the machine more memory, or set fewer slots in cluster.yaml",
       zh: "给机器加内存，或在 cluster.yaml 里减少 slot",
     },
   },
   "SL-DOCTOR-HOST-UNKNOWN": {
-    what: { en: "it does not know the name {names}", zh: "它无法解析主机名 {names}" },
+    what: { en: "the host cannot resolve {names}", zh: "它无法解析主机名 {names}" },
     why: {
-      en: "the hosts of a cluster call each other by the names in cluster.yaml; your own ssh configuration is not known there",
+      en: "hosts connect to each other by the names in cluster.yaml; your own ssh configuration does not apply to them",
       zh: "集群的主机通过 cluster.yaml 里的名字互相访问；你本机的 ssh 配置对它们不起作用",
     },
     hint: {
@@ -72,7 +72,10 @@ export const hostTexts = {
     },
   },
   "SL-DOCTOR-HOST-LOOPBACK": {
-    what: { en: "its own name {name} leads to {address} there", zh: "在它自己那里，主机名 {name} 指向 {address}" },
+    what: {
+      en: "the host resolves its own name {name} to {address}",
+      zh: "在它自己那里，主机名 {name} 指向 {address}",
+    },
     why: {
       en: "some systems map the machine's own name to 127.0.1.1: other machines then cannot reach its servers",
       zh: "有些系统把本机名解析到 127.0.1.1：服务器就监听在别的机器连不到的地址上",
@@ -85,11 +88,11 @@ export const hostTexts = {
   "SL-DOCTOR-HOST-SHARED": {
     what: { en: "several hosts are called {address}", zh: "有多台主机都写成了 {address}" },
     why: {
-      en: "the hosts call each other by their names in cluster.yaml, and a forwarded port works only for SSH",
+      en: "the hosts connect to each other by their names in cluster.yaml, and a forwarded port works only for SSH",
       zh: "主机之间用 cluster.yaml 里的名字互相访问，而转发的端口只能用于 SSH",
     },
     hint: {
-      en: "name the hosts as they know each other, and give each name its HostName and Port in ~/.ssh/config",
+      en: "use the hosts' internal names, and give each name its HostName and Port in ~/.ssh/config",
       zh: "改用主机之间互相认识的名字，并在 ~/.ssh/config 里为每个名字写上 HostName 和 Port",
     },
   },
@@ -103,7 +106,7 @@ export const hostTexts = {
       zh: "这台机器换了地址（DHCP 重新分配，或改了 /etc/hosts）；别的机器连不上旧地址",
     },
     hint: {
-      en: "make sure that the machine's name leads to its new address, then restart the daemon",
+      en: "make sure that the machine's name resolves to its new address, then restart the daemon",
       zh: "确认这台机器的名字指向新地址，然后重启这个守护进程",
     },
   },
@@ -127,24 +130,24 @@ export const hostTexts = {
       zh: "其他主机拒绝了 {node}，因为它是从 {address} 连过去的",
     },
     why: {
-      en: "the cluster allows only the addresses that its hosts' names stand for, and this host has another one",
+      en: "the cluster allows only the addresses that its hosts' names resolve to, and this host has another one",
       zh: "集群只允许各主机名对应的地址，而这台主机还有别的地址",
     },
-    hint: { en: "storm-lab allow ADDRESS   lets it in", zh: "storm-lab allow 地址   允许它连接" },
+    hint: { en: "storm-lab allow ADDRESS   allows the address", zh: "storm-lab allow 地址   允许它连接" },
   },
   "SL-DOCTOR-OLD-ALLOW-LIST": {
     what: { en: "{host} still accepts {sources}", zh: "{host} 仍然接受 {sources}" },
     why: {
-      en: "the host was off when they were taken off the allow list",
+      en: "the host was off when these sources were removed from the allow list",
       zh: "把它们从允许列表里去掉时，这台主机没有开机",
     },
     hint: {
-      en: "storm-lab allow ADDRESS --remove   closes it, too",
+      en: "storm-lab allow ADDRESS --remove   updates this host too",
       zh: "storm-lab allow 地址 --remove   让这台主机也拒绝它",
     },
   },
   "SL-DOCTOR-HOST-AWAY": {
-    what: { en: "it does not reach {places} ({problem})", zh: "它连不到 {places}（{problem}）" },
+    what: { en: "the host cannot reach {places} ({problem})", zh: "它连不到 {places}（{problem}）" },
     why: {
       en: "a firewall lets SSH through and nothing else, or the hosts are in networks that are not connected",
       zh: "防火墙只放行 SSH，或者主机在互不相通的网络里",
@@ -155,9 +158,9 @@ export const hostTexts = {
     },
   },
   "SL-DOCTOR-HOST-CLOCK": {
-    what: { en: "its clock and the one here are {seconds} s apart", zh: "它的时钟和本机差 {seconds} 秒" },
+    what: { en: "the host's clock differs from this machine's by {seconds} s", zh: "它的时钟和本机差 {seconds} 秒" },
     why: {
-      en: "the clocks of these machines are not synchronized: times in logs do not fit together",
+      en: "the clocks of these machines are not synchronized: log timestamps will not match",
       zh: "这些机器没有校时：日志里的时间对不上",
     },
     hint: { en: "let NTP set the clock on every machine", zh: "在每台机器上启用 NTP 校时" },

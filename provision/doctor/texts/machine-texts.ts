@@ -46,7 +46,7 @@ export const machineTexts = {
       zh: "{process} 还没有发现它的机器上的 Java {version}，所以分不到 Java topology",
     },
     why: {
-      en: "a supervisor searches the usual folders every 30 seconds, but keeps the JAVA_HOME and PATH of its start",
+      en: "a supervisor searches the usual folders every 30 seconds, but keeps the JAVA_HOME and PATH that it was started with",
       zh: "supervisor 每 30 秒查找一次常见的安装位置，但它的 JAVA_HOME 和 PATH 还是启动时的值",
     },
     hint: { en: "restart the supervisor", zh: "重启这个 supervisor" },
@@ -62,7 +62,7 @@ export const machineTexts = {
   "SL-DOCTOR-MEMORY": {
     what: { en: "{available} MB of memory are free", zh: "可用内存只剩 {available} MB" },
     why: {
-      en: "a cluster of the usual size takes about 1 GB; with less, processes are ended by the system",
+      en: "a cluster of the usual size takes about 1 GB; with less, the system kills processes",
       zh: "默认规模的集群大约需要 1 GB 内存；不够时系统会杀掉进程",
     },
     hint: {
@@ -84,11 +84,11 @@ export const machineTexts = {
   "SL-DOCTOR-DISK": {
     what: { en: "{free} MB are free below {path}", zh: "{path} 所在磁盘只剩 {free} MB" },
     why: {
-      en: "ZooKeeper writes every change before it answers, workers write logs: on a full disk both end",
+      en: "ZooKeeper writes every change to disk, and workers write logs: both exit when the disk is full",
       zh: "ZooKeeper 先把每次修改写盘再应答，worker 要写日志：磁盘满了两者都会停",
     },
     hint: {
-      en: "make room, or set STORM_LAB_HOME to another disk; storm-lab clusters   lists the clusters",
+      en: "free some space, or set STORM_LAB_HOME to another disk; storm-lab clusters   lists the clusters",
       zh: "清理磁盘，或把 STORM_LAB_HOME 设到别的磁盘；storm-lab clusters 列出现有的集群",
     },
   },
@@ -98,7 +98,7 @@ export const machineTexts = {
       zh: "临时文件夹 {path} 无法写入（{problem}）",
     },
     why: {
-      en: "TMPDIR names a folder that is not there or belongs to somebody else, or its disk is full",
+      en: "TMPDIR names a folder that does not exist or belongs to another user, or its disk is full",
       zh: "TMPDIR 指向的文件夹不存在、属于别人，或磁盘已满",
     },
     hint: { en: "set TMPDIR to a folder of your own", zh: "把 TMPDIR 设为自己的文件夹" },
@@ -109,7 +109,7 @@ export const machineTexts = {
       zh: "本机名 {name} 无法解析（{problem}）",
     },
     why: {
-      en: "daemons send each other their host's name; without storm.local.hostname it is this one",
+      en: "daemons send each other their host name, which defaults to this name if storm.local.hostname is not set",
       zh: "守护进程互相告知主机名；没有 storm.local.hostname 时用的就是它",
     },
     hint: {
@@ -118,9 +118,9 @@ export const machineTexts = {
     },
   },
   "SL-DOCTOR-CLOCK": {
-    what: { en: "the clock here says {time}", zh: "本机时钟是 {time}" },
+    what: { en: "this machine's clock shows {time}", zh: "本机时钟是 {time}" },
     why: {
-      en: "it was never set, or a battery is empty: uptimes and time-outs are wrong then",
+      en: "the clock was never set, or its battery is dead, so uptimes and timeouts are wrong",
       zh: "时钟从未校准，或主板电池没电：运行时间和超时都会出错",
     },
     hint: { en: "set the clock, or let NTP do so", zh: "校准时钟，或启用 NTP" },
@@ -135,7 +135,7 @@ export const machineTexts = {
       zh: "那里有另一个集群、Apache Storm 或 ZooKeeper，或残留的进程在监听",
     },
     hint: {
-      en: "end that program, or take other ports: storm-lab up --ports free",
+      en: "stop that program, or use other ports: storm-lab up --ports free",
       zh: "结束那个程序，或换端口：storm-lab up --ports free",
     },
   },
@@ -153,7 +153,7 @@ export const machineTexts = {
       zh: "进程 {pid} 属于集群 {cluster}，但它的文件夹已经没有了",
     },
     why: { en: "the folder was removed by hand while the cluster ran", zh: "集群还在运行时，文件夹被手工删除了" },
-    hint: { en: "end the process by its number", zh: "按进程号结束它" },
+    hint: { en: "kill the process by its pid", zh: "按进程号结束它" },
   },
   "SL-DOCTOR-ADMIN-PORT": {
     what: {
@@ -171,7 +171,7 @@ export const machineTexts = {
   },
   "SL-DOCTOR-UNCHECKED": {
     what: { en: "{subject} could not be checked: {problem}", zh: "{subject} 没能检查：{problem}" },
-    why: { en: "the question was refused, or nobody answered it in time", zh: "请求被拒绝，或没有及时得到应答" },
+    why: { en: "the request was refused or timed out", zh: "请求被拒绝，或没有及时得到应答" },
     hint: {
       en: "when the machine is less busy, run again: storm-lab doctor",
       zh: "等机器不忙时再运行一次 storm-lab doctor",
@@ -180,6 +180,6 @@ export const machineTexts = {
   "SL-DOCTOR-CLUSTER-FILE": {
     what: { en: "the cluster {cluster} cannot be read: {problem}", zh: "集群 {cluster} 读不了：{problem}" },
     why: { en: "its cluster.yaml was edited by hand and is wrong now", zh: "它的 cluster.yaml 被手工改错了" },
-    hint: { en: "correct the line that is named", zh: "改正指出的那一行" },
+    hint: { en: "correct the reported line", zh: "改正指出的那一行" },
   },
 } as const satisfies Readonly<Record<string, DoctorText>>;

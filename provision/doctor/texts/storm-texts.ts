@@ -10,7 +10,7 @@ export const stormTexts = {
   "SL-DOCTOR-NETWORK-FAULT": {
     what: { en: "{faults|network fault is|network faults are} active", zh: "网络上有 {faults} 个故障" },
     why: {
-      en: "storm-lab fault partition or fault delay made them, and nobody has healed them",
+      en: "they were injected by storm-lab fault partition or fault delay, and have not been healed",
       zh: "它们是 storm-lab fault partition 或 fault delay 造成的，还没有修复",
     },
     hint: { en: "storm-lab fault heal", zh: "storm-lab fault heal" },
@@ -32,11 +32,11 @@ export const stormTexts = {
   "SL-DOCTOR-ZNODE": {
     what: { en: "{what}", zh: "{what}" },
     why: {
-      en: "somebody wrote it by hand, or a newer Storm did; nimbus, supervisors and workers leave it out",
+      en: "the znode was written by hand or by a newer Storm; nimbus, supervisors and workers ignore it",
       zh: "它是有人手工写的，或是更新的 Storm 写的；nimbus、supervisor 和 worker 会跳过它",
     },
     hint: {
-      en: "storm-lab zk get PATH   shows what it holds; only if somebody wrote it by hand, remove it: storm-lab zk delete PATH",
+      en: "storm-lab zk get PATH   shows its content; only if somebody wrote it by hand, remove it: storm-lab zk delete PATH",
       zh: "storm-lab zk get PATH 可以看它的内容；只有手工写的才用 storm-lab zk delete PATH 删除",
     },
   },
@@ -57,7 +57,7 @@ nimbus sees one supervisor, and each keeps replacing the other`,
   },
   "SL-DOCTOR-STORM-YAML": {
     what: {
-      en: "storm.yaml of {name} says another {key} than that of {other}",
+      en: "{key} differs between the storm.yaml of {name} and of {other}",
       zh: "{name} 的 storm.yaml 里 {key} 和 {other} 的不同",
     },
     why: {
@@ -68,7 +68,7 @@ nimbus sees one supervisor, and each keeps replacing the other`,
   },
   "SL-DOCTOR-DRPC-SERVERS": {
     what: {
-      en: "storm.yaml of {name} says another {key} than that of {other}",
+      en: "{key} differs between the storm.yaml of {name} and of {other}",
       zh: "{name} 的 storm.yaml 里 {key} 和 {other} 的不同",
     },
     why: {
@@ -81,10 +81,13 @@ without them calls wait until they time out`,
   "SL-DOCTOR-YAML-BROKEN": {
     what: { en: "{problem}", zh: "{problem}" },
     why: { en: "this keeps nimbus or all daemons from starting", zh: "这使 nimbus 或所有守护进程启动不了" },
-    hint: { en: "correct the line that is named", zh: "改正指出的那一行" },
+    hint: { en: "correct the reported line", zh: "改正指出的那一行" },
   },
   "SL-DOCTOR-YAML-KEY": {
-    what: { en: "Storm has no key {key}; is {guess} meant?", zh: "Storm 没有 {key} 这个配置项；是想写 {guess} 吗？" },
+    what: {
+      en: "Storm has no key {key}; did you mean {guess}?",
+      zh: "Storm 没有 {key} 这个配置项；是想写 {guess} 吗？",
+    },
     why: {
       en: "Storm ignores keys that it does not know: the value has no effect",
       zh: "不认识的配置项 Storm 会忽略，这个值不起作用",
@@ -93,7 +96,7 @@ without them calls wait until they time out`,
   },
   "SL-DOCTOR-NAME": {
     what: {
-      en: "{key} names {host}, and this machine finds none by that name",
+      en: "{key} names {host}, which this machine cannot resolve",
       zh: "{key} 写的是 {host}，但本机找不到这台机器",
     },
     why: { en: "the name is neither in the hosts file nor known to DNS", zh: "hosts 文件和 DNS 里都没有这个名字" },
@@ -109,7 +112,7 @@ without them calls wait until they time out`,
       zh: "集群里还有别的机器：在那些机器上，同样一行会指向它们自己，worker 之间就连不上",
     },
     hint: {
-      en: "name the machine's address in the network, and in /etc/hosts too",
+      en: "use the machine's network address, both here and in /etc/hosts",
       zh: "写它在网络里的地址，/etc/hosts 里也一样",
     },
   },
@@ -162,11 +165,11 @@ without them calls wait until they time out`,
   },
   "SL-DOCTOR-SKEW": {
     what: {
-      en: "the clock of {host} is {seconds} s off that of ZooKeeper's leader",
+      en: "the clock of {host} differs from the ZooKeeper leader's by {seconds} s",
       zh: "{host} 的时钟和 ZooKeeper leader 的时钟差 {seconds} 秒",
     },
     why: {
-      en: "the clocks of these machines are not synchronized: times in logs and in the UI do not fit together",
+      en: "the clocks of these machines are not synchronized: times in logs and in the UI will not match",
       zh: "这些机器没有校时：日志和 UI 里的时间对不上",
     },
     hint: { en: "let NTP set the clock on every machine", zh: "在每台机器上启用 NTP 校时" },
@@ -191,7 +194,7 @@ without them calls wait until they time out`,
       zh: "没有 nimbus 能成为 leader，因为 {topology} 的代码丢了，supervisor 上也没有副本",
     },
     why: {
-      en: "nimbus has lost its disk, and it leads only with the code of every topology",
+      en: "nimbus has lost its disk, and can become leader only if it has the code of every topology",
       zh: "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader",
     },
     hint: {
@@ -201,15 +204,15 @@ without them calls wait until they time out`,
   },
   "SL-DOCTOR-NIMBUS-NAME": {
     what: {
-      en: "nimbus leads as {host}:{port}, and nobody gets there from here ({problem})",
+      en: "the nimbus leader {host}:{port} cannot be reached from this machine ({problem})",
       zh: "nimbus 登记的地址是 {host}:{port}，从这里连不上（{problem}）",
     },
     why: {
-      en: "clients ask a seed who leads and then connect to the name that nimbus gave itself; this machine does not find it",
+      en: "clients ask a seed for the leader, then connect to the name that the leader registered; this machine cannot reach it",
       zh: "客户端先问 seed 谁是 leader，再连 nimbus 自己登记的名字；本机找不到这个名字",
     },
     hint: {
-      en: "on that nimbus set storm.local.hostname to a name that leads to it from everywhere, and restart it",
+      en: "on that nimbus set storm.local.hostname to a name that every machine can resolve, and restart it",
       zh: "在那台 nimbus 上把 storm.local.hostname 设成到处都能解析的名字，然后重启它",
     },
   },
@@ -219,7 +222,7 @@ without them calls wait until they time out`,
       zh: "{place} 没有程序监听，它是 DRPC 服务器的 {key}",
     },
     why: {
-      en: "the DRPC server does not run, or a firewall is between: clients need one port, topologies the other",
+      en: "the DRPC server is not running, or a firewall blocks it: clients need one port, topologies the other",
       zh: "DRPC 服务器没有运行，或被防火墙挡住：客户端用一个端口，topology 用另一个",
     },
     hint: { en: "start it: storm-lab drpc, or storm drpc", zh: "启动它：storm-lab drpc 或 storm drpc" },
@@ -230,7 +233,7 @@ without them calls wait until they time out`,
       zh: "drpc.request.timeout.secs 是 {callSecs}，比 topology.message.timeout.secs（{messageSecs}）小",
     },
     why: {
-      en: "a slow call is given up while its topology still works on it",
+      en: "a slow call times out while its topology is still processing it",
       zh: "慢的调用会被放弃，而 topology 还在为它计算",
     },
     hint: { en: "make drpc.request.timeout.secs the larger one", zh: "让 drpc.request.timeout.secs 更大" },
@@ -241,11 +244,11 @@ without them calls wait until they time out`,
       zh: "{slot} 上的 worker 十分钟内退出了 {count} 次：{error}",
     },
     why: {
-      en: "an error ends the worker, and its supervisor starts it again each time",
+      en: "an error crashes the worker, and its supervisor restarts it each time",
       zh: "worker 因错误退出，supervisor 每次都重新启动它",
     },
     hint: {
-      en: "correct what the error names; if it is the topology's code, kill the topology and submit it again",
+      en: "fix the reported error; if it is in the topology's code, kill the topology and submit it again",
       zh: "解决错误所说的问题；如果是 topology 的代码，终止 topology 后重新提交",
     },
   },

@@ -26,7 +26,7 @@ export const yamlCauseTexts = {
       en: "this key is indented differently from the key in line {otherLine}",
       zh: "这个配置项的缩进和第 {otherLine} 行的不同",
     },
-    hint: { en: "let all of Storm's keys begin in the first column", zh: "让 Storm 的所有配置项都顶格写" },
+    hint: { en: "start all of Storm's keys in the first column", zh: "让 Storm 的所有配置项都顶格写" },
   },
   "not-yaml": {
     what: { en: "this is not YAML: {problem}", zh: "这不是合法的 YAML（解析器的原话：{problem}）" },
@@ -37,7 +37,7 @@ export const yamlCauseTexts = {
   },
   "no-keys": {
     what: {
-      en: "the file holds a text or a list instead of keys with values",
+      en: "the file contains a string or a list instead of keys with values",
       zh: "文件的内容是文本或列表，而不是配置项和值",
     },
     hint: {
@@ -54,7 +54,7 @@ export const yamlCauseTexts = {
   },
   "wrong-type": {
     what: {
-      en: "{key} is {value}, and Storm demands another kind of value",
+      en: "{key} is {value}, but Storm requires a different type",
       zh: "{key} 是 {value}，Storm 要求的是另一种值",
     },
     hint: { en: "write a value of this form: {example}", zh: "写成这种形式：{example}" },
@@ -72,7 +72,7 @@ export const yamlCauseTexts = {
   },
   "root-path": {
     what: {
-      en: 'storm.zookeeper.root is "{value}", which is not a path of ZooKeeper',
+      en: 'storm.zookeeper.root is "{value}", which is not a valid ZooKeeper path',
       zh: 'storm.zookeeper.root 是 "{value}"，这不是 ZooKeeper 的路径',
     },
     hint: { en: "begin it with / and do not end it with /, as in /storm", zh: "以 / 开头，不以 / 结尾，例如 /storm" },
@@ -93,7 +93,7 @@ export const yamlCauseTexts = {
   },
   "nimbus-host-variable": {
     what: {
-      en: "Storm 2 ignores nimbus.host, and {variable} is a variable of a template",
+      en: "Storm 2 ignores nimbus.host, and {variable} is a template variable",
       zh: "Storm 2 会忽略 nimbus.host，而且 {variable} 是模板的变量",
     },
     hint: {
@@ -110,7 +110,7 @@ export const yamlCauseTexts = {
   },
   "no-storm-keys": {
     what: {
-      en: "the file has no key of Storm, so Storm uses only its defaults",
+      en: "the file has no Storm keys, so Storm uses only its defaults",
       zh: "文件里没有 Storm 的配置项，所以 Storm 只用默认值",
     },
     hint: {
@@ -127,7 +127,7 @@ export const yamlCauseTexts = {
   },
   "old-class": {
     what: {
-      en: "{key} names {value}, a class from before Storm 1.0. Whatever loads it fails",
+      en: "{key} names {value}, a class from before Storm 1.0. It cannot be loaded",
       zh: "{key} 写的 {value} 是 Storm 1.0 之前的类名，加载它的进程会失败",
     },
     hint: { en: "write {meant}", zh: "写成 {meant}" },
@@ -152,7 +152,7 @@ export const yamlCauseTexts = {
       zh: "只有这些主机之一上的 ZooKeeper 有应答，nimbus 才能启动：{value}",
     },
     hint: {
-      en: "start ZooKeeper there first, and make sure that the machine finds these names",
+      en: "start ZooKeeper there first, and make sure that the machine can resolve these names",
       zh: "先在那里启动 ZooKeeper，并确认机器能解析这些名字",
     },
   },

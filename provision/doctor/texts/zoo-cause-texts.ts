@@ -4,7 +4,7 @@ import type { CauseText } from "./doctor-text.ts";
 export const zooCauseTexts = {
   "comment-behind-value": {
     what: {
-      en: 'the comment behind {key} is a part of its value: "{value}"',
+      en: 'the comment after {key} is part of its value: "{value}"',
       zh: '{key} 后面的注释成了值的一部分："{value}"',
     },
     hint: { en: "put the comment on a line of its own", zh: "把注释单独写成一行" },
@@ -14,7 +14,7 @@ export const zooCauseTexts = {
     hint: { en: "remove the quotes", zh: "去掉引号" },
   },
   "unicode-escape": {
-    what: { en: "Java takes \\u for the beginning of a character's code", zh: "Java 把 \\u 当作字符编码的开头" },
+    what: { en: "Java reads \\u as the start of a Unicode escape", zh: "Java 把 \\u 当作字符编码的开头" },
     hint: { en: "write / instead of each \\", zh: "把每个 \\ 写成 /" },
   },
   "single-backslash": {
@@ -26,7 +26,7 @@ export const zooCauseTexts = {
   },
   "windows-path": {
     what: {
-      en: "{key} is a path of Windows. On this machine it becomes a strange folder name",
+      en: "{key} is a Windows path. On this machine it becomes a strange folder name",
       zh: "{key} 是 Windows 的路径，在本机会变成一个奇怪的文件夹名",
     },
     hint: { en: "write a path for the machine that uses the file", zh: "写使用这个文件的机器上的路径" },
@@ -95,7 +95,7 @@ export const zooCauseTexts = {
   },
   "election-algorithm": {
     what: {
-      en: "electionAlg is {value}, but ZooKeeper 3.6 and later know only 3",
+      en: "electionAlg is {value}, but ZooKeeper 3.6 and later support only 3",
       zh: "electionAlg 是 {value}，但 ZooKeeper 3.6 起只支持 3",
     },
     hint: { en: "remove the line", zh: "删掉这一行" },
@@ -126,7 +126,7 @@ export const zooCauseTexts = {
   },
   "server-space": {
     what: {
-      en: "the line of {key} ends with a space, and ZooKeeper takes it for a part of the port",
+      en: "the line of {key} ends with a space, and ZooKeeper reads it as part of the port",
       zh: "{key} 这一行末尾有空格，ZooKeeper 把它当成了端口的一部分",
     },
     hint: { en: "remove the space at the end of the line", zh: "删掉行尾的空格" },
@@ -167,7 +167,7 @@ export const zooCauseTexts = {
     hint: { en: "use the file on that machine, or remove the line", zh: "在那台机器上使用这个文件，或者删掉这一行" },
   },
   "dynamic-and-static": {
-    what: { en: "{key} may not stand beside dynamicConfigFile", zh: "{key} 不能和 dynamicConfigFile 同时出现" },
+    what: { en: "{key} is not allowed together with dynamicConfigFile", zh: "{key} 不能和 dynamicConfigFile 同时出现" },
     hint: {
       en: "move the line into that file, or remove dynamicConfigFile",
       zh: "把这一行移到那个文件里，或者删掉 dynamicConfigFile",
@@ -205,7 +205,7 @@ export const zooCauseTexts = {
   },
   "template-host": {
     what: {
-      en: "{key} has {variable}, a variable of a template. No server finds a host by that name",
+      en: "{key} contains the template variable {variable}, which no server can resolve as a host name",
       zh: "{key} 里的 {variable} 是模板的变量；没有服务器能按这个名字找到主机",
     },
     hint: { en: "replace it with the real host, then check the file again", zh: "换成真正的主机名，然后再检查一次" },
@@ -250,11 +250,11 @@ export const zooCauseTexts = {
   },
   "no-snapshot": {
     what: {
-      en: "{folder} has logs, but no snapshot. ZooKeeper 3.4 often leaves a folder so, and later versions refuse it",
+      en: "{folder} has logs, but no snapshot. ZooKeeper 3.4 often leaves a folder in this state, and later versions refuse it",
       zh: "{folder} 里有日志，却没有快照；ZooKeeper 3.4 留下的文件夹常常是这样，之后的版本会拒绝它",
     },
     hint: {
-      en: "if ZooKeeper 3.4 wrote it, add the line snapshot.trust.empty=true until a snapshot is there; else put the snapshots back",
+      en: "if ZooKeeper 3.4 wrote it, add the line snapshot.trust.empty=true until a snapshot exists; otherwise restore the snapshots",
       zh: "如果是 ZooKeeper 3.4 写的，加上 snapshot.trust.empty=true，直到有了快照再删掉；否则把快照放回去",
     },
   },

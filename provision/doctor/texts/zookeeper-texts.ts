@@ -13,29 +13,29 @@ export const zooKeeperTexts = {
   "SL-DOCTOR-ZOO-CFG-BROKEN": {
     what: { en: "{problem}", zh: "{problem}" },
     why: { en: "no server starts with this zoo.cfg", zh: "用这个 zoo.cfg 启动不了服务器" },
-    hint: { en: "correct what is named", zh: "改正指出的地方" },
+    hint: { en: "correct the reported problem", zh: "改正指出的地方" },
   },
   "SL-DOCTOR-ZOO-CFG": {
-    what: { en: "{file} lists other servers than {other}", zh: "{file} 和 {other} 的服务器列表不同" },
+    what: { en: "{file} lists different servers than {other}", zh: "{file} 和 {other} 的服务器列表不同" },
     why: { en: "the lines server.N must be the same everywhere", zh: "所有服务器的 server.N 行必须一样" },
     hint: { en: "make the lines equal and restart the servers", zh: "把这些行改成一样，然后重启服务器" },
   },
   "SL-DOCTOR-ZK-SHARED": {
-    what: { en: "{file} says {key}={value}, as {other} does", zh: "{file} 和 {other} 都写了 {key}={value}" },
+    what: { en: "{file} sets {key}={value}, as {other} does", zh: "{file} 和 {other} 都写了 {key}={value}" },
     why: {
       en: "the file was copied; on one machine each server needs a folder and a port of its own",
       zh: "文件是复制来的；同一台机器上，每个服务器要有自己的文件夹和端口",
     },
-    hint: { en: "give each server another value", zh: "给每个服务器写不同的值" },
+    hint: { en: "give each server a different value", zh: "给每个服务器写不同的值" },
   },
   "SL-DOCTOR-MYID-MISSING": {
-    what: { en: "{file} is missing; it has to hold {id}", zh: "缺少 {file}；里面应该写 {id}" },
+    what: { en: "{file} is missing; it must contain {id}", zh: "缺少 {file}；里面应该写 {id}" },
     why: {
       en: "zoo.cfg lists several servers, and myid tells each one which of them it is",
       zh: "zoo.cfg 里列了多个服务器，每个服务器靠 myid 知道自己是哪一个",
     },
     hint: {
-      en: "write the N of the server's own line server.N into it; the name has no .txt at its end",
+      en: "write the N of the server's own server.N line into the file; the file name must not end in .txt",
       zh: "把本服务器那一行 server.N 的 N 写进去；文件名后面没有 .txt",
     },
   },
@@ -67,19 +67,22 @@ export const zooKeeperTexts = {
       en: "the server was not started, or has ended: its clients get Connection refused",
       zh: "服务器没有启动，或已经退出：客户端会看到 Connection refused",
     },
-    hint: { en: "start it, and read what it says", zh: "启动它，并看它的输出" },
+    hint: { en: "start the server, and read its output", zh: "启动它，并看它的输出" },
   },
   "SL-DOCTOR-ZK-LEADERS": {
-    what: { en: "{leaders} ZooKeeper servers say that they lead", zh: "有 {leaders} 台 ZooKeeper 服务器自称 leader" },
+    what: {
+      en: "{leaders} ZooKeeper servers claim to be the leader",
+      zh: "有 {leaders} 台 ZooKeeper 服务器自称 leader",
+    },
     why: {
-      en: "servers that work together have one leader; these do not know of each other",
+      en: "an ensemble has only one leader, so these servers are not in the same ensemble",
       zh: "一组服务器只有一个 leader；这些服务器互相不认识",
     },
     hint: { en: "give all of them the same server.N lines in zoo.cfg", zh: "让所有 zoo.cfg 里的 server.N 行完全一样" },
   },
   "SL-DOCTOR-ZK-HOST": {
     what: {
-      en: "server.{id} is on {host}, and this machine finds none by that name",
+      en: "server.{id} is on {host}, which this machine cannot resolve",
       zh: "server.{id} 写的是 {host}，但本机找不到这台机器",
     },
     why: { en: "the name is neither in the hosts file nor known to DNS", zh: "hosts 文件和 DNS 里都没有这个名字" },
@@ -87,7 +90,7 @@ export const zooKeeperTexts = {
   },
   "SL-DOCTOR-ZK-WILDCARD": {
     what: {
-      en: "server.{id} is on 0.0.0.0, which names no other machine",
+      en: "server.{id} is on 0.0.0.0, which is not the address of another machine",
       zh: "server.{id} 写的是 0.0.0.0，它不能代表别的机器",
     },
     why: {
@@ -105,7 +108,7 @@ export const zooKeeperTexts = {
       zh: "server.{id} 的选举端口 {host}:{port} 没有应答（{problem}）",
     },
     why: {
-      en: "it has not been started yet, or a firewall is between; the others log Cannot open channel until it answers",
+      en: "it has not been started yet, or a firewall blocks it; the others log Cannot open channel until it answers",
       zh: "它还没有启动，或被防火墙挡住；在它应答之前，其他服务器的日志里会有 Cannot open channel",
     },
     hint: {
@@ -115,7 +118,7 @@ export const zooKeeperTexts = {
   },
   "SL-DOCTOR-ZK-LOOPBACK": {
     what: {
-      en: "this server's own name {host} leads to {address} here",
+      en: "this server's own name {host} resolves to {address} here",
       zh: "本服务器自己的名字 {host} 在本机指向 {address}",
     },
     why: {
@@ -129,7 +132,7 @@ export const zooKeeperTexts = {
   },
   "SL-DOCTOR-ZK-CONNECTIONS": {
     what: {
-      en: "ZooKeeper server {server} ends new connections at once",
+      en: "ZooKeeper server {server} closes new connections immediately",
       zh: "ZooKeeper 服务器 {server} 立刻断开新连接",
     },
     why: {
@@ -166,7 +169,7 @@ export const zooKeeperTexts = {
       zh: "ZooKeeper 服务器 {server} 的客户端在十分钟内丢失了 {expired} 个会话",
     },
     why: {
-      en: "they were silent for longer than the time-out: the machine or its disk is too busy",
+      en: "the clients were unresponsive for longer than the timeout: the machine or its disk is too busy",
       zh: "它们在会话超时时间内没有发来消息：机器或磁盘太忙",
     },
     hint: {

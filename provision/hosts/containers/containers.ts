@@ -205,12 +205,12 @@ async function needsPackages(
 
 /** Describes the action that brings the container up to date, or returns null if none is needed. */
 function describePendingAction(desired: DesiredContainer, container: ContainerFacts | null): Text | null {
-  if (container === null) return { en: "make its container", zh: "创建它的容器" };
+  if (container === null) return { en: "create its container", zh: "创建它的容器" };
   const changes = listConfigDifferences(desired, container);
   const names = { en: changes.map(({ en }) => en).join(", "), zh: changes.map(({ zh }) => zh).join("、") };
   if (changes.length > 0)
     return {
-      en: `make its container again with other ${names.en}; its data is kept`,
+      en: `recreate its container with different ${names.en}; its data is kept`,
       zh: `重建它的容器（${names.zh}有变化），数据保留`,
     };
   const { Running, Paused } = container.State;

@@ -51,7 +51,7 @@ export function noEngineError(
 function adviseOnContext(name: string) {
   return {
     why: {
-      en: `the Docker context ${name} names this address, and its engine does not run`,
+      en: `the Docker context ${name} names this address, and its engine is not running`,
       zh: `Docker context ${name} 指向这个地址，而它的引擎没有运行`,
     },
     hint: suggest(
@@ -66,7 +66,7 @@ function adviseOnContext(name: string) {
 
 const desktopAdvice = {
   why: {
-    en: "Docker Desktop does not run here, or DOCKER_HOST has a wrong address",
+    en: "Docker Desktop is not running, or DOCKER_HOST has a wrong address",
     zh: "这里没有运行 Docker Desktop，或者 DOCKER_HOST 指向了别处",
   },
   hint: {
@@ -91,7 +91,10 @@ function adviseOnEngine(tried: readonly Attempt[], { hasDocker, hasPodman, isRoo
     (error as { code?: string }).code === "EACCES" && !address.endsWith("podman.sock");
   if (tried.some(isClosed))
     return {
-      why: { en: "Docker runs, but you may not use it", zh: "Docker 在运行，但你没有使用它的权限" },
+      why: {
+        en: "Docker is running, but you do not have permission to use it",
+        zh: "Docker 在运行，但你没有使用它的权限",
+      },
       hint: suggest({ en: "{0}   then log in again", zh: "{0}   然后重新登录" }, 'sudo usermod -aG docker "$USER"'),
     };
   const why = {
@@ -169,11 +172,11 @@ export function imageUnsuitableError(image: string, missing: readonly string[]):
 export const engineRefusedError = defineError({
   code: "SL-CONTAINER-REFUSED",
   meaning: {
-    en: "The container engine refused a request. The error shows its answer.",
+    en: "The container engine refused a request. The error shows its response.",
     zh: "容器引擎拒绝了某个操作，错误信息里附有它的原始输出。",
   },
   hint: {
-    en: "correct what it names; docker info or podman info shows what the engine supports",
+    en: "fix the reported problem; docker info or podman info shows what the engine supports",
     zh: "解决它指出的问题；docker info 或 podman info 会显示引擎支持什么",
   },
   exitCode: exitCodes.preflight,
@@ -194,7 +197,7 @@ export const portTakenError = defineError({
     zh: "节点容器要用的本机端口已被占用。",
   },
   hint: suggest(
-    { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
+    { en: "{0}   chooses other ports; or stop that program", zh: "{0}   改用别的端口；或结束那个程序" },
     "storm-lab up --ports free",
   ),
   exitCode: exitCodes.conflict,
@@ -210,14 +213,14 @@ export const portTakenError = defineError({
 
 export function containerLostError(node: string, cause?: unknown): StormLabError {
   return hostConnectionError({
-    what: { en: `the container of ${node} does not run any more`, zh: `${node} 的容器已不再运行` },
+    what: { en: `the container of ${node} is no longer running`, zh: `${node} 的容器已不再运行` },
     why: {
-      en: "somebody stopped or removed it, or the container engine has ended",
+      en: "somebody stopped or removed it, or the container engine has stopped",
       zh: "它被停止或删除了，或者容器引擎已结束",
     },
     hint: suggest(
       {
-        en: "{0}   starts a stopped container; {1}   also makes a missing one",
+        en: "{0}   starts a stopped container; {1}   also creates a missing one",
         zh: "{0}   启动已停止的容器；{1}   还会创建缺少的容器",
       },
       "storm-lab start",
@@ -234,7 +237,7 @@ export function containerPausedError(node: string): StormLabError {
       en: "docker pause or Docker Desktop has frozen all its processes",
       zh: "docker pause 或 Docker Desktop 冻结了它的所有进程",
     },
-    hint: suggest({ en: "{0}   lets it go on", zh: "{0}   让它继续运行" }, "storm-lab start"),
+    hint: suggest({ en: "{0}   resumes it", zh: "{0}   让它继续运行" }, "storm-lab start"),
   });
 }
 
@@ -250,7 +253,7 @@ export const nothingToCopyError = defineError({
   },
   exitCode: exitCodes.preflight,
   describe: (missing: string) => ({
-    what: { en: `no image can be made: this machine has no ${missing}`, zh: `无法构建镜像：本机没有 ${missing}` },
+    what: { en: `the image cannot be built: this machine has no ${missing}`, zh: `无法构建镜像：本机没有 ${missing}` },
     why: {
       en: "storm-lab has no packages for this processor, so it makes the image from this machine's files",
       zh: "storm-lab 没有适合这种处理器的软件包，所以用本机的文件构建镜像",

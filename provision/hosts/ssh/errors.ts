@@ -40,7 +40,7 @@ const causes: Readonly<Record<string, Text>> = {
   },
   EHOSTUNREACH: { en: "the machine is off, or not in this network", zh: "机器已关机，或不在这个网络里" },
   ECONNRESET: {
-    en: "its SSH server closes each connection at once: it blocks your address for a while after failed logins, or too many log in now",
+    en: "its SSH server closes each connection at once: it blocks your address for a while after failed logins, or it has too many logins",
     zh: "它的 SSH 服务器马上关闭了连接：登录失败几次后，它会暂时不让这个地址连接；或者同时登录的人太多",
   },
   ENETUNREACH: { en: "this machine has no route to that network", zh: "本机没有到那个网络的路由" },
@@ -98,7 +98,7 @@ export function forwardFailedError(name: string, address: string, cause: Error &
 export const jumpLoopError = defineError({
   code: "SL-HOST-JUMPS",
   meaning: {
-    en: "The jump hosts for a host form a circle: each can be reached only through another one.",
+    en: "The jump hosts for a host form a loop: each can be reached only through another one.",
     zh: "跳板机的配置形成了循环，无法到达目标主机。",
   },
   hint: {
@@ -107,7 +107,7 @@ export const jumpLoopError = defineError({
   },
   exitCode: exitCodes.access,
   describe: (address: string) => ({
-    what: { en: `the jump hosts for ${address} form a circle`, zh: `${address} 的跳板机形成了循环` },
+    what: { en: `the jump hosts for ${address} form a loop`, zh: `${address} 的跳板机形成了循环` },
     why: { en: "each of them can be reached only through another one", zh: "每台跳板机都要经过另一台才能到达" },
   }),
 });
@@ -116,7 +116,7 @@ export const loginRefusedError = defineError({
   code: "SL-HOST-LOGIN",
   meaning: { en: "A host refused every key and password that was tried.", zh: "主机拒绝了试过的所有密钥和密码。" },
   hint: {
-    en: "Name the right user and key, or put your public key there with ssh-copy-id.",
+    en: "Specify the right user and key, or put your public key there with ssh-copy-id.",
     zh: "指定正确的用户名和密钥，或用 ssh-copy-id 把你的公钥复制到主机。",
   },
   exitCode: exitCodes.access,
@@ -136,7 +136,7 @@ export const loginRefusedError = defineError({
               zh: `这些都不行：${tried.map(({ zh }) => zh).join("、")}；它接受：${methods}`,
             },
       hint: {
-        en: `name the right user and key, or copy your key there: ${copy}`,
+        en: `specify the right user and key, or copy your key there: ${copy}`,
         zh: `指定正确的用户名和密钥，或把你的公钥复制过去：${copy}`,
       },
     };
@@ -163,7 +163,7 @@ export function hostKeyChangedError(target: Target, shown: HostKey, known: Known
   const file = known.location.slice(0, known.location.lastIndexOf(":"));
   return wrongHostKeyError({
     what: {
-      en: `${target.name} shows the host key ${now} (${shown.type}), but it is known by ${before} (${known.key.type}, ${known.location})`,
+      en: `${target.name} shows the host key ${now} (${shown.type}), but its known key is ${before} (${known.key.type}, ${known.location})`,
       zh: `${target.name} 出示的主机密钥是 ${now}（${shown.type}），但已知的是 ${before}（${known.key.type}，${known.location}）`,
     },
     why: {
@@ -206,7 +206,7 @@ export const hostKeyUnknownError = defineError({
     const login = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)}`;
     return {
       what: {
-        en: `nobody has confirmed that ${target.name} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
+        en: `you have not confirmed that ${target.name} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
         zh: `还没有人确认 ${target.name} 就是主机密钥为 ${computeFingerprint(shown)}（${shown.type}）的那台机器`,
       },
       why: hasAuthority
@@ -228,7 +228,7 @@ export function hostLostError(name: string, cause?: unknown): StormLabError {
     what: { en: `the connection to ${name} broke`, zh: `到 ${name} 的连接断了` },
     why: { en: "the host or the network does not answer any more", zh: "那台主机或中间的网络不再应答" },
     hint: {
-      en: "run the same command again when the host answers: it goes on where it stopped",
+      en: "run the same command again when the host answers: it continues where it stopped",
       zh: "等主机应答后再运行同一条命令：会从中断处继续",
     },
     cause,
@@ -250,7 +250,7 @@ export const hostBusyError = defineError({
   describe: (name: string, reason: string) => ({
     what: { en: `${name} accepts the login, but starts no program`, zh: `${name} 接受登录，但不启动程序` },
     why: {
-      en: `its SSH server allows no more programs at once, or none at all (${reason})`,
+      en: `its SSH server allows no more sessions at once, or none at all (${reason})`,
       zh: `它的 SSH 服务器的会话数已达上限，或禁止运行命令（${reason}）`,
     },
   }),
@@ -259,10 +259,10 @@ export const hostBusyError = defineError({
 export const hostInterruptedError = defineError({
   code: "SL-HOST-INTERRUPTED",
   meaning: {
-    en: "Ctrl-C interrupted the work on a host. The commands that ran there for it were ended.",
+    en: "Ctrl-C interrupted the work on a host. The remote commands were stopped.",
     zh: "主机上的操作被 Ctrl-C 中断，相关的进程已经结束。",
   },
-  hint: { en: "run the same command again: it goes on where it stopped", zh: "再运行同一条命令：会从中断处继续" },
+  hint: { en: "run the same command again: it continues where it stopped", zh: "再运行同一条命令：会从中断处继续" },
   exitCode: exitCodes.interrupted,
   describe: (name: string) => ({
     what: { en: `the work on ${name} was interrupted`, zh: `${name} 上的工作被中断了` },
@@ -292,7 +292,7 @@ export function writeRefusedError(name: string, path: string, reason: string): S
       },
     });
   return fileRefusedError(name, path, {
-    why: { en: `the host says: ${reason}`, zh: `主机报错：${reason}` },
+    why: { en: `the host reports: ${reason}`, zh: `主机报错：${reason}` },
     hint: suggest(
       {
         en: "on that host, {0}   shows whether the disk is full; then run the command again",

@@ -87,13 +87,13 @@ async function readPublicKey({ fs }: Runtime, file: string): Promise<string | nu
 const noUserKeyError = defineError({
   code: "SL-HOST-OWN-KEY",
   meaning: {
-    en: "Login without a password needs an SSH key of yours; there is none, and none could be made.",
+    en: "Login without a password needs an SSH key of yours; there is none, and none could be generated.",
     zh: "免密码登录需要你自己的 SSH 密钥；现在没有，也没能生成。",
   },
-  hint: { en: "Make one with ssh-keygen -t ed25519.", zh: "用 ssh-keygen -t ed25519 生成一个。" },
+  hint: { en: "Generate one with ssh-keygen -t ed25519.", zh: "用 ssh-keygen -t ed25519 生成一个。" },
   exitCode: exitCodes.access,
   describe: (file: string) => ({
-    what: { en: `${file} has no SSH key, and none could be made`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
+    what: { en: `${file} has no SSH key, and none could be generated`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
     why: { en: "ssh-keygen is not installed, or cannot write there", zh: "没有安装 ssh-keygen，或它没有那里的写权限" },
     hint: {
       en: `install the package openssh-client if it is missing, then: ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,

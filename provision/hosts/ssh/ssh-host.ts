@@ -44,7 +44,7 @@ async function makeHome(runtime: Runtime, connection: Connection, home: string):
   if (code === 0) return stdout.trimEnd();
   const reason = (stderr.trim() || stdout.trim()).split("\n").at(-1) ?? "";
   throw fileRefusedError(connection.name, home, {
-    why: { en: `the host says: ${reason}`, zh: `主机报错：${reason}` },
+    why: { en: `the host reports: ${reason}`, zh: `主机报错：${reason}` },
     hint: {
       en: "set home: in cluster.yaml to a folder that this user may write to, or log in as another user",
       zh: "把 cluster.yaml 的 home: 改成这个用户有写权限的文件夹，或换一个用户登录",

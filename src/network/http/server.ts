@@ -101,7 +101,7 @@ export class Server implements HttpServer {
     const hasCapacity = this.connections.admit(socket);
     const connection = new HttpConnection(this, socket);
     this.connections.add(connection);
-    if (!hasCapacity) connection.refuse({ status: 503, message: "all connections wait for answers" });
+    if (!hasCapacity) connection.refuse({ status: 503, message: "all connections are waiting for responses" });
   }
 
   /** Returns a response that rejects the request, or null if the request may go to the handler. */
@@ -132,11 +132,11 @@ const listenFault = defineError({
       zh: `${name} 无法在 ${where} 上监听：${getErrorMessage(cause)}`,
     },
     why: {
-      en: "another process uses the port, this user may not use it, or the address is not one of this machine",
+      en: "another process uses the port, this user may not use it, or the address does not belong to this machine",
       zh: "端口被另一个进程占用，当前用户无权使用它，或者这个地址不属于本机",
     },
     hint: {
-      en: `end the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
+      en: `stop the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
       zh: `结束占用端口的进程（${listPortsCommand} 可以找到它），或另设一个 ${portKey}；或者改正地址`,
     },
     cause,

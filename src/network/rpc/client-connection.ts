@@ -69,9 +69,9 @@ export class ClientConnection {
     this.#frames = new FrameDecoder(limits.maxFrameBytes);
     socket.handle({
       data: (bytes) => this.#onData(bytes),
-      end: () => this.#markEnded("the daemon ended it"),
+      end: () => this.#markEnded("the daemon closed it"),
       close: (error) => {
-        this.#markEnded(error === undefined ? "the daemon ended it" : getErrorMessage(error));
+        this.#markEnded(error === undefined ? "the daemon closed it" : getErrorMessage(error));
         this.#closed.resolve();
       },
     });
@@ -124,12 +124,12 @@ export class ClientConnection {
     const waiting = this.#calls.size + this.#abandoned.size;
     if (waiting >= this.#limits.callsMax)
       return busyError(this.#label, method, {
-        en: `${waiting} calls wait for answers`,
+        en: `${waiting} calls are waiting for responses`,
         zh: `${waiting} 个调用在等待回答`,
       });
     const unsent = this.#socket.bufferedBytes;
     return unsent > unsentBytesMax
-      ? busyError(this.#label, method, { en: `${unsent} bytes wait to be sent`, zh: `${unsent} 字节在等待发送` })
+      ? busyError(this.#label, method, { en: `${unsent} bytes are waiting to be sent`, zh: `${unsent} 字节在等待发送` })
       : null;
   }
 
@@ -183,10 +183,9 @@ export class ClientConnection {
     const { type, name, sequenceId } = readMessageHead(reader);
     if (this.#abandoned.delete(sequenceId)) return;
     const call = this.#calls.get(sequenceId);
-    if (call === undefined || call.method.name !== name)
-      throw reader.bytesError(`an answer to a call that nobody made`);
+    if (call === undefined || call.method.name !== name) throw reader.bytesError(`a response to an unknown call`);
     if (type !== messageType.reply && type !== messageType.exception)
-      throw reader.bytesError(`no answer but type ${type}`);
+      throw reader.bytesError(`unexpected message type ${type}`);
     let result: unknown;
     try {
       if (type === messageType.exception) throw this.#readException();

@@ -113,7 +113,7 @@ function discard(socket: Socket): void {
 }
 
 function closeOnAbort(connection: ClientConnection, signal: AbortSignal): void {
-  const onAbort = (): void => connection.close("its user gave it up");
+  const onAbort = (): void => connection.close("the caller aborted it");
   signal.addEventListener("abort", onAbort, { once: true });
   void connection.closed.then(() => signal.removeEventListener("abort", onAbort));
 }

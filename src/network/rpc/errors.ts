@@ -10,7 +10,7 @@ export const listenFault = defineError({
     zh: "守护进程无法在它的 Thrift 端口上监听。",
   },
   hint: {
-    en: "End the process that has the port (`ss -ltnp` names it, or `netstat -ano` on Windows), or set another port in storm.yaml.",
+    en: "Stop the process that has the port (`ss -ltnp` names it, or `netstat -ano` on Windows), or set another port in storm.yaml.",
     zh: "结束占用端口的进程（ss -ltnp 会列出它，Windows 上用 netstat -ano），或在 storm.yaml 里换一个端口。",
   },
   exitCode: exitCodes.preflight,
@@ -59,7 +59,7 @@ export const unreachableError = defineError({
 export const connectionLostError = defineError({
   code: "SL-RPC-LOST",
   meaning: {
-    en: "A connection ended before a call on it was answered; the call may have been done or not.",
+    en: "A connection closed before a call received its response; the call may or may not have been executed.",
     zh: "收到应答之前连接断开了；调用可能已经执行，也可能没有。",
   },
   hint: {
@@ -80,15 +80,15 @@ export const connectionLostError = defineError({
       what,
       why:
         method === null
-          ? { en: "The daemon ended, or the network broke.", zh: "守护进程结束了，或者网络断了" }
-          : { en: "The daemon may have done the call, or not.", zh: "守护进程可能执行了这次调用，也可能没有" },
+          ? { en: "The daemon exited, or the network failed.", zh: "守护进程结束了，或者网络断了" }
+          : { en: "The daemon may or may not have executed the call.", zh: "守护进程可能执行了这次调用，也可能没有" },
     };
   },
 });
 
 export const deadlineError = defineError({
   code: "SL-RPC-DEADLINE",
-  meaning: { en: "A call was not answered in time; it may still be done.", zh: "调用超时，但它仍可能被执行。" },
+  meaning: { en: "A call timed out; it may still be executed.", zh: "调用超时，但它仍可能被执行。" },
   hint: {
     en: "See whether the daemon is overloaded or cut off, or allow more time.",
     zh: "看守护进程是否过载或断网，或调大超时时间。",
@@ -101,7 +101,7 @@ export const deadlineError = defineError({
       zh: `${where} 上的 ${method} 在 ${timeoutMs} ms 内没有得到回答`,
     },
     why: {
-      en: "The daemon is overloaded, hangs or cannot be reached. It may still do the call.",
+      en: "The daemon is overloaded, hangs or cannot be reached. It may still execute the call.",
       zh: "守护进程过载、卡住或连不上。它仍有可能执行这次调用",
     },
   }),
@@ -111,7 +111,7 @@ export const abortedError = defineError({
   code: "SL-RPC-ABORTED",
   meaning: { en: "The caller cancelled a call before it was answered.", zh: "调用方在收到应答之前取消了调用。" },
   hint: {
-    en: "Nothing is wrong; make the call again if it is wanted after all.",
+    en: "Nothing is wrong; repeat the call if you still need it.",
     zh: "没有出错；还需要的话就再调用一次。",
   },
   exitCode: exitCodes.interrupted,
@@ -127,9 +127,9 @@ export const abortedError = defineError({
 
 export const busyError = defineError({
   code: "SL-RPC-BUSY",
-  meaning: { en: "Too many calls wait for their answers on one connection.", zh: "一个连接上等待应答的调用太多了。" },
+  meaning: { en: "Too many calls are pending on one connection.", zh: "一个连接上等待应答的调用太多了。" },
   hint: {
-    en: "Wait for some answers first, or spread the calls over several connections.",
+    en: "Wait for some responses first, or spread the calls over several connections.",
     zh: "先等一部分调用返回，或把调用分到多个连接上。",
   },
   retriable: true,
@@ -138,6 +138,6 @@ export const busyError = defineError({
       en: `${method} at ${where} was not sent: ${detail.en} already.`,
       zh: `没有向 ${where} 发送 ${method}：已经有 ${detail.zh}`,
     },
-    why: { en: "One connection cannot have more at once.", zh: "一个连接不能同时容纳更多" },
+    why: { en: "This is the limit for one connection.", zh: "一个连接不能同时容纳更多" },
   }),
 });

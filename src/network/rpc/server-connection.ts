@@ -117,7 +117,7 @@ export class ServerConnection extends TableConnection {
       return;
     }
     if (this.#frameTick >= 0 && tick - this.#frameTick > stallTicks) {
-      this.close("began a frame and does not end it");
+      this.close("began a frame and did not finish it");
       return;
     }
     if (this.#unreadTick < 0) return;
@@ -125,7 +125,7 @@ export class ServerConnection extends TableConnection {
     if (unread < this.#unreadBytes) {
       this.#unreadBytes = unread;
       this.#unreadTick = tick;
-    } else if (tick - this.#unreadTick > stallTicks) this.close("does not read its answers");
+    } else if (tick - this.#unreadTick > stallTicks) this.close("does not read its responses");
   }
 
   override end(): void {
@@ -334,7 +334,7 @@ export class ServerConnection extends TableConnection {
     if (frame === null) return;
     const unread = this.#outBytes + this.socket.bufferedBytes;
     if (unread > this.#server.limits.unsentBytesMax) {
-      this.close(`has not read ${unread} bytes of its answers`);
+      this.close(`has not read ${unread} bytes of its responses`);
       return;
     }
     this.#out.push(frame);

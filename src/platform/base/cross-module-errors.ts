@@ -22,7 +22,7 @@ export const hostFileError = defineError({
     zh: "主机上无法写入文件或文件夹：没有权限、磁盘满了，或传输中损坏。",
   },
   hint: {
-    en: "Correct what the error names. Files that have arrived are not sent again.",
+    en: "Fix the reported problem. Files that were already transferred are not sent again.",
     zh: "解决错误信息里指出的问题；已经传过去的部分不会再传。",
   },
   exitCode: exitCodes.preflight,
@@ -44,7 +44,7 @@ export const wouldLoseStateError = defineError({
 export const wrongUsageError = defineError({
   code: "SL-USAGE",
   meaning: {
-    en: "The words after storm-lab are not a command that it knows, or an argument or option is missing, unknown or not allowed.",
+    en: "The command is unknown, or an argument or option is missing, unknown or not allowed.",
     zh: "命令不存在、缺少参数，或选项有误。",
   },
   hint: {
@@ -69,7 +69,7 @@ export const pathFileError = defineError({
 
 export const commandValueError = defineError({
   code: "SL-COMMAND-VALUE",
-  meaning: { en: "An option of a command has a value that it cannot have.", zh: "某个选项的值不合法。" },
+  meaning: { en: "An option of a command has an invalid value.", zh: "某个选项的值不合法。" },
   hint: {
     en: "`storm-lab help COMMAND` shows what each option takes.",
     zh: "storm-lab help COMMAND 会说明每个选项接受什么。",
@@ -80,7 +80,7 @@ export const commandValueError = defineError({
 export const bugError = defineError({
   code: "SL-BUG",
   meaning: {
-    en: "Something happened that storm-lab does not expect; the fault is its own, not yours.",
+    en: "An unexpected error occurred. This is a bug in storm-lab, not your mistake.",
     zh: "storm-lab 遇到了意外情况。这是 storm-lab 的 bug，不是你的操作有误。",
   },
   hint: {
@@ -107,7 +107,7 @@ export const emitValuesError = defineError({
 export const workerDiedError = defineError({
   code: "SL-WORKER-DIED",
   meaning: {
-    en: "A worker process of a local run ended before the run did.",
+    en: "A worker process of a local run exited before the run finished.",
     zh: "本地运行还没有结束，一个 worker 进程就退出了。",
   },
   hint: {
@@ -121,11 +121,11 @@ export const incompatibleStateError = defineError({
   code: "SL-STATE-MISMATCH",
   canHeal: false,
   meaning: {
-    en: "A state does not belong to the position of its sources, so the totals would be wrong. A submit that says so has changed nothing.",
+    en: "A state does not match the position of its sources, so the totals would be wrong. A submit with this error changes nothing.",
     zh: "状态与数据源的位置不对应，统计结果会出错。报告这个错误的 submit 没有做任何改动。",
   },
   hint: {
-    en: "Submit the topology as it ran before. Or restore a savepoint with --from FILE, or begin anew with --fresh.",
+    en: "Submit the topology as it ran before. Or restore a savepoint with --from FILE, or start over with --fresh.",
     zh: "按原来的方式提交 topology。或者用 --from FILE 恢复 savepoint，或用 --fresh 从头开始。",
   },
 });
@@ -137,7 +137,7 @@ export const windowError = defineError({
     zh: "窗口 bolt 没有窗口，或者窗口的长度、滑动间隔不是大于 0 的整数。",
   },
   hint: {
-    en: "Say how long it is: .withWindow(Duration.seconds(10), Duration.seconds(5)).",
+    en: "Set the window's length: .withWindow(Duration.seconds(10), Duration.seconds(5)).",
     zh: "设置窗口长度：.withWindow(Duration.seconds(10), Duration.seconds(5))。",
   },
   exitCode: exitCodes.usage,
@@ -154,7 +154,7 @@ export const componentUnknownError = defineError({
 
 export const confValueError = defineError({
   code: "SL-CONF-VALUE",
-  meaning: { en: "A conf key of Storm has a value that it cannot have.", zh: "Storm 的某个配置项的值不合法。" },
+  meaning: { en: "A Storm configuration key has an invalid value.", zh: "Storm 的某个配置项的值不合法。" },
   hint: { en: "Use a value of the type that the error names.", zh: "改用错误信息要求的那种值。" },
   exitCode: exitCodes.usage,
 });
@@ -162,7 +162,7 @@ export const confValueError = defineError({
 export const tupleTypeError = defineError({
   code: "SL-TUPLE-TYPE",
   meaning: {
-    en: "A typed getter, such as getString, met a value of another type.",
+    en: "A typed getter, such as getString, found a value of a different type.",
     zh: "字段的值与 getString 等方法要求的类型不符。",
   },
   hint: {
@@ -184,7 +184,7 @@ export const fileMissingError = defineError({
 
 export const fileDirectoryError = defineError({
   code: "SL-FILE-DIRECTORY",
-  meaning: { en: "The path is a folder where a file is wanted.", zh: "这个路径是文件夹，而这里需要一个文件。" },
+  meaning: { en: "The path is a folder, but a file is required.", zh: "这个路径是文件夹，而这里需要一个文件。" },
   hint: { en: "Give the path of a file.", zh: "指定文件的路径。" },
   exitCode: exitCodes.usage,
 });
@@ -235,7 +235,7 @@ export const hostExecutableError = defineError({
     zh: "部署到主机需要单文件版的 storm-lab，当前运行的不是单文件版。",
   },
   hint: {
-    en: "Make it with npm run build:binary, or name it in STORM_LAB_EXECUTABLE.",
+    en: "Build it with npm run build:binary, or give its path in STORM_LAB_EXECUTABLE.",
     zh: "用 npm run build:binary 生成，或用 STORM_LAB_EXECUTABLE 指明。",
   },
   exitCode: exitCodes.preflight,

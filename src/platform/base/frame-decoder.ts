@@ -47,7 +47,7 @@ export class FrameDecoder {
     const length = this.peekInt();
     if (length === null) return false;
     if (length < this.#minBytes || length > this.#maxBytes) {
-      this.fault = `announces a frame of ${length >>> 0} bytes, and at most ${this.#maxBytes} are taken`;
+      this.fault = `announces a frame of ${length >>> 0} bytes, and at most ${this.#maxBytes} are allowed`;
       return false;
     }
     if (this.heldBytes < lengthBytes + length) return false;

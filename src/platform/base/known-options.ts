@@ -16,7 +16,7 @@ export function requireKnownOptions<T extends object>(owner: string, options: T,
 const unknownOptionError = defineError({
   code: "SL-OPTION-UNKNOWN",
   meaning: {
-    en: "A class or function of storm-lab has got an option that it does not have.",
+    en: "A storm-lab class or function was given an unknown option.",
     zh: "传给 storm-lab 的类或函数的某个选项不存在。",
   },
   hint: { en: "Correct the option's name, or remove it.", zh: "请改正选项的名字，或者删掉它。" },

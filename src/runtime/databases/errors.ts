@@ -18,9 +18,9 @@ export const redisPort = 6379;
 
 export const databaseAddressError = defineError({
   code: "SL-DATABASE-ADDRESS",
-  meaning: { en: "The address of a database has a wrong form.", zh: "数据库地址的格式不对。" },
+  meaning: { en: "A database address is malformed.", zh: "数据库地址的格式不对。" },
   hint: {
-    en: "Write sqlite:/folder/file.db with the whole path, or redis://host:port/0.",
+    en: "Write sqlite:/folder/file.db with the full path, or redis://host:port/0.",
     zh: "写成 sqlite:/文件夹/文件.db（完整路径）或 redis://主机:端口/0。",
   },
   exitCode: exitCodes.usage,
@@ -30,7 +30,7 @@ export const databaseAddressError = defineError({
     return {
       what: { en: `${shown} is not an address of a database.`, zh: `${shown} 不是数据库的地址。` },
       why: {
-        en: "An address is sqlite:/folder/file.db, with the whole path, or redis://host:port/0.",
+        en: "An address is sqlite:/folder/file.db, with the full path, or redis://host:port/0.",
         zh: "地址写作 sqlite:/文件夹/文件.db（完整路径）或 redis://主机:端口/0。",
       },
       hint: { en: "Write it in one of these two ways.", zh: "请用这两种写法之一。" },
@@ -42,8 +42,8 @@ const databaseAwayError = defineError({
   code: "SL-DATABASE-AWAY",
   meaning: {
     en:
-      "A database did not answer for ten seconds, or went away before it had answered: it does not run, cannot be reached, " +
-      "or is held by another process. The last write may have succeeded.",
+      "A database did not respond for ten seconds, or disconnected: it is not running, cannot be reached, " +
+      "or is locked by another process. The last write may have succeeded.",
     zh: "数据库十秒内没有应答，或在应答之前断开了：它没有运行、无法连接，或被另一个进程占用。正在写入的内容可能已经写入。",
   },
   hint: { en: "Check whether it runs, and try again.", zh: "检查它是否在运行，然后再试。" },
@@ -59,7 +59,7 @@ export function databaseUnreachableError(shown: string, cause: unknown): StormLa
       zh: `数据库 ${shown} 在 ${seconds} 秒内没有应答：${getErrorMessage(cause)}`,
     },
     why: {
-      en: "It does not run, cannot be reached, or another process has locked it. Your last write may have succeeded.",
+      en: "It is not running, cannot be reached, or another process has locked it. Your last write may have succeeded.",
       zh: "它没有运行、无法连接，或被另一个进程锁定。最后一次写入可能已经成功。",
     },
     ...(shown.startsWith("redis://") ? suggestService("redis", redisPort, shown) : {}),
@@ -73,7 +73,7 @@ export function databaseRefusedError(shown: string, cause: unknown): StormLabErr
       en: "The message comes from the database, for example about a wrong password, a full disk or a wrong file.",
       zh: "这是数据库自己的说明：密码错误、磁盘已满、文件不是数据库等。",
     },
-    hint: { en: "Correct what the message names.", zh: "修复它所说的问题。" },
+    hint: { en: "Fix the problem that the database reports.", zh: "修复它所说的问题。" },
   });
 }
 
@@ -83,7 +83,7 @@ const databaseCommandError = defineError({
     en: "A database refused a request. The error shows its reason, such as a wrong password, a full disk or a wrong file.",
     zh: "数据库拒绝了请求，并说明了原因：密码错误、磁盘已满、文件不是数据库等。",
   },
-  hint: { en: "Correct what the message names.", zh: "修复它所说的问题。" },
+  hint: { en: "Fix the problem that the database reports.", zh: "修复它所说的问题。" },
 });
 
 function createRefusal(
@@ -126,7 +126,7 @@ export function databaseIsReplicaError(shown: string, cause: unknown): StormLabE
       zh: "可能是故障转移后另一台服务器成了主节点。连到这个地址的新连接仍然到达副本。",
     },
     hint: {
-      en: "Use the master's address, or a name that always leads to the master. `redis-cli role` on the replica shows its master.",
+      en: "Use the master's address, or a name that always resolves to the master. `redis-cli role` on the replica shows its master.",
       zh: "请使用主节点的地址，或始终指向主节点的域名。在副本上运行 `redis-cli role` 可以看到它的主节点。",
     },
     cause,
@@ -136,7 +136,7 @@ export function databaseIsReplicaError(shown: string, cause: unknown): StormLabE
 export function databaseFenceRefusedError(shown: string, cause: unknown): StormLabError {
   return createRefusal(shown, cause, {
     why: {
-      en: "The user lacks a right. A write to KEY also uses a short-lived key KEY:fence:…, so that a lost write cannot arrive late.",
+      en: "The user lacks a permission. A write to KEY also uses a short-lived key KEY:fence:…, so that a lost write cannot arrive late.",
       zh: "这个用户缺少权限。写入 KEY 时还会用到临时的 KEY:fence:…，以免丢失的写入迟到。",
     },
     hint: {

@@ -60,7 +60,9 @@ class ProxyConnection extends TableConnection {
     this.#meter = new ZeromqMeter(options.messageBytesMax);
     // Nothing is read before ZeroMQ's side is connected.
     this.pause(true);
-    this.#connectUpstream(options).catch((error: unknown) => this.#reject(`no way on from here: ${String(error)}`));
+    this.#connectUpstream(options).catch((error: unknown) =>
+      this.#reject(`cannot forward the connection: ${String(error)}`),
+    );
   }
 
   checkIdle(): void {}

@@ -131,7 +131,7 @@ const linksAbsentError = defineError({
     zh: "这个进程启动时没有加载 worker 之间的通信模块，但有代码要用到它。",
   },
   hint: {
-    en: "This is a mistake in storm-lab: run the command again with --verbose, and report what it prints.",
+    en: "This is a bug in storm-lab: run the command again with --verbose, and report what it prints.",
     zh: "这是 storm-lab 的 bug：加上 --verbose 再运行一次，把输出报告给我们",
   },
   describe: () => ({

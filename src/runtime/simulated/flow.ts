@@ -50,7 +50,7 @@ export class Flow<T> {
   /** Sends at `atUs`, which is not before now. */
   send(item: T, atUs: number): void {
     if (this.#closed) return;
-    assert(this.#items.push(item), "a flow's window bounds what is on the way");
+    assert(this.#items.push(item), "a flow's window bounds the items in flight");
     if (!this.#stalled) this.#plan(atUs);
   }
 

@@ -200,7 +200,7 @@ export class SimulatedProcess {
 const uncaughtError = defineError({
   code: "SL-SIM-UNCAUGHT",
   meaning: {
-    en: "A process of the simulated world ended by an error that nothing caught.",
+    en: "A simulated process crashed with an uncaught error.",
     zh: "模拟世界的一个进程因为没有被捕获的错误而结束。",
   },
   hint: {
@@ -211,7 +211,7 @@ const uncaughtError = defineError({
     const message = cause instanceof Error ? cause.message : String(cause);
     return {
       what: {
-        en: `${label} ended by an error at ${(nowUs / 1000).toFixed(3)} ms that nothing caught: ${message}`,
+        en: `${label} crashed at ${(nowUs / 1000).toFixed(3)} ms with an uncaught error: ${message}`,
         zh: `${label} 在 ${(nowUs / 1000).toFixed(3)} ms 时因未捕获的错误而结束：${message}`,
       },
       why: {

@@ -312,7 +312,7 @@ const noSuchProgramError = defineError({
   },
   hint: { en: "Register it before the first start.", zh: "在第一次启动之前注册它。" },
   describe: (name: string) => ({
-    what: { en: `The simulated world knows no program ${name}.`, zh: `模拟世界里没有程序 ${name}` },
+    what: { en: `The simulated world has no program ${name}.`, zh: `模拟世界里没有程序 ${name}` },
     why: { en: "registerProgram was not called for it.", zh: "没有为它调用 registerProgram" },
     hint: {
       en: `Call world.registerProgram("${name}", main) first.`,

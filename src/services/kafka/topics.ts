@@ -72,7 +72,10 @@ function collisionError(topic: string, other: string): StormLabError {
       en: `Kafka cannot have the topic ${topic} beside ${other}`,
       zh: `Kafka 不能同时有 topic ${topic} 和 ${other}`,
     },
-    why: { en: "it takes a dot and an underscore in a name for the same", zh: "它认为名字里的点和下划线是相同的" },
+    why: {
+      en: "Kafka treats dots and underscores in topic names as the same character",
+      zh: "它认为名字里的点和下划线是相同的",
+    },
     hint: { en: `write ${other}, or choose another name`, zh: `改用 ${other}，或者换一个名字` },
   });
 }

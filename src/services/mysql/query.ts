@@ -10,7 +10,7 @@ const queryTimeoutMs = 10_000;
 const queryError = defineError({
   code: "SL-SERVICE-QUERY",
   meaning: { en: "MySQL has refused a query, or has not answered it.", zh: "MySQL 拒绝了一条查询，或者没有应答。" },
-  hint: suggest({ en: "{0}   shows whether MySQL serves", zh: "{0}   显示 MySQL 是否正常" }, "storm-lab status"),
+  hint: suggest({ en: "{0}   shows whether MySQL is running", zh: "{0}   显示 MySQL 是否正常" }, "storm-lab status"),
   describe: (address: string, cause: unknown) => ({
     what: { en: `a query to MySQL at ${address} has failed`, zh: `对 ${address} 上 MySQL 的查询失败了` },
     why: verbatim(getErrorMessage(cause)),

@@ -23,7 +23,7 @@ export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise
     throw sqlError({
       what: { en: `the file ${path} cannot be read`, zh: `无法读取文件 ${path}` },
       why: { en: "--sql needs a file with SQL statements", zh: "--sql 需要一个写有 SQL 语句的文件" },
-      hint: { en: "correct the path; it counts from the current folder", zh: "改正路径；它从当前文件夹算起" },
+      hint: { en: "correct the path; it is relative to the current folder", zh: "改正路径；它从当前文件夹算起" },
     });
   };
   return Promise.all(paths.map(read));

@@ -17,7 +17,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir -p "$work/lists/partial" "$work/archives/partial" "$folder/root" "$folder/bin"
-# The system's hooks would write to folders of root.
+# The system's hooks would write to folders owned by root.
 printf '#clear APT::Update::%s;\\n' Pre-Invoke Post-Invoke Post-Invoke-Success >"$work/apt.conf"
 run_apt() { "$@" -c "$work/apt.conf" -o Dir::State::Lists="$work/lists" -o Dir::Cache="$work" -o Debug::NoLocking=1; }
 # One broken source does not matter while another has the packages.

@@ -50,7 +50,8 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
     await checkSignature(runtime, software, { archive, signature, keys, work: beside });
   }
   const run = await runTool(runtime, "tar", ["-xzf", archive, "-C", into, "--strip-components=1"]);
-  if (run?.code !== 0) throw archiveError(software, { en: `tar says: ${run?.output}`, zh: `tar 报错：${run?.output}` });
+  if (run?.code !== 0)
+    throw archiveError(software, { en: `tar reports: ${run?.output}`, zh: `tar 报错：${run?.output}` });
   if ((await fs.stat(`${into}/lib`)) === null)
     throw archiveError(software, { en: "it has no folder lib", zh: "里面没有 lib 文件夹" });
   await fs.remove(beside);
@@ -106,7 +107,7 @@ async function checkSignature(
   const verified = await runTool(runtime, "gpg", [...gpgArgs, "--verify", signature, archive]);
   if (verified?.code !== 0)
     throw archiveError(software, {
-      en: "no key in KEYS belongs to its signature",
+      en: "no key in KEYS matches its signature",
       zh: "它的签名不属于 KEYS 里的任何密钥",
     });
 }

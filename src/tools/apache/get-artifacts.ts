@@ -85,7 +85,7 @@ export function missingArtifactsError(artifacts: readonly Artifact[]): StormLabE
   return artifactsError({
     what: { en: `Maven could not get ${names}`, zh: `Maven 无法获取 ${names}` },
     why: {
-      en: "no repository that answers has that name and version, and the code needs a class that is missing",
+      en: "no reachable repository has that name and version, and the code needs a class that is missing",
       zh: "能连上的仓库里都没有这个名称和版本，而代码需要一个缺少的类",
     },
     hint: {

@@ -109,7 +109,7 @@ export function describeMavenFailure(run: ToolRun | null): Text {
     run.output,
   );
   const reason = complaint?.[1] ?? run.output;
-  return { en: `mvn says: ${reason}`, zh: `mvn 报错：${reason}` };
+  return { en: `mvn reports: ${reason}`, zh: `mvn 报错：${reason}` };
 }
 
 function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormLabError {

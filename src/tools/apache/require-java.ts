@@ -35,7 +35,7 @@ export async function requireJava(
       ? {
           what: { en: "there is no Java on this machine", zh: "本机没有 Java" },
           why: {
-            en: "this needs a Java program, and neither JAVA_HOME, PATH nor the usual folders lead to java",
+            en: "Java is required, but java is not in JAVA_HOME, on the PATH or in the usual folders",
             zh: "这里需要运行 Java 程序，而 JAVA_HOME、PATH 和常见的安装位置都找不到 java",
           },
         }

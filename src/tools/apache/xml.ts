@@ -82,7 +82,7 @@ function createLineCounter(source: string): (offset: number) => number {
 export const mavenFileError = defineError({
   code: "SL-MAVEN-FILE",
   meaning: {
-    en: "A settings.xml or a pom.xml has a mistake, for which Maven refuses it, too.",
+    en: "A settings.xml or a pom.xml is invalid. Maven would reject it too.",
     zh: "settings.xml 或 pom.xml 有错误，Maven 也会因此拒绝它。",
   },
   hint: {
@@ -94,7 +94,7 @@ export const mavenFileError = defineError({
     what: { en: `${path} has a mistake in line ${line}`, zh: `${path} 的第 ${line} 行有错误` },
     why,
     hint: {
-      en: "correct the file; Maven refuses it, too. A tag that is not closed may stand in an earlier line",
+      en: "correct the file; Maven refuses it, too. An unclosed tag may be on an earlier line",
       zh: "改正这个文件；Maven 也会拒绝它。没有闭合的标签可能在更前面的行",
     },
   }),

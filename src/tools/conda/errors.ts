@@ -8,7 +8,7 @@ export const packageInstallError = defineError({
     zh: "无法解压下载的程序（例如 JDK 或 Redis），或者它不能在那台机器上运行。",
   },
   hint: {
-    en: "Correct what the message names, such as a full disk, and run the command again. Or install the program there yourself.",
+    en: "Fix the reported problem, such as a full disk, and run the command again. Or install the program there yourself.",
     zh: "解决消息指出的问题（例如磁盘已满），然后再运行一次。也可以自己在那台机器上安装这个程序。",
   },
   exitCode: exitCodes.preflight,

@@ -89,7 +89,7 @@ async function downloadFile(runtime: Runtime, file: Download, options: DownloadO
     await fs.remove(partial);
   }
   const why = {
-    en: "the file that arrived does not have the expected SHA-256 checksum",
+    en: "the downloaded file does not have the expected SHA-256 checksum",
     zh: "下载到的文件的 SHA-256 校验和与预期不符",
   };
   throw downloadError(url, why, options.hint);

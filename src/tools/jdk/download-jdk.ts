@@ -58,7 +58,7 @@ async function fetchRelease(runtime: Runtime, { version, system, folder, signal 
     return { archive, link, checksum, size };
   throw downloadError(
     url,
-    { en: `the answer names no JDK ${version} for ${system}`, zh: `应答里没有适用于 ${system} 的 JDK ${version}` },
+    { en: `the response lists no JDK ${version} for ${system}`, zh: `应答里没有适用于 ${system} 的 JDK ${version}` },
     withoutApi,
   );
 }

@@ -19,7 +19,7 @@ export const zkNoNodeError = defineError({
     zh: "节点或它的父节点不存在：没有人创建过，或已被删除。",
   },
   hint: {
-    en: "Check the path: `storm-lab zk ls / -R` lists all nodes. With -p, zk create makes missing parents.",
+    en: "Check the path: `storm-lab zk ls / -R` lists all nodes. With -p, zk create creates missing parents.",
     zh: "检查路径：storm-lab zk ls / -R 会列出所有节点。zk create 加上 -p 会创建缺少的父节点。",
   },
   exitCode: exitCodes.refused,
@@ -165,21 +165,24 @@ export const zkSessionExpiredError = defineError({
   code: "SL-ZK-SESSION-EXPIRED",
   meaning: {
     en:
-      "The session expired: client and servers lost touch for too long. The ephemeral nodes are gone, " +
-      "or go soon after the servers return.",
+      "The session expired: client and servers were out of contact for too long. The ephemeral nodes are gone, " +
+      "or will be soon after the servers return.",
     zh: "会话已过期：客户端和服务器在超时时间内没有联系上。服务器会删除会话的临时节点：立即删除，或在恢复服务后不久删除。",
   },
-  hint: { en: "Read the state again in the new session before you go on.", zh: "在新的会话里重新读取状态，再做决定。" },
+  hint: {
+    en: "Read the state again in the new session before you continue.",
+    zh: "在新的会话里重新读取状态，再做决定。",
+  },
   exitCode: exitCodes.noCluster,
 });
 
 export const zkConnectionLossError = defineError({
   code: "SL-ZK-CONNECTION-LOSS",
   meaning: {
-    en: "The connection broke before the answer came: the write may have happened or not.",
+    en: "The connection broke before the response arrived: the write may or may not have happened.",
     zh: "在应答到达之前连接断了：写入可能成功，也可能没有。",
   },
-  hint: { en: "Read what is there, then decide whether to write again.", zh: "先读出现在的内容，再决定是否重新写入。" },
+  hint: { en: "Read the node, then decide whether to write again.", zh: "先读出现在的内容，再决定是否重新写入。" },
   exitCode: exitCodes.noCluster,
   retriable: true,
 });
@@ -191,7 +194,7 @@ export const zkUnreachableError = defineError({
     zh: "没有服务器应答，或运行中的服务器没有过半数。",
   },
   hint: {
-    en: "storm-lab up   makes or starts a cluster; if yours runs, storm-lab doctor   looks for the cause; it also takes a zoo.cfg",
+    en: "storm-lab up   creates or starts a cluster; if yours runs, storm-lab doctor   looks for the cause; it also takes a zoo.cfg",
     zh: "用 storm-lab up 创建或启动集群；如果集群已在运行，用 storm-lab doctor 查找原因，后面也可以加上 zoo.cfg 的路径。",
   },
   exitCode: exitCodes.noCluster,
@@ -200,7 +203,10 @@ export const zkUnreachableError = defineError({
 
 export const zkQueueFullError = defineError({
   code: "SL-ZK-QUEUE-FULL",
-  meaning: { en: "Requests come faster than the servers answer.", zh: "发送请求的速度超过了服务器的处理速度。" },
+  meaning: {
+    en: "Requests are being made faster than the servers can respond.",
+    zh: "发送请求的速度超过了服务器的处理速度。",
+  },
   hint: { en: "Await earlier requests first.", zh: "先等前面的请求完成。" },
   exitCode: exitCodes.refused,
   retriable: true,
@@ -246,7 +252,7 @@ export const zkConnectStringError = defineError({
 const zkRefusedError = defineError({
   code: "SL-ZK-REFUSED",
   meaning: {
-    en: "The server answered with an error that has no code of its own here.",
+    en: "The server returned an error for which storm-lab has no specific code.",
     zh: "服务器返回了其他错误，storm-lab 没有为它单设错误码。",
   },
   hint: { en: "See the server's log.", zh: "查看服务器的日志。" },

@@ -90,7 +90,7 @@ function shuffle(hosts: readonly Host[], random: Random): Host[] {
 function connectStringError(text: string, why: Text): Error {
   return zkConnectStringError({
     what: {
-      en: `"${text}" does not say where ZooKeeper is: ${why.en}`,
+      en: `"${text}" is not a valid ZooKeeper address: ${why.en}`,
       zh: `“${text}”没有说明 ZooKeeper 在哪里：${why.zh}`,
     },
   });

@@ -122,7 +122,7 @@ export class Connection {
     socket.write(encodeConnect(this.#options.handshake));
     this.#sentAtMs = this.#runtime.clock.monotonicMs();
     this.#timer = this.#runtime.timers.after(this.#options.connectTimeoutMs, () =>
-      this.#close(`no answer to the handshake within ${this.#options.connectTimeoutMs} ms`),
+      this.#close(`no response to the handshake within ${this.#options.connectTimeoutMs} ms`),
     );
   }
 

@@ -43,7 +43,7 @@ export async function sendFourLetterWord(
       else resolve(answer);
     };
     const deadline: Timer = runtime.timers.after(deadlineMs, () =>
-      end({ en: `no end of it within ${deadlineMs} ms`, zh: `${deadlineMs} ms 内没有结束` }),
+      end({ en: `no complete response within ${deadlineMs} ms`, zh: `${deadlineMs} ms 内没有结束` }),
     );
     socket.handle({
       data(part) {

@@ -165,7 +165,7 @@ class OwnSession implements ProtocolSession {
     if (!this.#closing) this.#listener.onConfirm(this.#lifetime, zxid);
     // Close the connection once all pending requests have completed.
     if (this.#doubtful && this.#connection?.outstandingCount === 0) {
-      this.#connection.destroy("too long without an answer: the session is taken up anew");
+      this.#connection.destroy("no response for too long: reconnecting to confirm the session");
     }
   }
 

@@ -89,7 +89,10 @@ function nestedQuotaError(path: string, other: string): StormLabError {
       en: `${path} has a ${isChild ? "child" : "parent"} ${other} which has a quota`,
       zh: `${path} 的${isChild ? "子孙" : "祖先"}节点 ${other} 已有配额`,
     },
-    why: { en: "one quota cannot lie inside another", zh: "配额不能嵌套" },
-    hint: suggest({ en: "{0}   removes the other one", zh: "{0}   删除已有的配额" }, `storm-lab zk delquota ${other}`),
+    why: { en: "quotas cannot be nested", zh: "配额不能嵌套" },
+    hint: suggest(
+      { en: "{0}   removes the other quota", zh: "{0}   删除已有的配额" },
+      `storm-lab zk delquota ${other}`,
+    ),
   });
 }

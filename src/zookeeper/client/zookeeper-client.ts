@@ -271,7 +271,7 @@ class SessionLoop {
           pending,
           zkQueueFullError({
             what: {
-              en: `${this.#queue.size} ZooKeeper requests wait already`,
+              en: `${this.#queue.size} ZooKeeper requests are already queued`,
               zh: `已经有 ${this.#queue.size} 个 ZooKeeper 请求在等待`,
             },
           }),

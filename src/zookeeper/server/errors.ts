@@ -58,11 +58,11 @@ export function damagedLogError(path: string, offset: number, reason: string): S
 export function missingTransactionsError(path: string, after: string, next: string): StormLabError {
   return zkLogDamagedError({
     what: {
-      en: `the transactions between ${after} and ${next} are missing; the log goes on in ${path}`,
+      en: `the transactions between ${after} and ${next} are missing; the log continues in ${path}`,
       zh: `缺少 ${after} 和 ${next} 之间的事务；日志在 ${path} 里继续`,
     },
     why: {
-      en: "somebody removed or cut a log file, or removed the snapshot that covered it",
+      en: "somebody removed or truncated a log file, or removed the snapshot that covered it",
       zh: "有人删除或截断了日志文件，或删除了涵盖它的快照",
     },
     hint: restoreOr({ en: "the log.* and snapshot.* files", zh: "所有 log.* 和 snapshot.* 文件" }),
@@ -101,11 +101,11 @@ export type LogStart = "first" | "epoch" | "later";
 const zkNoSnapshotError = defineError({
   code: "SL-ZK-NO-SNAPSHOT",
   meaning: {
-    en: "The data folder has transaction logs, but no readable snapshot. ZooKeeper 3.4 often leaves a folder so.",
+    en: "The data folder has transaction logs, but no readable snapshot. ZooKeeper 3.4 often leaves a folder in this state.",
     zh: "有事务日志，却没有可读的快照；ZooKeeper 3.4 留下的文件夹常常是这样。",
   },
   hint: {
-    en: "If ZooKeeper 3.4 wrote it, set snapshot.trust.empty=true for one start. Else put the snapshot.* files back, or data is lost.",
+    en: "If ZooKeeper 3.4 wrote it, set snapshot.trust.empty=true for one start. Otherwise put the snapshot.* files back, or data is lost.",
     zh: "如果是 ZooKeeper 3.4 写的，设置 snapshot.trust.empty=true 启动一次；否则把 snapshot.* 文件放回原处，不然会丢失数据。",
   },
   exitCode: exitCodes.refused,

@@ -62,7 +62,7 @@ export async function readZooConfig(runtime: Runtime, path: string): Promise<Zoo
 const zkConfigReadError = defineError({
   code: "SL-ZK-CONFIG-READ",
   meaning: {
-    en: "The server's configuration file is not there or cannot be read. ZooKeeper ships zoo_sample.cfg and reads zoo.cfg.",
+    en: "The server's configuration file does not exist or cannot be read. ZooKeeper ships zoo_sample.cfg and reads zoo.cfg.",
     zh: "服务器的配置文件不存在或读不了。ZooKeeper 自带的是 zoo_sample.cfg，读取的是 zoo.cfg。",
   },
   hint: {

@@ -1,4 +1,4 @@
-/** Apache's daemons know no allow list. Where storm-lab has root, the hosts' firewalls apply it. */
+/** Apache's daemons ignore the allow list. Where storm-lab has root, the hosts' firewalls apply it. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -47,10 +47,10 @@ describe("Apache's daemons on hosts with a login as root", { skip: interopSkippe
     const text = await run("up", "--yes");
     assert.match(
       text,
-      /^Apache's programs know no allow list: anybody who can connect to port 2181, .*6627-6628, 6700-6703 can/m,
+      /^Apache's programs ignore the allow list: anybody who can connect to port 2181, .*6627-6628, 6700-6703 can/m,
     );
     assert.deepEqual(await listOpen(), [true, true, true]);
-    assert.match(await readAllowWarnings(), /Apache's programs know no allow list/);
+    assert.match(await readAllowWarnings(), /Apache's programs ignore the allow list/);
     const [, command = ""] = /storm-lab (allow --firewall --cluster two) /.exec(text) ?? [];
     await run(...command.split(" "), "--yes");
     assert.deepEqual(await listOpen(), [false, false, false]);

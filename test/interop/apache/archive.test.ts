@@ -90,7 +90,7 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
       await removeSignatures(folder);
       await truncate(join(folder, archive), (await readFile(join(folder, archive))).length - 100);
     };
-    await assertRejected(await modifyRelease(truncateArchive), /^tar says: /);
+    await assertRejected(await modifyRelease(truncateArchive), /^tar reports: /);
     const replaceArchive = async (folder: string) => {
       await removeSignatures(folder);
       execFileSync("tar", ["-czf", archive, "-C", join(release, ".."), "KEYS"], { cwd: folder });

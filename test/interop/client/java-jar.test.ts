@@ -86,7 +86,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     const wrong = await submit([...args, "--artifacts", `${group}:${artifact}:0`], 3);
     assert.match(
       wrong.stderr,
-      /SL-JAR-ARTIFACTS[\s\S]*mvn says: Could not find artifact org\.apache\.commons:commons-text:jar:0/,
+      /SL-JAR-ARTIFACTS[\s\S]*mvn reports: Could not find artifact org\.apache\.commons:commons-text:jar:0/,
     );
   });
 

@@ -132,7 +132,7 @@ describe("a cluster on hosts", () => {
     const rows = await finish(site.list());
     third.isLost = true;
     assert.deepEqual(await finish(site.signal(rows.slice(0, 1), "SIGSTOP")), ["zookeeper1"]);
-    await assert.rejects(finish(site.stop(rows.slice(2))), /done for supervisor1, but has failed on h3/);
+    await assert.rejects(finish(site.stop(rows.slice(2))), /succeeded for supervisor1, but has failed on h3/);
     await assert.rejects(finish(site.stop(rows.slice(3))), { code: "SL-HOST-LOST" });
     assert.deepEqual(
       (await finish(site.list())).map(({ state }) => state),

@@ -257,7 +257,7 @@ describe("status", () => {
       "ok ZooKeeper: 1 of 1 serve, server 1 leads",
       "ok nimbus: 127.0.0.1:6627 leads",
       "ok supervisors: 2 of 2, 0 of 8 slots used",
-      "ok processes: 4 run",
+      "ok processes: 4 running",
     ]);
     await finish(site.stop(await choose("supervisor2")));
     assert.deepEqual((await read()).slice(2), ["error supervisors: 1 of 2, 0 of 4 slots used"]);

@@ -128,7 +128,7 @@ describe("a node's container", { skip: posixOnly("the socket of an engine") }, (
     const { engine, options, plan } = await setUp(context);
     const changed = { ...options, limits: { cpus: 1 } };
     assert.deepEqual(await plan(changed), [
-      "make its container again with other processors; its data is kept",
+      "recreate its container with different processors; its data is kept",
       { isNew: false, isReplaced: true },
     ]);
     await assert.rejects(plan({ image: "missing" }), { code: "SL-CONTAINER-IMAGE" });
@@ -161,10 +161,10 @@ describe("a node's container", { skip: posixOnly("the socket of an engine") }, (
     await removeContainers("c", { ...options, keepData: true });
     assert.deepEqual(
       [engine.networks.size, await plan()],
-      [0, ["make its container", { isNew: false, isReplaced: false }]],
+      [0, ["create its container", { isNew: false, isReplaced: false }]],
     );
     await removeContainers("c", options);
-    assert.deepEqual(await plan(), ["make its container", { isNew: true, isReplaced: false }]);
+    assert.deepEqual(await plan(), ["create its container", { isNew: true, isReplaced: false }]);
   });
 
   it("gives a program its input, and tells its exit code from a signal and from the container's end", async (context) => {

@@ -17,7 +17,7 @@ it("a mistake in a server's entry is named, without the password", async () => {
   const mistakes = [
     ["{ name: redis, address: node1 }", /services.0.address must be host:port/],
     ["{ name: redis, address: 'a:65536' }", /address must be host:port/],
-    ["{ name: redis, address: 'a:1', password: 4711 }", /password must be a text/],
+    ["{ name: redis, address: 'a:1', password: 4711 }", /password must be a string/],
     ["{ name: redis, address: 'a:1', pasword: x4711 }", /unknown key "pasword"/],
     ["{ name: redis, address: 'a:1', password: @4711 }", /is not YAML/],
     ["{ name: redis, address: 'a:1', password: *4711 }", /is not YAML/],
@@ -27,7 +27,7 @@ it("a mistake in a server's entry is named, without the password", async () => {
     ["{ name: redis, address: 'a:1', password:x4711 }", /a space after each colon/],
     ["{ name: redis, address: 'a:1', password: a,x4711 }", /password in quotes/],
     ["{ name: kafka, address: 'a:1', password: x4711 }", /cannot log in to Kafka/],
-    ["redis, { name: redis, address: 'a:1' }", /services.1 names redis, as another entry does/],
+    ["redis, { name: redis, address: 'a:1' }", /services.1 names redis, which is already listed/],
     ["{ name: redis, address: 'localhost:6379' }", /that all nodes reach/],
     ["postgres", /must be a list of kafka/],
   ] as const;

@@ -57,7 +57,7 @@ const state = "the state of words in /lab/state/words.db";
 const memoryLost = "! words loses its state in memory (count)";
 const ended = [
   "the topology words ends",
-  "words loses its position (lines), so a later submit cannot go on from there",
+  "words loses its position (lines), so a later submit cannot continue from there",
 ];
 
 describe("a plan for containers", () => {
@@ -189,7 +189,7 @@ describe("a plan that cannot ask the cluster", () => {
     assert.deepEqual(listLines(silent, two, createLayout("containers", 1)), [deleted("node3")]);
     assert.deepEqual(listLines(silent, two, null), ["node1", "node2", "node3"].map(deleted));
     assert.deepEqual(listLines(silent, createLayout("ssh", 2), createLayout("ssh", 1)), [
-      "! gamma runs no worker any more, and may have a state",
+      "! gamma no longer runs a worker, and may have a state",
     ]);
   });
 

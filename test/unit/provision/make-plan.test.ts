@@ -75,7 +75,7 @@ describe("the plan of up", () => {
   it("makes folders, writes files, starts everything at once, and verifies", () => {
     const { summary, lines } = plan(defaultSpec, emptyObserved);
     assert.equal(summary, "create the cluster classroom");
-    assert.equal(lines[0], `make ${folder}/`);
+    assert.equal(lines[0], `create ${folder}/`);
     assert.ok(lines.includes(`write ${folder}/node2/conf/storm.yaml`));
     assert.ok(lines.includes(`write ${folder}/start-all.sh`));
     assert.match(
@@ -203,7 +203,7 @@ describe("the plan of down", () => {
     assert.deepEqual(summary, { en: "stop the cluster classroom", zh: "停止集群 classroom" });
     assert.deepEqual(actions.map(describeAction), [
       {
-        en: "stop worker node2:6700 (process 201): its supervisor does not run",
+        en: "stop worker node2:6700 (process 201): its supervisor is not running",
         zh: "停止 worker node2:6700（进程 201）：它的 supervisor 没有在运行",
       },
     ]);

@@ -47,7 +47,7 @@ export class HttpResponseReader {
   /** Tells the parser that the connection has closed. */
   onClose(): void {
     if (this.#position === "until end") this.#finish();
-    else if (this.#position !== "over") this.#fail("the connection ended before the answer did");
+    else if (this.#position !== "over") this.#fail("the connection closed before the response was complete");
   }
 
   /** Parses one element. Returns false if more bytes are needed, or if parsing has finished. */

@@ -68,7 +68,7 @@ const thriftApplicationError = defineError({
     en: "A Thrift server could not run a call (TApplicationException).",
     zh: "服务器无法执行调用，返回了 Thrift 异常（TApplicationException）。",
   },
-  hint: { en: "Look into the server's log at this time.", zh: "查看服务器在那段时间的日志。" },
+  hint: { en: "Check the server's log around the time of the error.", zh: "查看服务器在那段时间的日志。" },
   exitCode: exitCodes.refused,
   describe: (kind: ApplicationExceptionKind, message: string) => ({
     what: {
@@ -79,6 +79,6 @@ const thriftApplicationError = defineError({
     hint:
       kind === "UNKNOWN_METHOD"
         ? otherVersion
-        : { en: "Read the server's log at this time.", zh: "查看服务器在这个时刻的日志" },
+        : { en: "Check the server's log around the time of the error.", zh: "查看服务器在这个时刻的日志" },
   }),
 });

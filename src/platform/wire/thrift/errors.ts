@@ -5,7 +5,7 @@ import { defineError, truncateText } from "../../base/index.ts";
 export const thriftBytesError = defineError({
   code: "SL-THRIFT-BYTES",
   meaning: {
-    en: "Bytes that should be Thrift, in a znode, a file or on a connection, are something else, or were cut.",
+    en: "Data in a znode, in a file or on a connection is not valid Thrift, or is truncated.",
     zh: "znode、文件或连接里的数据不是合法的 Thrift，或被截断了。",
   },
   hint: {
@@ -31,7 +31,7 @@ export const thriftValueError = defineError({
     zh: "要写成 Thrift 的值与字段不符：缺少、类型不对，或超出范围。",
   },
   hint: {
-    en: "This is a mistake in storm-lab. Report it with the command that led to it.",
+    en: "This is a bug in storm-lab. Report it with the command that led to it.",
     zh: "这是 storm-lab 的 bug。请连同引发它的命令一起报告给我们",
   },
   describe: (where: string, detail: string) => ({

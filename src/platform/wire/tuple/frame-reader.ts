@@ -21,14 +21,14 @@ export class FrameReader {
    */
   read(frame: Uint8Array, sink: TupleSink): void {
     const header = readHeader(frame);
-    if (header.kind !== "tuples") throw tupleFrameError(`it is a ${header.kind} frame where tuples were awaited`);
+    if (header.kind !== "tuples") throw tupleFrameError(`it is a ${header.kind} frame where tuples were expected`);
     const source = this.#in;
     source.open(frame, headerBytes);
     if (header.count > (source.end - headerBytes) / minRowBytes) {
       throw tupleFrameError(`it has ${frame.length} bytes, too few for ${header.count} tuples`);
     }
     this.#readRows(header.count, sink);
-    if (source.position !== source.end) throw tupleFrameError(`it goes on after its ${header.count} tuples`);
+    if (source.position !== source.end) throw tupleFrameError(`it has extra bytes after its ${header.count} tuples`);
     source.close();
   }
 
@@ -48,7 +48,7 @@ export class FrameReader {
         stream = view.getUint16(route + 4, true);
         valueCount = view.getUint16(route + 6, true);
       }
-      if (valueCount < 0) throw tupleFrameError("its first tuple does not say where it comes from");
+      if (valueCount < 0) throw tupleFrameError("its first tuple has no source task");
       let rootHi = 0;
       let rootLo = 0;
       let edgeHi = 0;

@@ -79,7 +79,7 @@ export function stampFrame(frame: Uint8Array, connection: number, sequence: numb
 export function readHeader(frame: Uint8Array): FrameHeader {
   if (frame.length < headerBytes) throw tupleFrameError(`it has ${frame.length} bytes, fewer than a header`);
   const view = new DataView(frame.buffer, frame.byteOffset, headerBytes);
-  if (view.getUint16(at.magic, true) !== magic) throw tupleFrameError("it does not begin as a frame does");
+  if (view.getUint16(at.magic, true) !== magic) throw tupleFrameError("it does not start with the magic number");
   const seen = view.getUint8(at.version);
   if (seen !== version) throw tupleFrameError(`its layout is version ${seen}, ours is ${version}`);
   const kind = kinds[view.getUint8(at.kind) - 1];

@@ -24,7 +24,7 @@ export function explainRefusal(values: readonly unknown[], refusal: UnsupportedV
       return tupleValueError(where, found.kind);
     }
   }
-  return tupleValueError({ en: "the whole of its values", zh: "它的全部值" }, verbatim(refusal.message));
+  return tupleValueError({ en: "its list of values", zh: "它的全部值" }, verbatim(refusal.message));
 }
 
 interface UnsupportedPart {

@@ -148,7 +148,7 @@ const installFailedError = defineError({
   describe: (reason: string | undefined) => ({
     what: { en: `the package koffi cannot be loaded: ${reason}`, zh: `无法加载 koffi 包：${reason}` },
     why: {
-      en: "on Windows, storm-lab needs it to tell its processes from others",
+      en: "on Windows, storm-lab needs it to identify its own processes",
       zh: "在 Windows 上，storm-lab 靠它区分自己的进程和其他进程",
     },
   }),

@@ -7,7 +7,7 @@ export const kafkaUnreachableError = defineError({
   code: "SL-KAFKA-AWAY",
   canHeal: true,
   meaning: {
-    en: "A spout or a command cannot read topics: Kafka does not run, or cannot be reached.",
+    en: "A spout or a command cannot read topics: Kafka is not running, or cannot be reached.",
     zh: "spout 或命令无法读取 topic：Kafka 没有运行，或无法连接。",
   },
   hint: {
@@ -20,7 +20,7 @@ export const kafkaUnreachableError = defineError({
       en: `Kafka at ${bootstrapServers} did not list its topics and offsets: ${findRootCause(cause)}`,
       zh: `位于 ${bootstrapServers} 的 Kafka 没有返回 topic 和 offset：${findRootCause(cause)}`,
     },
-    why: { en: "Kafka does not run, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
+    why: { en: "Kafka is not running, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
     ...suggestService("kafka", kafkaPort, bootstrapServers),
     cause,
   }),
@@ -52,7 +52,7 @@ export const groupInUse = defineError({
 export const notWrittenError = defineError({
   code: "SL-KAFKA-WRITE",
   meaning: {
-    en: "Kafka has not taken the records of a KafkaBolt or of kafka send. A bolt's tuples fail, so that a spout can replay them.",
+    en: "Kafka did not accept the records of a KafkaBolt or of kafka send. A bolt's tuples fail, so that a spout can replay them.",
     zh: "Kafka 没有接收 KafkaBolt 或 kafka send 的记录。bolt 的这些 tuple 会失败，spout 可以重发它们。",
   },
   hint: {
@@ -62,7 +62,7 @@ export const notWrittenError = defineError({
   retriable: true,
   describe: (bootstrapServers: string, topic: string, cause: unknown) => ({
     what: {
-      en: `Kafka at ${bootstrapServers} has not taken records for the topic ${topic}: ${findRootCause(cause)}`,
+      en: `Kafka at ${bootstrapServers} did not accept records for the topic ${topic}: ${findRootCause(cause)}`,
       zh: `位于 ${bootstrapServers} 的 Kafka 没有接收发往 topic ${topic} 的记录：${findRootCause(cause)}`,
     },
     why: { en: "Kafka cannot be reached, or refuses the records.", zh: "无法连接 Kafka，或者 Kafka 拒绝了这些记录。" },
@@ -87,7 +87,7 @@ export const oldBrokerError = defineError({
       zh: `位于 ${bootstrapServers} 的 broker 太旧：Kafka 必须是 2.1 或更新的版本`,
     },
     why: {
-      en: "It answers, but does not know the requests that storm-lab sends.",
+      en: "It responds, but does not support the requests that storm-lab sends.",
       zh: "它有响应，但不支持 storm-lab 发送的请求。",
     },
   }),
@@ -97,7 +97,7 @@ export const oldFormatError = defineError({
   code: "SL-KAFKA-FORMAT",
   canHeal: true,
   meaning: {
-    en: "A partition has records in the format of Kafka 0.10 or earlier, which storm-lab cannot read. Reading waits there.",
+    en: "A partition has records in the format of Kafka 0.10 or earlier, which storm-lab cannot read. Reading stops at them.",
     zh: "分区里有 Kafka 0.10 或更早格式的记录，storm-lab 无法读取。读取会停在这里。",
   },
   hint: {

@@ -43,7 +43,7 @@ export class ConfigReader {
         zh: `${this.source} 第 ${property?.line ?? 0} 行：${key}=${property?.value ?? ""} 不是${padLatinStart(expected.zh)}`,
       },
       why: hasComment
-        ? { en: "a comment behind a value is a part of the value", zh: "值后面的注释会成为值的一部分" }
+        ? { en: "a comment after a value is part of the value", zh: "值后面的注释会成为值的一部分" }
         : { en: "this key needs another kind of value", zh: "这个配置项需要另一种值" },
       hint: hasComment
         ? { en: "put the comment on a line of its own", zh: "把注释单独写成一行" }

@@ -276,7 +276,7 @@ function findReasonByPrefix<Reason>(
 const unknownKeyError = defineError({
   code: "SL-ZK-CONFIG-UNKNOWN",
   meaning: {
-    en: "A key of zoo.cfg is not one of ZooKeeper's; ZooKeeper would silently do nothing with it.",
+    en: "zoo.cfg has an unknown key, which ZooKeeper would silently ignore.",
     zh: "zoo.cfg 里有未知的配置项；ZooKeeper 会直接忽略它，不给任何提示。",
   },
   hint: { en: "Correct its spelling or remove the line.", zh: "改正拼写，或去掉这一行。" },
@@ -300,7 +300,7 @@ const unknownKeyError = defineError({
 const missingKeyError = defineError({
   code: "SL-ZK-CONFIG-MISSING",
   meaning: {
-    en: "A key that the server cannot do without is not in zoo.cfg.",
+    en: "A required key is missing from zoo.cfg.",
     zh: "zoo.cfg 里缺少服务器必需的配置项。",
   },
   hint: { en: "Add the line that the message shows.", zh: "加上错误信息里显示的那一行。" },

@@ -48,7 +48,7 @@ export function parseServer(source: string, property: Property, id: number): Ser
     throw badSpecError({ en: "a port is a number from 1 to 65535", zh: "端口是 1 到 65535 的数" });
   const type = (typeText ?? "participant").toLowerCase();
   if (type !== "participant" && type !== "observer")
-    throw badSpecError({ en: "it ends in participant or observer", zh: "它只能以 participant 或 observer 结尾" });
+    throw badSpecError({ en: "the role must be participant or observer", zh: "它只能以 participant 或 observer 结尾" });
   const client = clientText === undefined ? null : parseClientAddress(clientText.trim());
   if (clientText !== undefined && client === null)
     throw badSpecError({ en: "after ; comes the client port, or host:port", zh: "; 后面是客户端端口，或 host:port" });

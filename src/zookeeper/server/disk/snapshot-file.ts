@@ -128,6 +128,6 @@ async function decodeFile(handle: SnapshotBytes): Promise<SnapshotImage | string
   }
   const sealAt = position - rest.length;
   const sealed = Buffer.alloc(sealBytes);
-  if ((await handle.read(sealed, sealAt)) < sealBytes) return "it has no seal";
+  if ((await handle.read(sealed, sealAt)) < sealBytes) return "it has no valid trailer";
   return sealed.equals(encodeSeal(checksum)) ? decoder.image : "CRC corruption";
 }

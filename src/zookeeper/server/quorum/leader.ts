@@ -158,7 +158,7 @@ export class Leader {
       return;
     }
     const unidentified = [...this.#learners].filter((learner) => learner.sid < 0);
-    if (unidentified.length >= unidentifiedMax) unidentified[0]?.connection.close("it has not said who it is");
+    if (unidentified.length >= unidentifiedMax) unidentified[0]?.connection.close("it has not identified itself");
     const learner = new LearnerHandler(connection, this);
     this.#learners.add(learner);
     learner.run().catch((error: unknown) => this.#options.host.fail(error));

@@ -55,7 +55,7 @@ describe("a Thrift server", () => {
       line.socket.write(bytes.subarray(0, 8));
       await harness.waitUntil(() => line.isClosed, "the end");
     }
-    assert.match(harness.warnings[0] ?? "", /announces a frame of 1001 bytes, and at most 1000 are taken/);
+    assert.match(harness.warnings[0] ?? "", /announces a frame of 1001 bytes, and at most 1000 are allowed/);
     assert.match(harness.warnings[1] ?? "", /4294967295 bytes/);
     await assertStillServes(harness, other);
   });
@@ -74,7 +74,7 @@ describe("a Thrift server", () => {
     await harness.world.run({ forMs: 2200 });
     assertEvery(lines, ({ isClosed }) => isClosed);
     assert.equal(silent.isClosed, false, "who has begun nothing may stay");
-    assert.match(harness.warnings.join("\n"), /began a frame and does not end it/);
+    assert.match(harness.warnings.join("\n"), /began a frame and did not finish it/);
     await assertStillServes(harness, other);
   });
 
@@ -108,7 +108,7 @@ describe("a Thrift server", () => {
     await harness.world.run({ forMs: 5000 });
     assert.deepEqual(harness.warnings, []);
     await harness.world.run({ forMs: 20_000 });
-    assert.match(harness.warnings.join("\n"), /it does not read its answers/);
+    assert.match(harness.warnings.join("\n"), /it does not read its responses/);
     await assertStillServes(harness, other);
   });
 
@@ -131,7 +131,7 @@ describe("a Thrift server", () => {
     await harness.waitUntil(() => answers.length === 10, "all calls");
     for (const answer of answers) answer();
     await harness.waitUntil(() => harness.warnings.length > 0, "the end");
-    assert.match(harness.warnings[0] ?? "", /has not read \d+ bytes of its answers/);
+    assert.match(harness.warnings[0] ?? "", /has not read \d+ bytes of its responses/);
     const other = await harness.connect();
     assert.equal(await harness.finish(other.calls.execute({ functionName: "on" }), "others go on"), "on");
   });
@@ -221,13 +221,13 @@ describe("a Thrift server", () => {
     await harness.finish(recent.calls.execute({ functionName: "f" }), "heard of");
     const third = await harness.connect();
     await harness.waitUntil(() => idle.isClosed, "the most idle goes");
-    assert.match(harness.warnings[0] ?? "", /most idle of 2/);
+    assert.match(harness.warnings[0] ?? "", /longest idle of 2/);
     const { length } = [recent, third].map(({ calls }) => calls.execute({ functionName: "g" }).catch(() => {}));
     assert.equal(length, 2);
     await harness.world.run({ forMs: 100 });
     const refused = await harness.connectRaw();
     await harness.waitUntil(() => refused.isClosed, "all wait for answers");
-    assert.match(harness.warnings.at(-1) ?? "", /all connections wait for answers/);
+    assert.match(harness.warnings.at(-1) ?? "", /all connections are waiting for responses/);
     assert.ok(recent.isOpen && third.isOpen && server.connectionCount === 2);
   });
 

@@ -80,7 +80,7 @@ it("at the connection limit, the most idle connection is closed for a new one, w
   await harness.waitForResponse(await harness.connect(get("/")), /0 bytes/);
   assert.deepEqual([stream.isClosed, idle.isClosed, recent.isClosed], [false, true, false]);
   assert.equal(harness.warnings.length, 1);
-  assert.match(harness.warnings[0] ?? "", /^The page: closing the connection of .*: it is the most idle of 3/);
+  assert.match(harness.warnings[0] ?? "", /^The page: closing the connection of .*: it is the longest idle of 3/);
 });
 
 it("at the connection limit, a new connection gets 503 when all others have a response in progress", async () => {
@@ -90,7 +90,7 @@ it("at the connection limit, a new connection gets 503 when all others have a re
   for (let count = 0; count < 5; count++)
     await harness.waitForResponse(await harness.connect(get("/")), /^HTTP\/1\.1 503 /);
   assertEvery(busy, ({ isClosed }) => !isClosed);
-  assert.match(harness.warnings[0] ?? "", /all connections wait for answers/);
+  assert.match(harness.warnings[0] ?? "", /all connections are waiting for responses/);
   busy[0]?.socket.destroy();
   await harness.world.run({ forMs: 100 });
   await harness.waitForResponse(await harness.connect(get("/")), /0 bytes/);

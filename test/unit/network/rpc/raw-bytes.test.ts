@@ -206,9 +206,18 @@ describe("a Thrift client", () => {
   };
 
   it("rejects a call when the response is unsolicited or malformed", async () => {
-    assert.match(await getCloseReason((id) => encodeReply(messageType.reply, "execute", id + 1)), /nobody made/);
-    assert.match(await getCloseReason((id) => encodeReply(messageType.reply, "result", id)), /nobody made/);
-    assert.match(await getCloseReason((id) => encodeReply(messageType.call, "execute", id)), /no answer but type 1/);
+    assert.match(
+      await getCloseReason((id) => encodeReply(messageType.reply, "execute", id + 1)),
+      /a response to an unknown call/,
+    );
+    assert.match(
+      await getCloseReason((id) => encodeReply(messageType.reply, "result", id)),
+      /a response to an unknown call/,
+    );
+    assert.match(
+      await getCloseReason((id) => encodeReply(messageType.call, "execute", id)),
+      /unexpected message type 1/,
+    );
     assert.match(await getCloseReason(() => toFrame("00")), /bytes wanted/);
     assert.match(await getCloseReason(() => Buffer.from("GET / HTTP/1.1\r\n")), /frame of 1195725856 bytes/);
     assert.match(await getCloseReason((id) => encodeReply(messageType.reply, "execute", id)), /MISSING_RESULT/);

@@ -241,7 +241,7 @@ test("each frame can be read without the others, also after a refused tuple", ()
 test("a frame cannot refer to a string of another frame", () => {
   const reader = new FrameReader();
   const read = (value: string) => reader.read(encodeFrameWithValue(value), { onTuple: () => {} });
-  assert.throws(() => read("d0 07 83 666f78 00"), /goes on after/);
+  assert.throws(() => read("d0 07 83 666f78 00"), /has extra bytes after/);
   assert.throws(() => read("d1 07"), /not defined the string with the number 7/);
 });
 

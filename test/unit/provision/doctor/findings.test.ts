@@ -252,7 +252,7 @@ describe("the doctor", () => {
     assert.deepEqual(onHost({}, false), []);
     assert.deepEqual(
       onHost(centos, false).map((finding) => localizeFinding(finding, "en").what),
-      ["node2: it lacks glibc 2.28, and this build of storm-lab does not bring it"],
+      ["node2: the host lacks glibc 2.28, and this build of storm-lab does not include it"],
     );
   });
 
@@ -260,7 +260,7 @@ describe("the doctor", () => {
     const replaced = { ...good.createHostFacts("node2", { release: "2.6.32" }), host: "node3" };
     assert.deepEqual(
       checkHosts([replaced], program).findings.map((finding) => localizeFinding(finding, "en").what),
-      ["node3: it runs Linux 2.6.32, but storm-lab needs 3.2 or newer"],
+      ["node3: the host runs Linux 2.6.32, but storm-lab needs 3.2 or newer"],
     );
   });
 
@@ -282,7 +282,7 @@ describe("the doctor", () => {
     assert.deepEqual(
       findings.map((finding) => localizeFinding(finding, "en").what),
       [
-        "node2, node3: it runs Linux 2.6.32, but storm-lab needs 3.2 or newer",
+        "node2, node3: the host runs Linux 2.6.32, but storm-lab needs 3.2 or newer",
         "node2: port 6700 on node2 for a worker of node2 is taken by ?",
       ],
     );

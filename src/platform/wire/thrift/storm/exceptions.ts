@@ -48,7 +48,7 @@ export const AuthorizationException = exception(
   defineError({
     code: "SL-STORM-AUTHORIZATION",
     meaning: {
-      en: "The cluster does not let this user do it (AuthorizationException).",
+      en: "This user is not authorized for the operation (AuthorizationException).",
       zh: "集群不允许这个用户这样做（AuthorizationException）。",
     },
     why: { en: "This user does not have the permission.", zh: "这个用户没有权限" },
@@ -74,7 +74,7 @@ export const InvalidTopologyException = exception(
       zh: "nimbus 会检查每个 topology 和它的配置，这次发现了错误",
     },
     hint: {
-      en: "Correct what the message names, and run the command again.",
+      en: "Fix the reported problem, and run the command again.",
       zh: "改正消息里指出的问题，再运行一次命令",
     },
     exitCode: exitCodes.refused,
@@ -102,7 +102,7 @@ export const IllegalStateException = exception(
   defineError({
     code: "SL-STORM-ILLEGAL-STATE",
     meaning: {
-      en: "The cluster is not in a state in which this can be done (IllegalStateException).",
+      en: "The operation is not possible in the cluster's current state (IllegalStateException).",
       zh: "集群目前的状态不允许这样做（IllegalStateException）。",
     },
     why: { en: "This is not possible in the cluster's current state.", zh: "集群当前的状态不允许这样做" },
@@ -140,7 +140,7 @@ export const DRPCExecutionException = exception(
   defineError({
     code: "SL-STORM-DRPC-EXECUTION",
     meaning: {
-      en: "A DRPC call ended without an answer (DRPCExecutionException).",
+      en: "A DRPC call ended without a result (DRPCExecutionException).",
       zh: "DRPC 调用失败，没有得到结果（DRPCExecutionException）。",
     },
     why: {

@@ -47,13 +47,13 @@ const answers: readonly (readonly [string, string])[] = [
   ],
   ["HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 404 Not Found\r\nContent-Length: 2\r\n\r\nno", "404 - [no] end"],
   ["HTTP/1.0 500 \r\n\r\n", "500 - [] end"],
-  [`${ok}Content-Length: 5\r\n\r\nhell`, "200 y [hell] fault: the connection ended before the answer did"],
+  [`${ok}Content-Length: 5\r\n\r\nhell`, "200 y [hell] fault: the connection closed before the response was complete"],
   [`${ok}Content-Length: five\r\n\r\nhello`, "[] fault: its length is not a number"],
   [`${ok}Transfer-Encoding: chunked\r\n\r\nxyz\r\n`, "200 y [] fault: a chunk has no size"],
   [`${ok}Transfer-Encoding: chunked\r\n\r\n3\r\nabcd\r\n`, "200 y [abc] fault: a chunk is longer than its size"],
   ["HTTP/1.1 200 OK\r\nno colon\r\n\r\n", "[] fault: it is not an HTTP response"],
   ["220 smtp.example ESMTP\r\n\r\n", "[] fault: it is not an HTTP response"],
-  ["", "[] fault: the connection ended before the answer did"],
+  ["", "[] fault: the connection closed before the response was complete"],
 ];
 
 describe("an HTTP response", () => {
