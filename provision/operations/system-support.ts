@@ -3,7 +3,7 @@ import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 
-/** Throws SL-CLUSTER-SYSTEM if the cluster cannot run on `platform`, a value of `process.platform`. */
+/** Throws SL-CLUSTER-SYSTEM if the cluster cannot run on `platform`, such as `win32`. */
 export function requireSupportedSystem(spec: ClusterSpec, platform: string): void {
   if (getTraits(spec).sharesMachine && spec.engine === "apache-storm" && platform === "win32") throw systemError();
 }

@@ -21,7 +21,7 @@ export interface DockerContext {
 }
 
 interface LocalSystem {
-  /** A value of `process.platform`. */
+  /** The operating system, such as `linux` or `win32`. */
   readonly platform: string;
   /** The user's home folder. */
   readonly home: string;
