@@ -43,8 +43,8 @@ export const soaks: Readonly<Record<string, Soak>> = {
     what: "two classes of 60 students who share the computers for eight lessons",
     kind: "sim",
     tests: "sim/teaching/classroom/term",
-    measure: "seeds 1 to 3",
-    env: { STORM_LAB_SEEDS: "3", STORM_LAB_FULL_TERM: "1" },
+    measure: "one term for each seed",
+    env: { STORM_LAB_FULL_TERM: "1" },
   },
   "drpc-seeds": createSeedSoak(
     "a DRPC server, its clients and its topologies, killed all the time",

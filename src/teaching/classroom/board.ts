@@ -1,5 +1,5 @@
 /**
- * Computes the board of a class: a row for each student, a cell for each step, and numbers about the whole class.
+ * Computes the board of a class: a row for each student, a cell for each step, and statistics for the whole class.
  * This code is pure.
  */
 import type { LabProgress } from "../lab-engine/index.ts";
@@ -19,8 +19,8 @@ export interface BoardLab {
 }
 
 /**
- * `left`: the student went on without finishing the step. `stuck`: has worked on it for too long.
- * `hint`: works on it, with a hint.
+ * `left`: the student skipped the step. `stuck`: the step is taking too long.
+ * `hint`: the student is working on it and has read a hint.
  */
 export type StepState = "new" | "working" | "hint" | "stuck" | "done" | "left";
 
@@ -45,7 +45,7 @@ export interface BoardRow {
 }
 
 /**
- * A reason to go to a student, and how long it has lasted.
+ * A reason for the teacher to visit a student, and how long it has lasted.
  * `silent`: their machine sends nothing. `not-begun`: they have joined, but have begun no lab.
  * `idle`: nothing has happened at their step, not even a check that sees something new.
  */

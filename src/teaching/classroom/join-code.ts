@@ -2,8 +2,8 @@
  * A join code encodes the teacher's address and port in characters that are easy to read aloud and to type, such as
  * `00H-8YY`. This code is pure.
  *
- * In bits: which network (2), whether a port follows (1), the part of the address that the network leaves open,
- * the port, a check sum (10). A home or school network and the usual port make six letters.
+ * In bits: which network (2), whether a port follows (1), the host part of the address,
+ * the port, a checksum (10). A home or school network and the usual port make six letters.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 
