@@ -87,7 +87,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.equal(short.stdout, versionRun.stdout);
   });
 
-  it("refuses a bundle of nothing but itself with SL-BUNDLE-NEEDLESS", async () => {
+  it("refuses a bundle that would contain only the executable, with SL-BUNDLE-NEEDLESS", async () => {
     await using sandbox = await createBareMachine();
     await using run = start(sandbox, ["bundle", "export", "x.tar.gz"]);
     await run.assertExit(2, timeouts.command);

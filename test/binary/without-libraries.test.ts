@@ -5,7 +5,9 @@ import { it } from "node:test";
 import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { binarySkipped } from "./built.ts";
 
-it("the build makes a file for newer systems, and says so", { skip: binarySkipped }, async () => {
+it("a build without the libraries makes an executable for newer systems, and reports that", {
+  skip: binarySkipped,
+}, async () => {
   await using folder = await createTemporaryDirectory();
   const file = folder.join("storm-lab");
   const env = { STORM_LAB_HOME: folder.join("home"), STORM_LAB_CONDA_MIRROR: `file://${folder.join("empty")}` };

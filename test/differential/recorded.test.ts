@@ -8,12 +8,12 @@ import { computeDigest, readRecording } from "./recording.ts";
 import { suites } from "./suites.ts";
 
 for (const suite of suites) {
-  describe(`${suite.name}, beside the answers of Apache Storm ${apacheStormVersion}`, () => {
+  describe(`${suite.name}, compared with the results of Apache Storm ${apacheStormVersion}`, () => {
     const recording = readRecording(suite);
     const hint = `npm run differential -- ${suite.name} --record`;
     const shown = new Set<string>();
 
-    it("has an answer for each example, and no other", () => {
+    it("has a recorded result for each example, and no others", () => {
       assert.deepEqual([...recording.keys()], Object.keys(suite.examples), hint);
     });
 
@@ -29,7 +29,7 @@ for (const suite of suites) {
       });
     }
 
-    it("allows only differences that an example shows, and that the table has", () => {
+    it("allows only differences that an example shows, and that the table lists", () => {
       const ids = Object.keys(suite.allowed).sort();
       assert.deepEqual([...shown].sort(), ids);
       assert.deepEqual(

@@ -29,7 +29,7 @@ const blobMap = {
 };
 const zipText = (text: string) => zipSync({ "deep/note": Buffer.from(text) });
 
-test("a TypeScript worker reads its blobs, and starts again only for one with workerRestart", {
+test("a TypeScript worker reads its blobs, and restarts only for a blob with workerRestart", {
   timeout: timeouts.job,
 }, async () => {
   const engine = await Engine.start("zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 1 }\n");

@@ -23,7 +23,7 @@ describe("storm-lab check", () => {
     assert.match(await readFile(diagram, "utf8"), /^<svg.*wordcountbolt#2/s);
   });
 
-  it("decides the exit code by --expect, says how many runs held, and repeats a run from its seed", async () => {
+  it("sets the exit code according to --expect, reports how many runs passed, and repeats a run from its seed", async () => {
     await using folder = await createCheckFolder();
     const file = join(corpusFolder, "saved-totals.ts");
     assert.match(
@@ -55,7 +55,7 @@ describe("storm-lab check", () => {
     assert.doesNotMatch(stdout, /broken promise/);
   });
 
-  it("compares only the result that is named, and cannot tell for one that is not there", async () => {
+  it("compares only the named result, and is inconclusive if that result does not exist", async () => {
     await using folder = await createCheckFolder();
     const args = ["--seeds", "0", "--expect", "exactly-once", join(corpusFolder, "two-sinks.ts")];
     assert.match((await folder.run(0, "--result", "totals", ...args)).stdout, /value "totals" that "totals" publishes/);
@@ -107,7 +107,7 @@ describe("storm-lab check", () => {
     assert.equal(existsSync(folder.directory.join("windows.log")), false);
   });
 
-  it("calls a stream of Trident in a program that has its own LocalDRPC", async () => {
+  it("calls a Trident stream in a program that has its own LocalDRPC", async () => {
     await using folder = await createCheckFolder();
     const { stdout } = await folder.run(
       8,

@@ -27,7 +27,7 @@ describe("check of a topology that reads Kafka", { concurrency: 2 }, () => {
   it("finds counts that are only in memory", async () =>
     assertExpectation("// check: fails state-in-memory in count", await check("memory")));
 
-  it("finds exactly once only behind Trident's own spout for Kafka", async () => {
+  it("reports exactly-once only with Trident's own Kafka spout", async () => {
     assertExpectation("// check: holds exactly-once", await check("trident-opaque"));
     assertExpectation("// check: holds at-least-once", await check("trident-plain"));
   });

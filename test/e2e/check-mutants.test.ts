@@ -42,7 +42,7 @@ describe("the default run finds each loss that --exhaustive finds", { concurrenc
     });
 });
 
-it("blames a value that is not put on its own bolt, although the death of a later one shows it", async () => {
+it("blames the bolt that omits a put, although the loss only shows when a downstream bolt dies", async () => {
   const mutant = all.find(({ title }) => /^top.* put a value only once/.test(title)) as Program;
   const { properties } = await check(mutant, { seeds: 0 });
   const lost = properties.find(({ name }) => name === "nothing-lost")?.findings ?? [];
@@ -52,7 +52,7 @@ it("blames a value that is not put on its own bolt, although the death of a late
   );
 });
 
-it("most planted mistakes matter", (context) => {
+it("most injected mistakes change the result", (context) => {
   context.diagnostic(
     `${tally.fails} mutants fail, ${tally.unknown} cannot be told, ${tally.holds} hold also with --exhaustive`,
   );

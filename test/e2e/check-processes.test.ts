@@ -99,7 +99,7 @@ describe("storm-lab check on the simulator", () => {
     );
   });
 
-  it("does not take process.exit(0) for a success", async () => {
+  it("does not treat process.exit(0) as success", async () => {
     await using folder = await createCheckFolder();
     await folder.writeTopology("process.exit(0);");
     assert.match((await folder.run(11, "topology.mjs")).stderr, /SL-CHECK-STOPPED/);

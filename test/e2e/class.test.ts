@@ -31,7 +31,7 @@ async function sendGarbage(code: string): Promise<void> {
 }
 
 describe("a class", () => {
-  it("keeps one true row for each student through a short term with killed servers", async () =>
+  it("keeps one correct row for each student over a short term in which servers are killed", async () =>
     playShortTerm(home.join("term"), await createComputer(home.join("other"))));
 
   it("lets 60 students join at the same moment, after garbage on its port", async () => {

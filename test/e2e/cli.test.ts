@@ -56,7 +56,7 @@ describe("the command in a shell", () => {
     }
   });
 
-  it("shows its stack only when asked, with lines of the sources", async () => {
+  it("shows its stack trace only on request, with source lines", async () => {
     await using terse = startStormLab(["explain", "SL-NONE"], { env: plain });
     await terse.assertExit(2, timeouts.process);
     assert.equal(terse.stderr.trimEnd().split("\n").length, 3);

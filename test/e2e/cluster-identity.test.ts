@@ -9,7 +9,9 @@ import { solution } from "./local-runs.ts";
 
 const small = ["--zookeeper", "1", "--supervisors", "1"];
 
-it("refuses the cluster that has taken the ports of a stopped one", { timeout: timeouts.job }, async () => {
+it("a command refuses a cluster that has taken over the ports of a stopped cluster", {
+  timeout: timeouts.job,
+}, async () => {
   await using ann = await createClusterHome();
   await using bob = await createClusterHome();
   await bob.up(...small);
@@ -40,7 +42,7 @@ it("refuses the cluster that has taken the ports of a stopped one", { timeout: t
   assert.match(await ann.run(["list"]), /^homework +ACTIVE/m);
 });
 
-it("names the computer that has started a cluster, and changes nothing", { timeout: timeouts.job }, async () => {
+it("a command reports which computer started a cluster, and changes nothing", { timeout: timeouts.job }, async () => {
   await using lab = await createClusterHome();
   await lab.up(...small);
   const file = `${lab.getFolder()}/run/computer`;

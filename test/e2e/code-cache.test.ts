@@ -40,7 +40,7 @@ describe("the code cache", () => {
     assert.equal(readFileId(program.file), id);
   });
 
-  it("is written again if V8 rejects it, or if it is cut off", async () => {
+  it("is rewritten if V8 rejects it, or if it is truncated", async () => {
     await using program = await copyProgram();
     const first = await program.run();
     const id = readFileId(program.file);
@@ -51,7 +51,7 @@ describe("the code cache", () => {
     assert.ok(statSync(program.file).size > 1000);
   });
 
-  it("is left out where it cannot be written", async () => {
+  it("is skipped if it cannot be written", async () => {
     await using program = await copyProgram();
     writeFileSync(program.folder, "no folder");
     assert.deepEqual(JSON.parse(await program.run()), []);

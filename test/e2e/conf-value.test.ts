@@ -5,7 +5,7 @@ import { describe, it } from "node:test";
 import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 
 describe("storm-lab localconfvalue", () => {
-  it("prints the default, the file's value, and that of -c", async () => {
+  it("prints the default, the file's value, and the value given with -c", async () => {
     await using directory = await createTemporaryDirectory();
     await mkdir(directory.join("conf"));
     await writeFile(directory.join("conf", "storm.yaml"), "nimbus.thrift.port: 7000\n");

@@ -32,7 +32,7 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
     assert.doesNotMatch(local.stderr, /has been in/);
   });
 
-  it("ends at Ctrl-C while nobody attaches", async () => {
+  it("exits on Ctrl-C while no debugger is attached", async () => {
     await using lab = await createHome();
     await using local = lab.start(["local", "topology.ts", "--debugger"]);
     await local.waitForLine(listeningLine, timeouts.process);
@@ -40,7 +40,7 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
     await local.exit(timeouts.reaction);
   });
 
-  it("names the port of a worker if it is taken, and waits there once it is free", async () => {
+  it("reports that a worker's port is in use, and waits on that port once it is free", async () => {
     await using lab = await createHome();
     await writeFile(lab.directory.join("small.yaml"), "name: classroom\nsupervisors: { count: 1, slots: 1 }\n");
     await lab.up("--file", "small.yaml", "--zookeeper", "1");

@@ -28,7 +28,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
   const waitForResult = (pattern: RegExp) =>
     eventually(async () => pattern.exec(await engine.run(["results", "mine"]))?.[0], timeouts.cluster, `${pattern}`);
 
-  it("submit --replace keeps the old topology if the new one does not load, and else kills it", async () => {
+  it("submit --replace keeps the old topology if the new one does not load, and kills it otherwise", async () => {
     await saveTopology("mine");
     await saveText(writeText("first"));
     assert.doesNotMatch(await engine.run(["submit", "topology.mjs", "--replace"]), /Killed/);
@@ -42,7 +42,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await waitForResult(/second 2/);
   });
 
-  it("dev --cluster replaces and kills only its own topologies, and starts each anew", async () => {
+  it("dev --cluster replaces and kills only its own topologies, and starts each afresh", async () => {
     await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
     await dev.waitForLine(/SL-TOPOLOGY-NAME-TAKEN/, timeouts.cluster);
     await dev.waitForLine(/another name in its file/, timeouts.cluster);
@@ -58,7 +58,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await waitForNames("mine");
   });
 
-  it("dev --cluster gets a standby worker, which has no channel then; an unused one ends with its supervisor", async () => {
+  it("dev --cluster uses a standby worker, whose channel is then closed; an unused one exits with its supervisor", async () => {
     const { lab } = engine;
     const { processes } = createRealRuntime({ name: "test", self: { command: [] } });
     const waitForStandby = () =>

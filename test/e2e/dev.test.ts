@@ -8,7 +8,7 @@ import { createTemporaryDirectory, eventually, startStormLab, timeouts } from ".
 import { writeText, writeTopology } from "./dev-project.ts";
 
 describe("storm-lab dev", () => {
-  it("runs anew at each save of an imported file, also after an error and after code that never returns", async () => {
+  it("reruns on each save of an imported file, even after an error and after code that never returns", async () => {
     await using directory = await createTemporaryDirectory();
     const save = (text: string) => writeFile(directory.join("text.mjs"), text);
     await writeFile(directory.join("topology.mjs"), writeTopology("mine", directory.join("state.db")));
@@ -45,7 +45,7 @@ describe("storm-lab dev", () => {
     await dev.exit(timeouts.response);
   });
 
-  it("refuses a missing file, and options for a cluster without one", async () => {
+  it("rejects a missing file, and cluster options without a cluster", async () => {
     for (const [args, error] of [
       [["missing.ts"], /SL-FILE-MISSING/],
       [["missing.ts", "--replace"], /--replace works only on a cluster/],

@@ -15,7 +15,7 @@ async function get(path: string) {
   return { status: response.status, html: await response.text() };
 }
 
-it("answers 404 for an address that names no page", async () => {
+it("responds with 404 to a URL that matches no page", async () => {
   const expected = {
     "/": 200,
     "//": 200,
@@ -28,7 +28,7 @@ it("answers 404 for an address that names no page", async () => {
   for (const [path, status] of Object.entries(expected)) assert.equal((await get(path)).status, status, path);
 });
 
-it("finds the chapter first for the usual Chinese word of a concept, also on the English site", async () => {
+it("ranks a concept's chapter first for its usual Chinese term, even on the English site", async () => {
   const chapters = {
     "01": ["拓扑", "元组", "数据流", "什么是拓扑", "反压"],
     "02": ["分组", "流分组", "字段分组", "随机分组", "并行度"],
@@ -47,7 +47,7 @@ it("finds the chapter first for the usual Chinese word of a concept, also on the
   assert.equal(await findFirst("zh", "ＺＡＢ"), "/zh/docs/book/10-zab.md");
 });
 
-it("lists error codes behind the other pages, unless a code is typed", async () => {
+it("lists error codes after the other pages, unless a code is typed", async () => {
   const findPages = async (query: string) =>
     [...(await get(`/en/search?q=${query}`)).html.matchAll(/<li lang="\w+"><a href="([^"]*)/g)].map(
       ([, url = ""]) => url,

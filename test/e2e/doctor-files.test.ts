@@ -116,7 +116,7 @@ describe("the doctor's checks of configuration files", () => {
     assert.deepEqual((await fetchFindingCodes(first)).sort(), ["ZK-ABSENT", "ZK-PEER", "ZK-WILDCARD"]);
   });
 
-  it("give each of zoo1.cfg to zoo3.cfg a verdict, and refuse a file of Compose", async () => {
+  it("give each of zoo1.cfg to zoo3.cfg a verdict, and refuse a Compose file", async () => {
     await using directory = await createTemporaryDirectory();
     const ports = await findFreePorts(9);
     const servers = [1, 2, 3].map((id) => `server.${id}=127.0.0.1:${ports[id + 2]}:${ports[id + 5]}`);
@@ -145,7 +145,7 @@ describe("the doctor's checks of configuration files", () => {
     assert.match(compose.stderr, /SL-DOCTOR-NO-FILE/);
   });
 
-  it("call a missing ZooKeeper an error only if the cluster is in use", async () => {
+  it("report a missing ZooKeeper as an error only if the cluster is in use", async () => {
     await using directory = await createTemporaryDirectory();
     const [zooKeeper, nimbus] = await findFreePorts(2);
     const file = directory.join("storm.yaml");
@@ -160,7 +160,7 @@ describe("the doctor's checks of configuration files", () => {
     assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", "error SL-DOCTOR-ZK-AWAY"]);
   });
 
-  it("name a condition or a template in the verdict, and give each finding its own reason", async () => {
+  it("mention a precondition or a template placeholder in the verdict, and give each finding its own reason", async () => {
     await using directory = await createTemporaryDirectory();
     const [port] = await findFreePorts(1);
     await writeFile(directory.join("zoo.cfg"), `dataDir=/no/such/folder\nclientPort=${port}\nserver.1=127.0.0.1:1:2`);

@@ -17,7 +17,7 @@ const writeMs = 50;
 const eventsAtOnce = 5;
 const changes = ["worker", "rebalance", "worker", "tasks", "worker", "savepoint"] as const;
 
-test("rows in event time are exact through kills, rebalances, other numbers of tasks and savepoints", {
+test("event-time rows stay exact through kills, rebalances, task count changes and savepoints", {
   timeout: seconds * 2000 + timeouts.test,
 }, async (context) => {
   const [seed = 1] = generateSeeds({ smoke: 1 });

@@ -52,7 +52,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     );
   const kill = (...names: string[]) => engine.run(["kill", ...names, "-w", "0"]);
 
-  it("goes on with offsets and states and says so, and --fresh starts anew while the old worker ends", async () => {
+  it("resumes offsets and states and reports that; --fresh starts over while the old worker exits", async () => {
     await writeFile(engine.getPath("input.txt"), "a\nb\n");
     assert.doesNotMatch(await submit("bolt", "first"), /--fresh/);
     await waitForOffset(4);
@@ -83,7 +83,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await kill("bolt");
   });
 
-  it("begins a Trident stream anew with --fresh, unless the user's database has its state", async () => {
+  it("starts a Trident stream from scratch with --fresh, unless the user's database has its state", async () => {
     await writeFile(engine.getPath("input.txt"), "a\nb\n");
     for (const kind of ["memory", "database"]) assert.doesNotMatch(await submit(kind, "first"), /--fresh/);
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "first", 2);

@@ -49,7 +49,7 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
     ["darwin-arm64", "aarch64/mac", "Contents/Home/bin/java"],
     ["win32-x64", "x64/windows", "bin/java.exe"],
   ] as const)
-    it(`installs the one for ${system} from a mirror, and replaces no folder`, async () => {
+    it(`installs the JDK for ${system} from a mirror, and replaces no folder`, async () => {
       await using machine = await createMachine("/Adoptium/");
       assert.deepEqual(await readFile(`${await machine.install(system)}/${program}`), java);
       assert.match(machine.paths[1] ?? "", new RegExp(`^/Adoptium/17/jdk/${folder}/OpenJDK17U`));
@@ -57,7 +57,7 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
       assert.deepEqual(await readdir(machine.home.join(".jdks")), ["temurin-17.0.6"]);
     });
 
-  it("takes the makers' link without a mirror, and only once", async () => {
+  it("uses the vendor's URL if there is no mirror, and downloads only once", async () => {
     await using machine = await createMachine();
     await machine.download("linux-x64");
     await machine.download("linux-x64");
@@ -67,14 +67,14 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
     );
   });
 
-  it("keeps no file with another checksum", async () => {
+  it("discards a file with the wrong checksum", async () => {
     await using machine = await createMachine("/Adoptium");
     await appendFile(machine.home.join("served", forLinux), "\0");
     await assert.rejects(machine.download("linux-x64"), { code: "SL-DOWNLOAD", why: /checksum/ });
     assert.deepEqual(await readdir(machine.home.join("got")), []);
   });
 
-  it("names a mirror that lacks the file, without its password, and a system that has no JDK", async () => {
+  it("reports a mirror that lacks the file (hiding its password), and a system that has no JDK", async () => {
     await using machine = await createMachine("/other");
     await assert.rejects(machine.download("linux-x64"), { message: /^http:\/\/127\S+\/other\/17/, why: /404/ });
     await assert.rejects(machine.download("sunos-x64"), { why: /no JDK 17 for sunos-x64/ });

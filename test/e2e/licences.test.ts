@@ -7,7 +7,7 @@ import { it } from "node:test";
 import { collectLicences } from "../../scripts/binary/licences.ts";
 import { repositoryRoot } from "../kit/index.ts";
 
-it("dist/LICENSES has each package that NOTICE promises", () => {
+it("dist/LICENSES covers each package that NOTICE lists", () => {
   const [, promised = ""] = readFileSync(join(repositoryRoot, "NOTICE"), "utf8").split("dist/LICENSES");
   const names = [...promised.matchAll(/^- (\S+)/gm)].map(([, name]) => name);
   const licences = readFileSync(join(repositoryRoot, "dist", "LICENSES"), "utf8");

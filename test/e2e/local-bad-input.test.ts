@@ -50,7 +50,7 @@ describe("a file that cannot be used", () => {
     await assertRefused(["/proc/self/mem"], "SL-FILE-UNREADABLE", usage);
   });
 
-  it("gets a hint with the whole name when the extension is missing", async () => {
+  it("gets a hint with the full name when the extension is missing", async () => {
     await using directory = await createTemporaryDirectory();
     await writeFile(directory.join("Main.java"), "");
     assert.match(await assertRefused([directory.join("Main")], "SL-FILE-MISSING", usage), /extension: .*Main\.java/);

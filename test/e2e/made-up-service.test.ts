@@ -24,7 +24,7 @@ export default () => {
   return { name: "words", conf: { store: "tally://127.0.0.1" }, topology: builder.createTopology() };
 };`;
 
-it("a made-up service works with --with, status and results", async () => {
+it("a fictitious service works with --with, status and results", async () => {
   const port = await findFreePort();
   class TallyHome extends ClusterHome {
     protected override get env() {

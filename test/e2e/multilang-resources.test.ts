@@ -50,7 +50,7 @@ describe("a script in resources", { skip: posixOnly("modes of files") }, () => {
     assert.doesNotMatch((await readdir(folder.join("tmp"))).join(), /resources/);
   });
 
-  it("stays executable on our supervisor, and becomes so again on Apache's", async () => {
+  it("stays executable on our supervisor, and is made executable again on Apache's", async () => {
     const [packed] = await pack(folder.join("project", "topology.js"));
     const { archive } = packed ?? assert.fail("nothing was packed");
     await unpackCode(runtime.fs, archive, folder.join("node"));

@@ -61,7 +61,7 @@ describe("a new TypeScript project", () => {
   });
   after(() => folder?.[Symbol.asyncDispose]());
 
-  it("has no error for TypeScript, also after npm has installed a package", async () => {
+  it("has no type errors, even after npm has installed a package", async () => {
     await writeFile(join(cwd, "typed.ts"), typedFile);
     assert.equal(await run(process.execPath, join(repositoryRoot, "node_modules/typescript-7/bin/tsc"), "-p", "."), "");
     assert.doesNotMatch(await readFile(join(cwd, "package-lock.json"), "utf8"), /storm-lab/);

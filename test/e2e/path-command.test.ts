@@ -41,7 +41,7 @@ describe("storm-lab path", { skip }, () => {
     assert.match(await user.run(0, "remove"), /has added nothing/);
   });
 
-  it("adds one line to .bashrc only after a yes, and restores the file's bytes, mode and link", async () => {
+  it("adds one line to .bashrc only after confirmation, and restores the file's bytes, mode and link", async () => {
     await using user = await createUser();
     const file = `${user.home}/settings/bashrc`;
     const link = `${user.home}/.bashrc`;

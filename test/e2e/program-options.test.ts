@@ -33,7 +33,7 @@ const bolt = `prepare(conf, context, out) {
   throw new Error("drink " + conf.drink);
 }`;
 
-it("check gives --conf to a topology in TypeScript, and a refused option after two dashes is the topology's", async () => {
+it("check passes --conf to a TypeScript topology, and also an otherwise refused option after --", async () => {
   await using folder = await createTemporaryDirectory();
   const file = await writeTopologyFile(folder, { bolt, conf: '{ drink: "water" }' });
   await using run = startStormLab(["check", file, "--conf", "drink=tea", "--", "--workers", "2"]);
@@ -41,7 +41,7 @@ it("check gives --conf to a topology in TypeScript, and a refused option after t
   assert.match(run.stderr, /drink tea/);
 });
 
-it("dev runs a topology in TypeScript in the workers of --workers", async () => {
+it("dev runs a TypeScript topology in as many workers as --workers specifies", async () => {
   await using folder = await createTemporaryDirectory();
   await using run = startStormLab(["dev", await writeTopologyFile(folder, {}), "--workers", "2"]);
   await run.waitForLine(/Save a file to run it again/, timeouts.command);

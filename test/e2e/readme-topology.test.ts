@@ -5,7 +5,7 @@ import { it } from "node:test";
 import { createClusterHome } from "./cluster-processes.ts";
 import { readReadmeExample } from "./readme-topology.ts";
 
-it("the README's call has the printed answer right after submit", async () => {
+it("the README's call returns the documented result right after submit", async () => {
   const example = readReadmeExample();
   assert.deepEqual(readReadmeExample("README.zh.md"), example);
   await using lab = await createClusterHome();

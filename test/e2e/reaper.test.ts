@@ -13,7 +13,7 @@ const runner = `
   console.log(daemon.pid + " " + (await createTemporaryDirectory()).path);
 `;
 
-it("ends the daemons of a killed run, removes its folders, and spares other runs", {
+it("the reaper stops the daemons of a killed run, removes its folders, and spares other runs", {
   skip: linuxOnly("/proc"),
 }, async () => {
   await using other = startProcess("sleep", ["600"]);

@@ -35,7 +35,7 @@ describe("the package that topologies import", () => {
   });
 
   for (const name of ["index", "trident", "lab", "zeromq", "zookeeper"])
-    it(`has in the chunk of ${name}.js what the source exports`, async () => {
+    it(`exports the same names from the ${name}.js chunk as from the source`, async () => {
       const load = (path: string) => import(pathToFileURL(join(repositoryRoot, path)).href);
       const source = await load(programEntryPoints[name] ?? "");
       const built = (await load("dist/loader.js")).loadChunk(listCalls(`${name}.js`, "loadChunk")[0]);

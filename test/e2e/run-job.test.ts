@@ -34,7 +34,7 @@ describe("a job of the test runner", () => {
     assert.deepEqual(outcomes, ["passed", "failed", "failed"]);
   });
 
-  it("counts the processor time of a process whose parent has ended", { skip }, async () => {
+  it("counts the CPU time of a process whose parent has ended", { skip }, async () => {
     const script = `setsid '${process.execPath}' --eval 'while (process.cpuUsage().user + process.cpuUsage().system < 1.5e6);' &`;
     // The call returns when the daemon closes its output.
     const { outcome, measurement } = await runSource(`import { execSync } from "node:child_process";

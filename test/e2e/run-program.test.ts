@@ -46,7 +46,7 @@ describe("storm-lab run", () => {
     }
   });
 
-  it("runs the test of a new project, whose topology runs, too", async () => {
+  it("runs the test and the topology of a new project", async () => {
     await using folder = await createTemporaryDirectory();
     await waitForOutput(startStormLab(["new", "typescript", "counting"], { cwd: folder.path }), timeouts.process);
     const cwd = folder.join("counting");

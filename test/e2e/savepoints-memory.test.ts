@@ -64,7 +64,9 @@ async function saveAndRestore(lab: ClusterHome, count: number) {
   return { count, fileMib, writeMib: written.peakMib, restoreMib: restored.peakMib };
 }
 
-it("shows its progress, and needs little more memory for ten times the keys", { timeout: timeouts.test }, async (t) => {
+it("a savepoint shows its progress, and needs little more memory for ten times as many keys", {
+  timeout: timeouts.test,
+}, async (t) => {
   await using lab = await createClusterHome();
   await writeFile(lab.directory.join("peak.mjs"), peakRecorder);
   await lab.up("--zookeeper", "1", "--supervisors", "1");

@@ -44,7 +44,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   });
   after(() => lab[Symbol.asyncDispose]());
 
-  it("moves a Trident state through every kind of state, and another number of tasks", async () => {
+  it("moves a Trident state through every kind of state, and a task count change", async () => {
     const text = new CountedText(lab, "trident.txt", words);
     await text.addRound();
     await lab.run(["submit", savedCounts, text.path, "memory"]);
@@ -133,7 +133,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   });
 
   for (const kind of ["bolt", "changelog"]) {
-    it(`goes on in a copy of its file, and reports a file with another text (${kind})`, async () => {
+    it(`resumes in a copy of its file, and reports a file with different content (${kind})`, async () => {
       const createText = (file: string) => new CountedText(lab, `${kind}-${file}.txt`, 100);
       const submit = ({ path }: CountedText, ...options: string[]) =>
         lab.run(["submit", "--replace", ...options, savedCounts, path, kind, toAddress(`${kind}-copies.db`), "1"]);
@@ -173,7 +173,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await text.assertCounted();
   });
 
-  it("leaves no topology that goes on with half of it, and no blobs", async () => {
+  it("leaves no partly restored topology running, and no blobs", async () => {
     const text = new CountedText(lab, "half.txt", 10);
     const good = [savedCounts, text.path, "bolt", toAddress("half.db")];
     await text.addRound();
@@ -218,7 +218,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     assert.match(await lab.run(["savepoint", name, "--timeout", "1"], exitCodes.refused), /storm-lab activate/);
   });
 
-  it("is not written of a topology that does not come to rest", async () => {
+  it("is not written for a topology that does not come to rest", async () => {
     await writeFile(lab.directory.join("holds.mjs"), neverAcks);
     await writeFile(lab.directory.join("held.txt"), "a line\n");
     await lab.run(["submit", "holds.mjs", lab.directory.join("held.txt")]);

@@ -64,7 +64,7 @@ describe("a state and its position", { timeout: timeouts.test }, () => {
   }
 
   for (const kind of ["bolt", "memory"]) {
-    it(`are carried over by --replace if the state lies in memory, and are not parted without consent (${kind})`, async () => {
+    it(`are carried over by --replace for an in-memory state, and are not separated without consent (${kind})`, async () => {
       const { submit, assertCountsMore } = await begin(`carried-${kind}.txt`, kind, "memory");
       const [, path = ""] = /A savepoint carries it over: (.*)/.exec(await submit(["3"])) ?? [];
       assert.deepEqual(await readdir(dirname(path)), []);
@@ -78,7 +78,7 @@ describe("a state and its position", { timeout: timeouts.test }, () => {
     });
   }
 
-  it("are safe in a file if the topology that replaces a state in memory does not start", async () => {
+  it("are kept in a file if the topology that replaces a state in memory does not start", async () => {
     const { submit, assertCountsMore } = await begin("failed.txt", "bolt", "memory");
     const failure = await submit(["--conf", "saved-counts.fails=true"], exitCodes.refused);
     assert.match(failure, /a mistake in prepare/);

@@ -9,7 +9,9 @@ import { repositoryRoot, timeouts } from "../kit/index.ts";
 const topology = join(repositoryRoot, "test/kit/saved-counts/topology.ts");
 const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
 
-it("names each loss, and loses a state only with --accept-state-loss", { timeout: timeouts.job }, async () => {
+it("commands report each state loss, and lose a state only with --accept-state-loss", {
+  timeout: timeouts.job,
+}, async () => {
   const engine = await Engine.start(small);
   await using lab = engine.lab;
   const text = engine.getPath("text.txt");

@@ -135,8 +135,8 @@ async function writeProgram(folder: TemporaryDirectory, text: string): Promise<s
   return folder.join("driver.ts");
 }
 
-describe("a program that steers its own LocalCluster", () => {
-  it("is not said to be still loading while it runs", async () => {
+describe("a program that controls its own LocalCluster", () => {
+  it("is not reported as still loading while it runs", async () => {
     await using directory = await createTemporaryDirectory();
     const program = `import { BaseBasicBolt, BaseRichSpout, LocalCluster, TopologyBuilder } from "storm-lab";
 const { promise, resolve } = Promise.withResolvers();

@@ -65,7 +65,7 @@ describe("threads of a local run", () => {
     });
   }
 
-  it("warn once when a package adds a signal handler in a further thread", async () => {
+  it("warn once when a package adds a signal handler in an additional thread", async () => {
     await using directory = await createTemporaryDirectory();
     const bolt = buildCountingBolt(0).replace("this.done++;", "this.done++; setUp();");
     const wire = 'builder.setBolt("c", () => new Bolt(), 2).allGrouping("s");';

@@ -104,7 +104,7 @@ Split().run()`;
     assert.deepEqual(rows, getExample("Joins 2").trimEnd().split("\n"));
   });
 
-  it("of a state counts on in a second run", async () => {
+  it("of a state continues counting in a second run", async () => {
     const module = wrapInModule(`${getExample("State")}
       class Shown extends WordCount { cleanup() { console.log("got", ...[...this.counts].sort().flat()); } }
       builder.setSpout("words", new Rows(["word"], [["the"], ["cow"], ["the"]]));
@@ -114,7 +114,7 @@ Split().run()`;
       assert.ok((await runLocal(lab, "topology.ts")).printed.includes(expected), expected);
   });
 
-  it("of a Trident window prints how often each word came", async () => {
+  it("of a Trident window prints how often each word occurred", async () => {
     const example = getExample("Each tuple once: Trident 2", { "/var/log/": "logs/" });
     await using lab = await createHome({
       "topology.ts": `${imports}export default () => {${example}};`,

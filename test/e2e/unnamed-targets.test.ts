@@ -5,7 +5,9 @@ import { timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { solution } from "./local-runs.ts";
 
-it("finds the only topology, and the workers of its components", { timeout: timeouts.job }, async () => {
+it("a command without a target finds the only topology, and the workers of its components", {
+  timeout: timeouts.job,
+}, async () => {
   await using lab = await createClusterHome();
   await lab.up("--zookeeper", "1", "--supervisors", "1");
   assert.match(await lab.run(["results"], 2), /SL-TOPOLOGY-WHICH no topology runs/);

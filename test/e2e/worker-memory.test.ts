@@ -71,7 +71,7 @@ describe("a local run", () => {
 const fillAtOnce = `execute() { this.all = Array.from({ length: 3000 }, () => ${values.objects}); }`;
 
 describe("on a cluster", () => {
-  it("a warning and a death show everywhere, and the doctor's command raises the limit", async () => {
+  it("a memory warning and a crash appear in every view, and the doctor's command raises the limit", async () => {
     await using lab = await createClusterHome();
     await lab.up();
     const submit = async (name: string, file: string, limitMb: number) =>

@@ -115,7 +115,7 @@ describe("storm-lab zk", () => {
     assert.deepEqual((await runScript(11, "get /never", "# a comment", "get /mine")).output, []);
   });
 
-  it("takes the language of ZooKeeper 3.4, and checks a version behind the data", async () => {
+  it("accepts ZooKeeper 3.4's syntax, and checks a version given after the data", async () => {
     const { output, errors } = await runScript(
       0,
       "create /old one world:anyone:crwd",
@@ -150,7 +150,7 @@ describe("storm-lab zk", () => {
     ]);
   });
 
-  it("forgets identities with the session, and goes on after a mistake", async () => {
+  it("forgets identities when the session ends, and continues after an error", async () => {
     const login = "addauth digest ada:pw";
     const mistakes = [
       "creat -e /x",
@@ -178,7 +178,7 @@ describe("storm-lab zk", () => {
     );
   });
 
-  it("takes zkCli's language in a single command", async () => {
+  it("accepts zkCli's syntax in a single command", async () => {
     await using ephemeral = startStormLab(["zk", "-server", address, "create", "-e", "/brief"], { env: plain });
     await ephemeral.assertExit(0, timeouts.process);
     assert.match(ephemeral.stderr, /ephemeral node .* storm-lab zk --server 127/);

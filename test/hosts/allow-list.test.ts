@@ -41,7 +41,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  it("lets the owner submit and look, and forwards the page", async () => {
+  it("lets the owner submit and inspect topologies, and forwards the web page", async () => {
     await run("submit", wordCount);
     assert.match(await run("status", "--exit-code"), /word-count/);
     assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
@@ -75,7 +75,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listPids(), pids);
   });
 
-  it("lets in whom the refusal names, and takes that back, without a restart", async () => {
+  it("admits the client named in a refusal, and revokes its access, without a restart", async () => {
     const pids = await listPids();
     const refusal = await getPage();
     assert.equal(refusal.status, 403);
@@ -92,7 +92,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listPids(), pids);
   });
 
-  it("asks before yesterday's file lets a removed address in again", async () => {
+  it("asks before an outdated file allows a removed address again", async () => {
     await writeClusterFile(lab, `${small}allow: [${lab.ownAddress}]\n`, [getAddress(1), getAddress(2)]);
     assert.match(await runFailing(lab, exitCodes.usage, "up"), new RegExp(`whether to let in ${lab.ownAddress}`));
     assert.equal((await getPage()).status, 403);
@@ -100,7 +100,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.equal((await getPage()).status, 200);
   });
 
-  it("closes the hosts that answer while one is off, and that one when it is back", async () => {
+  it("restricts the reachable hosts while one is off, and that host when it is back", async () => {
     const second = must(lab.hosts[1], "node2");
     second.unplug();
     const error = await runFailing(lab, exitCodes.partlyDone, "allow", lab.ownAddress, "--remove").finally(() =>
@@ -120,7 +120,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.doesNotMatch(await run("doctor"), lax);
   });
 
-  it("says what a command has done while a host is off, and explains an unknown log in words", async () => {
+  it("reports what a command did while a host is off, and explains an unknown log in plain words", async () => {
     assert.match(
       await runFailing(lab, exitCodes.usage, "logs", "nosuch"),
       /^✗ SL-CLUSTER-TARGET the cluster has no log of nosuch$/m,
@@ -160,7 +160,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
       await waitForOutput(startStormLab(other, ...args), timeouts.largeCluster);
   });
 
-  it("looks a name up again when an unknown address connects", async () => {
+  it("resolves a name again when an unknown address connects", async () => {
     await run("allow", "teacher", "--service", "ui");
     assert.equal((await getPage()).status, 403);
     await writeFile(join(must(lab.hosts[0], "node1").disk, "../etc/hosts"), `${lab.ownAddress} teacher\n`, {

@@ -38,7 +38,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     return eventually(isShown, timeouts.largeCluster, `the health ${expected}`);
   };
 
-  it("start again when they have died, with growing pauses while they cannot run", async () => {
+  it("restart after a crash, with increasing backoff while they cannot run", async () => {
     const old = await getPid("drpc1");
     const yaml = `${folder}/node1/conf/storm.yaml`;
     await run("ssh", "node1", `cp ${yaml} /tmp/good && echo '[' >>${yaml} && kill -9 ${old}`);
@@ -62,7 +62,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     await waitForNewProcess("drpc1", old);
   });
 
-  it("stay down after stop and fault kill, also when the container restarts, and its health names them", async () => {
+  it("stay down after stop and fault kill, even if the container restarts, and its health check lists them", async () => {
     await waitForHealth(/^healthy /);
     await run("stop", "drpc1");
     await run("fault", "kill", "nimbus1");
@@ -77,7 +77,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listStopped(), []);
   });
 
-  it("are called paused with their container, and start lets them go on", async () => {
+  it("are reported as paused when their container is, and start resumes them", async () => {
     const before = await getPid("nimbus1");
     await lab.docker("pause", node1);
     await assert.rejects(
@@ -99,7 +99,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     assert.equal(await listKept(), "drpc1.keep nimbus1.keep ui1.keep zookeeper1.keep *.lock\n");
   });
 
-  it("stay away when a plan has removed them, and the others still start again", async () => {
+  it("stay down after a plan has removed them, while the others still restart", async () => {
     await writeFile(lab.folder.join("cluster.yaml"), `${small}drpc: { count: 0 }\n`);
     // The new container begins to start the old daemons while the plan is made.
     assert.match(await run("up", "--yes"), /✓ node1: recreate its container with different ports/);

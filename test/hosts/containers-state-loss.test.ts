@@ -11,7 +11,7 @@ const topology = join(repositoryRoot, "test/kit/saved-counts/topology.ts");
 const home = "/export/server/storm-lab";
 const small = "name: three\ntarget: containers\nzookeeper: { servers: 1 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
 
-it("keeps the volumes without nimbus, without ZooKeeper and without containers", { skip: hostsSkipped }, async () => {
+it("keeps the volumes when nimbus, ZooKeeper or the containers are unavailable", { skip: hostsSkipped }, async () => {
   await using lab = await startContainerLab();
   const run = (...args: string[]) => waitForOutput(lab.stormLab(...args), timeouts.largeCluster);
   const countVolumes = async () => (await lab.docker("volume", "ls", "--quiet")).length;

@@ -85,7 +85,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       assert.equal((await host.run(["cat"])).stdout, "");
     });
 
-    it("to its end, although its input stays open", async () => {
+    it("to completion, although its input stays open", async () => {
       const input = new PassThrough();
       input.write("first\n");
       const { stdout } = await withDeadline(host.run(["head", "-n", "1"], { input }), timeouts.process, "its end");

@@ -69,7 +69,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     assert.doesNotMatch(status, /✗/);
   });
 
-  it("reports that it waits for that host, then continues from its totals, also after a new submit", async () => {
+  it("reports that it waits for that host, then continues from its totals, even after a new submit", async () => {
     await kill("stateful");
     await findHost(dataHost).powerOff();
     await run("submit", ...args);

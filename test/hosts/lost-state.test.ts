@@ -67,7 +67,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  it("is named by the plan of a migration, if it lies in memory on a host that is upgraded first", async () => {
+  it("is listed in the migration plan if it is in memory on a host that is upgraded first", async () => {
     const conf = [
       "-c",
       "storm-lab.topology.host=node2",
@@ -87,7 +87,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await run("kill", "volatile", "-w", "0");
   });
 
-  it("is named by status, doctor and submit when its host has died, and their hints begin anew or restore a savepoint", async () => {
+  it("is reported by status, doctor and submit when its host has died, with hints to start over or restore a savepoint", async () => {
     for (const name of names) {
       files.set(name, new CountedFile(...getPaths(name)));
       const conf = ["-c", "storm-lab.topology.host=node3", "-c", "topology.workers=1"];

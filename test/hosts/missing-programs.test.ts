@@ -57,7 +57,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     };
   }
 
-  it("reaches hosts like CentOS 7, is found by their scripts, and leaves them with the cluster", async () => {
+  it("is installed on hosts like CentOS 7, found by their scripts, and removed with the cluster", async () => {
     await using lab = await startKnownHosts({ system: "centos7" }, 4);
     const addresses = lab.hosts.map(({ address }) => address);
     const settings = "zookeeper: { servers: 1 }\ndrpc: { count: 0 }\nservices: [kafka, redis, mysql]\n";

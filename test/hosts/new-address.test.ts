@@ -107,7 +107,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await waitUntilHealthy();
   });
 
-  it("fails up when a ZooKeeper server is running but not serving", async () => {
+  it("makes up fail when a ZooKeeper server is running but not serving", async () => {
     await run("fault", "pause", "zookeeper2");
     await using up = startStormLab(lab, "up");
     await up.assertExit(6, timeouts.largeCluster);

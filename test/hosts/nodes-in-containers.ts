@@ -172,7 +172,7 @@ export function describeNodesInContainers(kind: EngineKind): void {
     assert.deepEqual(libraries.match(/.*not found/g), null);
   });
 
-  it("keep an image with servers of this machine for as long as their data", async () => {
+  it("keep an image that contains this machine's servers for as long as their data exists", async () => {
     const place = { cluster: "old", at: "127.0.0.5" };
     const getId = () => docker("inspect", "--format", "{{.Id}}", "storm-lab-old-node1");
     const assertServer = async (changes: object) => {

@@ -57,7 +57,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  it("has glibc 2.17, and a JDK 8 that only its profile names", async () => {
+  it("has glibc 2.17, and a JDK 8 that is configured only in its profile", async () => {
     const others = "java mvn node python3 redis-server mariadbd apt-get yum";
     assert.equal(await run(`command -v ${others}; getconf GNU_LIBC_VERSION`), "glibc 2.17\n");
     const java = await run("bash -lc 'echo $JAVA_HOME; java -version' 2>&1");

@@ -55,7 +55,7 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
   });
   after(() => resources.disposeAsync());
 
-  it("is proposed by up, which finds a port taken", async () => {
+  it("is proposed by up when a port is in use", async () => {
     await writeClusterFile(lab, "zookeeper: { servers: 1 }\n");
     const { text } = await attempt("up", "--with", "redis", "--dry-run");
     assert.match(text, /to use your own Redis.*services: \[\{ name: redis, address: "\S+:6379"/s);

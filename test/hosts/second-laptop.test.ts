@@ -85,7 +85,7 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
     assert.equal(await listProcesses(), processes);
   });
 
-  it("is shown by status, also while a host is off", async () => {
+  it("is shown by status, even while a host is off", async () => {
     await resetSecond([2, 3, 1]);
     assert.match(await run(second, "status", "--exit-code"), /✓ supervisors: 2 of 2/);
     await resetSecond([2, 3, 1]);

@@ -66,7 +66,7 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     assert.match(plan, /MySQL loses 1 table \(shop\.tea\)$/m);
   });
 
-  it("are shown by status, also after a fault", async () => {
+  it("are shown by status, even after a fault", async () => {
     await run("fault", "kill", "redis");
     assert.match(await run("status"), /^✓ Kafka: [\s\S]+^✗ redis1 on node1 does not run$/m);
   });

@@ -56,7 +56,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listPlanned(), ["OpenJDK", "Redis", "MySQL"]);
   });
 
-  it("are refused before any change if a node has a port taken", async () => {
+  it("are refused before any change if a port is in use on a node", async () => {
     await using other = getHost(3).startInside("redis-server", ["--bind", "127.0.0.1", "--save", ""]);
     await other.waitForLine(/Ready to accept/, timeouts.process);
     await assertRefused(/a program already listens at node3:6379/);
@@ -107,7 +107,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     assert.deepEqual(await ask(4, 1), ["", "", ""]);
   });
 
-  it("end with down", async () => {
+  it("are stopped by down", async () => {
     await run("down", "--yes", "--accept-state-loss");
     for (const host of lab.hosts)
       assert.doesNotMatch(

@@ -41,7 +41,7 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
     assert.match(await run("ssh", "node2", `systemctl status ${unit}`), /Active: active \(running\).+ supervisor /s);
   });
 
-  it("starts a daemon again that has died, but not one that fault kill has ended", async () => {
+  it("restarts a crashed daemon, but not one that was killed by fault kill", async () => {
     await run("fault", "kill", "supervisor2");
     const pidFile = `${hostsHome}/clusters/three/zk-data/8003/data/zookeeper_server.pid`;
     const before = (await run("ssh", "node3", `cat ${pidFile}`)).trim();

@@ -41,7 +41,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     });
     const run = (...argv: string[]) => waitForOutput(machine.start(...argv), timeouts.largeCluster);
 
-    it("starts the cluster, and goes on into the list of labs", async () => {
+    it("starts the cluster, and continues to the list of labs", async () => {
       await terminal.waitFor(/Where does it run/);
       terminal.type(down.repeat(target === "ssh" ? 1 : 2) + enter);
       for (const question of questions[target]) {
@@ -54,7 +54,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     });
 
     if (target === "ssh")
-      it("ends the forwarding of :open with Ctrl-C, and stays", async () => {
+      it("stops the forwarding of :open on Ctrl-C, and keeps running", async () => {
         terminal.type(`:open${enter}`);
         await terminal.waitFor(/┌ output.*Ctrl-C/s);
         terminal.type("\u0003");
@@ -67,7 +67,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
         await doLab({ terminal, home: machine.home, target, language }, number);
       });
 
-    it("has the logs of other nodes in the ui daemon", async () => {
+    it("serves the logs of other nodes through the ui daemon", async () => {
       // This is the last topology of lab 2. The logs of all its topologies do not fit on the screen.
       terminal.type(`6/wordcount2-6-${enter}`);
       await terminal.waitFor(/wordcount2-.*worker\.log +node3/);
@@ -107,7 +107,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     });
 
     if (target === "ssh")
-      it("leaves her JDK 8, her profile and her ZooKeeper untouched, also after down", async () => {
+      it("leaves the user's JDK 8, profile and ZooKeeper untouched, even after down", async () => {
         await course.assertUntouched();
         await run(machine.program, "down", "--yes", "--accept-state-loss");
         await course.assertUntouched();

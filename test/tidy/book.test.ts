@@ -15,7 +15,7 @@ const chapters = [...pages.keys()].filter((path) => /\/\d\d-[a-z-]+\.md$/.test(p
 const getTwin = (path: string) => path.replace(/\.md$/, ".zh.md");
 
 describe("the book", () => {
-  it("has the present programs, excerpts, runs and figures (npm run docs)", async () => {
+  it("has up-to-date programs, excerpts, runs and figures (npm run docs)", async () => {
     const figures = await renderBookFigures();
     for (const [path, text] of [...pages, ...figures]) assert.equal(read(path), text, path);
     const shown = [...pages.values()].flatMap((text) => text.match(/(?<=\]\()figures\/[^)]+/g) ?? []);
@@ -24,7 +24,7 @@ describe("the book", () => {
     assert.equal(onDisk.length, figures.size);
   });
 
-  it("gets a stale excerpt replaced, and refuses a name or a line that is gone", () => {
+  it("has a stale excerpt replaced, and a reference to a missing name or line rejected", () => {
     const fill = (words: string) =>
       fillPage(`<!-- excerpt: src/zookeeper/server/quorum/vote.ts ${words} -->\nstale\n<!-- end -->`, "en");
     assert.match(fill("isBetter"), /^export function isBetter\(/m);
@@ -78,7 +78,7 @@ describe("the book", () => {
     }
   });
 
-  it("uses a textbook's words in Chinese, and has no English in its runs and comments but names", () => {
+  it("uses textbook terms in Chinese, and no English in its runs and comments except names", () => {
     const names = [
       "trident acker epoch txid key map fail fields shuffle partial global all zk node word count kill stop submit create kept lost",
       "lines split words report distinct sum the cat dog end to be or not hello",

@@ -68,7 +68,7 @@ describe("the command table", () => {
     assert.ok(lines.length > 100);
   });
 
-  it("has no command in the sentence of a hint: suggest takes it as data", () => {
+  it("has no command embedded in a hint's text, because suggest takes commands as data", () => {
     const inSentences = hintFiles.flatMap(({ path, tree }) =>
       findHints(tree).flatMap((hint) => findCommands(hint, inSentence, path)),
     );

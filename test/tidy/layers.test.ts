@@ -25,7 +25,7 @@ function listUpwardImports(table: readonly Module[]): string[] {
   );
 }
 
-it("each group of folders has one place among the layers", () => {
+it("each group of folders belongs to exactly one layer", () => {
   assert.deepEqual(layers.toSorted(), [...new Set(modules.map(getGroup))].sort());
 });
 
@@ -33,7 +33,7 @@ it("no module may import a layer above its own", () => {
   assert.deepEqual(listUpwardImports(modules), []);
 });
 
-it("the check of layers finds an import that goes up", () => {
+it("the layer check detects an import from a higher layer", () => {
   const table = [
     { path: "provision", job: "", mayImport: ["java"], entryPoints: [] },
     { path: "src/storm/java", job: "", mayImport: ["provision"], entryPoints: [] },

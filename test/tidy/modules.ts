@@ -20,13 +20,13 @@ export interface Module {
 export const modules: readonly Module[] = [
   {
     path: "src/platform/i18n",
-    job: "English and Chinese: message catalogues, and the width of a text on a terminal",
+    job: "English and Chinese message catalogues, and the display width of text on a terminal",
     mayImport: [],
     entryPoints: ["index.ts", "language.ts", "storm-texts.ts"],
   },
   {
     path: "src/platform/base",
-    job: "what every module needs: errors, assertions, collections, exact JSON, paths, quoting for shells, tar, zip",
+    job: "shared utilities: errors, assertions, collections, lossless JSON, paths, shell quoting, tar, zip",
     mayImport: ["i18n"],
     entryPoints: ["index.ts", "paths.ts", "tar.ts", "yaml.ts", "zip.ts", "zip-archive.ts"],
   },
@@ -46,70 +46,70 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/network/rpc",
-    job: "calls between daemons: Storm's services over framed Thrift, served and called",
+    job: "RPC between daemons: servers and clients for Storm's services over framed Thrift",
     mayImport: ["base", "runtime", "i18n", "wire"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/network/metrics",
-    job: "numbers of daemons and workers, as Prometheus reads them",
+    job: "daemon and worker metrics in Prometheus format",
     mayImport: ["base", "runtime"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/network/http",
-    job: "HTTP served over the Runtime's sockets",
+    job: "an HTTP server on the Runtime's sockets",
     mayImport: ["base", "runtime", "wire"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/tools",
-    job: "other people's programs on this machine: runs a tool, finds Java, fetches from Maven, installs Apache's software " +
-      "(`apache/`) and pinned packages (`conda/`)",
+    job: "third-party programs on this machine: runs tools, finds Java, downloads from Maven, installs Apache's software (`apache/`) " +
+      "and pinned packages (`conda/`)",
     mayImport: ["base", "runtime", "i18n"],
     entryPoints: ["index.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts"],
   },
   {
     path: "src/zookeeper",
-    job: "an ensemble to run (`server/`) and a client that survives expiry (`client/`)",
+    job: "a ZooKeeper server (`server/`), and a client that recovers from session expiry (`client/`)",
     mayImport: ["base", "runtime", "i18n", "wire", "metrics", "http"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/services",
-    job: "Kafka, Redis and MySQL, each defined in one folder; finds their programs (`programs/`), starts them (`start/`) and " +
-      "reads them (`tables/`)",
+    job: "Kafka, Redis and MySQL, each defined in one folder; finds their programs (`programs/`), starts them (`start/`) and reads " +
+      "their data (`tables/`)",
     mayImport: ["base", "runtime", "i18n", "tools", "zookeeper"],
     entryPoints: ["index.ts", "servers.ts", "programs/index.ts", "tables/index.ts", "kafka/client/index.ts"],
   },
   {
     path: "src/java",
-    job: "a program in Java, for all commands: compiles it (`build/`), fits it to Storm (`bridge/`), finds its services (`needs/`), " +
-      "and explains its failure (`diagnose/`)",
+    job: "Java support for all commands: compiles a program (`build/`), adapts it to the Storm version (`bridge/`), detects the " +
+      "services that it needs (`needs/`), and explains its failures (`diagnose/`)",
     mayImport: ["base", "runtime", "i18n", "tools", "services"],
     entryPoints: ["index.ts", "toolchain.ts", "build/index.ts", "diagnose/java-exception.ts"],
   },
   {
     path: "src/storm/topology",
-    job: "what a user writes: fields, tuples, streams, groupings, spouts, bolts, builder, conf, validation",
+    job: "the API for writing topologies: fields, tuples, streams, groupings, spouts, bolts, builder, conf, validation",
     mayImport: ["base", "runtime", "i18n"],
     entryPoints: ["index.ts", "topology-id.ts", "component-names.ts", "states.ts", "watermark-status.ts"],
   },
   {
     path: "src/storm/conf",
-    job: "Storm's keys with their defaults and rules; storm.yaml",
+    job: "Storm's configuration keys with their defaults and validation rules; loads storm.yaml",
     mayImport: ["base", "runtime", "i18n", "topology"],
     entryPoints: ["index.ts", "nimbus-addresses.ts", "worker-memory.ts"],
   },
   {
     path: "src/storm/cluster-state",
-    job: "what Storm keeps in ZooKeeper, typed; the only owner of its paths, of the leader latch, and of the leader's fenced writes",
+    job: "typed access to Storm's state in ZooKeeper; the only owner of its paths, the leader latch and the leader's fenced writes",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/scheduler",
-    job: "who gets which slot: a pure function from supervisors, topologies and what runs to assignments",
+    job: "assigns executors to slots, as a pure function of supervisors, topologies and current assignments",
     mayImport: ["base", "runtime", "i18n", "topology"],
     entryPoints: ["index.ts"],
   },
@@ -121,34 +121,34 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/results",
-    job: "what the tasks of a running topology publish and print: from its workers to a client, and as tables;" +
-      " reads states, Redis and MySQL (`stored/`)",
+    job: "transfers the published values and printed lines of running tasks from workers to a client, and formats them as tables; reads " +
+      "states, Redis and MySQL (`stored/`)",
     mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client", "topology", "stateful", "services"],
     entryPoints: ["index.ts", "format.ts", "values.ts", "open-stored.ts"],
   },
   {
     path: "src/storm/health",
-    job: "the one diagnosis of a cluster: collects facts from its daemons, and finds its problems; `report.ts` runs in a browser too",
+    job: "the cluster diagnosis that all views share: collects facts from daemons and finds problems; `report.ts` runs in a browser too",
     mayImport: ["base", "runtime", "i18n", "wire", "rpc", "zookeeper", "topology", "conf", "cluster-state", "client"],
     entryPoints: ["index.ts", "report.ts"],
   },
   {
     path: "src/storm/multilang",
-    job: "components in any language: spouts and bolts that are processes, and speak Storm's protocol; our own as such processes " +
-      "(`child/`)",
+    job: "spouts and bolts in any language, as subprocesses that use Storm's multilang protocol; runs our own components as such " +
+      "subprocesses (`child/`)",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "executor"],
     entryPoints: ["index.ts", "child/index.ts"],
   },
   {
     path: "src/storm/user-code",
-    job: "the user's code: from a file to a topology, to an archive, and to the topology again on a worker; a topology as Storm's " +
-      "Thrift",
+    job: "loads a topology from the user's file, packs it into an archive, and loads it again on a worker; converts topologies to and " +
+      "from Storm's Thrift structures",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "multilang", "flux"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/nimbus",
-    job: "the daemon that takes topologies, places them, keeps their code and answers Storm's clients",
+    job: "the daemon that accepts and schedules topologies, stores their code and serves Storm's clients",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http", "results",
     ],
@@ -156,26 +156,26 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/drpc",
-    job: "function calls: the server that takes them and brings their results back, and what answers them inside a topology " +
+    job: "distributed RPC: the server that accepts calls and returns their results, and the components that handle calls in a topology " +
       "(`topology/`)",
     mayImport: ["base", "runtime", "topology", "conf", "wire", "rpc", "metrics", "http", "coordination"],
     entryPoints: ["index.ts", "topology/index.ts"],
   },
   {
     path: "src/storm/transport",
-    job: "tuples between workers: the contract, in one process, over ZeroMQ and through rings between threads",
+    job: "moves tuples between workers: the interface, and implementations for one process, ZeroMQ and ring buffers between threads",
     mayImport: ["base", "runtime", "wire"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/savepoint",
-    job: "a task's part in a savepoint, what it and the command tell each other, and the file",
+    job: "the task side of savepoints, the protocol between tasks and the command, and the file format",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/executor",
-    job: "runs tasks: spout loop, bolt loop, groupings, acker, metrics; never sees a socket",
+    job: "runs tasks: spout loop, bolt loop, groupings, acker, metrics; does no network I/O",
     mayImport: ["base", "runtime", "i18n", "topology", "savepoint"],
     entryPoints: ["index.ts"],
   },
@@ -191,14 +191,14 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/local",
-    job: "runs a topology to its end without a cluster; LocalCluster for programs and tests",
+    job: "runs a topology to completion without a cluster; LocalCluster for programs and tests",
     mayImport: ["base", "runtime", "i18n", "topology", "user-code", "executor", "transport", "worker"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/submit",
-    job: "submits a topology file to a cluster of either engine; what only Apache Storm needs (`apache.ts`); checks its states first" +
-      " (`states/`); takes and restores savepoints (`savepoint/`)",
+    job: "submits a topology file to a cluster of either engine, with extra steps for Apache Storm (`apache.ts`); checks the topology's " +
+      "states first (`states/`); takes and restores savepoints (`savepoint/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "tools", "stateful",
       "health",
@@ -207,14 +207,14 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/dev",
-    job: "runs a topology again at each save: watches its sources, and starts a process for each run",
+    job: "reruns a topology on each save: watches its sources, and starts a process for each run",
     mayImport: ["base", "runtime", "conf", "client", "submit", "java"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/java",
     name: "storm/java",
-    job: "topologies in Java: submits a jar (`submit/`), runs it in local mode (`local/`), makes the commands of Java workers " +
+    job: "Java topologies: submits a jar (`submit/`), runs it in local mode (`local/`), and builds the command lines of Java workers " +
       "(`worker/`) and of Apache's daemons (`daemon/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit",
@@ -224,7 +224,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/supervisor",
-    job: "keeps a node's slots equal to the assignment: fetches code, starts, watches and ends workers",
+    job: "keeps a node's slots in sync with the assignment: downloads code, and starts, monitors and stops workers",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "cluster-state", "rpc", "client", "results", "metrics", "http", "java",
       "storm/java", "topology", "tools",
@@ -233,13 +233,13 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/flux",
-    job: "topologies in YAML, as Storm's Flux reads them: from a file to a definition, and from that to a topology",
+    job: "YAML topologies in Storm's Flux format: parses a file into a definition, and builds the topology",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "multilang", "stateful"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/coordination",
-    job: "bolts that know when they have seen all of a finite set of tuples",
+    job: "bolts that detect when they have received every tuple of a finite set",
     mayImport: ["base", "runtime", "topology"],
     entryPoints: ["index.ts"],
   },
@@ -258,14 +258,14 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/extensions/trident",
-    job: "micro-batches, each of which counts once: streams, states and the planner that makes components of them; the published " +
-      "package `storm-lab/trident`",
+    job: "exactly-once micro-batches: streams, states, and the planner that turns them into components; the published package " +
+      "`storm-lab/trident`",
     mayImport: ["base", "runtime", "i18n", "topology", "coordination", "drpc", "stateful", "connectors"],
     entryPoints: ["index.ts", "components.ts"],
   },
   {
     path: "src/index.ts",
-    job: "the published package `storm-lab`: what a topology file imports",
+    job: "the published package `storm-lab`, which topology files import",
     mayImport: [
       "base", "topology", "client", "user-code", "coordination", "drpc", "executor", "local", "multilang", "stateful", "connectors",
       "topology-check",
@@ -274,13 +274,13 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/web/logviewer",
-    job: "logs of workers and daemons: listed, paged, searched, downloaded",
+    job: "lists, pages, searches and serves the logs of workers and daemons",
     mayImport: ["base", "runtime", "http"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/web/ui",
-    job: "what shows a cluster: Storm's REST API and the event stream",
+    job: "the ui daemon: serves Storm's REST API and the event stream",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
       "rpc", "connectors", "topology", "services", "health",
@@ -289,8 +289,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/web/page",
-    job: "the web page: what a browser runs; talks to the ui daemon by HTTP only; the playground (`playground/`) talks to a " +
-      "simulated world instead",
+    job: "the web page's browser code; talks to the ui daemon by HTTP only; the playground (`playground/`) uses a simulated world instead",
     mayImport: ["client", "i18n", "simulation", "health"],
     entryPoints: ["graph-layout.ts"],
   },
@@ -302,19 +301,19 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/web/docs",
-    job: "the documents as a web site, with navigation and search",
+    job: "serves the documentation as a web site, with navigation and search",
     mayImport: ["base", "runtime", "i18n", "http"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/web/plot",
-    job: "draws the curves of a topology as SVG or PNG; the font of a PNG comes with the terminal's library",
+    job: "plots a topology's metrics as SVG or PNG; the font for PNGs comes from the terminal UI library",
     mayImport: ["base", "i18n", "client", "tui"],
     entryPoints: ["index.ts"],
   },
   {
     path: "provision/migrate",
-    job: "moves a cluster to the other engine: saves its topologies, changes the daemons, and submits again",
+    job: "migrates a cluster to the other engine: saves its topologies, replaces the daemons, and resubmits the topologies",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit",
       "java", "storm/java", "tools", "provision", "doctor", "stateful", "services",
@@ -323,13 +322,13 @@ export const modules: readonly Module[] = [
   },
   {
     path: "provision/bundle",
-    job: "carries storm-lab to machines without a network: writes one archive, checks and unpacks it",
+    job: "offline installation of storm-lab: writes, verifies and unpacks a single archive",
     mayImport: ["base", "runtime", "i18n", "tools", "provision", "services"],
     entryPoints: ["index.ts", "student-files.ts"],
   },
   {
     path: "provision/doctor",
-    job: "what is wrong with a machine, a cluster or configuration files: checks over facts, findings, a report",
+    job: "diagnoses a machine, a cluster or configuration files: collects facts, runs checks, and reports findings",
     mayImport: [
       "base", "runtime", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "i18n", "tools", "provision",
       "java", "health",
@@ -338,7 +337,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "provision",
-    job: "clusters on machines: their folders, their processes, and the plan from one to the other",
+    job: "sets up clusters on machines: plans and applies changes to their folders and processes",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
       "client", "connectors", "services", "health",
@@ -357,13 +356,13 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/scenarios",
-    job: "the short runs of [the book](book/README.md): real topologies and servers in a simulated world, as lines of text",
+    job: "the example runs of [the book](book/README.md): runs real topologies and servers in a simulated world, and prints text",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper", "local", "coordination", "drpc", "trident", "simulation"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/teaching/lab-engine",
-    job: "what a lab is, a student's progress in it, and its checks on the live cluster; starts, resets and verifies labs",
+    job: "lab definitions, student progress, and checks against the live cluster; starts, resets and verifies labs",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "tools", "provision", "services"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
@@ -375,7 +374,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/checker",
-    job: "tries a part that the student has written on many seeds, and draws the shortest run that breaks a promise",
+    job: "tests a student's implementation with many seeds, and draws the shortest run that violates an invariant",
     mayImport: ["base", "runtime", "i18n", "lab-engine"],
     entryPoints: ["index.ts"],
   },
@@ -391,14 +390,14 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/homework",
-    job: "labs as folders anywhere: loads them, judges a topology by a `lab.yaml`, packs the students' copy; marks submissions in a " +
-      "sandbox (`grading/`)",
+    job: "labs in external folders: loads them, evaluates a topology against a `lab.yaml`, and packs the students' copy; grades " +
+      "submissions in a sandbox (`grading/`)",
     mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "tools", "bundle", "lab-engine", "checker", "topology-check"],
     entryPoints: ["index.ts", "grading/index.ts"],
   },
   {
     path: "src/lab.ts",
-    job: "the published package `storm-lab/lab`: what a lab's `lab.ts` imports",
+    job: "the published package `storm-lab/lab`, which a lab's `lab.ts` imports",
     mayImport: ["lab-engine"],
     entryPoints: ["lab.ts"],
   },
@@ -410,7 +409,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/tui",
-    job: "what needs a terminal: the wizard that plans a cluster, the dashboard that shows one, the board of a class",
+    job: "terminal user interfaces: the cluster setup wizard, the dashboard and the class board",
     mayImport: [
       "base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom", "services",
       "health",
@@ -419,7 +418,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/cli",
-    job: "the command line: parses, calls one function of a module, and prints; the only place that ends the process",
+    job: "the command line: parses arguments, calls one function of a module, and prints; the only module that exits the process",
     mayImport: [
       "base", "runtime", "topology", "conf", "wire", "rpc", "http", "zookeeper", "cluster-state", "client", "results", "scheduler",
       "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",

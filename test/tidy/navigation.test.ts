@@ -101,7 +101,7 @@ describe("the README", () => {
       );
     });
 
-  it("names the number of labs", () => {
+  it("states the number of labs", () => {
     const count = readdirSync(join(repositoryRoot, "labs")).filter((name) => /^\d\d-/.test(name)).length;
     assert.deepEqual(read("README.md").match(/\d+ labs/g), [`${count} labs`]);
     assert.deepEqual(read("README.zh.md").match(/\d+ 个实验/g), [`${count} 个实验`]);

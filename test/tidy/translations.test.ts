@@ -8,7 +8,7 @@ import { findTranslationProblems, recordDigest, renderGeneratedPart } from "../.
 import { textFiles } from "./repository.ts";
 
 describe("the Chinese pages", () => {
-  it("are all there, and translate their originals as they are now", () => {
+  it("all exist, and are up to date with their originals", () => {
     assert.deepEqual(findTranslationProblems(new Map(textFiles.map(({ path, text }) => [path, text]))), []);
   });
 });
@@ -44,7 +44,7 @@ describe("the check of translations", () => {
     assert.match(check({ "docs/a.zh.md": translation }), /has no original/);
   });
 
-  it("asks for no translation of a page for maintainers", () => {
+  it("does not require a translation of a maintainers' page", () => {
     assert.equal(check({ "docs/hacking.md": "", "docs/design/a.md": "", "docs/api/a/b.md": "" }), "");
   });
 });

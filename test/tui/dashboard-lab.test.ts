@@ -49,7 +49,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     assert.equal(await terminal.exit(), 0);
   });
 
-  it("opens the editor, checks each new version, and outlives code that exits or never returns", async () => {
+  it("opens the editor, checks each new version, and survives code that exits or never returns", async () => {
     await using lab = await createClusterHome();
     await lab.up();
     const editor = lab.directory.join("my editor.sh");

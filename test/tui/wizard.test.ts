@@ -44,7 +44,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal(printed.stdout, file);
   });
 
-  it("keeps the highlighted choice after the help, and says at once that no container engine answers", async () => {
+  it("keeps the highlighted choice after the help, and reports at once that no container engine responds", async () => {
     await using directory = await createTemporaryDirectory();
     const env = { DOCKER_HOST: `unix://${directory.join("no.sock")}` };
     await using terminal = startWizard(directory, [], { columns: 100, rows: 40 }, env);
@@ -191,7 +191,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
 });
 
 describe("npm start on a terminal", { skip: tuiSkipped }, () => {
-  it("starts a cluster and counts words with the default answers, and respects a no to the PATH; init names the ports' owner", async () => {
+  it("starts a cluster and counts words with the defaults, and keeps the PATH if told to; init names the ports' owner", async () => {
     await using directory = await createTemporaryDirectory();
     const commandLine = [...getStormLabCommand(), "quickstart", "--ask"];
     const env = { ...createEnv(directory), HOME: directory.path, SHELL: "/bin/bash", PATH: "/usr/bin:/bin" };

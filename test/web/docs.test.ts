@@ -38,21 +38,21 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
     await browser[Symbol.asyncDispose]();
   });
 
-  it("finds English words, and leads to their section", async () => {
+  it("finds English words, and links to their section", async () => {
     const page = await open("en/");
     await search(page, "last tick exhausted");
     await page.getByRole("link", { name: "See the results › The end, and results" }).click();
     assert.equal(await readText(page, ":target"), "The end, and results");
   });
 
-  it("finds Chinese words inside a sentence, and leads to their section", async () => {
+  it("finds Chinese words inside a sentence, and links to their section", async () => {
     const page = await open("zh/");
     await search(page, "状态会丢失");
     await page.getByRole("link", { name: "替换运行中的 topology › 状态会丢失的时候" }).click();
     assert.equal(await readText(page, ":target"), "状态会丢失的时候");
   });
 
-  it("shows results while the reader types, and the keyboard leads to one", async () => {
+  it("shows results while the reader types, and opens a result with the keyboard", async () => {
     const page = await open("zh/");
     await page.getByRole("searchbox").fill("临时节点");
     await page.locator(".suggestions a").first().waitFor();

@@ -38,7 +38,7 @@ describe("status, doctor, the dashboard and the page agree", { skip: webSkipped 
 
   for (const [title, fault] of Object.entries(faults)) it(`when ${title}`, () => testFault(views, fault));
 
-  it("that a loss stays after a restart, until the printed command acknowledges it", async () => {
+  it("that a loss is still reported after a restart, until the printed command acknowledges it", async () => {
     const fault = faults["a window has dropped a tuple"];
     await runCommand(views, "submit FILE late");
     await assertShown(views, fault);

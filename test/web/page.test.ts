@@ -307,7 +307,7 @@ describe("the page", { skip: webSkipped }, () => {
     await assertAccessible(page);
   });
 
-  it("shows reach under its classes' names on a laptop's first screen, and keeps the tab in the address", async () => {
+  it("shows the reach topology with its class names on a laptop's first screen, and keeps the tab in the URL", async () => {
     await lab.run([
       "submit",
       join(repositoryRoot, "labs", "06-drpc", "solution", "reach-topology.ts"),

@@ -117,7 +117,7 @@ describe("the playground", { skip: webSkipped }, () => {
     assert.equal(await page.evaluate("document.documentElement.scrollWidth"), phone.viewport.width);
   });
 
-  it("draws votes and acks that do not cover each other, and delivers a message on a click", async () => {
+  it("draws votes and acks that do not overlap, and delivers a message on a click", async () => {
     await using page = await browser.open(`${url}#scene=election`);
     await page.locator(".message").nth(5).waitFor();
     const boxes = await Promise.all((await page.locator(".diagram .box rect").all()).map((each) => each.boundingBox()));

@@ -7,7 +7,7 @@ import { startStormLab, timeouts, waitForOutput } from "../kit/index.ts";
 import { startWindows, windowsSkipped } from "./windows.ts";
 
 describe("a bundle for Windows", { skip: windowsSkipped }, () => {
-  it("is a zip that runs a cluster from a folder with Chinese letters, can be imported, and put on the PATH", async () => {
+  it("is a zip that runs a cluster from a folder with a Chinese name, can be imported, and put on the PATH", async () => {
     await using windows = await startWindows();
     const exporting = startStormLab(["bundle", "export", "lab.zip", "--for", "win32-x64"], { cwd: windows.home });
     await waitForOutput(exporting, timeouts.job);

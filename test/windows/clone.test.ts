@@ -29,7 +29,7 @@ describe("a clone on Windows", { skip: windowsSkipped }, () => {
   });
 
   for (const [lab = "", language = "typescript"] of [["1"], ["2"], ["2", "java"], ["6"], ["6", "java"], ["7"]])
-    it(`proves lab ${lab} in ${language}`, { timeout: labTimeoutMs }, async () => {
+    it(`verifies lab ${lab} in ${language}`, { timeout: labTimeoutMs }, async () => {
       await waitForOutput(windows.start([...stormLabCommand, "lab", "verify", lab, "--in", language]), labTimeoutMs);
       assert.deepEqual(await windows.listLeftovers(), []);
     });

@@ -24,7 +24,7 @@ describe("the commands on Windows", { skip: windowsSkipped }, () => {
 });
 
 function testWithoutCluster(): void {
-  it("local counts the words of Notepad's text in two workers", async () => {
+  it("local counts the words of a file saved by Notepad in two workers", async () => {
     await writeFile(join(windows.drive, "text.txt"), "a b a\r\nb a\r\n");
     const args = [
       "D:\\storm-lab\\labs\\02-word-count\\solution\\topology.ts",
@@ -80,7 +80,7 @@ function testWithoutCluster(): void {
     assert.equal(existsSync(join(windows.drive, "zk/data/version-2/log.1")), true);
   });
 
-  it("class serve takes a student who joins", async () => {
+  it("class serve accepts a student who joins", async () => {
     const port = `${await findFreePort()}`;
     await using serve = windows.openTerminal("class", "serve", "--address", "127.0.0.1", "--port", port);
     await serve.waitFor(/class join/);
@@ -130,7 +130,7 @@ function testWithCluster(): void {
     assert.doesNotMatch(doctor.stdout, /SL-DOCTOR-UNCHECKED/);
   });
 
-  it("down spares a stranger who has the id of a daemon from before a reboot", async () => {
+  it("down does not kill an unrelated process that has reused a daemon's pid after a reboot", async () => {
     const script = 'require("fs").writeFileSync("D:/stranger", process.pid + "\\n"); setInterval(() => {}, 1000)';
     await using _stranger = windows.start([windowsNode, "-e", script]);
     const readPid = async () =>

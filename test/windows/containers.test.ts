@@ -61,7 +61,7 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
   });
 
   for (const lab of ["1", "6"])
-    it(`proves lab ${lab}`, async () => {
+    it(`verifies lab ${lab}`, async () => {
       await run("lab", "verify", lab, "--cluster", "classroom");
     });
 

@@ -20,12 +20,12 @@ describe("storm-lab on Windows", { skip: windowsSkipped }, () => {
       (row) => row.id === id,
     )?.state;
 
-  it("speaks the system's language", async () => {
+  it("uses the system's language", async () => {
     const argv = ["cmd", "/c", "set LANG=& set STORM_LAB_LANG=&", ...stormLabCommand, "clusters"];
     assert.match(await windows.run(argv), /没有集群/);
   });
 
-  it("puts a command on the PATH that cmd finds, and takes it away", async () => {
+  it("puts a command on the PATH that cmd finds, and removes it", async () => {
     assert.match(await windows.stormLab("path", "add"), /Roaming\/npm\/storm-lab\.cmd/);
     assert.match(await windows.run(["cmd", "/c", "storm-lab", "version"]), /win32 x64/);
     assert.match(await windows.stormLab("path", "remove"), /^✓ removed/);
@@ -63,7 +63,7 @@ describe("storm-lab on Windows", { skip: windowsSkipped }, () => {
     assert.equal(await readState("drpc1"), "running");
   });
 
-  it("stops and starts the cluster with its .cmd files, and its daemons end in order", async () => {
+  it("stops and starts the cluster with its .cmd files, and its daemons shut down gracefully", async () => {
     const cwd = join(windows.home, ".storm-lab/clusters/classroom");
     await windows.run(["cmd", "/c", "stop-all.cmd"], { cwd });
     assert.deepEqual(await windows.listLeftovers(), []);

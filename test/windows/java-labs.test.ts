@@ -33,11 +33,11 @@ describe("the labs in Java on Windows", { skip: windowsSkipped }, () => {
   });
 
   for (const lab of ["7", "23"])
-    it(`proves lab ${lab}, whose programs are clients of ZooKeeper`, async () => {
+    it(`verifies lab ${lab}, whose programs are clients of ZooKeeper`, async () => {
       assertEveryStageHolds(await windows.stormLab("lab", "verify", lab, "--in", "java"));
     });
 
-  it("proves lab 12, whose checks read the log of a Java worker", async () => {
+  it("verifies lab 12, whose checks read the log of a Java worker", async () => {
     assertEveryStageHolds(await windows.stormLab("lab", "verify", "12", "--in", "java", "--cluster", "classroom"));
   });
 

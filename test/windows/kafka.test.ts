@@ -36,7 +36,7 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
   });
   after(() => windows?.[Symbol.asyncDispose]());
 
-  it("carries a record through a project that names its author's machines, and ends at Ctrl-C", async () => {
+  it("passes a record through a project with its author's host names hard-coded, and exits on Ctrl-C", async () => {
     await using run = windows.openTerminal("local", "课程设计", "--with", "kafka");
     // Wine's console scrolls at each new table, so a line stays on the screen only for a moment.
     const waitFor = (line: RegExp) =>

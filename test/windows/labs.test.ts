@@ -16,7 +16,7 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
   after(() => windows?.[Symbol.asyncDispose]());
 
   for (const lab of ["9", "10", "12"])
-    it(`proves lab ${lab}`, async () => {
+    it(`verifies lab ${lab}`, async () => {
       await windows.stormLab("lab", "verify", lab);
       assert.deepEqual(await windows.listLeftovers(), []);
     });
@@ -56,7 +56,7 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
   });
 
   for (const lab of ["11", "13"])
-    it(`refuses lab ${lab}, and names WSL 2`, async () => {
+    it(`refuses lab ${lab}, and suggests WSL 2`, async () => {
       await using started = windows.start([...stormLabCommand, "lab", "start", lab]);
       await started.assertExit(3, timeouts.command);
       assert.match(started.stdout, new RegExp(`lab ${lab} does not work on Windows\n.*\n.*WSL 2`));

@@ -67,7 +67,7 @@ describe("a cluster on Windows", { skip: windowsSkipped }, () => {
       assert.ok(replays > 0, "the kill has cost tuples");
     });
 
-    it(`runs the user's code at the end of a worker in ${language}: ${events.join(", ")}`, async () => {
+    it(`runs the user's code on worker shutdown in ${language}: ${events.join(", ")}`, async () => {
       const file = join(windows.drive, `${language}.events`);
       const readEvents = () => [...new Set(existsSync(file) ? readFileSync(file, "utf8").match(/.+/g) : [])].sort();
       await windows.stormLab("submit", orderlyEnd, "--", `D:/${language}.events`);

@@ -61,7 +61,7 @@ export function defineDatabasesSuite(side: DatabaseHarness): void {
         await again.close();
       }));
 
-    it("writes on a condition only if each key has its expected value", () =>
+    it("applies a conditional write only if each key has its expected value", () =>
       withBoth(async (mine, other) => {
         const toMap = (texts: Record<string, string | undefined>) => new Map(Object.entries(texts));
         assert.equal(await mine.writeIf(toMap({ epoch: undefined }), toMap({ epoch: "1", a: "" })), true);

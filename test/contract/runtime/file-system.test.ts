@@ -68,7 +68,7 @@ for (const side of bothSides) {
         assert.equal((await fs.readFile(`${directory}/a`)).length, 9003);
       }));
 
-    it("truncates both ways, leaving zeros", () =>
+    it("shrinks and extends a file with truncate, and pads it with zeros", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         const handle = await fs.open(`${directory}/a`, "create");
         await handle.write(new Uint8Array(10_000).fill(9), 0);

@@ -22,7 +22,7 @@ describe("the model of windows and joins", () => {
     }
   });
 
-  it("hides no further fault in a window that has an allowed difference", () => {
+  it("does not mask another fault in a window that has an allowed difference", () => {
     const description = windowsExamples["one input is ahead of another"] as WindowsDescription;
     const ours = predictResult(description, new Set());
     const theirs = predictResult(description, new Set(modelledDifferences));

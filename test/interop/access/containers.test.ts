@@ -32,7 +32,7 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  it("refuses a stranger on each socket", async () => {
+  it("refuses an unknown client on every socket", async () => {
     const sockets = await listOpenSockets(cluster);
     const format = "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}";
     const addresses = await lab.docker(

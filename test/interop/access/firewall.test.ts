@@ -43,7 +43,7 @@ describe("Apache's daemons on hosts with a login as root", { skip: interopSkippe
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  it("stay open until the offer of up is taken, and work behind the rules", async () => {
+  it("stay open until the user accepts the firewall rules that up offers, and work behind them", async () => {
     const text = await run("up", "--yes");
     assert.match(
       text,

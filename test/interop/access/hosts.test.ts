@@ -56,9 +56,9 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
   const call = (host: string) => runStockClient([], join(import.meta.dirname, "drpc-client.java"), host);
   const listZnodes = async (host: string) => (await runZooKeeperMain(`${host}:2181`, ["ls /"])).stdout;
 
-  it("refuses a stranger on each socket", () => assertRefused(cluster, sockets, lab.ownAddress, getAddress));
+  it("refuses an unknown client on every socket", () => assertRefused(cluster, sockets, lab.ownAddress, getAddress));
 
-  it("refuses a stranger over IPv6", async () => {
+  it("refuses an unknown client over IPv6", async () => {
     const reachable = sockets.filter(({ isIpv6 }) => isIpv6);
     assert.ok(reachable.some(({ isJava }) => isJava) && reachable.some(({ port }) => port === 6627));
     await assertRefused(cluster, reachable, lab.toIpv6(lab.ownAddress), (node) => lab.toIpv6(getAddress(node)));
@@ -74,7 +74,7 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
     assert.doesNotMatch(await run("list"), /stranger/);
   });
 
-  it("opens one service for a range of IPv6, and no other", async () => {
+  it("opens one service for an IPv6 range, and no other", async () => {
     await run("allow", `${lab.toIpv6(lab.ownAddress)}/64`, "--service", "drpc", "--service", "zookeeper");
     const host = lab.toIpv6(getAddress("node1"));
     assert.match(await call(host), /^answer: hello!/m);

@@ -50,7 +50,7 @@ describe("the Java programs of the book", { skip: interopSkipped }, () => {
 
   after(() => folder[Symbol.asyncDispose]());
 
-  it("print what those in TypeScript print", async () => {
+  it("print the same output as the TypeScript programs", async () => {
     const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home"), STORM_LAB_LANG: "en" } };
     const printed: string[] = [];
     for (const main of ["AllPrograms", "Distinct"])

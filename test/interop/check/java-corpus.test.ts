@@ -56,7 +56,7 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
     assert.deepEqual(readdirSync(corpusFolder), before);
   });
 
-  it("reads Trident's states and answers, and tells an opaque state from a plain one", async () => {
+  it("reads Trident's states and responses, and distinguishes an opaque state from a plain one", async () => {
     const { outcome, compared } = await check.assertExpectation(
       "trident-opaque-file.java",
       "--seeds",

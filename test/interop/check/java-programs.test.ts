@@ -28,12 +28,12 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
   it("shows the exception of a bolt, with its line", () =>
     assertError("Throws", /SL-JAR-FAILED .*IllegalStateException: no price\n.*Throws\.execute\(programs\.java:24\)/));
 
-  it("names the call of a bolt that computes without end", () =>
+  it("reports the call in which a bolt loops forever", () =>
     assertError("Loops", /SL-CHECK-STOPPED .*Loops\.execute\(programs\.java:\d+\)/));
 
   it("asks before a bolt opens a socket", () => assertError("OpensSocket", /SL-CHECK-OUTSIDE[\s\S]*java\.net/));
 
-  it("lets main see its changes of files, and leaves the real ones as they are", async () => {
+  it("lets main see its own file changes, and leaves the real files unchanged", async () => {
     await using folder = await createTemporaryDirectory();
     const names = ["a", "b", "c", "d"];
     for (const name of names) await writeFile(folder.join(name), "old");

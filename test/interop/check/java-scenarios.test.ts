@@ -64,7 +64,7 @@ function formatValues(record: RunRecord, component: string, kind: "emit" | "exec
 describe("a spout and a bolt on Java's workers", { skip: interopSkipped }, () => {
   const { run } = useRunner("Logs");
 
-  it("gives a later run the reference's values, and takes the bolt's log for its prints", async () => {
+  it("gives a later run the reference run's values, and treats the bolt's log as its printed output", async () => {
     const reference = await run({ seed: 0 });
     assert.deepEqual(listPrints(reference, "logs"), [...[1, 2, 3, 4, 5, 6, 7].map((n) => `got ${n}`), "done"]);
     const emits = listEvents(reference, "numbers", "emit");
@@ -79,7 +79,7 @@ describe("a spout and a bolt on Java's workers", { skip: interopSkipped }, () =>
     assert.notEqual(uuid, values[2]?.[2]);
   });
 
-  it("kills at a pause and at the end, and goes on behind the pause after a restart", async () => {
+  it("kills at a pause and at the end, and resumes from the pause after a restart", async () => {
     const record = await run({
       placement: { numbers: [0], logs: [1] },
       pauses: [3],
@@ -115,7 +115,7 @@ describe("a spout and a bolt on Java's workers", { skip: interopSkipped }, () =>
 describe("a kill in a warm process", { skip: interopSkipped }, () => {
   const { run } = useRunner("Remembers");
 
-  it("empties static fields, and ends the process only if the user's code has started a thread", async () => {
+  it("resets static fields, and ends the process only if the user's code has started a thread", async () => {
     const pauses = [2, 4];
     const faults = pauses.map(
       (pause) => ({ kind: "kill-at-rest", component: "remembers", taskIndex: 0, pause }) as const,
@@ -187,7 +187,7 @@ describe("windows on Java's workers", { skip: interopSkipped }, () => {
     assert.match(JSON.stringify(late?.values), /^\[\{"n":2,"time":2000,/);
   });
 
-  it("by arrival close in the pauses of a slow input", async () => {
+  it("that use arrival time close during the pauses of a slow input", async () => {
     const record = await run({ input: "slow" });
     assert.equal(formatValues(record, "arrival"), "1 23 4567");
     assert.equal(formatValues(record, "event"), windows.event);

@@ -16,7 +16,7 @@ import {
 import { interopSkipped } from "../interop.ts";
 import { linkStorm } from "../shared-storm.ts";
 
-it("dev compiles each save in one JVM, survives its death, and hides its rehearsal", {
+it("dev compiles each save in one JVM, survives that JVM's death, and hides its warm-up run", {
   skip: interopSkipped,
 }, async () => {
   await using directory = await createTemporaryDirectory();

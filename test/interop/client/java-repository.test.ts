@@ -59,14 +59,14 @@ describe("a repository with chapters", { skip: interopSkipped }, () => {
     assert.equal(commands?.length, 3);
   });
 
-  it("runs code for Storm 0.x in its own folder, without Maven, beside a broken file and a library that is gone", async () => {
+  it("runs code for Storm 0.x in its own folder, without Maven, beside a broken file and a missing library", async () => {
     const output = await runChapter("one");
     assert.match(output, /^read \[tea\]$/m);
     assert.match(output, /^package jar$/m);
     assert.doesNotMatch(output, /dependencies with Maven/);
   });
 
-  it("gets the libraries that exist and those that nobody has named, and does nothing again in a second run", async () => {
+  it("fetches the available libraries, including undeclared ones, and repeats no work in a second run", async () => {
     const listBuilds = () => readdir(join(lab.home, "java", "builds"));
     assert.match(await runChapter("two"), /^\{"name":"tea"\} tea 0A$/m);
     const builds = await listBuilds();
@@ -76,7 +76,7 @@ describe("a repository with chapters", { skip: interopSkipped }, () => {
     assert.deepEqual(await listBuilds(), builds);
   });
 
-  it("names the library that is gone, if the code needs it", async () => {
+  it("reports an unavailable library if the code needs it", async () => {
     assert.match(await runChapter("three", 3), /SL-JAR-ARTIFACTS[\s\S]*org\.example\.storm-lab:gone/);
   });
 });

@@ -68,7 +68,7 @@ describe("Java sources", { skip: interopSkipped }, () => {
     );
   });
 
-  it("get the libraries of which Storm 1 had copies in its own package", async () => {
+  it("get the libraries that Storm 1 shaded into its own package", async () => {
     const source = `${header}import org.apache.storm.shade.org.json.simple.JSONValue;
     import org.apache.storm.shade.org.joda.time.LocalDate;
     class Shaded { public static void main(String[] args) throws Exception {

@@ -20,7 +20,7 @@ const storms = [
   { version: "1.1.1", root: "org.apache.storm", fetch: fetchStorm1 },
 ];
 
-describe("what Storm 2 has changed", { skip: interopSkipped }, () => {
+describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   before(async () => {
     lab = await createClusterHome();
@@ -36,7 +36,7 @@ describe("what Storm 2 has changed", { skip: interopSkipped }, () => {
   }
 
   for (const { version, root, fetch } of storms)
-    it(`stays as it was for a jar that was built against Storm ${version}`, async () => {
+    it(`is preserved for a jar that was built against Storm ${version}`, async () => {
       const storm = await fetch();
       const source = lab.directory.join(`${version}.java`);
       await writeFile(source, (await readFile(getSource("behaviour.java"), "utf8")).replaceAll("STORM", root));

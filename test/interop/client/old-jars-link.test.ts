@@ -88,12 +88,12 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
   }
 
   for (const [jar, mainClass, version, why, hint] of refusals)
-    it(`is refused with its Storm ${version}, the cause and what to write: ${mainClass}`, async () => {
+    it(`is refused with its Storm ${version}, the cause and the fix: ${mainClass}`, async () => {
       const message = `${jar}.jar was built for Storm ${version}, and does not work with Storm 2.8.3`;
       await assert.rejects(link(jar, mainClass), { code: "SL-JAR-LINK", message, why, hint });
     });
 
-  it("passes without a word if the code that does not link cannot run", async () => {
+  it("passes silently if the code that does not link cannot run", async () => {
     assert.deepEqual((await link("one", "Harmless")).warnings, []);
     assert.deepEqual((await link("two", "ShutdownHook")).warnings, []);
   });
@@ -103,12 +103,12 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
     assert.match(warnings.join(), /org\.example\.Library\.log uses .*joda\.time\.DateTime/);
   });
 
-  it("gives Trident's old emitters the methods of today", async () => {
+  it("adds the current methods to Trident's old emitters", async () => {
     assert.deepEqual((await link("two", "Opaque")).warnings, []);
     assert.deepEqual((await link("two", "Partitioned")).warnings, []);
   });
 
-  it("is copied only if it needs the bridge, and the copy does not stay", async () => {
+  it("is copied only if it needs the bridge, and the copy is deleted afterwards", async () => {
     assert.equal((await link("plain", "Plain")).path, lab.directory.join("plain.jar"));
     const { path, warnings } = await link("one", "OldCalls");
     assert.deepEqual([existsSync(path), warnings], [false, []]);

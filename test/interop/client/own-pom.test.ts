@@ -65,7 +65,7 @@ describe("the pom of a project", { skip: interopSkipped }, () => {
     }
   });
 
-  it("has what its old Storm brings along, without that Storm and its logging", async () => {
+  it("includes its old Storm's transitive dependencies, but not that Storm or its logging", async () => {
     const pom = formatDependencies("org.apache.storm:storm-core:0.9.1-incubating");
     const { names, missing } = await build("com.netflix.curator.RetryPolicy", pom);
     assert.ok(names.includes("curator-client-1.0.1"));

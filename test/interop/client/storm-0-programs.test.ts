@@ -29,7 +29,7 @@ describe("a program for Storm 0.9.7", { skip: interopSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  it("gets today's names for Storm's classes, and keeps its own names and other texts", async () => {
+  it("gets the current names of Storm's classes, and keeps its own names and other strings", async () => {
     const output = await lab.run(["local", "app.jar", "storm.trident.lesson.Names"]);
     assert.match(output, /^org\.apache\.storm\.tuple\.Fields org\.apache\.storm\.thrift\.TException$/m);
     assert.match(output, /^storm\.trident\.lesson\.Words com\.example\.storm\.trident\.Own$/m);
@@ -42,7 +42,7 @@ describe("a program for Storm 0.9.7", { skip: interopSkipped }, () => {
     assert.match(output, /^some words runs here/m);
   });
 
-  it("answers a query of Trident", async () => {
+  it("answers a Trident query", async () => {
     assert.match(await lab.run(["local", "app.jar", "storm.trident.lesson.Query"]), /^answer: \[\["a",2\]\]$/m);
   });
 

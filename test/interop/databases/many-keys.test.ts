@@ -6,7 +6,7 @@ import { createTemporaryDirectory, findFreePort } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { RedisServer } from "./redis-server.ts";
 
-test("many keys in a changelog in Redis stay exact through kills and another number of tasks", {
+test("many keys in a changelog in Redis stay exact through kills and a task count change", {
   skip: interopSkipped,
   timeout: manyKeysTimeoutMs,
 }, async (context) => {

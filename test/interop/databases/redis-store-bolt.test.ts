@@ -111,7 +111,7 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
       assert.match(errors.join(), /WRONGTYPE/);
     }));
 
-  it("leaves a master that has become a replica, and fails no tuple if its address leads to the new master", () =>
+  it("leaves a master that has become a replica, and fails no tuple if its address points to the new master", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
       await mkdir(join(directory, "new"));
       await using oldMaster = new RedisServer(directory, await findFreePort());

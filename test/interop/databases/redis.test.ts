@@ -160,7 +160,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       await database.close();
     }));
 
-  it("serves other clients while a scan passes over foreign keys", () =>
+  it("serves other clients while a scan skips unrelated keys", () =>
     withRedis(async (server, open) => {
       const foreignKeys = 100_000;
       const database = await open();

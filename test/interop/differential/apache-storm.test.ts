@@ -11,7 +11,7 @@ import { interopSkipped } from "../interop.ts";
 
 describe("Apache Storm", { skip: interopSkipped }, () => {
   for (const suite of suites) {
-    it(`gives the recorded answers of ${suite.name}, and agrees with storm-lab on generated topologies`, async (t) => {
+    it(`gives the recorded results of ${suite.name}, and agrees with storm-lab on generated topologies`, async (t) => {
       await using oracle = await Oracle.start();
       const askAgain = async ({ title, outcome }: RecordedAnswer) => {
         const description = suite.examples[title];

@@ -68,7 +68,7 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
       ]);
   });
 
-  it("allows only differences that an example shows, and that the table has", async () => {
+  it("allows only differences that an example shows, and that the table lists", async () => {
     const allowed = Object.keys(bridgeSuite.allowed);
     for (const example of [lateFail, lateAnchor]) {
       const [stormLab, storm] = await runBoth(example);

@@ -38,7 +38,7 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped, concurrency: true
     assert.deepEqual(await run({ values, count: 2000, boltWaitMs: longMs, conf: withoutTimeouts }), { last: values });
   });
 
-  it("lets go of tracked tuples that nobody acks, after they have timed out", async () => {
+  it("releases tracked tuples that are never acked, after they time out", async () => {
     const seen = await run({ values: ["a"], count: 10, hasIds: true, conf: { "topology.message.timeout.secs": 1 } });
     assert.deepEqual(seen, { acked: 0, failed: 10, last: ["a"] });
   });
@@ -48,7 +48,7 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped, concurrency: true
     assert.deepEqual(seen, { acked: 10, failed: 0, last: ["a"] });
   });
 
-  it("brings fractions, lists and objects to Python and back", async () => {
+  it("passes fractions, lists and objects to Python and back", async () => {
     const floats = fc.sample(randomFloat, { seed: 1, numRuns: 500, unbiased: true });
     const values = [...floats, 0.1 + 0.2, 1.5e300, [], [1, [1 / 7]], { a: { b: [null] } }];
     assert.deepEqual(await run({ values, count: values.length, acks: true, hasPython: true }), { last: values });

@@ -60,7 +60,7 @@ describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
     assert.match(await run("up", "--yes"), /nothing to do\n/);
   });
 
-  it("start again when they have died", async () => {
+  it("restart after a crash", async () => {
     const getPid = async () =>
       (JSON.parse(await run("ps", "-o", "json")) as ProcessRow[]).find(({ id }) => id === "supervisor1")?.pid ?? null;
     const old = await getPid();

@@ -80,7 +80,7 @@ describe("three word counts on three hosts", { skip: interopSkipped }, () => {
     await lab?.[Symbol.asyncDispose]();
   });
 
-  it("stay as they are if migrate gets no Redis for their states in SQLite", async () => {
+  it("are unchanged if migrate gets no Redis for their states in SQLite", async () => {
     const listPids = async () => (await listProcesses()).map(({ id, pid }) => `${id} ${pid}`);
     const pids = await listPids();
     await using command = startStormLab(lab, "migrate", "apache-storm", "--yes");
@@ -98,12 +98,12 @@ describe("three word counts on three hosts", { skip: interopSkipped }, () => {
     context.diagnostic(`on Apache Storm: ${counts.describe()}`);
   });
 
-  it("lose no word with their workers there", async (context) => {
+  it("lose no word when their workers die on Apache Storm", async (context) => {
     await counts.countDuringFault("kills", () => killWorkers(isFull ? Object.values(names) : [names.trident]));
     context.diagnostic(`after kill -9: ${counts.describe()}`);
   });
 
-  it("lose no word with a host there", async (context) => {
+  it("lose no word when a host fails on Apache Storm", async (context) => {
     const rows = await listWorkers();
     const listOn = (node: string) => rows.filter((row) => row.node === node).map(({ topology }) => topology);
     const host = must(

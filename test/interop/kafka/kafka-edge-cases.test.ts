@@ -85,7 +85,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
   after(() => resources.disposeAsync());
 
   for (const kind of queryKinds)
-    it(`no record of partitions that are in order is late for ${kind}`, async () => {
+    it(`no record from ordered partitions is late for ${kind}`, async () => {
       for (const seed of [1, 2]) {
         const random = new SeededRandom(seed, kind);
         const query = { ...drawQuery(random, kind), latenessMs: 0, idleMs: 1 };
@@ -170,7 +170,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     await assertOneMember("taken");
   });
 
-  it("reports a consumer that joins its group later, and commits again when that has left", async () => {
+  it("reports a consumer that joins its group later, and commits again after it leaves", async () => {
     const config = await createTopic("shared", ["a"]);
     await using spout = await startSpout(config);
     {
@@ -233,7 +233,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
   const topology = builder.createTopology();`);
   });
 
-  it("reads a topic that was created anew from its start, and reports that", async () => {
+  it("reads a topic that was recreated from its start, and reports that", async () => {
     await using spout = await startSpout(await createTopic("anew", ["a0", "a1"]));
     await spout.waitForValue("a1");
     await withAdmin(servers, (admin) => admin.deleteTopics({ topics: ["anew"] }));

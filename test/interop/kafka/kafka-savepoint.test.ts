@@ -36,7 +36,7 @@ export default ([bootstrapServers, groupId, tasks]) => {
 };
 `;
 
-it("a restored KafkaSpout goes on at the savepoint's offsets, whatever its group has committed", {
+it("a restored KafkaSpout resumes at the savepoint's offsets, whatever its group has committed", {
   skip: interopSkipped,
 }, async () => {
   await using lab = await createClusterHome();

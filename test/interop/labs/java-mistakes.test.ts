@@ -62,14 +62,14 @@ describe("a beginner's mistake in Java", { skip: interopSkipped }, () => {
   }
 
   for (const [name, from, to, expected, below = 0] of mistakes)
-    it(`is named: ${name}`, async () => {
+    it(`is reported: ${name}`, async () => {
       const lines = await run(from, to, "local");
       const line = source.slice(0, source.indexOf(from)).split("\n").length + below;
       assert.equal(lines.length, 3, lines.join("\n"));
       assert.match(lines[0] ?? "", new RegExp(` FirstTopology\\.java:${line}：.*${expected.source}`));
     });
 
-  it("is named by check, too", async () => {
+  it("is reported by check, too", async () => {
     const printed = (await run(declare, "", "check")).join("\n");
     assert.match(printed, /FirstTopology\.java:\d+：“upper”没有调用 declare/);
     assert.doesNotMatch(printed, /Exception/);

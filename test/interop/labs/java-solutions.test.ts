@@ -27,7 +27,7 @@ ${quickJava}`;
 const mondayCups = { Beijing: 37, Chengdu: 32, Harbin: 25, Shanghai: 51, Wuhan: 38 };
 
 describe("the table of the Java solutions", () => {
-  it("names each lab in Java", () => {
+  it("lists every Java lab", () => {
     const named = [...javaSolutions.map(({ lab }) => lab), ...Object.keys(testedAlone).map(Number)];
     assert.deepEqual(new Set(named), new Set(javaLabs.map(({ number }) => number)));
   });

@@ -36,13 +36,13 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
     assert.match(output, /--allow-host far\.invalid .*\n$/);
   });
 
-  it("may try a machine that the user allows", async () => {
+  it("may connect to a machine that the user allows", async () => {
     const output = await runInChina("--with", "mysql", "--allow-host", "10.9.0.2", "db.invalid", "", "10.9.0.2");
     assert.match(output, /^ has 2026/m);
     assert.equal(output.match(/^went out$/gm)?.length, 5, output);
   });
 
-  it("is told without --with which server it has missed, although it hides the error", async () => {
+  it("gets a report of the server that it could not reach without --with, although it hides the error", async () => {
     const output = await runInChina("127.0.0.1", "shop", "127.0.0.1");
     assert.match(output, /local \S+ --with mysql 127/);
     assert.match(output, /MySQL at 127\.0\.0\.1:3310: nothing listens there.* add --with mysql .*\n$/);

@@ -22,7 +22,7 @@ export default () => {
 };
 `;
 
-describe("a project of a course", { skip: interopSkipped }, () => {
+describe("a course project", { skip: interopSkipped }, () => {
   let lab: ServicesHome;
   before(async () => {
     lab = await createServicesHome();
@@ -47,13 +47,13 @@ describe("a project of a course", { skip: interopSkipped }, () => {
 
   const waitFor = (run: RunningProcess, line: RegExp) => run.waitForLine(line, timeouts.largeCluster);
 
-  it("is told what it needs, and is not led anywhere without --with", async () => {
+  it("has its required services reported, and is not redirected without --with", async () => {
     await using run = lab.start(["local", storm0, "orders"]);
     await waitFor(run, /could not connect to .*node1\.invalid.* add --with kafka /);
     assert.match(run.stdout, /^The program connects to ZooKeeper at node1\.invalid, but no machine has that name/m);
   });
 
-  it("runs with storm-kafka 0.9, and stays although its main wants to end", async () => {
+  it("runs with storm-kafka 0.9, and keeps running although its main tries to exit", async () => {
     await using run = lab.start(["local", storm0, "--with", "kafka,redis,mysql", "orders"]);
     await waitFor(run, /^The program wants to end its topology/);
     await waitFor(run, /kafka send orders$/);
@@ -78,7 +78,7 @@ describe("a project of a course", { skip: interopSkipped }, () => {
     for (const topic of topics) await waitFor(run, new RegExp(`^got for ${topic}$`));
   });
 
-  it("stays in TypeScript, too, unless it is told to end when idle", async () => {
+  it("keeps running in TypeScript too, unless it is told to exit when idle", async () => {
     await writeFile(lab.directory.join("typed.mjs"), topology);
     await using run = lab.start(["local", "typed.mjs", "--with", "kafka"]);
     await waitFor(run, /kafka send typed$/);
@@ -112,7 +112,7 @@ describe("a project of a course", { skip: interopSkipped }, () => {
     await lab.run(["kill", "orders", "-w", "0"]);
   });
 
-  it("gets json-simple for storm-kafka 0.9 also as a finished jar", async () => {
+  it("gets json-simple for storm-kafka 0.9 even as a prebuilt jar", async () => {
     const { jar, jars } = await build(storm0);
     const own = jars.filter((path) => !path.includes("json-simple"));
     assert.equal(own.length, jars.length - 1);

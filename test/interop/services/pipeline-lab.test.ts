@@ -10,7 +10,7 @@ import { createServicesHome } from "./services-home.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 
-describe("the lab of the pipeline", { skip: interopSkipped }, () => {
+describe("the pipeline lab", { skip: interopSkipped }, () => {
   for (const language of ["typescript", "java"])
     it(`passes lab verify in ${language}`, async () => {
       await using lab = await createServicesHome();

@@ -70,7 +70,7 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   assert.deepEqual(await lab.listListeners(), []);
 });
 
-it("a machine without servers gets Redis and MySQL, and a cluster keeps the server of its data", {
+it("a machine without servers gets Redis and MySQL, and a cluster keeps the server that wrote its data", {
   skip: interopSkipped,
 }, async () => {
   await using lab = await createServicesHome();
@@ -110,7 +110,7 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
   assert.equal(await lab.runProgram(["redis-cli", "AUTH", "classroom"]), "classroom\n");
 });
 
-it("a run leaves a MySQL of the user's as it is", { skip: interopSkipped }, async () => {
+it("a run leaves the user's own MySQL unchanged", { skip: interopSkipped }, async () => {
   await using lab = await createServicesHome();
   await writeFile(lab.directory.join("topology.mjs"), topology);
   await writeFile(lab.directory.join("shop.sql"), sql);

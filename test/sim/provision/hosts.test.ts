@@ -86,7 +86,7 @@ describe("up on hosts", () => {
     );
   });
 
-  it("clears a replaced host, also one that comes back later", async () => {
+  it("cleans up a replaced host, even if it only comes back later", async () => {
     const { third, hosts, runUp } = await setUp();
     third.isLost = true;
     await assert.rejects(runUp("h1, h2, h4"), { code: "SL-STATE-LOSS" });
@@ -115,7 +115,7 @@ describe("up on hosts", () => {
 });
 
 describe("a cluster on hosts", () => {
-  it("is learnt with its password by another computer, also while a host is off", async () => {
+  it("is discovered by another computer, including its password, even while a host is off", async () => {
     const { machine, context, third, layout, finish } = await setUp();
     const other = { ...context, home: "/other" };
     third.isLost = true;
@@ -127,7 +127,7 @@ describe("a cluster on hosts", () => {
     assert.equal(await finish(readDeployedEngine(other, "c")), "storm-lab");
   });
 
-  it("lists a lost host's daemons as lost, and says how far a command has come", async () => {
+  it("lists a lost host's daemons as lost, and reports how far a command got", async () => {
     const { site, third, finish } = await setUp();
     const rows = await finish(site.list());
     third.isLost = true;
@@ -160,7 +160,7 @@ describe("a cluster on hosts", () => {
     assert.deepEqual([third.roles, third.program], [[], "version 1"]);
   });
 
-  it("lets somebody in only with all hosts, shuts out with any, and names the host that has missed it", async () => {
+  it("needs all hosts to grant access but not to revoke it, and reports a host that missed the change", async () => {
     const { machine, context, third, finish } = await setUp();
     const change = (isRemoval: boolean) =>
       finish(
@@ -193,7 +193,7 @@ describe("a cluster on hosts", () => {
 });
 
 describe("a lab's check on hosts", () => {
-  it("names a host that is off, and does not take it for one without workers", async () => {
+  it("reports a host that is off, and does not mistake it for a host without workers", async () => {
     const { context, layout, third, finish } = await setUp();
     const cluster = new LabCluster(context, layout, new AbortController().signal);
     assert.equal((await finish(cluster.listProcesses())).length, 4);

@@ -99,7 +99,7 @@ describe("an ensemble", () => {
     assert.equal(await readRoles(), "follower leader stopped");
   });
 
-  it("in the foreground reports changes of role, and stops with its signal", async () => {
+  it("reports role changes in the foreground, and stops when its signal aborts", async () => {
     const { machine, events, finish, launch, stop, readRoles } = await setUpEnsemble();
     const running = launch(3, false);
     await machine.world.until(() => events.length === 2, { what: "the ensemble serves" });
@@ -120,7 +120,7 @@ describe("an ensemble", () => {
     assert.equal(await readRoles(), "stopped stopped stopped");
   });
 
-  it("satisfies the doctor, which writes a lost myid again and notices a lost majority", async () => {
+  it("passes the doctor's checks; the doctor restores a lost myid and detects a lost majority", async () => {
     const { machine, runtime, finish, launch, stop, examine, listFindings } = await setUpEnsemble();
     await finish(launch());
     assert.deepEqual(await listFindings("/zk"), []);
@@ -135,8 +135,8 @@ describe("an ensemble", () => {
   });
 });
 
-describe("the doctor for named files", () => {
-  it("finds configurations by their names in a folder, and by their keys if they are named", async () => {
+describe("the doctor's checks of given files", () => {
+  it("recognise configuration files by name in a folder, and by their keys when given directly", async () => {
     const inFolder = [
       "1/conf/zoo.cfg",
       "1/conf/zoo_sample.cfg",
@@ -169,7 +169,7 @@ describe("the doctor for named files", () => {
       await assert.rejects(finish(checkFiles(runtime, system, [path])), { code: "SL-DOCTOR-NO-FILE" }, path);
   });
 
-  it("judges a zoo.cfg together with its data folder", async () => {
+  it("validate a zoo.cfg together with its data folder", async () => {
     const servers = "initLimit=10\nsyncLimit=5\nserver.1=a:2888:3888;2181\nserver.2=b:2888:3888;2182";
     for (const [lines, files, expected] of [
       ["dataLogDir=/log", {}, "starts-if folder folder"],
@@ -192,7 +192,7 @@ describe("the doctor for named files", () => {
     }
   });
 
-  it("gives a broken file one error", async () => {
+  it("report a single error for a broken file", async () => {
     for (const [name, text, expected] of [
       ["zoo.cfg", "dataDir=data\nclientPort=port", "error ZOO-CFG-BROKEN"],
       ["zoo.cfg", "dataDir=data", "error ZK-CLIENT-PORT"],
@@ -203,7 +203,7 @@ describe("the doctor for named files", () => {
     }
   });
 
-  it("calls a silent cluster an error only if a daemon of it has run", async () => {
+  it("report an unresponsive cluster as an error only if one of its daemons has run", async () => {
     for (const [folder, severity] of [
       ["notes", "warning"],
       ["nimbus", "error"],

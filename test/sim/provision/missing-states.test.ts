@@ -59,8 +59,8 @@ async function setUp() {
   return { cluster, context, finish, client, layout };
 }
 
-describe("a state on a host that is away", () => {
-  it("is unreachable for status, and lost once a plan has deleted it", async () => {
+describe("a state on an unreachable host", () => {
+  it("is shown by status as unreachable, and as lost once a plan has deleted it", async () => {
     const { cluster, context, finish, client, layout } = await setUp();
     const { runtime } = context;
     const { conf } = client;

@@ -124,7 +124,7 @@ describe("the daemons of a cluster", () => {
     assert.equal(await listStates(), "paused running stopped running");
   });
 
-  it("get one SIGTERM also while paused, and SIGKILL after ten seconds", async () => {
+  it("get one SIGTERM even while paused, and SIGKILL after ten seconds", async () => {
     const {
       machine: { world },
       site,
@@ -176,7 +176,7 @@ describe("the daemons of a cluster", () => {
 });
 
 describe("a cluster", () => {
-  it("takes the options of up over its file, and refuses another engine", async () => {
+  it("prefers the options of up to its file, and refuses a different engine", async () => {
     const { machine, context, callbacks, finish } = await setUp();
     const plan = (request: Partial<ClusterRequest>) =>
       finish(up(context, { name: null, file, ...request }, { dryRun: true }, callbacks));
@@ -196,7 +196,7 @@ describe("a cluster", () => {
     await assert.rejects(plan({}), { code: "SL-CLUSTER-MOVED" });
   });
 
-  it("is written by init without a start, and needs a name when there are several", async () => {
+  it("is written but not started by init, and must be named when there are several clusters", async () => {
     const machine = new SimulatedMachine();
     const { context } = machine;
     await assert.rejects(machine.finish(requireOnlyCluster(context)), { code: "SL-CLUSTER-NONE" });
@@ -208,7 +208,7 @@ describe("a cluster", () => {
     await assert.rejects(machine.finish(requireOnlyCluster(context)), { code: "SL-CLUSTER-WHICH" });
   });
 
-  it("is locked by a command as long as that lives", async () => {
+  it("stays locked for as long as the locking command runs", async () => {
     const machine = new SimulatedMachine();
     const { runtime, pid } = machine.world.start({ host: "laptop" });
     void withClusterLock({ ...machine.context, runtime }, "c", () => new Promise(() => {}));
@@ -263,7 +263,7 @@ describe("status", () => {
     assert.deepEqual((await read()).slice(2), ["error supervisors: 1 of 2, 0 of 4 slots used"]);
   });
 
-  it("asks a running daemon three times before it calls it silent, and a paused one once", async () => {
+  it("probes a running daemon three times before reporting it as unresponsive, and a paused daemon once", async () => {
     const { machine, context, layout, site, finish, choose } = await setUp();
     const read = async (missed: number) => {
       Object.assign(machine.missedRequests, { zookeeper: missed, nimbus: missed });
@@ -346,7 +346,7 @@ describe("logs", () => {
 });
 
 describe("the doctor", () => {
-  it("finds stopped daemons, taken ports, broken files, and what removed daemons and clusters have left", async () => {
+  it("finds stopped daemons, ports in use, broken files, and leftovers of removed daemons and clusters", async () => {
     await loadZooKeeperServer();
     const { machine, context, layout, site, finish, choose } = await setUp();
     const commands = ["storm-lab nimbus /labs/clusters/c/node1"];

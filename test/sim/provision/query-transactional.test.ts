@@ -12,7 +12,7 @@ import { createContext } from "./migrate/fixtures.ts";
 // The first call loads a module, which virtual time does not wait for.
 await import("../../../src/storm/cluster-state/index.ts");
 
-it("a query gets its answer, whichever server it tries first", async () => {
+it("a query gets a response, whichever server it tries first", async () => {
   const cluster = new SimulatedCluster({ seed: 1, nodes: 1, nimbuses: 1, zooKeepers: 3, timing: getTiming(1) });
   const { world } = cluster;
   const { runtime } = createContext(world);

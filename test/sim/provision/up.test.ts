@@ -99,7 +99,7 @@ describe("scale", () => {
     assert.deepEqual([await machine.readPids(), await readFile()], [pids, text]);
   });
 
-  it("removes a supervisor without a question if yes is given", async () => {
+  it("removes a supervisor without a prompt if yes is given", async () => {
     const { machine, runUp } = await setUp();
     await runUp();
     machine.agrees = false;
@@ -109,7 +109,7 @@ describe("scale", () => {
 });
 
 describe("down", () => {
-  it("does not take a cluster whose files cannot be read for one on this machine", async ({ mock }) => {
+  it("does not mistake a cluster with unreadable files for a local cluster", async ({ mock }) => {
     const { machine, runUp } = await setUp();
     await runUp();
     mock.method(machine.context.runtime.fs, "readFile", (path: string) => Promise.reject(new FsError("EIO", path, "")));
@@ -128,7 +128,7 @@ describe("down", () => {
     assert.deepEqual([await listClusters(), machine.world.processes.length], [[], 1]);
   });
 
-  it("says within seconds that it could not look when ZooKeeper does not answer, and does not call a stopped cluster", async () => {
+  it("reports within seconds that it could not check when ZooKeeper is unresponsive, and skips a stopped cluster", async () => {
     const { machine, runUp } = await setUp();
     await runUp();
     const { clock } = machine.context.runtime;

@@ -74,7 +74,7 @@ for (const kind of ["process", "thread"]) {
         assert.deepEqual(lines, ["a"]);
       }));
 
-    it("rejects with the method's error, or if the result cannot be copied, and goes on", () =>
+    it("rejects with the method's error, or if the result cannot be copied, and keeps working", () =>
       simulate(async ({ call }) => {
         await assert.rejects(call.refuse(), { code: "SL-DATA-FORMAT" });
         await assert.rejects(call.getFunction(), /could not be cloned/);
@@ -90,7 +90,7 @@ for (const kind of ["process", "thread"]) {
         await assert.rejects(call.echo("b"), /it has died/);
       }));
 
-    it("ends the child with its scope", () =>
+    it("stops the child when its scope closes", () =>
       simulate(async ({ call, scope, exited }) => {
         await Promise.all([assert.rejects(call.wait()), scope.close(), exited]);
       }));

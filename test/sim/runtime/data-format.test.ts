@@ -13,7 +13,7 @@ function simulate(run: (context: ReturnType<typeof createContext>) => Promise<vo
   return world.finish(run(createContext(world)), { what: "the test" });
 }
 
-it("a cluster's folder of another format is refused before its files are read", () =>
+it("a cluster folder in a different format is rejected before its files are read", () =>
   simulate(async (context) => {
     const { fs } = context.runtime;
     const folder = `${context.home}/clusters/later`;
@@ -23,7 +23,7 @@ it("a cluster's folder of another format is refused before its files are read", 
     await assert.rejects(loadCluster(context, "later"), refusal);
   }));
 
-it("a student's progress of another format is refused, and not taken for empty", () =>
+it("a student's progress in a different format is rejected, not treated as empty", () =>
   simulate(async ({ runtime }) => {
     await runtime.fs.makeDirectory("/progress");
     await runtime.fs.writeFile("/progress/events.ndjson", Buffer.from('{"v":99,"lab":"01"}\n'));

@@ -64,7 +64,7 @@ describe("the file system on Windows", () => {
       assert.equal((await runWhileHeld(2000, action)).outcome, outcome);
     });
 
-    it(`fails within five seconds, where it otherwise ${title}, if the file stays open`, async () => {
+    it(`fails within five seconds if the file stays open (normally it ${title})`, async () => {
       const result = await runWhileHeld(60_000, action);
       assert.equal(result.outcome, "EBUSY");
       assert.ok(result.elapsedMs < 5000, `${result.elapsedMs} ms`);

@@ -20,7 +20,7 @@ describe("a leader whose follower lacks a large tree", () => {
     ["SNAP", "too much of one log file is missing", [], 8000],
   ] as const) {
     const data = Buffer.alloc(dataBytes, "x");
-    it(`takes writes while it sends a ${kind} because ${reason}, and the follower ends with the same tree`, async () => {
+    it(`accepts writes while it sends a ${kind} because ${reason}, and the follower ends with the same tree`, async () => {
       const logs: string[] = [];
       const world = new SimulatedWorld({ seed: 1, log: ({ message }) => logs.push(message) });
       /** The leader's last zxid when each piece of an image was encoded. */

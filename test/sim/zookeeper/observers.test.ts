@@ -21,7 +21,7 @@ async function startWithObservers(seed: number) {
 }
 
 describe("an ensemble with observers", () => {
-  it("accepts writes through an observer, also after the leader changes", async () => {
+  it("accepts writes through an observer, even after the leader changes", async () => {
     const { world, ensemble, client, observer } = await startWithObservers(1);
     assert.equal(observer.server?.role?.mode, "observer");
     await world.finish(client.create("/a", Buffer.from("1")), { what: "a write", deadlineMs: 3000 });

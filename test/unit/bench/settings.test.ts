@@ -27,7 +27,7 @@ describe("the settings of a benchmark", () => {
     }
   });
 
-  it("have each key of a topology's conf that its sources spell out", () => {
+  it("include each topology conf key that appears in its sources", () => {
     const uses = globSync("*/**/*.ts", { cwd: folder }).flatMap((path) =>
       [...read(path).matchAll(/["`]((?:topology|storm-lab)\.(?!m?[jt]s\b|jar\b)[a-z.]+)["=]/g)].map(([, key = ""]) => ({
         path: path.replaceAll("\\", "/"),

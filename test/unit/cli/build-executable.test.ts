@@ -36,7 +36,7 @@ describe("the executable of a clone", () => {
     assert.equal(await countBuilds(sourcesMs), 0);
   });
 
-  it("fails with the build's own last words", async () => {
+  it("fails with the build's last output lines", async () => {
     await assert.rejects(countBuilds(null, 1), { code: "SL-HOST-EXECUTABLE", message: /ENOSPC: no space left$/ });
   });
 });

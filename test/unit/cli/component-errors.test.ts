@@ -33,7 +33,7 @@ it("shows each component's newest error with its lines, the earliest component f
   assert.equal(format({ split: [] }), "");
 });
 
-it("lets no error steer the terminal", () => {
+it("escapes terminal control sequences in errors", () => {
   const text = format({
     "a\u001b[2J": [{ error: "b\u001b[2J\nc\u001b[2J", error_time_secs: 0, host: "d\u001b[2J", port: 1 }],
   });

@@ -61,7 +61,7 @@ describe("a command's signal handling", () => {
     assert.deepEqual([emit("SIGHUP"), interruption.signal.aborted], [true, false]);
   });
 
-  it("aborts with exit code 129 when the terminal is closed, and takes no further sign of that for a second Ctrl-C", () => {
+  it("aborts with exit code 129 when the terminal closes, and does not treat a repeated hangup as a second Ctrl-C", () => {
     const eio = Object.assign(new Error("write EIO"), { code: "EIO" });
     for (const first of ["signal", "write"]) {
       const { process, emit, later, interruption, ends } = createFixture({ tty: true });

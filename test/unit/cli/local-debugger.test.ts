@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { it } from "node:test";
 import { startProcess, timeouts } from "../../kit/index.ts";
 
-it("a local run waits at another port if its first one is taken at the last moment", async () => {
+it("a local run listens on another port if its first choice is taken at the last moment", async () => {
   await using local = startProcess(process.execPath, [join(import.meta.dirname, "debugger-program.ts")]);
   await local.waitForLine(/^another program has just taken that port$/, timeouts.process);
   const [, port] = await local.waitForLine(/^Debugger listening on ws:\/\/127\.0\.0\.1:(\d+)/, timeouts.process);

@@ -73,7 +73,7 @@ describe("the command-line parser", () => {
     assert.deepEqual(found?.input.rest, ["--input", "text.txt", "--fast", "more"]);
   });
 
-  it("takes a name for an optional value, but no file and no option", async () => {
+  it("accepts a name as an optional value, but not a file or an option", async () => {
     for (const [line, cluster, rest] of [
       ["--cluster t.ts a", "", ["a"]],
       ["--cluster lab t.ts", "lab", []],
@@ -168,7 +168,7 @@ describe("the command-line parser", () => {
     });
   });
 
-  it("finds the format of an error in words that cannot be parsed", () => {
+  it("detects the error output format in args that cannot be parsed", () => {
     const findFormat = (line: string, env = {}) => parseGlobalsForError(line.split(" "), env).output;
     for (const line of ["lsit -o json", "lsit -ojson", "--output=json lsit", "-o text --output json"])
       assert.equal(findFormat(line), "json", line);
@@ -186,7 +186,7 @@ describe("the command-line parser", () => {
 
 describe("help", () => {
   for (const language of ["en", "zh"]) {
-    it(`fits one screen in ${language}, begins with the students, and names only commands that exist`, async () => {
+    it(`fits one screen in ${language}, begins with the student commands, and names only commands that exist`, async () => {
       for (const args of [[], ["--help"], ["help"], ["--ascii"]]) {
         const terminal = createRecordedTerminal();
         assert.equal(
@@ -223,7 +223,7 @@ describe("help", () => {
     assert.doesNotMatch(terminal.text, /^Commands:/m);
   });
 
-  it("explains a subcommand, and answers a mistyped name as the command line does", async () => {
+  it("explains a subcommand, and handles a mistyped name as the command line does", async () => {
     const parse = async (line: string) => {
       const terminal = createRecordedTerminal();
       return parseCommandLine(line.split(" "), commandTable, "1.2.3", terminal, {}).then(

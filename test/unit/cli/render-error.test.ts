@@ -118,35 +118,35 @@ describe("an error as JSON", () => {
     trace: [],
   };
 
-  it("is one line, whose commands are those of its text", () => {
+  it("is one line, with the same commands as the text form", () => {
     assert.equal(line, `${JSON.stringify({ error: expected })}\n`);
   });
 
-  it("is found among other lines, wherever it was cut", () => {
+  it("is found among other lines, however the output is chunked", () => {
     for (let cut = 10; cut < line.length - 1; cut++)
       assert.deepEqual(findErrorJson(["a log line", line.slice(0, cut), line.slice(cut, -1), "later"]), expected);
   });
 
-  it("is not what user code has printed in a similar form", () => {
+  it("is not confused with similar output from user code", () => {
     for (const other of ['{"error":{"code":1}}', '{"error":"no"}', "✗ SL-USAGE no"])
       assert.equal(findErrorJson([other]), null);
   });
 
-  it("calls any other error a bug", () => {
+  it("reports any other error as a bug", () => {
     assert.equal(findErrorJson([renderError(new Error("x"), json, createRecordedTerminal()).trim()])?.code, "SL-BUG");
   });
 });
 
-describe("an error of the system", () => {
+describe("a system error", () => {
   const render = (fields: object) =>
     renderError(Object.assign(new Error("no"), fields), quiet, createRecordedTerminal());
 
-  it("is no bug if a file was denied", () => {
+  it("is not reported as a bug if access to a file was denied", () => {
     for (const code of ["EACCES", "EPERM", "EROFS"])
       assert.match(render({ code, path: "/a" }), /^✗ SL-FILE-DENIED .* \/a /);
   });
 
-  it("is a bug without a file, or with another code", () => {
+  it("is reported as a bug if it has no file, or a different code", () => {
     for (const fields of [{ code: "EPERM" }, { code: "ENOENT", path: "/a" }])
       assert.match(render(fields), /^✗ SL-BUG /);
   });

@@ -47,7 +47,7 @@ describe("ticks for the whole topology", () => {
     "event time": () => new Join().withTumblingWindow(Duration.seconds(10)).withTimestampField("value"),
   };
   for (const [kind, createBolt] of Object.entries(windows)) {
-    it(`are in no window by ${kind}`, async () => {
+    it(`are not added to windows by ${kind}`, async () => {
       const cluster = new VirtualCluster();
       const seen: unknown[] = [];
       const builder = new TopologyBuilder();
@@ -132,7 +132,7 @@ describe("ticks for the whole topology", () => {
     "SL-TUPLE-TYPE": (tuple: Tuple) => tuple.getString(0),
   };
   for (const [code, read] of Object.entries(reads)) {
-    it(`are named by ${code} when a user's bolt reads one as data`, async () => {
+    it(`are reported as ${code} when a user's bolt reads one as data`, async () => {
       const cluster = new VirtualCluster();
       const builder = new TopologyBuilder();
       builder.setSpout("words", createSlowSpout(cluster, [["a"]]));

@@ -71,7 +71,7 @@ describe("the libraries of a program", () => {
   const list = (code: string, ...libraries: string[]) =>
     listLibraryPackages([parseSourceFile("/A.java", Buffer.from(code))], libraries);
 
-  it("are needed for a connector below Storm's packages, also if it is a jar of the project", () => {
+  it("are needed for a connector below Storm's packages, even if it is a jar of the project", () => {
     const code = "import org.apache.storm.redis.bolt.*; import storm.trident.mysql.*; import org.apache.storm.tuple.*;";
     assert.deepEqual(list(code, "storm-redis-1.1.1.jar", "trident-mysql"), [
       "org.apache.storm.redis.bolt",
@@ -113,7 +113,7 @@ describe("the libraries of a program", () => {
     return count;
   }
 
-  it("are asked for again if Maven or the network was missing, but not if they are gone", async () => {
+  it("are fetched again if Maven or the network was unavailable, but not if they no longer exist", async () => {
     assert.equal(await countDownloads(null), 2);
     const failed = "[ERROR] Could not transfer artifact a:driver:pom:1 from/to";
     assert.equal(await countDownloads(`${failed} school (http://127.0.0.1/school/)`), 2);
@@ -128,7 +128,7 @@ describe("the libraries of a program", () => {
 });
 
 describe("a build script", () => {
-  it("of Gradle names its libraries in either form, with variables", () => {
+  it("for Gradle declares its libraries in either notation, with variables", () => {
     const script = `def jedisVersion = '2.9.0'
       dependencies {
         compileOnly "org.apache.storm:storm-client:\${stormVersion}"
@@ -142,7 +142,7 @@ describe("a build script", () => {
     assert.equal(stormVersion, "2.4.0");
   });
 
-  it("of Gradle names libraries in a list, in a block of one line, and between patterns of files", () => {
+  it("for Gradle declares libraries in a list, in a one-line block, and between file patterns", () => {
     const script = `jar { from 'conf/*' }
       dependencies { compile 'a:one:1' }
       dependencies {
@@ -153,7 +153,7 @@ describe("a build script", () => {
     assert.deepEqual(formatArtifacts(parseGradleScript(script, "").dependencies), ["a:one:1", "a:two:2", "a:three:3"]);
   });
 
-  it("of Leiningen names libraries and resources", () => {
+  it("for Leiningen declares libraries and resources", () => {
     const script = `(defproject a "1" :resource-paths ["scripts"]
       :dependencies [[joda-time "2.3"] [redis.clients/jedis "2.9.0" :exclusions [a]]] ; [b "1"]
       :profiles {:dev {:dependencies [[storm "0.9.0.1"]]}} :plugins [[lein-x "1"]])`;
@@ -163,7 +163,7 @@ describe("a build script", () => {
   });
 });
 
-it("leaves out the serializers for Clojure that storm-core 2.2 brings, and keeps Storm's connectors", () => {
+it("omits the Clojure serializers that storm-core 2.2 depends on, and keeps Storm's connectors", () => {
   const artifacts = ["storm-core", "storm-clojure", "storm-kafka-client"];
   const kept = artifacts.filter((artifact) => isProgramLibrary({ group: "org.apache.storm", artifact }));
   assert.deepEqual(kept, ["storm-kafka-client"]);

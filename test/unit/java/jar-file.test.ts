@@ -29,7 +29,7 @@ describe("a jar in memory", () => {
     assert.deepEqual(files, { "词.txt": "a".repeat(500), changed: "new", added: "more" });
   });
 
-  it("tells the Storm of its pom, but not one in a comment or an exclusion, and none if poms differ", async () => {
+  it("reports its pom's Storm version, ignoring comments and exclusions, and none if its poms disagree", async () => {
     const storm = (version: string) => `<artifactId>storm-core</artifactId><version>${version}</version>`;
     const pom = (version: string) => `<dependency>${storm(version)}</dependency>`;
     const other =

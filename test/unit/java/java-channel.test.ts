@@ -44,7 +44,7 @@ describe("the channel to a JVM", () => {
     });
   });
 
-  it("ends Java at a message that it cannot read, and takes no later one", async () => {
+  it("stops the JVM on an unreadable message, and ignores later messages", async () => {
     const { status, counts, lines } = await call(`{"stormLab":"eve\n${event}${result}`);
     assert.deepEqual([status, counts], ["rejected", []]);
     assert.match(lines.join(), /cannot read a message of 16 characters/);

@@ -19,7 +19,7 @@ describe("the sets of pinned libraries", () => {
     assert.equal(findLibrarySet((await readDependencies("24-pipeline")).toReversed()), librarySets.kafkaAndRedis);
   });
 
-  it("are not taken for another version, or for fewer or more libraries", async () => {
+  it("are not used for another version, or for fewer or more libraries", async () => {
     const lock = await readDependencies("23-lock");
     const pipeline = await readDependencies("24-pipeline");
     const others = [lock.map((each) => ({ ...each, version: "4.3.0" })), pipeline.slice(1), [...lock, ...pipeline]];

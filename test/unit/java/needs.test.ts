@@ -26,19 +26,19 @@ function scan(uses: readonly Use[], settings: readonly string[] = [], hasMysqlDr
   });
 }
 
-describe("the needs of a Java program", () => {
+describe("the requirements of a Java program", () => {
   it("are the servers whose clients it calls, whatever addresses it has", () => {
     assert.deepEqual(scan([kafka, jedis], ["url=jdbc:mysql://a/b"], true).servers, ["kafka", "redis"]);
     assert.deepEqual(scan([[put, "x", "a:9092"]]).servers, []);
   });
 
-  it("have MySQL if JDBC has its driver, and no URL of another database", () => {
+  it("include MySQL if the program has its JDBC driver and no URL of another database", () => {
     assert.deepEqual(scan([jdbc], [], true).servers, ["mysql"]);
     assert.deepEqual(scan([[jdbc[0], "jdbc:sqlite:a.db"]], [], true).servers, []);
     assert.deepEqual(scan([jdbc], ["url=jdbc\\:postgresql\\://a/b"]).others, ["PostgreSQL"]);
   });
 
-  it("have the databases of its settings, without those in comments", () => {
+  it("include the databases in its settings, except commented-out ones", () => {
     const settings = [
       "#url=jdbc:mysql://a/old\r\n",
       '<!--\njdbc:mysql://a/x -->\n<p value="jdbc:mysql://d:3307/shop?a=b"/>',

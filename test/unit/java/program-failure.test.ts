@@ -149,7 +149,7 @@ describe("the error of a program that has failed", () => {
     it(`names no cause for the message alone: ${exception.split("\n")[0]}`, () =>
       assert.match(explain(exception), /\nit was thrown at a\.Main\.main\(Main\.java:9\)\ncorrect the program/));
 
-  it("names a file that the program has missed before, and the line that failed", () => {
+  it("reports a file that the program failed to find earlier, and the line that failed", () => {
     const printed = [
       "java.io.FileNotFoundException: D:/trees.txt (No such file or directory)",
       "10:00:00 Utils [ERROR] Async loop died!",
@@ -163,7 +163,7 @@ describe("the error of a program that has failed", () => {
     );
   });
 
-  it("names the close that has ended a supervisor", () => {
+  it("reports the close call that stopped a supervisor", () => {
     const printed = [
       "10:00:00 Slot [ERROR] Error when processing event",
       "java.lang.IllegalStateException: my own mistake",
@@ -241,18 +241,18 @@ it("the corrected command for a wrong class keeps the program's arguments", () =
   });
 });
 
-it("Java's options keep the blanks within quotes, as STORM_JAR_JVM_OPTS does with Storm 2.8.3", () => {
+it("Java's options keep the spaces within quotes, as STORM_JAR_JVM_OPTS does with Storm 2.8.3", () => {
   assert.deepEqual(parseJavaOptions(` -Dx="a b"  -Xmx1g '-Dy=c "d"'`), ["-Dx=a b", "-Xmx1g", '-Dy=c "d"']);
 });
 
-it("names the library in which an exception was thrown, and the last release of its line", () => {
+it("names the library in which an exception was thrown, and the latest release of its version series", () => {
   const errors = `[ERROR] Async loop died!\njava.lang.NullPointerException
 \tat org.apache.storm.kafka.spout.trident.KafkaTridentSpoutEmitter.seek(KafkaTridentSpoutEmitter.java:1)\n`;
   const { why, hint } = programFailedError({ ...run, findLibrary: () => "storm-kafka-client-1.2.1.jar" }, 1, errors);
   assert.match(`${why} ${hint}`, /library storm-kafka-client 1\.2\.1;.* storm-kafka-client 1\.2\.4$/);
 });
 
-it("tells a library of another version from a missing one, and repeats what was missing at the start", () => {
+it("distinguishes a wrong library version from a missing library, and repeats what was missing at startup", () => {
   const exception = "java.lang.NoClassDefFoundError: c/errors/Newer\n\tat b.Fetch.read(Fetch.java:1)";
   const changes = { findLibrary: () => "c-1.jar", foreseen: { en: "It uses Hive.", zh: "" } };
   assert.match(explain(exception, changes), /b\.Fetch needs another version of c\.errors\.Newer\. It uses Hive\./);

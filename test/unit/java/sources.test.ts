@@ -54,7 +54,7 @@ describe("a Java source file", () => {
     );
   });
 
-  it("is read as GBK if it is not UTF-8, and loses a web page's blanks outside of strings", () => {
+  it("is read as GBK if it is not UTF-8, and has Unicode spaces normalised outside strings", () => {
     const gbk = Buffer.concat([
       Buffer.from('class A { String s = "'),
       Buffer.from("b5a5b4ca", "hex"),
@@ -64,7 +64,7 @@ describe("a Java source file", () => {
     assert.equal(parseSourceFile("/A.java", Buffer.from('\ufeff\u00a0\u3000f("\u00a0");')).text, '  f("\u00a0");');
   });
 
-  it("brings the sources that it needs, and no other program of its folder", async () => {
+  it("pulls in the sources that it needs, but no other program in its folder", async () => {
     const files = {
       "A.java": "class A { B b; Own own; /* Broken */ } class Own {}",
       "B.java": "class B { C c; }",
@@ -86,7 +86,7 @@ describe("a Java source file", () => {
     assert.deepEqual(await listFor("x/A.java", files), ["util/U.java", "x/A.java", "x/F.java", "x/bolts/B.java"]);
   });
 
-  it("loses the imports that it does not use, and keeps its lines", () => {
+  it("has its unused imports removed, and keeps its line numbers", () => {
     const { text } = parseSourceFile(
       "/A.java",
       Buffer.from("import a.Gone;\nimport a.B;\n/** Gone */ class A { B b; }"),
@@ -94,7 +94,7 @@ describe("a Java source file", () => {
     assert.equal(text, "              \nimport a.B;\n/** Gone */ class A { B b; }");
   });
 
-  it("brings the pom and the resources of its project, without tests and what was built", async () => {
+  it("pulls in its project's pom and resources, without tests and build output", async () => {
     const inputs = ["pom.xml", "src/main/java/A.java", "src/main/resources/text.txt"];
     const others = ["src/main/java/build/B.java", "src/test/java/T.java", "target/G.java"];
     const files = Object.fromEntries([...inputs, ...others].map((path) => [path, "<project/>"]));
@@ -111,7 +111,7 @@ describe("a Java source file", () => {
 });
 
 describe("a folder", () => {
-  it("is no Java program because of its node_modules", async () => {
+  it("is not treated as a Java program because of files in node_modules", async () => {
     await using directory = await createFolder({ "ts/node_modules/a/A.java": "", "java/deep/A.java": "" });
     assert.deepEqual(
       [await isJavaSource(fs, directory.join("ts")), await isJavaSource(fs, directory.join("java"))],
@@ -249,7 +249,7 @@ describe("a folder", () => {
     assert.deepEqual(resources, [...names, "resources/split.py"].sort());
   });
 
-  it("packs neither what its pom excludes nor, from its own folder, what tools have made", async () => {
+  it("packs neither files that its pom excludes nor tool output in its own folder", async () => {
     const resource = "<directory>.</directory><excludes><exclude>keys/</exclude><exclude>*.xml</exclude></excludes>";
     const { resources } = await listNeeded({
       "pom.xml": `<project><build><resources><resource>${resource}</resource></resources></build></project>`,
@@ -259,7 +259,7 @@ describe("a folder", () => {
     assert.deepEqual(resources, ["words.txt"]);
   });
 
-  it("in Scala is told how to build a jar", async () => {
+  it("with Scala sources gets a hint on how to build a jar", async () => {
     await using directory = await createFolder({ "build.sbt": "", "src/main/scala/A.scala": "" });
     assert.equal(await isJavaSource(fs, directory.path), true);
     await assert.rejects(choose(directory.path), { code: "SL-JAR-CLASS", hint: /^sbt assembly/ });

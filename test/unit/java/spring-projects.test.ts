@@ -44,8 +44,8 @@ describe("a project with Spring", () => {
   });
 });
 
-describe("the database of a file with SQL", () => {
-  it("is the program's, and otherwise that of the dump", () => {
+describe("the database of an SQL file", () => {
+  it("is the program's database, or else the dump's", () => {
     const dump = { path: "/p/all.sql", text: "/*\n Source Schema   : shop\n*/" };
     assert.equal(chooseDatabase(dump, ["logs", "shop"]), "shop");
     assert.equal(chooseDatabase(dump, ["logs"]), "logs");
@@ -53,7 +53,7 @@ describe("the database of a file with SQL", () => {
     assert.equal(chooseDatabase({ ...dump, text: "" }, []), "all");
   });
 
-  it("is named as the file's own USE chooses it", () => {
+  it("is reported as the one that the file's USE statement selects", () => {
     const list = (text: string) => listLoadedDatabases({ path: "a.sql", text }, "shop");
     assert.deepEqual(list("CREATE DATABASE b; USE `b`;\nCREATE TABLE t (x INT);"), ["b"]);
     assert.deepEqual(list("CREATE TABLE t (x INT);\nuse b;"), ["shop", "b"]);

@@ -23,7 +23,7 @@ it("a trace that differs only in a later line is shown whole", () => {
   assert.deepEqual(fold(...lines), lines);
 });
 
-it("a known stack with a new message leaves that message", () => {
+it("a repeated stack trace with a new message is reduced to that message", () => {
   const other = "java.io.IOException: full";
   assert.deepEqual(fold(head, read, other, read), [head, read, other]);
 });

@@ -12,7 +12,7 @@ function explain(output: string, command: "local" | "submit" = "local"): string 
 
 const refused = "java.net.ConnectException: Connection refused";
 
-describe("the first server or file that a program has missed", () => {
+describe("the first server or file that a program failed to reach", () => {
   const cases: [source: string, output: string, expected: RegExp][] = [
     ["a socket", `${refused}: /127.0.0.1:7777`, /to 127\.0\.0\.1:7777: nothing listens there \| start that server/],
     [
@@ -117,7 +117,7 @@ describe("the first server or file that a program has missed", () => {
     );
   });
 
-  it("is no broker if the client has reached another one", () => {
+  it("is not a broker if the client has reached another one", () => {
     const report = (host: string, outcome: string) =>
       `storm-lab: connection to ${host}:9092 (kafka) by a.B: ${outcome}\n`;
     assert.match(`${explain(report("a", "refused"))}`, /Kafka at a:9092: nothing listens.*--with kafka/);

@@ -111,7 +111,7 @@ describe("a process that a test starts", () => {
     assert.throws(() => process.kill(pid, 0), /ESRCH/);
   });
 
-  it("fails with the program's name when that does not exist", async () => {
+  it("fails with the program's name when the program does not exist", async () => {
     await using child = startProcess("no-such-program", []);
     await assert.rejects(child.exit(timeouts.response), /no-such-program/);
   });

@@ -16,7 +16,7 @@ function play(program: string, steps: string): Model {
   return apply({ ...running, expected: expectExact(count(1), 1) }, steps);
 }
 
-describe("the oracle of sequences", () => {
+describe("the oracle for command sequences", () => {
   const cases: [program: string, steps: string, counted: number[], verdict: string | RegExp][] = [
     ["bolt sqlite", "savepoint", [2, 1], "exact"],
     ["bolt sqlite", "savepoint", [2, 2], /too often: a2/],
@@ -53,7 +53,7 @@ describe("the oracle of sequences", () => {
   });
 });
 
-describe("the refusals of sequences", () => {
+describe("refused commands in a sequence", () => {
   it("are allowed only with a cause", () => {
     const list = (program: string, steps: string, next: string) =>
       listAllowedRefusals(play(program, steps), parseCommand(next));
@@ -79,8 +79,8 @@ describe("the refusals of sequences", () => {
   });
 });
 
-describe("sequences", () => {
-  it("have each command, and each kind of state in each part", () => {
+describe("command sequences", () => {
+  it("cover each command, and each kind of state in each part", () => {
     const all = selectSequences("1-240");
     assertEvery(all, ({ steps }) => steps.length === 10);
     const names = new Set(all.flatMap(({ steps }) => steps.map((step) => parseCommand(step).name)));

@@ -25,7 +25,7 @@ describe("the labs in Java", () => {
     assert.deepEqual(files.get("src/main/resources/sample.txt"), text);
   });
 
-  it("are those that docs/labs.md names", () => {
+  it("match the list in docs/labs.md", () => {
     assert.deepEqual(
       javaLabs.map(({ number }) => number),
       [2, 3, 4, 5, 6, 7, 12, 14, 20, 21, 22, 23, 24],
@@ -96,7 +96,7 @@ describe("the checks of a word count in Java", () => {
     assert.equal((await check("once", printed, { executors: 2 })).met, false);
   });
 
-  it("do not take a spout that starts slowly for one that has nothing to read", async () => {
+  it("do not mistake a spout that starts slowly for one that has nothing to read", async () => {
     const launched = `2027-01-01 07:00:00.000 o.a.s.d.w.Worker main [INFO] Launching worker for w\n${printed}`;
     const activated = `${launched}2027-01-01 07:01:00.000 o.a.s.e.s.SpoutExecutor [INFO] Activating spout lines:[4]`;
     const isMet = async (log: string, silentSecs: number) =>

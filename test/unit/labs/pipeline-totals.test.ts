@@ -8,24 +8,24 @@ const toTotals = (cups: Readonly<Record<string, number>>) => new Map(Object.entr
 describe("the totals of the pipeline", () => {
   const lines = ["Wuhan,3", "Harbin,1", "hello", "Wuhan,4", "Wuhan,2"];
 
-  it("leave out lines that are no orders", () => {
+  it("omit lines that are not orders", () => {
     assert.deepEqual(sumOrders(lines), toTotals({ Wuhan: 9, Harbin: 1 }));
   });
 
-  it("have forgotten the first orders only if they have all later ones", () => {
+  it("count as missing the first orders only if they include all later orders", () => {
     assert.equal(countForgotten(toTotals({ Wuhan: 6, Harbin: 1 }), lines), 1);
     assert.equal(countForgotten(toTotals({ Wuhan: 2, Harbin: 1 }), lines), null);
     assert.equal(countForgotten(toTotals({ Wuhan: 9, Harbin: 1 }), lines), null);
   });
 
-  it("are read from each kind of value of storm-redis, of which only one is opaque", () => {
+  it("are read from each kind of storm-redis value, only one of which is opaque", () => {
     const totals = toTotals({ Wuhan: 9 });
     assert.deepEqual(parseHash({ Wuhan: "9" }), { totals, isOpaque: false });
     assert.deepEqual(parseHash({ Wuhan: "[5,9]" }), { totals, isOpaque: false });
     assert.deepEqual(parseHash({ Wuhan: "[5,9,null]" }), { totals, isOpaque: true });
   });
 
-  it("are not mixed with those of a run whose number begins alike", () => {
+  it("are not mixed with those of a run whose number has the same prefix", () => {
     const texts = { 'exact-1:["Wuhan"]': "9", 'exact-11:["Harbin"]': "1", "exact-11/transaction/0": "{}" };
     const stored = parseState("exact-1", new Map(Object.entries(texts)));
     assert.deepEqual(stored, { totals: toTotals({ Wuhan: 9 }), isOpaque: false });

@@ -53,7 +53,7 @@ function listCode(family: ShellFamily): string[] {
 }
 
 describe("the texts of the labs", () => {
-  it("name no program of POSIX on Windows", () => {
+  it("mention no POSIX program on Windows", () => {
     const findPosix = (family: ShellFamily) => listCode(family).filter((code) => posixPrograms.test(code));
     assert.deepEqual(findPosix("windows"), []);
     assert.ok(findPosix("posix").includes("cp zoo_sample.cfg zoo.cfg"));
@@ -68,14 +68,14 @@ describe("the texts of the labs", () => {
         );
   });
 
-  it("name no program of Windows elsewhere", () => {
+  it("mention no Windows program on other systems", () => {
     assert.deepEqual(
       listCode("posix").filter((code) => /^(cmd|copy|dir|findstr|taskkill|\w+\.exe)( |$)/.test(code)),
       [],
     );
   });
 
-  it("give storm-lab and Maven only arguments that sh, cmd and PowerShell read alike", () => {
+  it("give storm-lab and Maven only arguments that sh, cmd and PowerShell parse identically", () => {
     const commands = listCode("windows").filter((code) => /^(storm-lab|mvn) /.test(code));
     // PowerShell splits an option such as -Da.b at its dot.
     const isPlain = (word: string) => /^("[^"$`%\\!]+"|--?\w[\w-]*|[\p{L}\d./][\p{L}\w./:=+-]*)$/u.test(word);
@@ -86,7 +86,7 @@ describe("the texts of the labs", () => {
     assert.ok(commands.length > 500);
   });
 
-  it("have the same steps and as many hints on each system and in each language, and show no marker", () => {
+  it("have the same steps and number of hints on each system and in each language, and show no marker", () => {
     const outline = (text: string) =>
       [...parseLabText(text).steps].map(([id, { hints }]) => `${id} ${hints.filter((hint) => hint !== "").length}`);
     for (const text of texts) {

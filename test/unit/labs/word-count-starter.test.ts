@@ -72,7 +72,7 @@ test("the starter keeps its intended bug: its bolts neither anchor nor ack", asy
   assert.deepEqual(count.acked, []);
 });
 
-test("the starter's sample text has 59 words, 7 of them the", () => {
+test("the starter's sample text has 59 words, 7 of which are 'the'", () => {
   const { words, counts } = countWords(readFileSync(sampleTextUrl));
   assert.equal(words, 59);
   assert.equal(counts.get("the"), 7);

@@ -11,7 +11,7 @@ import { refuseForeignHost } from "../../../provision/operations/foreign-host.ts
 import type { AllowEntry } from "../../../src/runtime/index.ts";
 
 describe("allow: in cluster.yaml", () => {
-  it("takes all for every address of both families", () => {
+  it("interprets 'all' as every IPv4 and IPv6 address", () => {
     const { allow } = buildAllowList({ ...defaultSpec, allow: [{ from: "all", services: ["ui"] }] }, []);
     assert.deepEqual(allow, [
       { from: "0.0.0.0/0", services: ["ui"] },
@@ -34,7 +34,7 @@ describe("allow: in cluster.yaml", () => {
     assert.deepEqual(await parseClusterFile(formatClusterFile(spec), null), spec);
   });
 
-  it("refuses what would match nobody, or somebody else", async () => {
+  it("rejects an entry that would match no client, or the wrong client", async () => {
     for (const source of ["192.168.1", "192.168.1.*", "10.0.0.0/33", "10.0.0.256", "node1:8080", "a b", ""])
       await assert.rejects(
         parseClusterFile(`allow: ["${source}"]`, null),
@@ -83,7 +83,7 @@ describe("a host that has a cluster of the same name", () => {
     assert.throws(() => refuseForeignHost(spec, [foreign], 3, "a"), { code: "SL-CLUSTER-FOREIGN" });
   });
 
-  it("is ours if we know its password or one of its peers, if another host shares it, or if no other host answers", () => {
+  it("is ours if we know its password or one of its peers, if another host shares it, or if no other host responds", () => {
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign], 3, "b"));
     assert.doesNotThrow(() => refuseForeignHost(spec, [{ ...foreign, peers: ["a1", "b2"] }], 3, "a"));
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign, { ...foreign, host: "a1" }], 3, null));
@@ -107,7 +107,7 @@ describe("two allow lists", () => {
     assert.deepEqual(subtractAllowEntries(narrow, wide), []);
   });
 
-  it("have in common what the narrower one permits, in either order", () => {
+  it("intersect to what the narrower list permits, in either order", () => {
     assert.deepEqual(intersectAllowEntries(wide, narrow), narrow);
     assert.deepEqual(intersectAllowEntries(narrow, wide), narrow);
   });

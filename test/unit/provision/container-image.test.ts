@@ -20,7 +20,7 @@ import { assertEvery } from "../../kit/index.ts";
 const block = 512;
 
 describe("an archive for a container engine", () => {
-  it("holds its entries in the format ustar, each on a block of its own", async () => {
+  it("holds its entries in ustar format, each on a block of its own", async () => {
     const bytes = await packTar([
       { path: "etc", mode: 0o755, content: { kind: "folder" } },
       { path: "etc/name", mode: 0o644, content: toTarContent("node1\n") },
@@ -62,7 +62,7 @@ describe("an archive for a container engine", () => {
   });
 });
 
-it("the image is for x64, except on another Linux, which copies its own programs", () => {
+it("the image is for x64, except on Linux of another architecture, which copies its own programs", () => {
   const spec = { ...defaultSpec, target: "containers" } as const;
   const choose = (system: string) => [getNodeArch(spec, system), copiesLocalPrograms(spec, system)];
   for (const system of ["linux-x64", "win32-x64", "darwin-arm64"]) assert.deepEqual(choose(system), ["x64", false]);

@@ -124,7 +124,7 @@ async function setUp(context: TestContext) {
 }
 
 describe("a node's container", { skip: posixOnly("the socket of an engine") }, () => {
-  it("is replaced in good order when its limits change, but not for an image that is missing or lacks a tool", async (context) => {
+  it("is replaced gracefully when its limits change, but not for an image that is missing or lacks a tool", async (context) => {
     const { engine, options, plan } = await setUp(context);
     const changed = { ...options, limits: { cpus: 1 } };
     assert.deepEqual(await plan(changed), [
@@ -140,7 +140,7 @@ describe("a node's container", { skip: posixOnly("the socket of an engine") }, (
     assert.deepEqual([await plan(changed), engine.stopped], [[], [name]]);
   });
 
-  it("is lost while it is paused or stopped, and is woken unless its port is taken", async (context) => {
+  it("counts as lost while paused or stopped, and is resumed unless its port is in use", async (context) => {
     const { engine, options, plan, setState } = await setUp(context);
     for (const state of [{ Paused: true }, { Running: false }]) {
       setState(state);
@@ -167,7 +167,7 @@ describe("a node's container", { skip: posixOnly("the socket of an engine") }, (
     assert.deepEqual(await plan(), ["create its container", { isNew: true, isReplaced: false }]);
   });
 
-  it("gives a program its input, and tells its exit code from a signal and from the container's end", async (context) => {
+  it("passes input to a program, and distinguishes its exit code from a signal and from the container stopping", async (context) => {
     const { engine, options, setState } = await setUp(context);
     const host = await reachContainer(options, "node1");
     for (const [code, expected] of [

@@ -54,7 +54,7 @@ describe("a container engine", () => {
   });
 
   // The files and the order are those of docker 28.2.
-  it("is the one of DOCKER_HOST, else of DOCKER_CONTEXT, else of the current context", async () => {
+  it("is chosen by DOCKER_HOST, then by DOCKER_CONTEXT, then by the current context", async () => {
     await using folder = await createTemporaryDirectory();
     const digests = {
       desk: "49be417ad74080a0031b636b44cfc26fdd0065492d6cd3b033960c4414955cf7",
@@ -76,7 +76,7 @@ describe("a container engine", () => {
     assert.match(await explain({ DOCKER_CONTEXT: "desk", DOCKER_CONFIG: folder.path }), /no Docker context desk/);
   });
 
-  it("that does not run is started with the command of the installed one", {
+  it("that is not running is started with the installed engine's command", {
     skip: platform !== "linux" && "needs the engines of Linux",
   }, async () => {
     await using folder = await createTemporaryDirectory();

@@ -13,7 +13,7 @@ it("a cluster file keeps any password, and hides it when it is shown", async () 
   }
 });
 
-it("a mistake in a server's entry is named, without the password", async () => {
+it("a mistake in a server's entry is reported, without the password", async () => {
   const mistakes = [
     ["{ name: redis, address: node1 }", /services.0.address must be host:port/],
     ["{ name: redis, address: 'a:65536' }", /address must be host:port/],
@@ -38,7 +38,7 @@ it("a mistake in a server's entry is named, without the password", async () => {
   }
 });
 
-it("the login of the user's Redis goes only to that server", () => {
+it("the credentials of the user's Redis are sent only to that server", () => {
   const server = { host: "node1", port: 6380, password: "a@b" };
   for (const address of ["redis://localhost/2", "redis://127.0.0.1:6379/2", "redis://:*****@node1:6380/2"])
     assert.equal(redirectRedis(address, server), "redis://:a%40b@node1:6380/2");

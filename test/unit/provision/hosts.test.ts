@@ -39,7 +39,7 @@ describe("logs on hosts", () => {
   const unknown = { host: "node2", code: 2, stdout: "", stderr: `${JSON.stringify({ error })}\n` };
   const empty = { host: "node3", code: 127, stdout: "", stderr: "sh: storm-lab: not found\n" };
 
-  it("are called unknown only if every host says so", () => {
+  it("are reported as unknown only if no host knows them", () => {
     assert.throws(() => checkHostResults("wc", { ended: [unknown], lost: [] }), { code: "SL-CLUSTER-TARGET" });
     assert.throws(() => checkHostResults("wc", { ended: [unknown, empty], lost: [] }), {
       code: "SL-HOST-PROGRAM",
@@ -47,7 +47,7 @@ describe("logs on hosts", () => {
     });
   });
 
-  it("name a host that has failed while another has answered", () => {
+  it("report a host that failed while another responded", () => {
     const { failures } = checkHostResults("wc", { ended: [found, unknown, empty], lost: [] });
     assert.deepEqual(
       failures.map(({ message }) => message),

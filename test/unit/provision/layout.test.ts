@@ -211,7 +211,7 @@ describe("the storm.yaml of a node", () => {
       assert.ok(text.split("\n").includes(line), line);
   });
 
-  it("has the lines of cluster.yaml last, so that they win", () => {
+  it("has the lines of cluster.yaml last, so that they take precedence", () => {
     assert.match(text, /channel\.id: 123456789012345678\ntopology\.message\.timeout\.secs: 5\n$/);
     assert.match(buildClientStormYaml(layout), /topology\.message\.timeout\.secs: 5\n$/);
   });
@@ -247,7 +247,7 @@ describe("the storm.yaml of a node", () => {
   });
 });
 
-it("a host goes by its own name, so that no name means two machines", async () => {
+it("a host is shown under its own name, so that no name refers to two machines", async () => {
   const listNames = async (...hosts: string[]) => {
     const spec = await parseClusterFile(`target: ssh\nhosts: [${hosts.map((host) => `{ host: ${host} }`)}]`, null);
     return hosts.map((_, index) => getHostName({ name: `node${index + 1}`, spec, number: index + 1 }));
@@ -257,7 +257,7 @@ it("a host goes by its own name, so that no name means two machines", async () =
   assert.deepEqual(await listNames("192.0.2.1", "192.0.2.2", "192.0.2.3"), ["node1", "node2", "node3"]);
 });
 
-it("a person may name a node by its host, and the host's name counts first", async () => {
+it("a user may refer to a node by its host's name, which takes precedence", async () => {
   const spec = await parseClusterFile("target: ssh\nhosts: [{ host: node1 }, { host: node4 }, { host: node2 }]", null);
   const typed = ["node4", "node2", "node4:6700", "node3", "nimbus"];
   assert.deepEqual(

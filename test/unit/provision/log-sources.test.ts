@@ -4,7 +4,7 @@ import { layoutCluster } from "../../../provision/cluster/layout.ts";
 import { defaultSpec, logSources, type ProvisionContext } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
-it("a topology's name selects the logs of its last submission, also after a restart of nimbus", async () => {
+it("a topology's name selects the logs of its last submission, even after a restart of nimbus", async () => {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const { runtime } = world.start({ host: "a", name: "logs" });
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the test ends" });
@@ -24,7 +24,7 @@ it("a topology's name selects the logs of its last submission, also after a rest
   );
 });
 
-it("a worker's file of metrics is a log once a consumer has written to it", async () => {
+it("a worker's metrics file counts as a log once a consumer has written to it", async () => {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const { runtime } = world.start({ host: "a", name: "logs" });
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the test ends" });

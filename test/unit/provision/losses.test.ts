@@ -85,7 +85,7 @@ describe("a plan for containers", () => {
     assert.deepEqual(listLines(withFile("node2", { isLost: true }), two, null), ended);
   });
 
-  it("loses with a replaced container its memory and the files outside its volume", () => {
+  it("loses a replaced container's memory and the files outside its volume", () => {
     const replace: Action = { kind: "machine", what: summary, isReplaced: true };
     const parts = listClusterParts(two).map((part) => ({ ...part, actions: part.name === "node2" ? [replace] : [] }));
     const actions: Action[] = [{ kind: "hosts", do: "up", parts }];
@@ -103,7 +103,7 @@ describe("a plan for hosts", () => {
   const two = createLayout("ssh", 2);
   const one = createLayout("ssh", 1);
 
-  it("leaves a state behind on a host that leaves, and says so only once", () => {
+  it("leaves a state behind on a removed host, and reports that only once", () => {
     assert.deepEqual(listLines(withFile("gamma"), two, one), [
       `! ${state} is left behind on gamma, where no worker runs any more`,
     ]);
@@ -114,7 +114,7 @@ describe("a plan for hosts", () => {
     assert.deepEqual(listLines(withFile("gamma"), two, null), [...ended, `${state} stays on gamma`]);
   });
 
-  it("loses a state in memory with its host or its slot, but not on a supervisor that a person has started", () => {
+  it("loses a state in memory with its host or its slot, but not on a supervisor that was started by hand", () => {
     const fewerSlots = createLayout("ssh", 2, { supervisors: { ...two.spec.supervisors, slots: 2 } });
     assert.deepEqual(listLines(withMemory("gamma"), two, one), [memoryLost]);
     assert.deepEqual(listLines(withMemory("beta"), two, one), []);
@@ -123,7 +123,7 @@ describe("a plan for hosts", () => {
     assert.deepEqual(listLines(withMemory("other"), two, one), []);
   });
 
-  it("keeps the positions in a ZooKeeper that is not its own, and loses them when it changes to one", () => {
+  it("keeps the positions in an external ZooKeeper, and loses them when switching to an external ZooKeeper", () => {
     const existing = createLayout("ssh", 2, { zookeeper: { ...defaultSpec.zookeeper, existing: ["zk:2181"] } });
     const facts = { ...withFile("beta"), files: [] };
     assert.deepEqual(listLines(facts, existing, null), ended.slice(0, 1));
@@ -156,7 +156,7 @@ describe("a plan for one machine", () => {
     assert.deepEqual(listLines(withFile("127.0.0.3"), layout, createLayout("processes", 1)), []);
   });
 
-  it("deletes with down only a file in the cluster's folder", () => {
+  it("deletes a file on down only if it is in the cluster's folder", () => {
     const { actions } = planDown("c", folder, observe(id), false);
     assert.equal(listLines(withFile("127.0.0.2"), layout, null, actions).at(-1), `${state} stays on 127.0.0.2`);
     const inside = withFile("127.0.0.2", { key: `${folder}/a.db` });
@@ -164,7 +164,7 @@ describe("a plan for one machine", () => {
   });
 });
 
-describe("the components that keep something", () => {
+describe("the components that store data", () => {
   for (const [kind, database, inMemory] of [
     ["bolt", "memory", 1],
     ["bolt", "sqlite:/a.db", 0],
@@ -180,7 +180,7 @@ describe("the components that keep something", () => {
     });
 });
 
-describe("a plan that cannot ask the cluster", () => {
+describe("a plan that cannot query the cluster", () => {
   const silent: StateFacts = { topologies: [], files: null };
   const deleted = (node: string) => `! files of the container ${node} are deleted, and may hold a state`;
 
@@ -193,7 +193,7 @@ describe("a plan that cannot ask the cluster", () => {
     ]);
   });
 
-  it("needs none where the files stay", () => {
+  it("needs no consent if the files are kept", () => {
     for (const target of ["processes", "ssh"] as const)
       assert.deepEqual(listLines(silent, createLayout(target, 2), null), []);
     assert.deepEqual(listLines(silent, createLayout("containers", 2), createLayout("containers", 3)), []);
@@ -287,7 +287,7 @@ describe("the services in a plan", () => {
     assert.doesNotMatch(JSON.stringify(sinks), /sesame/);
   });
 
-  it("say what is not shown, and what could not be looked at", () => {
+  it("report what is omitted, and what could not be inspected", () => {
     const loss = { kind: "service", service: "redis", outcome: "deleted", topology: null } as const;
     assert.equal(
       describePlannedLoss({ ...loss, contents: { count: 30, names: ["a", "b"] }, usedBy: ["words"] }).en,

@@ -124,7 +124,7 @@ describe("the plan of up", () => {
   });
 });
 
-describe("the plan for another number of ZooKeeper servers", () => {
+describe("the plan for a different number of ZooKeeper servers", () => {
   const withServers = (servers: number) =>
     ({ ...defaultSpec, zookeeper: { ...defaultSpec.zookeeper, servers } }) as ClusterSpec;
   for (const [before, after, expected] of [

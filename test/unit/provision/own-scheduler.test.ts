@@ -23,7 +23,7 @@ describe("a scheduler in cluster.yaml", () => {
       assert.deepEqual(listFilesWith('\nstorm.scheduler: "./fair.ts"'), listConfPaths("storm.yaml"));
     });
 
-  it("belongs to a lab only if it lies in the lab's folder", () => {
+  it("belongs to a lab only if it is in the lab's folder", () => {
     const isLabs = (named: string, folder = "/a/lab-17") => hasSchedulerIn({ "storm.scheduler": named }, folder);
     assert.equal(isLabs("/a/lab-17/scheduler.js"), true);
     assert.equal(isLabs("/a/lab-17/solution/scheduler.ts"), true);

@@ -24,7 +24,7 @@ describe("the ports of containers at one address", () => {
         assert.deepEqual(all, [...new Set(all)]);
       });
 
-  it("lead a client to each ZooKeeper server and each nimbus", () => {
+  it("let a client reach each ZooKeeper server and each nimbus", () => {
     const conf = new StormConf(
       parseStormYaml(buildClientStormYaml(publish({ nimbus: { count: 2 } })), "storm.yaml").values,
     );

@@ -41,13 +41,13 @@ describe("a slow login", { skip }, () => {
     assert.equal(await logIn(16), "in\n");
   });
 
-  it("is given up after two minutes, and the host is not called off", async () => {
+  it("is abandoned after two minutes, and the host is not reported as switched off", async () => {
     await assert.rejects(logIn(61), { code: "SL-HOST-UNREACHABLE", why: /the login takes too long/ });
   });
 });
 
 describe("hosts behind forwarded ports of one address", { skip }, () => {
-  it("each get their own connections, and go by their names in errors", async () => {
+  it("each get their own connections, and are identified by name in errors", async () => {
     await using home = await createTemporaryDirectory();
     await using master = await startSshServer({ forwards: "nothing" });
     await using slave = await startSshServer({ forwards: "nothing" });

@@ -23,7 +23,7 @@ describe("a row of ps", () => {
     }
   });
 
-  it("gives the start time, the processor time, the memory and a pause", () => {
+  it("yields the start time, the CPU time, the memory and whether the process is paused", () => {
     assert.deepEqual(parsePsRow("Ts    61:02.35  40960 Sun Dec  6 04:24:17 2026    \n"), {
       identity: "Sun-Dec-6-04:24:17-2026",
       cpuMs: 3_662_350,
@@ -32,7 +32,7 @@ describe("a row of ps", () => {
     });
   });
 
-  it("stands for no process when it is missing, or a zombie's", () => {
+  it("yields no process when it is missing, or describes a zombie", () => {
     assert.deepEqual(["", "Z+    0:00.00      0 Sun Dec  6 04:24:17 2026\n"].map(parsePsRow), [null, null]);
   });
 });

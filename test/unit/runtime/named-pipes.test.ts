@@ -49,7 +49,7 @@ describe("pipes to a child process", () => {
       assert.deepEqual(await child.exited, { code: 0, signal: null });
     });
 
-  it("lead to a child that runs at a lower priority than this process", {
+  it("connect to a child that runs at a lower priority than this process", {
     skip: posixOnly("small steps of priority"),
   }, async () => {
     const child = await processes.spawn(repeat);

@@ -11,7 +11,7 @@ const args = [...flags, join(import.meta.dirname, "pretenuring-program.ts")];
 const measureGrowth = async (mode: string) =>
   Number(await waitForOutput(startProcess(process.execPath, [...args, mode]), timeouts.command));
 
-it("a worker keeps short-lived objects in the young generation, also after earlier ones have lived long", async () => {
+it("a worker keeps short-lived objects in the young generation, even after earlier ones have lived long", async () => {
   assert.ok((await measureGrowth("default")) > 4 * megabyte, "V8 no longer pretenures here: is the flag still needed?");
   assert.ok((await measureGrowth("tuned")) < megabyte);
 });

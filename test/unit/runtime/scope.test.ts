@@ -23,7 +23,7 @@ describe("a scope", () => {
     assert.deepEqual(events, ["b", "a"]);
   });
 
-  it("logs the error of a task only if nobody waits for its end", async () => {
+  it("logs a task's error only if no caller awaits the task", async () => {
     const { world, timers, events, record } = createScope();
     const log = { error: record } as unknown as Log;
     const watched = new Scope({ timers, log });
@@ -65,7 +65,7 @@ describe("a scope", () => {
     await scope.close();
   });
 
-  it("closes a resource that arrives after the stop, and ends the start there", async () => {
+  it("closes a resource that is acquired after the stop, and aborts the startup", async () => {
     const parent = new AbortController();
     const { world, timers, scope, events, record } = createScope(parent.signal);
     const starting = scope.start(async () => {
@@ -88,7 +88,7 @@ describe("a scope", () => {
     assert.deepEqual(events, ["opened"]);
   });
 
-  it("does not start below an aborted signal", async () => {
+  it("does not start if its parent signal is already aborted", async () => {
     const { scope, events, record } = createScope(AbortSignal.abort());
     await assert.rejects(
       scope.start(() => record("started")),

@@ -16,7 +16,7 @@ const program = `
   for (const file of open) await file.close();
   console.log(JSON.stringify({ messages, codes, is: processes.getIdentity(process.pid) !== null }));`;
 
-it("a process that is out of file descriptors reports it once, and does not take a live process for dead", {
+it("a process that is out of file descriptors reports it once, and does not report a live process as dead", {
   skip: linuxOnly("/proc"),
 }, async () => {
   const args = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];

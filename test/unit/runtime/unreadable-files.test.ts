@@ -29,7 +29,7 @@ const readers: [name: string, read: (fs: FileSystem, folder: string) => Promise<
 ];
 
 for (const [name, read, nothing] of readers)
-  it(`${name} tells a failed read from a missing file`, async () => {
+  it(`${name} distinguishes a failed read from a missing file`, async () => {
     await using directory = await createTemporaryDirectory();
     assert.deepEqual(await read(failReads("ENOENT"), directory.path), nothing);
     for (const code of ["EACCES", "EIO", "EMFILE"])
@@ -41,6 +41,6 @@ it("ignoreDenied hides no failure of the disk", () => {
   assert.throws(() => ignoreDenied(new FsError("EIO", "/a", ""), null), { code: "EIO" });
 });
 
-it("a name that is too long leads to no file", async () => {
+it("a name that is too long is treated as a missing file", async () => {
   assert.equal(await realFileSystem.stat("x".repeat(300)), null);
 });

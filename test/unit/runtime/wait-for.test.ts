@@ -51,7 +51,7 @@ describe("waitFor", () => {
     assert.equal((await wait({ isExact: true }, () => false, 4)).secs, 3);
   });
 
-  it("ends with its signal, and with an error of the check", async () => {
+  it("stops when its signal aborts, or when the check throws", async () => {
     const stop = new AbortController();
     assert.deepEqual(await wait({ signal: stop.signal }, () => stop.abort()), { value: undefined, secs: 0, log: [] });
     await assert.rejects(

@@ -29,7 +29,7 @@ function runOut(getCpuMs: (nowMs: number) => number | null, { isPaused = false, 
 }
 
 describe("a limit on the work of a process", () => {
-  it("calls it busy only when it has had the whole limit as processor time", () => {
+  it("reports the process as busy only once it has used the whole limit in CPU time", () => {
     assert.deepEqual(
       runOut((ms) => ms),
       ["busy", 101],
@@ -44,14 +44,14 @@ describe("a limit on the work of a process", () => {
     );
   });
 
-  it("calls it idle when it has stopped working for as long as the limit", () => {
+  it("reports the process as idle once it has done no work for the length of the limit", () => {
     assert.deepEqual(
       runOut((ms) => Math.min(ms, 30_000) + ms / 1000),
       ["idle", 130],
     );
   });
 
-  it("does not blame one that gets little time, is paused, or cannot be measured", () => {
+  it("does not blame a process that gets little CPU time, is paused, or cannot be measured", () => {
     assert.deepEqual(
       runOut((ms) => ms / 50),
       ["starved", 500],

@@ -41,7 +41,7 @@ export {\n  list as values,\n  second\n};\n`;
     assert.equal(toChunkScript("async function f() {\n  await f();\n}\n").isAsync, false);
   });
 
-  it("leaves a text alone that looks like an import", () => {
+  it("does not change a string that looks like an import", () => {
     const text = 'a\nimport { b } from "./chunk-B.cjs";\nimport("c")';
     assert.deepEqual(run(`var text = \`${text}\`;\nexport {\n  text\n};\n`), { text });
   });
@@ -52,7 +52,7 @@ export {\n  list as values,\n  second\n};\n`;
     assert.deepEqual(run(source), { found: true });
   });
 
-  it("keeps the number of each line", () => {
+  it("preserves line numbers", () => {
     const source = 'import {\n  one,\n  two\n} from "./chunk-A.cjs";\nthrow new Error("in line 5");\n';
     assert.throws(() => run(source), { stack: /chunk\.cjs:5:/ });
   });

@@ -19,7 +19,7 @@ describe("the explanation of a defined error", () => {
     ]);
   });
 
-  it("names the line of a text that is no literal", () => {
+  it("reports the line of a text that is not a literal", () => {
     assert.throws(() => extract("usualHint"), /a\.ts:2: /);
   });
 });

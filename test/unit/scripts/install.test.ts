@@ -78,7 +78,7 @@ describe("the install of a checkout", () => {
     );
   });
 
-  it("accepts an npm ci by hand, unless that has left out the devDependencies", async () => {
+  it("accepts a manual npm ci, unless it omitted the devDependencies", async () => {
     await using dir = await createCheckout();
     mkdirSync(dir.join("node_modules"));
     writeFileSync(dir.join("node_modules/.package-lock.json"), "");
@@ -99,7 +99,7 @@ describe("the install of a checkout", () => {
     assert.deepEqual(without("postject"), ["start", "lab", "build"]);
   });
 
-  it("does not take Yarn or pnpm for npm", async () => {
+  it("does not mistake Yarn or pnpm for npm", async () => {
     await using dir = await createCheckout();
     for (const program of ["yarn.js", "pnpm.cjs"]) {
       writeFileSync(dir.join(program), fakeNpm);

@@ -66,7 +66,7 @@ describe("the rotation", () => {
     assert.deepEqual(listNames(ordered), Object.keys(expected));
   });
 
-  it("follows the required jobs, except for a first job that is longer than they all", () => {
+  it("follows the required jobs, except for a first job that is longer than all of them", () => {
     const required = toJobs({ required: { clockSecs: 5 } });
     const rotation = toJobs({ long: { clockSecs: 9 }, short: { clockSecs: 1 } });
     assert.deepEqual(listNames(appendRotation(required, rotation)), ["long", "required", "short"]);

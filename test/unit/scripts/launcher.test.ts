@@ -19,7 +19,7 @@ const echo = { "storm-lab": 'echo "$@"' };
 const unfit = { "storm-lab": "echo GLIBC_2.28 not found >&2; exit 1" };
 
 describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, () => {
-  it("unpacks once beside the file, without the libraries that the system has, also if many start at once", async () => {
+  it("unpacks once beside the file, without the libraries that the system has, even if many start at once", async () => {
     await using folder = await createTemporaryDirectory();
     const digest = await write(folder, { ...echo, "lib/storm-lab": "exit 1" });
     const outputs = await Promise.all(["a  b", "c", "d"].map((word) => run(folder, word)));

@@ -27,7 +27,7 @@ describe("a release", () => {
     assert.equal(formatChecksums([["a.txt", Buffer.from("abc")]]), line);
   });
 
-  it("reads the system of a program from its header", () => {
+  it("reads a program's target platform from its header", () => {
     assert.equal(findSystem(readFileSync(process.execPath)), `${process.platform}-${process.arch}`);
     assert.equal(findSystem(Buffer.from("#!/bin/sh\nexec node program.js\n")), undefined);
   });

@@ -59,7 +59,7 @@ it("a topic's name follows Kafka's rule", () => {
   assert.deepEqual(["a.b-c_1", "", "..", "a b", "主题", "a".repeat(250)].filter(isTopicName), ["a.b-c_1"]);
 });
 
-it("the last words of a server are its last complaint, and not what follows that", () => {
+it("a server's final error is the last error that it logged, not the lines after it", () => {
   const choose = (...lines: string[]) => lines.reduce(chooseLastError, "");
   assert.equal(choose("INFO one", "INFO two"), "INFO two");
   assert.equal(

@@ -5,7 +5,7 @@ import { findRelease, parseMissingArtifacts } from "../../../src/tools/apache/mi
 const start =
   "[ERROR] Failed to execute goal on project software: Could not resolve dependencies for project a:software:pom:1: ";
 
-it("reads from Maven's complaint which artifacts it cannot get", () => {
+it("parses the unavailable artifacts from Maven's error output", () => {
   const parse = (rest: string) =>
     parseMissingArtifacts([start + rest]).map(({ group, artifact }) => `${group}:${artifact}`);
   assert.deepEqual(parse("Could not find artifact clj-time:clj-time:jar:0.4.1 in central"), ["clj-time:clj-time"]);
@@ -22,7 +22,7 @@ it("reads from Maven's complaint which artifacts it cannot get", () => {
   assert.deepEqual(parse("something else"), []);
 });
 
-it("knows the release of a SNAPSHOT and of a vendor's version", () => {
+it("derives the release of a SNAPSHOT and of a vendor's version", () => {
   const versions = [
     "0.9.2-incubating-SNAPSHOT",
     "1.2.0-cdh5.7.0",

@@ -31,13 +31,13 @@ describe("the address of conda-forge", () => {
       assert.deepEqual(await read(condarc), { url: "http://m.invalid/cloud/conda-forge", proxy: null });
     });
 
-  it("comes first from the variable, with the proxy for its protocol", async () => {
+  it("comes first from the environment variable, with the proxy for its protocol", async () => {
     const condarc = "channel_alias: http://a.invalid\nproxy_servers: { http: one, https: two }";
     const { url, proxy } = await read(condarc, { STORM_LAB_CONDA_MIRROR: "https://b.invalid/c/" });
     assert.deepEqual([url, proxy?.address], ["https://b.invalid/c", "two"]);
   });
 
-  it("comes from the library without a mirror", async () => {
+  it("is the library's default if no mirror is configured", async () => {
     assert.match((await read("channels: [conda-forge]")).url, /^https:\/\/[\w./]+\/conda-forge$/);
   });
 

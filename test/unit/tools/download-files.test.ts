@@ -55,7 +55,7 @@ describe("the downloader", { skip: onlyWithProgram("curl"), concurrency: true },
     assert.deepEqual(site.starts, [0, 2, 4, 6, 8]);
   });
 
-  it("ends a stalled transfer, and tries again", async () => {
+  it("aborts a stalled transfer, and retries", async () => {
     await using site = await serve((response, start) => site.starts.length > 1 && sendRest(response, start));
     await site.download({ stallSeconds: 1 });
     assert.deepEqual(site.starts, [0, 0]);
@@ -89,7 +89,7 @@ describe("the downloader", { skip: onlyWithProgram("curl"), concurrency: true },
       assert.equal(site.starts.length, attempts);
     });
 
-  it("names a full disk, and frees its space", { skip: !existsSync("/dev/full") && "needs /dev/full" }, async () => {
+  it("reports a full disk, and frees its space", { skip: !existsSync("/dev/full") && "needs /dev/full" }, async () => {
     await using site = await serve(sendRest);
     await symlink("/dev/full", site.folder.join(abandoned));
     await assert.rejects(site.download(), { why: /disk is full/ });

@@ -65,7 +65,7 @@ describe("pinned jars", () => {
   const formatMirrors = (port: number) =>
     `<mirrors>${formatMirror("m", "*", `http://127.0.0.1:${port}/repo/`)}</mirrors>`;
 
-  it("come from Maven's folder if their checksum fits, else from the mirror with its password", {
+  it("come from Maven's folder if their checksum matches, else from the mirror with its password", {
     skip: onlyWithProgram("curl"),
   }, async () => {
     const servers =
@@ -87,7 +87,7 @@ describe("pinned jars", () => {
     await assert.rejects(download(formatMirrors, "other"), { code: "SL-DOWNLOAD", why: /expected SHA-256/ });
   });
 
-  it("stay after a failure, and a later command does not download them again", async () => {
+  it("are kept after a failure, and a later command does not download them again", async () => {
     await using home = await createTemporaryDirectory();
     await mkdir(home.join(".m2"));
     await writeFile(home.join(".m2/settings.xml"), `<settings>${formatMirrors(1)}</settings>`);

@@ -21,7 +21,7 @@ for (const [version, ending] of [
     assert.deepEqual(parseArtifactList(list), { "redis.clients:jedis:jar:2.9.0": jedis, "a:b:jar:tests:1": test });
   });
 
-it("reads the paths and the line ends of Windows", () => {
+it("parses Windows paths and line endings", () => {
   const file = "C:\\Users\\李 雷\\.m2\\repository\\a\\b\\1\\b-1.jar";
   const list = `\r\nThe following files have been resolved:\r\n   a:b:jar:1:compile:${file}\r\n\r\n`;
   assert.deepEqual(parseArtifactList(list), { "a:b:jar:1": toSlashes(file) });

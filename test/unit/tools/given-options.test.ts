@@ -5,11 +5,11 @@ import { preferGivenCollector } from "../../../src/tools/index.ts";
 
 const ours = ["-Xmx256m", "-XX:+UseSerialGC"];
 
-it("leaves out our collector if a variable or the command names one", () => {
+it("omits our garbage collector option if an environment variable or the command selects a collector", () => {
   assert.deepEqual(preferGivenCollector(ours, { JAVA_TOOL_OPTIONS: "-Da=b -XX:+UseG1GC" }), ["-Xmx256m"]);
   assert.deepEqual(preferGivenCollector(ours, {}, ["-XX:+UseParallelGC"]), ["-Xmx256m"]);
 });
 
-it("keeps our collector beside other options", () => {
+it("keeps our garbage collector option alongside other options", () => {
   assert.deepEqual(preferGivenCollector(ours, { JAVA_TOOL_OPTIONS: "-Xmx1g" }, ["-Da=b"]), ours);
 });

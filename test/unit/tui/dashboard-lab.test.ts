@@ -112,7 +112,7 @@ describe("a step in the lab view", () => {
     assert.match(render(1000, 1001), /▸ +storm-lab list.*uno/s);
   });
 
-  it("keeps the task and its file in sight above a long output, without backticks", () => {
+  it("keeps the task and its file visible above a long output, without backticks", () => {
     const model = { ...withStep({}), commands: [createRun("logs", 1000, Array(200).fill("a line"))] };
     const screen = renderScreen(model, opened);
     assert.match(screen, /Count words on it.*A topology is.*submit topology\.ts.*e edit topology\.ts.*a line/s);
@@ -145,7 +145,7 @@ describe("a step in the lab view", () => {
     assert.match(renderScreen({ ...withStep({}), commands }, opened), /reach b → waiting/);
   });
 
-  it("adds up the counts that Java prints, unless one is cut or a prediction is open", () => {
+  it("adds up the counts that Java prints, unless one is truncated or a prediction is pending", () => {
     const render = (second: string, choices: readonly string[] = []) => {
       const printed = ["task 1: {the=2, cow=1}", second].map((line) => ({ task: "count", lines: [line] }));
       const results = { id: recordedModel.topology?.id ?? "", tables: [], notes: [], printed };
@@ -161,7 +161,7 @@ describe("a step in the lab view", () => {
     assert.deepEqual(pressKeys(["C-c", "down", "enter"], opened, model).effects, [{ kind: "interrupt", id: 1 }]);
   });
 
-  it("kills only the lab's own topology without a question", () => {
+  it("kills only the lab's own topology without confirmation", () => {
     const kill = (name: string) => pressKeys([":", ...toKeys(`kill ${name}`), "enter"], opened).effects;
     assert.deepEqual([kill("five-minutes"), kill("other")], [run("kill", "five-minutes"), []]);
   });

@@ -98,7 +98,7 @@ describe("the graph", () => {
     assert.match(renderScreen(chain, pressKeys(["G"], graphView, chain).state), /▶║ ○ c11 +║/);
   });
 
-  it("has no boxes that overlap, and no row that the wires of two sources share", () => {
+  it("has no overlapping boxes, and no row shared by the edges of two sources", () => {
     for (let seed = 0; seed < 200; seed++) {
       const random = new SeededRandom(seed, "graph");
       const nodes = Array.from({ length: 2 + random.below(9) }, (_, index) => ({

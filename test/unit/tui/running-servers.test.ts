@@ -23,7 +23,7 @@ it("the wizard offers a host's server, unless it listens on loopback or belongs 
   ]);
 });
 
-it("a file's server can be kept, removed, or given a password, which is asked again if it fails", async () => {
+it("a server in the file can be kept, removed, or given a password, which is requested again if it is wrong", async () => {
   const server = { name: "mysql", address: "node1:3306", user: "mei", password: "old" } as const;
   const text = `services: [${JSON.stringify(server)}]`;
   const draft = createDraft(text, await parseClusterFile(text, null), "cluster.yaml");

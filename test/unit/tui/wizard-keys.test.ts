@@ -14,7 +14,7 @@ describe("the wizard's key reader", () => {
     assert.deepEqual(harness.openPrompt(), []);
   });
 
-  it("distinguishes esc from an arrow key, also when the sequence arrives in two chunks", () => {
+  it("distinguishes esc from an arrow key, even when the sequence arrives in two chunks", () => {
     const harness = new PromptHarness();
     const seen = harness.openPrompt();
     harness.press("\u001b");

@@ -84,7 +84,7 @@ async function report(worker: RunningProcess): Promise<unknown> {
   return JSON.parse(line);
 }
 
-test("what a process sent before it ended arrives, in order", async () => {
+test("data that a process sent before it exited arrives in order", async () => {
   const seen = new Recorder();
   const transport = createFrameTransport(runtime, {
     worker: 2,

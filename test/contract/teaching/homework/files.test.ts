@@ -51,7 +51,7 @@ describe("a folder of submissions", () => {
     return Object.fromEntries(await Promise.all(entries));
   }
 
-  it("gives each student's topology, however it is packed", async () => {
+  it("yields each student's topology, however it is packed", async () => {
     const packed = zip(
       toTree({ "lab\\topology.ts": "", "lab\\solution\\topology.ts": "", "__MACOSX/topology.ts": "" }),
     );
@@ -81,7 +81,7 @@ describe("a folder of submissions", () => {
     });
   });
 
-  it("lays the same file over the starter, alone, in a zip or in a folder", async () => {
+  it("applies a file to the starter in the same way, whether alone, in a zip or in a folder", async () => {
     const found = await read({
       "alone.ts": "",
       "named.zip": zip(toTree({ "topology.ts": "" })),
@@ -117,13 +117,13 @@ describe("a folder of submissions", () => {
       );
   });
 
-  it("unpacks only a few archives in each other", async () => {
+  it("limits the depth of nested archives", async () => {
     let packed = zip(toTree({ "topology.ts": "" }));
     for (let depth = 0; depth < 4; depth++) packed = zip(toTree({ "a.zip": packed }));
     assert.match((await read({ "anna.zip": packed })).anna ?? "", /cannot unpack/);
   });
 
-  it("leaves nobody out, and says why a submission cannot be read", async () => {
+  it("omits no student, and reports why a submission cannot be read", async () => {
     const tooLarge = Buffer.from(zip(toTree({ "topology.ts": "" })));
     tooLarge.writeUInt32LE(2 ** 30, tooLarge.lastIndexOf("PK\x01\x02") + 24);
     const found = await read({
@@ -161,7 +161,7 @@ describe("a lab's folder", () => {
       await assert.rejects(readHomework(fs, await write({ "lab.yaml": text })), { message, why });
   });
 
-  it("keeps its number, and spoils no other lab when it breaks", async () => {
+  it("keeps its number, and does not affect other labs when it is broken", async () => {
     const first = await write(labFiles);
     const second = await write({ ...labFiles, "lab.yaml": yaml.replace("sums", "more") });
     const catalog = await openCatalog("numbers");
@@ -200,8 +200,8 @@ describe("a lab's folder", () => {
   });
 });
 
-describe("the folder of the grades", () => {
-  it("is never one with other files, or with the grades of another lab", async () => {
+describe("the grades folder", () => {
+  it("is refused if it contains other files, or the grades of another lab", async () => {
     await assert.rejects(GradeFolder.open(fs, await write({ "grades.csv": "" }), "sums"), { code: "SL-GRADE-FOLDER" });
     const folder = await write({});
     await (await GradeFolder.open(fs, folder, "sums")).write({ homework, title: "", language: "en" }, [], {

@@ -22,14 +22,14 @@ const runNode = (code: string, more = {}, signal?: AbortSignal) =>
   runLimited(runtime, { program: process.execPath, args: ["-e", code] }, { ...limits, ...more }, signal);
 const idle = "setInterval(() => {}, 1000)";
 
-describe("a limited run", () => {
+describe("a run with resource limits", () => {
   it("stops an endless loop", async (t) => {
     // The loop's real share of the processor depends on the other tests.
     t.mock.method(runtime.processes, "getCpuMs", () => runtime.clock.monotonicMs());
     assert.equal((await runNode("for (;;);", { timeoutSecs: 0.3 })).exceeded, "time");
   });
 
-  it("does not blame a command that has not had its processor time", async () => {
+  it("does not blame a command that was starved of CPU time", async () => {
     assert.equal((await runNode(idle, { timeoutSecs: 1 })).exceeded, "unfinished");
   });
 
@@ -106,7 +106,7 @@ async function tryAccess(isSandboxed: boolean): Promise<Record<string, boolean>>
 describe("a submission", () => {
   const listAllowed = (access: Record<string, boolean>) => Object.keys(access).filter((name) => access[name]);
 
-  it("in the sandbox has only its own files and its input", { skip }, async () => {
+  it("sees only its own files and its input in the sandbox", { skip }, async () => {
     assert.deepEqual(listAllowed(await tryAccess(true)), ["readInput", "writeOwn"]);
   });
 
@@ -124,7 +124,7 @@ describe("a submission", () => {
     assert.deepEqual(await run("untrusted", "cat *"), ["teacher"]);
   });
 
-  it("without the sandbox lacks only the teacher's variables, as docs/class.md says", async () => {
+  it("is denied only the teacher's environment variables without the sandbox, as docs/class.md says", async () => {
     const access = await tryAccess(false);
     assert.deepEqual(
       Object.keys(access).filter((name) => !access[name]),

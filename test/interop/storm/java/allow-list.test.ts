@@ -21,7 +21,7 @@ describe("Storm's Netty server with an allow list", { skip: interopSkipped }, ()
     await assertAccepts(["::1", serverAddress.v6], ["fd00::2"]);
   });
 
-  it("accepts hosts, addresses and ranges, but not those who may use only some services", async () => {
+  it("accepts hosts, addresses and ranges, but not clients that may use only some services", async () => {
     const forAll = ["198.18.2.0/23", "198.18.5.5", "::ffff:198.18.6.0/120", "198.18.7.0/33", "::/0"];
     const forSome = [
       { from: stranger, services: ["ui", "drpc"] },
@@ -42,7 +42,7 @@ describe("Storm's Netty server with an allow list", { skip: interopSkipped }, ()
     await assertAccepts(["fd00::3"], ["fd00::2"]);
   });
 
-  it("follows a new list at once, and keeps the last good one", async () => {
+  it("applies a new list immediately, and keeps the last valid list", async () => {
     await server.writeList({ hosts: ["198.18.0.2"] });
     await assertAccepts(["198.18.0.2"], ["198.18.0.3"]);
     await server.writeList({ hosts: ["198.18.0.3"] });
@@ -64,7 +64,7 @@ describe("Storm's Netty server with an allow list", { skip: interopSkipped }, ()
     await assertAccepts([], ["198.18.0.2"]);
   });
 
-  it("refuses an address that its name has given up, although nobody else connects", async () => {
+  it("refuses an address that its name no longer resolves to, even if no other client connects", async () => {
     await server.writeNames("198.18.0.6 node2\n");
     const isRefused = async () => (await server.listAccepted(["198.18.0.5"])).length === 0 || undefined;
     await eventually(isRefused, timeouts.reaction, "the old address to be refused");
@@ -88,7 +88,7 @@ describe("Storm's Netty server", { skip: interopSkipped }, () => {
     ]);
   });
 
-  it("accepts everybody in a cluster that has no allow list", async () => {
+  it("accepts every client in a cluster that has no allow list", async () => {
     await using server = await startGuardedServer({ hasVariable: false });
     assert.deepEqual(await server.listAccepted([stranger]), [stranger]);
   });

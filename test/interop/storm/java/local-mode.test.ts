@@ -63,7 +63,7 @@ it("a local run waits for spouts and bolts that start slowly", { skip: interopSk
 });
 
 for (const version of [apacheStormVersion, olderApacheStormVersion])
-  it(`a local run on Storm ${version} ends with a tick for each bolt, along the graph`, {
+  it(`a local run on Storm ${version} ends with a tick for each bolt, in graph order`, {
     skip: interopSkipped,
   }, async () => {
     await using folder = await createTemporaryDirectory();
@@ -101,7 +101,7 @@ it("a run fails when its worker dies after main has returned", { skip: interopSk
   assert.match(local.stderr, /SL-JAR-FAILED.*no input\n.*thrown at org\.apache\.storm\.example\.ShortRun/);
 });
 
-it("a local run ends although a bolt emits at every tick, and the slow bolt behind it finishes", {
+it("a local run ends although a bolt emits at every tick, and the slow downstream bolt finishes", {
   skip: interopSkipped,
 }, async () => {
   await using folder = await createTemporaryDirectory();

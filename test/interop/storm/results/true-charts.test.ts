@@ -90,7 +90,7 @@ async function startServer(
 }
 
 describe("a chart of MySQL", { skip: interopSkipped }, () => {
-  it("equals a plain query, or is a table", () =>
+  it("matches a direct query, or falls back to a table", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
       await using scope = new Scope(runtime);
       const { endpoint, openReader } = await startServer(runtime, scope, "mysql", directory);
@@ -195,7 +195,7 @@ describe("a chart of Redis or of a state", { skip: interopSkipped }, () => {
       );
     }));
 
-  it("equals a plain query whenever it is shown, also during a scan", () =>
+  it("matches a direct query whenever it is shown, also during a scan", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
       await using scope = new Scope(runtime);
       const { url, openReader } = await startServer(runtime, scope, "redis", directory);

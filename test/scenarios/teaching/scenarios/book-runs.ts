@@ -20,7 +20,7 @@ const env = { STORM_LAB_LANG: "en", NO_COLOR: "1" };
 
 /** Tests each golden text of a folder, in an empty folder. The lines below a command are its standard input. */
 export function describeRuns(folder: string): void {
-  describe("a run of the book", { concurrency: 2 }, () => {
+  describe("an example run in the book", { concurrency: 2 }, () => {
     for (const name of readdirSync(folder).filter((each) => each.endsWith(".txt"))) {
       it(name, async () => {
         await using cwd = await createTemporaryDirectory();

@@ -5,4 +5,5 @@ import { assertProgramOutputs, describeRuns, readOutputs } from "./book-runs.ts"
 
 describeRuns(join(import.meta.dirname, "exercises"));
 
-it("the changed programs print what the answers say", () => assertProgramOutputs(readOutputs("exercises")));
+it("the modified programs print the output given in the exercise answers", () =>
+  assertProgramOutputs(readOutputs("exercises")));

@@ -29,7 +29,7 @@ class Records extends ShellSpout {
   }
 }
 
-describe("SqliteInsertBolt as a process of its own", () => {
+describe("SqliteInsertBolt as its own process", () => {
   it("has written what it acked when it is killed", async () => {
     const record = new ListRecord();
     const fixture = new WorkerFixture({ seed: 1, conf: { "topology.max.spout.pending": 200 } }, () => {
@@ -56,7 +56,7 @@ describe("SqliteInsertBolt as a process of its own", () => {
   });
 });
 
-describe("FileSpout as a process of its own", () => {
+describe("FileSpout as its own process", () => {
   it("reads the existing lines, and lines that are added later", async () => {
     const lines: string[] = [];
     const fixture = new WorkerFixture({ seed: 1, conf: {} }, () => {
@@ -78,7 +78,7 @@ describe("FileSpout as a process of its own", () => {
   });
 });
 
-describe("KafkaSpout as a process of its own", () => {
+describe("KafkaSpout as its own process", () => {
   it("resumes from its committed offsets after it is killed", async () => {
     const offsets = Array.from({ length: 500 }, (_, index) => index);
     const topic = new Topic(createRecords(offsets, "a"), createRecords(offsets, "b"));

@@ -95,7 +95,7 @@ describe("each record of a backlog is written once", () => {
     }
   });
 
-  it("by a bolt that writes all rows that have come meanwhile, and fails them if they are too many", async () => {
+  it("by a bolt that writes all accumulated rows at once, and fails them if there are too many", async () => {
     for (const { what, random, rate, backlog } of drawCases("bulk")) {
       const pipeline = new Pipeline(backlog, rate, 2 ** (2 + random.below(10)));
       const waiting: Tuple[] = [];
@@ -135,7 +135,7 @@ describe("each record of a backlog is written once", () => {
     await pipeline.assertWrittenOnce("all rows", 30_000);
   });
 
-  it("by such a bolt, also if it loses its rows once", async () => {
+  it("by a bolt that waits for 1,000 rows, even if it loses them once", async () => {
     const pipeline = new Pipeline(5000, 2000);
     const held: Tuple[] = [];
     let writes = 0;
@@ -160,7 +160,7 @@ describe("each record of a backlog is written once", () => {
     });
 });
 
-it("the user's topology.max.spout.pending wins", async () => {
+it("the user's topology.max.spout.pending takes precedence", async () => {
   const pipeline = new Pipeline(1000, 1);
   let pending = 0;
   await pipeline.startBolt(() => void pending++, 1, { "topology.max.spout.pending": 700 });

@@ -31,7 +31,7 @@ function createSpout(batches: readonly (readonly Event[])[]): ITridentSpout<null
 }
 
 for (const kind of queryKinds) {
-  it(`each attempt at a batch gives the model's rows for ${kind}`, async (context) => {
+  it(`each batch attempt yields the same rows as the model for ${kind}`, async (context) => {
     let deaths = 0;
     let replays = 0;
     for (const seed of generateSeeds({ smoke: 4 })) {

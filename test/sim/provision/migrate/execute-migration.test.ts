@@ -138,7 +138,7 @@ describe("a migration", () => {
     await assertRestored();
   });
 
-  it("goes on when an earlier attempt has killed all topologies, and has died before they had ended", async () => {
+  it("resumes after an earlier attempt killed all topologies and died before they were gone", async () => {
     const { finish, migration, before, readTopologies, assertRestored } = await setUp();
     const interruption = new AbortController();
     const { up } = migration.progress;
@@ -152,7 +152,7 @@ describe("a migration", () => {
     await assertRestored();
   });
 
-  it("stays open until the user's own file names the new engine", async () => {
+  it("stays pending until the user's own file names the new engine", async () => {
     const { finish, migration, before, assertRestored } = await setUp();
     const { fs } = migration.context.runtime;
     const file = { path: "/own/cluster.yaml", text: "engine: storm-lab\n" };
@@ -164,7 +164,7 @@ describe("a migration", () => {
     await assertRestored();
   });
 
-  it("stays open when the new engine fails to start, also if it has nothing to submit", async () => {
+  it("stays pending when the new engine fails to start, even if it has nothing to submit", async () => {
     const { finish, migration } = await setUp();
     const operations = { ...migration.operations, converge: () => Promise.reject(new Error("no Java")) };
     await assert.rejects(finish(executeMigration({ ...migration, operations, from: migration.to }, null)), /no Java/);

@@ -319,7 +319,7 @@ describe("a daemon's self-renewing ephemeral znodes", () => {
   });
 });
 
-describe("a kept node", () => {
+describe("a self-renewing znode", () => {
   it("is written only when its bytes differ from those in ZooKeeper", async () => {
     const fixture = new StateFixture(12);
     const path = "/storm/supervisors/s1";

@@ -76,7 +76,7 @@ describe("the leader latch", () => {
     assert.ok(world.nowMs - killedMs < sessionTimeoutMs + 1000, `after ${world.nowMs - killedMs} ms`);
   });
 
-  it("gives the lead back at once to a process that was killed and started again", async () => {
+  it("returns leadership immediately to a process that was killed and started again", async () => {
     const world = new SimulatedWorld({ seed: 2, logLevel: "error" });
     const zk = new SimulatedZooKeeper(world);
     const only = new Candidate(zk, "n1");

@@ -32,13 +32,13 @@ async function startCache(seed: number, losesWatches = false) {
 }
 
 describe("the cache of znodes", () => {
-  it("asks once for watched reads, and each time for others", async () => {
+  it("queries the server once for watched reads, and every time for other reads", async () => {
     const { read, requests } = await startCache(1);
     assert.deepEqual([await read(cacheOnly), await read(() => {}), requests.length], ["first", "first", 1]);
     assert.deepEqual([await read(), requests.length], ["first", 2]);
   });
 
-  it("calls each watch once at a change, also that of a read from memory", async () => {
+  it("fires each watch once on a change, including the watch of a cached read", async () => {
     const { read, finish, own, other } = await startCache(2);
     const calls: string[] = [];
     for (const name of ["asked", "remembered"]) await read(() => void calls.push(name));
@@ -50,7 +50,7 @@ describe("the cache of znodes", () => {
     assert.deepEqual(calls, ["asked", "remembered"]);
   });
 
-  it("shows the client's own write as soon as it is answered", async () => {
+  it("shows the client's own write as soon as it is acknowledged", async () => {
     const { finish, own, cache } = await startCache(3);
     const writeAndRead = async (text: string) => {
       await own.multi([
@@ -63,7 +63,7 @@ describe("the cache of znodes", () => {
     for (const text of ["a", "b", "c"]) assert.deepEqual(await finish(writeAndRead(text)), [text, text]);
   });
 
-  it("does not remember a missing node that nobody watches", async () => {
+  it("does not cache a missing znode that is not watched", async () => {
     const { read, finish, own, cache } = await startCache(4);
     assert.equal(await read(cacheOnly, "/later"), undefined);
     assert.deepEqual(await finish(cache.listChildren("/later", cacheOnly)), []);
@@ -73,7 +73,7 @@ describe("the cache of znodes", () => {
     assert.deepEqual(await finish(cache.listChildren("/later", cacheOnly)), ["child"]);
   });
 
-  it("does not answer while the client has no connection", async () => {
+  it("serves no reads while the client is disconnected", async () => {
     const { read, world, zk } = await startCache(5);
     await read(cacheOnly);
     for (const host of [...zk.serving.keys()]) zk.kill(host);

@@ -38,17 +38,17 @@ describe("FileWatcher", () => {
     assert.deepEqual(await watch([100, () => write("/missing.ts")]), ["/missing.ts"]);
   });
 
-  it("reports a save that came after the run began, but before the run named the file", async () => {
+  it("reports a save that came after the run began, but before the run registered the file", async () => {
     const { write, watcher, watch } = await setUp();
     assert.deepEqual(await watch([100, () => write("/b.ts")], [500, () => watcher.add("/b.ts")]), ["/b.ts"]);
   });
 
-  it("does not report an old file that a run names", async () => {
+  it("does not report an unchanged file that a run registers", async () => {
     const { watcher, watch } = await setUp();
     assert.deepEqual(await watch([500, () => watcher.add("/b.ts")]), []);
   });
 
-  it("reports a new file of the list", async () => {
+  it("reports a new file in the list", async () => {
     const listed = ["/a.ts"];
     const { write, watch } = await setUp(listed);
     assert.deepEqual(await watch([100, () => write("/c.ts").then(() => listed.push("/c.ts"))]), ["/c.ts"]);

@@ -47,7 +47,7 @@ describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
     assert.deepEqual(lines, ["hello"]);
   });
 
-  it("ends when main has returned without a topology, although Storm's local mode waits on", async () => {
+  it("ends when main has returned without a topology, although Storm's local mode keeps waiting", async () => {
     const { world, program } = await setUp(async ({ processes, timers, clock }) => {
       const stdio = processes.openStdio();
       stdio.handle({ data: () => {}, close: () => {} });

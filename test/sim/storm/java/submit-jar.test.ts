@@ -66,7 +66,7 @@ function readOverrides(args: readonly string[]): object {
 }
 
 describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
-  it("starts the class through the launcher, with Storm's jars, the overrides and the options of Java", async () => {
+  it("starts the class through the launcher, with Storm's jars, the overrides and the JVM options", async () => {
     const { submit, started } = await setUp(async () => 0);
     const result = await submit({ overrides: ["topology.workers=2"], jvmOptions: ["-Xmx1g"] });
     assert.deepEqual(result, { status: "finished", mainClass: "a.Main", topologies: [] });
@@ -109,7 +109,7 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
     );
   });
 
-  it("refuses a jar for a newer Java before it starts any", async () => {
+  it("rejects a jar built for a newer Java before it starts a JVM", async () => {
     const { submit, started } = await setUp(async () => 0, 21);
     await assert.rejects(submit(), { code: "SL-JAR-JAVA" });
     assert.deepEqual(started, []);

@@ -35,7 +35,7 @@ function setUp(script: (after: (ms: number) => Promise<void>) => Partial<LocalRu
 }
 
 describe("runToCompletion", () => {
-  it("reports progress until the run is complete, and returns the error of the closing", async () => {
+  it("reports progress until the run is complete, and returns an error thrown while closing", async () => {
     const { world, steps, finish } = setUp((after) => ({ completed: after(2500) }));
     const outcome = await finish();
     await world.run({ forMs: 5000 });
@@ -43,7 +43,7 @@ describe("runToCompletion", () => {
     assert.deepEqual(steps, ["open", "progress", "progress", "stop"]);
   });
 
-  it("rejects with the run's own error, not that of the closing", async () => {
+  it("rejects with the run's own error, not an error thrown while closing", async () => {
     const own = new Error("own");
     const { steps, finish } = setUp((after) => ({ completed: after(10).then(() => Promise.reject(own)) }));
     await assert.rejects(finish(), own);

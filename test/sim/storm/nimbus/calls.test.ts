@@ -90,7 +90,7 @@ describe("a submit", () => {
     assert.equal((await call((calls) => calls.getTopologySummary({ id }))).replication_count, 2);
   });
 
-  it("keeps the state of its name, unless it is fresh", async () => {
+  it("keeps the state stored under the topology's name, unless it is a fresh submit", async () => {
     const { fixture, call, submit, kill } = await setUp();
     const znodes = new TransactionalZnodes(
       fixture.client,
@@ -137,7 +137,7 @@ describe("a submit", () => {
 });
 
 describe("the blob store", () => {
-  it("refuses missing blobs, bad keys, and sessions that are over", async () => {
+  it("rejects missing blobs, invalid keys, and ended sessions", async () => {
     const { call, createBlob, listFiles } = await setUp();
     const key = "missing";
     const onMissing: Call[] = [
@@ -212,7 +212,7 @@ describe("the blob store", () => {
 });
 
 describe("scheduling", () => {
-  it("places a topology only on the host that it names, and does not repeat itself", async () => {
+  it("places a topology only on the host that it names, and does not repeat its pushes or log lines", async () => {
     const { fixture, submit, listHosts, run, countLogs } = await setUp({}, ["s1", "s2"]);
     const id = await submit("wc", { "storm-lab.topology.host": "s2", "topology.workers": 2 });
     await submit("lost", { "storm-lab.topology.host": "s3" });
@@ -331,7 +331,7 @@ describe("a change of a topology", () => {
     assert.deepEqual((await call((calls) => calls.getTopologyHistory({}))).topo_ids, ids);
   });
 
-  it("by log levels keeps the other loggers, and gives an end only to a level with a timeout", async () => {
+  it("by setting log levels keeps the other loggers, and expires only a level that has a timeout", async () => {
     const { fixture, call, submit } = await setUp();
     const name = await submit("wc");
     const set = (logger: string, level: LogLevel) =>
@@ -427,7 +427,7 @@ describe("a query", () => {
 });
 
 describe("a nimbus that stops", () => {
-  it("removes unfinished uploads, and hands the lead over before its session would expire", async () => {
+  it("removes unfinished uploads, and hands over leadership before its session would expire", async () => {
     const { fixture, nimbus, call, run, createBlob, listFiles } = await setUp();
     await createBlob("words");
     const next = fixture.startNimbus("n2");

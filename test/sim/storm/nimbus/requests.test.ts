@@ -21,7 +21,7 @@ describe("nimbus", () => {
     assert.equal((await fixture.finish(fixture.state.listTopologyIds())).length, 1);
   });
 
-  it("closes the connections of calls that are under way when it stops, and answers none with an internal error", async () => {
+  it("closes the connections of in-flight calls when it stops, and fails none with an internal error", async () => {
     const fixture = await startNimbus();
     const stop = () => void fixture.nimbuses.get("n1")?.running?.stop();
     const calling = fixture.call(async (calls) => {

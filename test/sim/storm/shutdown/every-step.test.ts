@@ -195,13 +195,13 @@ const cases: Readonly<Record<string, Case>> = {
 
 describe("a stop at every step", () => {
   for (const [name, daemon] of Object.entries(cases))
-    it(`leaves nothing of ${name} open`, async (test) => {
+    it(`leaves no resource of ${name} open`, async (test) => {
       const { steps, leaks } = await stopAtEveryStep(daemon);
       test.diagnostic(`${steps} steps`);
       assert.deepEqual(leaks, []);
     });
 
-  it("finds each kind of resource that a daemon forgets at a single step", async () => {
+  it("finds each kind of resource that a daemon leaks at a single step", async () => {
     const { leaks } = await stopAtEveryStep({
       prepare: async (world) => world.registerProgram("script", () => new Promise(() => {})),
       start: async ({ runtime: { timers, net, fs, processes, log }, signal }) => {

@@ -33,7 +33,7 @@ describe("Trident with chunks counts each tuple once", () => {
       assert.ok(deaths > 0);
     });
 
-  it("but not if a loaded log takes its last batch for final", async (context) => {
+  it("but not if a loaded log treats its last batch as final", async (context) => {
     const { load } = Changelog.prototype;
     context.after(() => Object.assign(Changelog.prototype, { load }));
     Changelog.prototype.load = async function (this: Changelog<unknown>, open) {

@@ -44,7 +44,7 @@ describe("the restore of a command that has died", () => {
     assert.equal(await abandon("ACTIVE"), true);
   });
 
-  it("is kept if they do", async () => {
+  it("is kept if the tasks load their states", async () => {
     assert.equal(await abandon("ACTIVE", { loads: true }), false);
   });
 });

@@ -106,14 +106,14 @@ async function startWith(...args: Parameters<Cluster["run"]>): Promise<Cluster> 
 }
 
 describe("the state of a stateful bolt", () => {
-  it("begins without a question, and goes on in later runs", async () => {
+  it("is created without a prompt, and is resumed in later runs", async () => {
     assert.equal((await new Cluster().decide(bolt, inSqlite)).outcome, "submit");
     const cluster = await startWith(bolt, inSqlite);
     await cluster.run(bolt, inSqlite);
     assert.equal((await cluster.decide(bolt, inSqlite)).outcome, "submit, continues count");
   });
 
-  it("gives its place and form to a submit that names none", async () => {
+  it("keeps its location and format when a submit specifies neither", async () => {
     const moved = { ...inSqlite, "storm-lab.state.database": "redis://db/1", "storm-lab.state.changelog": true };
     for (const conf of [inSqlite, inRedis("redis://db/2"), moved])
       assert.deepEqual(await (await startWith(bolt, conf)).decide(bolt), { conf, outcome: "submit, continues count" });
@@ -127,7 +127,7 @@ describe("the state of a stateful bolt", () => {
     assert.equal((await cluster.decide(bolt, conf)).outcome, "submit, continues count");
   });
 
-  it("is refused with another place, form, number of tasks or source, and then goes on as before", async () => {
+  it("is refused with a different location, format, task count or source, and remains usable afterwards", async () => {
     const cluster = await startWith(bolt, inSqlite);
     await cluster.assertRefused(bolt, inRedis("redis://db/0"), /now it names redis/);
     await cluster.assertRefused(bolt, { "topology.state.provider": "memory" }, /now it names memory/);
@@ -137,7 +137,7 @@ describe("the state of a stateful bolt", () => {
     assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
   });
 
-  it("is refused without its position, and so is the position without it, unless the submit is fresh", async () => {
+  it("and its source position are each refused without the other, unless the submit is fresh", async () => {
     const down = await startWith(bolt, inSqlite);
     down.transactional = new MemoryTransactionalState();
     await down.assertRefused(bolt, inSqlite, /does not know how far/);
@@ -148,14 +148,14 @@ describe("the state of a stateful bolt", () => {
       assert.equal((await cluster.decide(bolt, inSqlite, { isFresh: true })).outcome, "submit");
   });
 
-  it("goes on in a copy of its database, and then no longer in the original", async () => {
+  it("can be resumed from a copy of its database, and then no longer from the original", async () => {
     const cluster = await startWith(bolt, inRedis("redis://old/0"));
     await cluster.getDatabase("redis://new/0").write(await cluster.getDatabase("redis://old/0").scan(""));
     await cluster.run(bolt, inRedis("redis://new/0"));
     await cluster.assertRefused(bolt, inRedis("redis://old/0"), /kept it in redis:\/\/new/);
   });
 
-  it("goes on after tasks have died between their two writes", async (t) => {
+  it("is resumed after tasks have died between their two writes", async (t) => {
     for (const cluster of [new Cluster(), await startWith(bolt, inSqlite)]) {
       const database = cluster.getDatabase("sqlite:$STORM_LAB_HOME/state/words.db");
       const write = database.write.bind(database);
@@ -174,13 +174,13 @@ describe("the state of a stateful bolt", () => {
     }
   });
 
-  it("is a loss if it was in memory or has a new id, since its source goes on", async () => {
+  it("counts as lost if it was in memory or has a new id, because its source keeps its position", async () => {
     assert.equal((await (await startWith(bolt)).decide(bolt)).outcome, "submit, empty count");
     const renamed = await (await startWith(bolt, inSqlite)).decide(rename(bolt, "count", "sum"), inSqlite);
     assert.equal(renamed.outcome, "submit, empty sum, dropped count");
   });
 
-  it("does not pass between a local run and a cluster, and a second local run reports it", async () => {
+  it("is not shared between a local run and a cluster, and a second local run reports it", async () => {
     await assert.rejects(
       (await startWith(bolt, inSqlite)).run(bolt, inSqlite, null),
       /belongs to a topology on a cluster/,
@@ -202,7 +202,7 @@ describe("the state of a stateful bolt", () => {
 });
 
 describe("a Trident state in a database", () => {
-  it("goes on with another number of tasks, but not with another stream or form", async () => {
+  it("is resumed with a different task count, but not with a different stream or format", async () => {
     const cluster = await startWith(rows);
     assert.equal(
       (await cluster.decide(describeCount("rows", "sqlite:/a.db", "3"))).outcome,
@@ -224,14 +224,14 @@ describe("a Trident state in a database", () => {
     await assert.rejects((await startWith(rows)).run(rows, {}, null), /belongs to a topology on a cluster/);
   });
 
-  it("begins anew without a question if stream and state have new names", async () => {
+  it("starts empty without a prompt if the stream and the state have new names", async () => {
     assert.equal(
       (await (await startWith(rows)).decide(rename(rename(rows, "lines", "text"), "counts", "sums"))).outcome,
       "submit",
     );
   });
 
-  it("is emptied by a fresh submit only as a named loss", async () => {
+  it("is cleared by a fresh submit only as an explicit state loss", async () => {
     const cluster = await startWith(rows);
     const decide = async (description: TopologyDescription, acceptsLoss = false) =>
       (await cluster.decide(description, {}, { isFresh: true, acceptsLoss })).outcome;

@@ -27,7 +27,7 @@ async function wait(loadsAfterMs: number, errors: readonly (readonly [number, st
 }
 
 describe("the tasks of a restore", () => {
-  it("may take minutes to start, but not for ever", async () => {
+  it("may take minutes to start, but not forever", async () => {
     assert.equal(await wait(300_000), "loaded");
     assert.equal(await wait(900_000), "its tasks have not started within 600 s: count#0");
   });
@@ -42,7 +42,7 @@ describe("the tasks of a restore", () => {
     );
   });
 
-  it("have failed if an error comes again and again, and it is their own that is shown", async () => {
+  it("count as failed when an error keeps recurring, and their own error is shown", async () => {
     const errors = [1, 9, 17].flatMap((second) => [
       [second, "java.lang.RuntimeException: Pipe to subprocess seems to be broken!"] as const,
       [second, "java.lang.Exception: Shell Process Exception: no such table\n\tat ShellBolt"] as const,

@@ -63,7 +63,7 @@ describe("a topology's code", () => {
     assert.equal(node.countLogs(/Finished downloading code/), 2);
   });
 
-  it("is not used when its checksum is wrong, and is downloaded again after growing delays", async () => {
+  it("is not used when its checksum is wrong, and is downloaded again with increasing backoff", async () => {
     const node = await startNode({ damagesDownloads: true });
     await node.run(7500);
     // The delays are 0, 0.5, 1, 2 and 5 seconds.
@@ -128,7 +128,7 @@ describe("a Node worker", () => {
     assert.deepEqual(node.fixture.heartbeats, [], "nimbus hears nothing of a worker that has never sent a heartbeat");
   });
 
-  it("that dies at once is launched after growing delays", async () => {
+  it("that dies immediately is relaunched with increasing backoff", async () => {
     const node = await startNode();
     node.world.registerProgram("storm-lab", async () => 13);
     await node.run(7500);
@@ -172,7 +172,7 @@ describe("a Node worker", () => {
       assert.equal(node.listSpawns().length, 2, "the next worker starts at once");
     });
 
-  it("that ends itself after a hang has its last report passed on", async () => {
+  it("that exits after a hang has its last report forwarded", async () => {
     const node = await startNode();
     const { worker, home } = await node.waitForWorker();
     const reports = ["first", "last"].map((error) => `${JSON.stringify({ componentId: "split", error })}\n`);
@@ -182,7 +182,7 @@ describe("a Node worker", () => {
     assert.deepEqual(await node.listErrors("split"), ["last"]);
   });
 
-  it("gets SIGTERM also while it is paused, and its components are killed after it", async () => {
+  it("gets SIGTERM even while it is paused, and its components are killed after it", async () => {
     const node = await startNode();
     const { worker, home } = await node.waitForWorker();
     const component = node.world.start({ host: "s1" });
@@ -228,7 +228,7 @@ describe("a standby worker", () => {
 });
 
 describe("a Java worker", () => {
-  it("works in a folder with Storm's links, and has seven more seconds to end", needsLinks, async () => {
+  it("works in a folder with Storm's links, and has seven more seconds to shut down", needsLinks, async () => {
     const node = await startNode(javaNode);
     const { worker, home } = await node.waitForWorker();
     assert.deepEqual([worker.cwd, worker.env.PATH], [home, `${home}/tmp/bin`]);
@@ -237,7 +237,7 @@ describe("a Java worker", () => {
     assert.match((await node.read(`${home}/storm.yaml`)) ?? "", /"supervisor.worker.shutdown.sleep.secs": ?8\b/);
   });
 
-  it("has the error of its start reported, unless it was told to end", async () => {
+  it("has its startup error reported, unless it was told to stop", async () => {
     for (const [code, expected] of [
       [1, ["no such class"]],
       [0, []],
@@ -289,7 +289,7 @@ describe("a Java worker", () => {
     }
   });
 
-  it("that cannot be launched is tried again after growing delays, and leaves no folder", async () => {
+  it("that cannot be launched is retried with increasing backoff, and leaves no folder", async () => {
     const fetchPrograms: typeof java.fetchPrograms = async (...args) => ({
       ...(await java.fetchPrograms(...args)),
       java: "removed",
@@ -388,7 +388,7 @@ describe("a node's health", () => {
     );
   });
 
-  it("takes its workers and slots away while a script fails", async () => {
+  it("stops the workers and withdraws the slots while a script fails", async () => {
     const node = await startNode({
       conf: { "storm.health.check.dir": "/checks", "supervisor.heartbeat.frequency.secs": 100 },
     });
@@ -404,7 +404,7 @@ describe("a node's health", () => {
     assert.deepEqual((await node.readInfo()).meta, ports);
   });
 
-  it("takes its slots away while the disk is full, and says so once", async () => {
+  it("withdraws the slots while the disk is full, and reports that once", async () => {
     const node = await startNode({ conf: { "supervisor.enable": false, "supervisor.heartbeat.frequency.secs": 100 } });
     node.world.setDisk("s1", { full: true });
     await node.run(11_000);

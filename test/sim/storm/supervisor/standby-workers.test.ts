@@ -41,7 +41,7 @@ describe("a standby worker", () => {
     assert.ok(isAlive());
   });
 
-  it("ends ten seconds after its slot's worker, and leaves no file", async () => {
+  it("exits ten seconds after its slot's worker, and leaves no file", async () => {
     const { world, worker, isAlive, list } = await setUp();
     await world.run({ forMs: 60_000 });
     worker.signal("SIGKILL");
@@ -52,7 +52,7 @@ describe("a standby worker", () => {
     assert.deepEqual(await list("/logs/standby"), []);
   });
 
-  it("ends when the supervisor stops", async () => {
+  it("exits when the supervisor stops", async () => {
     const { world, finish, standbys, isAlive } = await setUp();
     await finish(standbys.close());
     await world.run({ forMs: 1 });

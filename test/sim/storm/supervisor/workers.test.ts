@@ -76,7 +76,7 @@ describe("a supervisor's worker", () => {
     );
   });
 
-  it("is ended by kill_workers, which names its port, also if it ignores SIGTERM", async () => {
+  it("is ended by kill_workers, which names its port, even if it ignores SIGTERM", async () => {
     const { fixture, worker, runtime } = await startWorker();
     fixture.world.kill(fixture.getSupervisor("s1").pid);
     worker.runtime.processes.onSignal("SIGTERM", () => {});

@@ -34,7 +34,7 @@ async function joinAt(room: Room, host: string, number = "1"): Promise<Desk> {
 }
 
 describe("a shared computer", () => {
-  it("starts empty for another number, outside the previous student's folder", () =>
+  it("starts empty for another student number, outside the previous student's folder", () =>
     afterLesson(async (_room, pc) => {
       const { session, delivery } = await pc.join("2", {
         workingDirectory: await pc.findFolder(),
@@ -82,7 +82,7 @@ describe("a shared computer", () => {
       await pc.join("3", { confirmOwnWork: () => assert.fail("the work is offered twice") });
     }));
 
-  it("moves work to the right number after the teacher has undone a wrong claim", () =>
+  it("moves work to the right student number after the teacher has undone a wrong claim", () =>
     afterLesson(async (room) => {
       const pc = await joinAt(room, "second");
       const { store } = await room.openClass();
@@ -96,7 +96,7 @@ describe("a shared computer", () => {
 });
 
 describe("a student's view", () => {
-  it("names what is unsent after the teacher's address has changed, until the next join", () =>
+  it("lists unsent work after the teacher's address has changed, until the next join", () =>
     afterLesson(async (room, pc) => {
       room.address = { ...room.address, port: 7900 };
       await room.serve();
@@ -153,7 +153,7 @@ describe("a student with two computers", () => {
       assert.deepEqual(await again.read(), handedIn);
     }));
 
-  it("merges deletions and renames by case, and ignores changed line endings", () =>
+  it("merges deletions and case-only renames, and ignores changed line endings", () =>
     afterLesson(async (room, laptop) => {
       const pc = await joinAt(room, "other");
       await pc.write({ "src/A.java": null, "src/a.java": "first", "src/B.java": null });

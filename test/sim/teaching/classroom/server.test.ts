@@ -47,7 +47,7 @@ describe("joining a class", () => {
       );
     }));
 
-  it("locks a number for ten minutes after five wrong PINs, across a restart", () =>
+  it("locks a student number for ten minutes after five wrong PINs, across a restart", () =>
     withStudent(async (room, pc) => {
       for (let tries = 0; tries < 5; tries++)
         await assert.rejects(room.desk("eve").join("1", { pin: "guess" }), refused("pin"));
@@ -218,7 +218,7 @@ describe("the records of a class", () => {
       assert.deepEqual((await readMarks(runtime, store)).get("sums")?.marks, []);
     }));
 
-  it("stay readable from before student numbers", () =>
+  it("stay readable if they predate student numbers", () =>
     Room.run(async (room) => {
       const events = [
         { event: "started", folder: "", cluster: null, content: "" },

@@ -32,7 +32,7 @@ interface Truth {
   hasHomework: boolean;
 }
 
-test("after a term, each student has exactly one true row, and every file with a receipt is there", async (t) => {
+test("after a term, each student has exactly one correct row, and every file with a receipt is stored", async (t) => {
   for (const seed of generateSeeds({ smoke: 1 }))
     await Room.run(async (room) => {
       const term = new Term(room);

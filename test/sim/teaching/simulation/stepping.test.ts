@@ -121,7 +121,7 @@ describe("a step-by-step tuple tree", () => {
     }
   });
 
-  it("fails after the message time-out when one ack is lost, and is emitted again", async () => {
+  it("fails after the message timeout when one ack is lost, and is emitted again", async () => {
     const lossy = ["next", "next", "drop split acker", "next", "next", "next", "next"];
     const walk = await Walk.replay({ scene: "ack", seed: 1, choices: lossy });
     const { scene } = walk;

@@ -4,7 +4,7 @@ import { it } from "node:test";
 import { DeletedRecords } from "../../../../src/extensions/connectors/index.ts";
 import { createClusterTask } from "../../../kit/summing-loss-store.ts";
 
-it("each deleted offset of a Trident stream counts once, in any order, and again in a topic that is new", async () => {
+it("each deleted offset of a Trident stream counts once, in any order, and again in a recreated topic", async () => {
   const { losses, context } = createClusterTask();
   for (const [topicId, from, to, total] of [
     ["a", 4, 6, 2],

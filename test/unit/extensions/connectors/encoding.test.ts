@@ -10,7 +10,7 @@ const read = (hex: string) => readPayload(Buffer.from(`00${hex}ff`, "hex"), 1, 1
 const decode = (decoder: RecordDecoder, key: string, value: string) =>
   decoder.toValues({ topic: "t", partition: 0 }, { offset: 7, key: read(key), value: read(value) }).slice(3);
 
-it("binary keys stay as they are", () => {
+it("binary keys are left unchanged", () => {
   const decoder = new RecordDecoder(undefined, "bytes");
   for (const key of ["", "efbbbf41", ...Array.from({ length: 1000 }, (_, id) => id.toString(16).padStart(16, "0"))])
     assert.deepEqual(decode(decoder, key, "efbfbd"), [Buffer.from(key, "hex"), "\uFFFD"]);
@@ -20,7 +20,7 @@ it("GBK is decoded, also where it happens to be valid UTF-8", () => {
   assert.deepEqual(decode(new RecordDecoder("gbk"), "d2bb", "c4e3bac3"), ["一", "你好"]);
 });
 
-it("a record that does not fit the encoding is named", () => {
+it("a record that does not fit the encoding is reported", () => {
   assert.throws(() => decode(new RecordDecoder(), "80", "41"), /the key at offset 7 of t-0 is not valid utf-8/);
   assert.throws(() => decode(new RecordDecoder("gbk"), "41", "c4"), /the value at offset 7 of t-0 is not valid gbk/);
 });
@@ -35,7 +35,7 @@ it("a line that does not fit the encoding is reported", () => {
   assert.match(errors.join(), /byte 5 of a.txt is not valid utf-8/);
 });
 
-it("an encoding that cannot be read is refused at once", () => {
+it("an unsupported encoding is rejected immediately", () => {
   const config = { bootstrapServers: "none", topics: ["t"], groupId: "g", keyEncoding: "long" };
   assert.throws(() => new KafkaSpout(config), { code: "SL-ENCODING-NAME" });
   assert.throws(() => new FileSpout("none", { encoding: "utf-16le" }), { code: "SL-ENCODING-NAME" });

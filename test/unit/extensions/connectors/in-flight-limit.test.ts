@@ -47,23 +47,23 @@ function countSince(times: readonly number[], sinceMs: number): number {
   return times.filter((atMs) => atMs >= sinceMs).length;
 }
 
-it("gives a quick sink 50,000 tuples within five round trips", () => {
+it("the in-flight limit reaches 50,000 tuples within five round trips for a fast sink", () => {
   assert.equal(countSince(run((_nowMs, queued) => queued).acks, 5 * stepMs), 0);
 });
 
 for (const seconds of [15, 18, 24])
-  it(`does not flood a slow sink that starts after ${seconds} s`, () => {
+  it(`the limit does not flood a slow sink that starts after ${seconds} s`, () => {
     const { acks, timeouts } = run((nowMs) => (nowMs < seconds * 1000 ? 0 : countPerStep(35)));
     assert.deepEqual([acks.length, timeouts.length], [35 * (600 - seconds), 0]);
   });
 
 for (const seconds of [0, 60])
-  it(`falls below a first limit of 500 that times out from ${seconds} s on`, () => {
+  it(`the limit drops below an initial value of 500 that causes timeouts from ${seconds} s on`, () => {
     const { acks, timeouts } = run((nowMs) => countPerStep(nowMs < seconds * 1000 ? 50 : 10), { first: 500 });
     assert.deepEqual([countSince(acks, 300_000), countSince(timeouts, 300_000)], [3000, 0]);
   });
 
-it("does not starve a bolt that collects 1,000 tuples, and fails its first write", () => {
+it("the limit does not starve a bolt that collects 1,000 tuples, and fails its first write", () => {
   const { acks, timeouts } = run((_nowMs, queued) => queued - (queued % 1000), { failedWrites: 1 });
   assert.ok(acks.length >= 50_000);
   assert.deepEqual([countSince(acks, 60_000), timeouts.length], [0, 0]);

@@ -57,7 +57,7 @@ describe("KafkaSpout, with a fake Kafka", () => {
     ]);
   });
 
-  it("keeps its place while a starting broker knows no topic, and reports a topic that stays unknown", async () => {
+  it("keeps its position while a starting broker knows no topic, and reports a topic that stays unknown", async () => {
     const topic = new Topic(createRecords([0, 1], "a"));
     const { cluster, values } = await begin(topic, 1, () => null);
     await cluster.runUntil(() => values.length === 2, "the first records");

@@ -21,7 +21,7 @@ for (const [fetchVersion, isOld] of [
   [10, false],
   ["unknown", false],
 ] as const)
-  it(`a failing broker with version ${fetchVersion} of Fetch is ${isOld ? "" : "not "}called too old`, async () => {
+  it(`a failing broker with version ${fetchVersion} of Fetch is ${isOld ? "" : "not "}reported as too old`, async () => {
     // It answers only version 0 of ApiVersions, whose key is 18, unless it dies at that moment.
     await using server = createServer((socket) => {
       socket
@@ -48,7 +48,7 @@ for (const [fetchVersion, isOld] of [
     await assert.rejects(fetching, (error) => withCode("SL-KAFKA-VERSION")(error) === isOld);
   });
 
-it("both spouts name an old record format", async () => {
+it("both spouts report an old record format", async () => {
   const builder = new TopologyBuilder();
   builder.setSpout("t", new KafkaSpout({ ...source, groupId: "g" }));
   const trident = new TridentTopology();

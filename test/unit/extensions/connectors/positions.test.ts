@@ -119,7 +119,7 @@ it("acked ranges give the next run exactly what no run has acked", () => {
 
 for (const source of ["file", "kafka"] as const)
   describe(`the position of a ${source} spout`, () => {
-    it("replays only the records that wait for it, after a submit and after a restore", async () => {
+    it("replays only the records that are still unacked, after a submit and after a restore", async () => {
       const { run } = await setUp(source, 101);
       const { acked, saved } = await run({ fails: (value) => ["a0", "a10"].includes(value) });
       assert.equal(acked.length, 99);
@@ -135,7 +135,7 @@ for (const source of ["file", "kafka"] as const)
       assert.equal((await run()).acked.filter(fails).length, 1002);
     });
 
-    it("begins anew once in a new generation, and with an empty savepoint", async () => {
+    it("starts over once in a new generation, and with an empty savepoint", async () => {
       const { run } = await setUp(source, 2);
       const conf = { [stateKeys.generation]: 7, [stateKeys.resetsOffsets]: true };
       const counts: number[] = [];
@@ -151,7 +151,7 @@ describe("a KafkaSpout", () => {
     assert.deepEqual((await run({ conf: { [stateKeys.generation]: 7 } })).acked, ["a2"]);
   });
 
-  it("follows an offset that somebody else has committed", async () => {
+  it("adopts an offset that another client has committed", async () => {
     const { topic, run } = await setUp("kafka", 3);
     await run({ fails: (value) => value === "a1" });
     topic.committed.set("t-0", 0);
@@ -167,7 +167,7 @@ describe("a KafkaSpout", () => {
 
   for (const count of [1, 3])
     for (const when of ["while it runs", "before a submit", "before a restore"])
-      it(`reads a topic with ${count} records from its start, if that was created anew ${when}`, async () => {
+      it(`reads a topic with ${count} records from its start, if it was recreated ${when}`, async () => {
         const { topic, run } = await setUp("kafka", 2);
         const records = createRecords(listNumbers(count), "b");
         const recreate = () => {

@@ -34,7 +34,7 @@ async function listErrors(place: string, fail: () => void) {
   return cluster.errors;
 }
 
-describe("a record that always fails is named once, with advice for Trident", () => {
+describe("a record that always fails is reported once, with advice for Trident", () => {
   for (const [place, input] of Object.entries(inputsByPlace))
     for (const [Thrown, start, named] of [
       [Error, "threw Error: no JSON (batch 1", input],
@@ -57,7 +57,7 @@ describe("a record that always fails is named once, with advice for Trident", ()
       });
 });
 
-it("a batch that succeeds at its fifth attempt is no error", async () => {
+it("a batch that succeeds at its fifth attempt is not reported as an error", async () => {
   let attempts = 0;
   const errors = await listErrors("in the source's task", () => {
     if (++attempts < 5) throw new FailedException("busy");

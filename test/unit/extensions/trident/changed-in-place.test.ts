@@ -82,12 +82,12 @@ for (const [place, createFactory] of Object.entries(factories)) {
       "a combiner whose zero is a constant": { init: getOne, combine: add, zero: () => zero },
     };
     for (const [kind, aggregator] of Object.entries(aggregators)) {
-      it(`counts a replayed batch once if ${kind} changes its value`, async () => {
+      it(`counts a replayed batch once if ${kind} mutates its value`, async () => {
         assert.deepEqual(await countWords(createFactory(), aggregator, failTwice()), { a: 6, b: 3 });
       });
     }
 
-    it("does not change with a new value that a later operation changes", async () => {
+    it("is unaffected when a later operation mutates a new value", async () => {
       const fail = failTwice();
       const spoil = (total: Total) => {
         total.count = -100;
@@ -97,7 +97,7 @@ for (const [place, createFactory] of Object.entries(factories)) {
       assert.deepEqual(await countWords(createFactory(), reducer, spoil), { a: 6, b: 3 });
     });
 
-    it("does not change with the answer to a query", async () => {
+    it("is unaffected when a query result is mutated", async () => {
       const reducer = { init: () => ({ count: 0 }), reduce: ({ count }: Total) => ({ count: count + 1 }) };
       const answers: number[] = [];
       await collectOutput((topology) => {
@@ -157,7 +157,7 @@ describe("a copy of a value", () => {
     self: unknown = this;
   }
 
-  it("shares nothing that can change, and keeps classes and cycles", () => {
+  it("shares no mutable data, and preserves classes and cycles", () => {
     const create = () => ({
       mean: new Mean(),
       byKey: new Map([["a", [1]]]),

@@ -130,7 +130,7 @@ describe("a Trident state in changelogs", () => {
     });
   }
 
-  it("loads a large log in parts, also for another number of tasks", async () => {
+  it("loads a large log in parts, also for a different number of tasks", async () => {
     const store = createStore();
     await commit(await openTask(store), 1, listWords(300_000));
     await commit(await openTask(store), 2, []);
@@ -152,7 +152,7 @@ describe("a Trident state in changelogs", () => {
     }
   });
 
-  it("refuses another number of tasks if its stream is not partitioned by its keys, and loses nothing", async () => {
+  it("refuses a different number of tasks if its stream is not partitioned by its keys, and loses nothing", async () => {
     const store = createStore();
     for (const partition of [0, 1]) await commit(await openTask(store, partition, 2), 1, [["storm"]]);
     await assert.rejects(openTask(store, 0, 3), { code: "SL-TRIDENT-PARTITIONS" });

@@ -99,7 +99,7 @@ describe("a batch with many keys", () => {
 });
 
 describe("newStaticState", () => {
-  it("refuses a changelog, also behind a factory of the user's", async () => {
+  it("rejects a changelog, even behind a user-defined factory", async () => {
     const factory = new ChangelogMapStateFactory(database, "counts");
     const wrapped: StateFactory<MapState<unknown>> = {
       guarantee: factory.guarantee,

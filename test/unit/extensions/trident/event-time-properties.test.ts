@@ -29,8 +29,8 @@ function forAllInputs(
 }
 
 for (const kind of queryKinds) {
-  describe(`each batch gives the model's rows for ${kind}`, () => {
-    it("through replays with other tuples, partial commits, restarts and other numbers of tasks", () =>
+  describe(`each batch yields the same rows as the model for ${kind}`, () => {
+    it("through replays with different tuples, partial commits, restarts and task count changes", () =>
       forAllInputs(kind, async (query, batches, random) => {
         const tasks = new EventTimeTasks(query, true);
         const drawTasks = () => (random.chance(0.02) ? 25 : 1 + random.below(4));
@@ -96,7 +96,7 @@ describe("a journal", () => {
     });
   }
 
-  it("is refused by other windows, and if it lacks an entry", async () => {
+  it("is rejected if the window definition differs, or if an entry is missing", async () => {
     const query: Query = { ...watermark, kind: "sessions", gapMs: 5 };
     const tasks = new EventTimeTasks(query, false);
     await tasks.start(1);

@@ -33,7 +33,7 @@ const count = (stream: Stream, windows: object = tens) =>
 
 describe("a local run in event time", () => {
   for (const kind of queryKinds) {
-    it(`gives the model's rows for ${kind}, also if each commit is replayed`, async () => {
+    it(`yields the same rows as the model for ${kind}, even if each commit is replayed`, async () => {
       const random = new SeededRandom(7, kind);
       const query = drawQuery(random, kind);
       const events = drawBatches(random, query, 40).flat();
@@ -62,7 +62,7 @@ describe("a local run in event time", () => {
     });
   }
 
-  it("counts the days of China with an offset", async () => {
+  it("aligns daily windows to China's time zone with an offset", async () => {
     const midnightMs = Date.parse("2026-03-02T00:00:00+08:00");
     const hours = Array.from({ length: 48 }, (_, hour) => midnightMs + hour * 3_600_000);
     const days = { timeField: "time", length: Duration.days(1), offset: Duration.hours(16) };
@@ -76,7 +76,7 @@ describe("a local run in event time", () => {
   });
 
   for (const size of [1, 2, 3, 50])
-    it(`loses nothing by one time from the future, in batches of ${size}`, async () => {
+    it(`loses nothing because of a single future timestamp, in batches of ${size}`, async () => {
       const readings = Array.from({ length: 120 }, (_, at) => [at % 3, at * 1000 + (at === 31 ? 86_400_000 : 0)]);
       const windows = { timeField: "time", length: Duration.seconds(10), partitionFields: ["meter"] };
       const rows = await collectOutput((topology) =>
@@ -108,7 +108,7 @@ describe("a local run in event time", () => {
       assert.deepEqual(counts, Array(300).fill(20));
     });
 
-  it("closes windows of windows at its end", async () => {
+  it("closes chained windows when it ends", async () => {
     const hundreds = { timeField: "start", length: Duration.of(100) };
     const rows = await collectOutput((topology) =>
       count(addTimes(topology, 1, 2.9, 15, 99, 100, 250))
@@ -152,7 +152,7 @@ describe("a local run in event time", () => {
       return cluster;
     };
 
-    it("refuses an instance of a class, which a replay would find as a plain object", () => {
+    it("rejects a class instance, which a replay would read back as a plain object", () => {
       class Mean {}
       const mean = { init: () => new Mean(), combine: () => new Mean(), zero: () => null };
       return assert.rejects(run(createCluster(), mean, "mean"), { code: "SL-STATEFUL-VALUE", message: /is a Mean/ });
@@ -165,7 +165,7 @@ describe("a local run in event time", () => {
     });
   });
 
-  it("gives a join all values as they came, also a time with a fraction", async () => {
+  it("passes all values to a join unchanged, including a fractional timestamp", async () => {
     const rows = await collectOutput((topology) => {
       const addSide = (name: string, ...tuples: Values[]) => ({
         stream: topology.newStream(name, new FixedBatchSpout(["note", "a", "time", "b"], 1, ...tuples)),
@@ -198,13 +198,13 @@ describe("a local run in event time", () => {
   }
 });
 
-describe("windows behind Kafka", () => {
+describe("windows over a Kafka source", () => {
   const addRecords = (topology: TridentTopology) =>
     topology
       .newStream("records", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"], maxPollRecords: 1 }))
       .each(["value"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"]);
 
-  it("are refused without the fields of the partition, unless the user wants one time", () => {
+  it("are rejected without the partition fields, unless the user asks for a single event time", () => {
     const times = addRecords(new TridentTopology()).project(["time"]);
     assert.throws(() => count(times), { code: "SL-TRIDENT-WINDOW", message: /"records" has partitions/ });
     count(count(times, { ...tens, partitionFields: [] }), { ...tens, timeField: "start" });
@@ -227,7 +227,7 @@ describe("an operation in event time refuses", () => {
   for (const [name, windows] of Object.entries(wrongWindows))
     it(name, () => assert.throws(() => count(times, windows), { code: "SL-TRIDENT-WINDOW" }));
 
-  it("an unknown field, a reducer, an outer join, unlike keys and an input that it lacks", () => {
+  it("an unknown field, a reducer, an outer join, mismatched keys and a missing input", () => {
     assert.throws(() => count(times, { ...tens, timeField: "tiem" }), { code: "SL-FIELD-UNKNOWN" });
     const reducer = { init: () => 0, reduce: () => 0 } as unknown as Count;
     const outer = { ...side, type: "outer" };

@@ -66,7 +66,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     assert.deepEqual(counts, { a2: 1, b0: 1 });
   });
 
-  it("reports a broker's restart once as an outage, and goes on at another leader", async () => {
+  it("reports a broker's restart once as an outage, and continues with another leader", async () => {
     const topic = new Topic(createRecords([0], "a"));
     const { cluster, counts, wait, listErrors } = await startCount(topic);
     for (const phase of [{}, { isAway: true }, { isAway: false, isUnknown: true }]) {
@@ -107,7 +107,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     assert.match(JSON.stringify(running.report()), /"deleted-records":3\b/);
   });
 
-  it("reports a topic that was created anew, and reads it from its start", async () => {
+  it("reports a topic that was recreated, and reads it from its start", async () => {
     const topic = new Topic(createRecords([0, 1], "a"));
     const { counts, wait, listErrors } = await startCount(topic);
     await wait();
@@ -121,7 +121,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     [0, 1],
     [0, 1, 2],
   ])
-    it(`knows a new topic with ${offsets.length} records by its id`, async () => {
+    it(`recognises a new topic with ${offsets.length} records by its id`, async () => {
       const topic = new Topic(createRecords([0, 1], "a"));
       const { counts, wait, listErrors } = await startCount(topic);
       await wait();
@@ -133,7 +133,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
       assert.match(listErrors(), /t-0 was recreated/);
     });
 
-  it("replays a batch unchanged that has timed out in a state of the user's", async () => {
+  it("replays a batch unchanged after it has timed out in a user-defined state", async () => {
     const cluster = new VirtualCluster();
     new Topic(createRecords([0, 1, 2, 3, 4, 5, 6, 7], "a")).serve(cluster.runtime);
     const sizes: number[] = [];

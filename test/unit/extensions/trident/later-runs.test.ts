@@ -50,7 +50,7 @@ for (const Factory of [ChangelogMapStateFactory, DatabaseMapStateFactory]) {
     const open = (database: MemoryStore, host: string | null) =>
       new Factory<number>(address, "counts").makeState({}, createContext(database, host));
 
-    it("ends a second local run, which no replay could cure", async () => {
+    it("fails a second local run, because no replay could fix it", async () => {
       const database = new MemoryStore();
       await commitBatches(await open(database, null), [1, 2, 3]);
       await assert.rejects(commitBatches(await open(database, null), [1]), { code: "SL-TRIDENT-EARLIER-RUN" });
@@ -88,7 +88,7 @@ for (const Factory of [ChangelogMapStateFactory, DatabaseMapStateFactory]) {
   });
 }
 
-it("counts a replay once in rows, if the tasks start again during their first commit after their number has changed", async () => {
+it("counts a replay once in rows if the tasks restart during their first commit after a task count change", async () => {
   const database = new MemoryStore();
   const node = { factory: new DatabaseMapStateFactory<number>(address, "counts"), use: "results" } as const;
   const keys = [..."abcdefghijkl"].map((word) => [word]);
@@ -111,7 +111,7 @@ it("counts a replay once in rows, if the tasks start again during their first co
 });
 
 describe("windows in a changelog", () => {
-  it("go on in their own tasks after the number of tasks has changed", async () => {
+  it("continue in their own tasks after the number of tasks has changed", async () => {
     const database = new MemoryStore();
     const factory = new ChangelogMapStateFactory<WindowContents>(address, "windows");
     const windows: unknown[] = [];

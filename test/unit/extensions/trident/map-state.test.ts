@@ -90,7 +90,7 @@ describe("an opaque state", () => {
     assert.deepEqual(getValues(shelf), { a: 1, b: 2, c: 5 });
   });
 
-  it("undoes a replayed batch also after the number of partitions has changed", async () => {
+  it("undoes a replayed batch even after the number of partitions has changed", async () => {
     const { shelf, open } = createFixture("opaque");
     await add(await open(0, 2), 1, { a: 1 });
     await add(await open(1, 2), 1, { b: 1 });

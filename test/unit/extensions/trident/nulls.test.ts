@@ -23,7 +23,7 @@ describe("minBy and maxBy", () => {
     assert.deepEqual(await findExtreme("maxBy", "b", "b", "a"), [[1, "b"]]);
   });
 
-  it("take NaN for the largest number, and compare a bigint with a number", async () => {
+  it("treat NaN as the largest number, and compare a bigint with a number", async () => {
     assert.deepEqual(await findExtreme("minBy", Number.NaN, 2, Number.NaN), [[1, 2]]);
     assert.deepEqual(await findExtreme("maxBy", 1, 2n ** 60n, 2), [[1, 2n ** 60n]]);
   });

@@ -264,7 +264,7 @@ describe("a mistake in a Trident topology", () => {
     );
   });
 
-  it("is rejected, as by Storm: a combiner's result with the name of a field, or any result with that of a group's field", async () => {
+  it("is rejected, as by Storm: a combiner's result named like a field, or any result named like a group field", async () => {
     await assert.rejects(
       deferRun((t) => t.newStream("n", numbers()).aggregate(["a"], new Sum(), ["a"])),
       withCode("SL-TRIDENT-FIELD"),

@@ -40,7 +40,7 @@ describe("parallelismHint", () => {
     assert.deepEqual(seen, [[2]]);
   });
 
-  it("reaches through a merge, whose tuples stay in their partitions", async () => {
+  it("propagates through a merge, whose tuples stay in their partitions", async () => {
     const seen = await collectOutput((topology) =>
       topology
         .merge(topology.newStream("l", createIndexSpout(1)), topology.newStream("r", createIndexSpout(1)))
@@ -65,7 +65,7 @@ describe("batchGlobal", () => {
 });
 
 describe("a custom grouping", () => {
-  it("gets the attempt at the batch as one value, and then the fields", async () => {
+  it("gets the batch attempt as one value, and then the fields", async () => {
     const seen: unknown[] = [];
     const createGrouping = (): CustomStreamGrouping => {
       let tasks: readonly number[] = [];

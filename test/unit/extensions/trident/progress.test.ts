@@ -23,7 +23,7 @@ const cases = [
 ] as const;
 
 for (const [kind, windows, open] of cases)
-  it(`names the slowest partition, and the open ${kind} windows of all tasks`, async () => {
+  it(`the progress report shows the slowest partition, and the open ${kind} windows of all tasks`, async () => {
     const cluster = new VirtualCluster();
     new Topic(toRecords(80, 310), toRecords(5, 70)).serve(cluster.runtime);
     const topology = new TridentTopology();

@@ -32,7 +32,7 @@ describe("a query of a state with several tasks", () => {
     for (const route of routes) assert.match(listWarnings(3, route).join(), /^the state "visits" has 3 tasks.*groupBy/);
   });
 
-  it("gets none if it reaches the task of its key", () => {
+  it("gets no warning if it is routed to the task that owns its key", () => {
     const routes: Route[] = [
       (calls) => calls.groupBy(["args"]),
       (calls) => calls.partitionBy(["args"]).project(["args"]),

@@ -50,11 +50,11 @@ async function runWorkers(guarantee: Guarantee, confs: readonly Conf[]) {
   return { refused, written, lasting };
 }
 
-it("is halved by the next workers if the state has no guarantee", async () => {
+it("a refused batch is halved by the next workers if the state has no guarantee", async () => {
   assert.deepEqual(await runWorkers("none", [{}, {}, {}, {}]), { refused: [15, 15, 8], written: offsets, lasting: [] });
 });
 
-it("stays as it is for an opaque state, until the user lowers the size, which is reported", async () => {
+it("a refused batch keeps its size for an opaque state until the user lowers it, which is reported", async () => {
   const confs = [{}, {}, {}, { "topology.spout.max.batch.size": 5 }];
   assert.deepEqual(await runWorkers("opaque", confs), {
     refused: [15, 15, 15],

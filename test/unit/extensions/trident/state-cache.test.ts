@@ -45,13 +45,13 @@ function listKeys(first: number, last: number): number[] {
 }
 
 describe("the cache of a Trident state in a database", () => {
-  it("drops nothing up to its limit", async () => {
+  it("evicts nothing up to its limit", async () => {
     const read = await openState();
     await read(listKeys(1, rememberedMax));
     assert.deepEqual(await read(listKeys(1, rememberedMax)), []);
   });
 
-  it("drops a batch of the values that were used longest ago when it passes its limit", async () => {
+  it("evicts a batch of the least recently used values when it exceeds its limit", async () => {
     const read = await openState();
     await read(listKeys(1, rememberedMax));
     await read([1, rememberedMax + 1]);
@@ -59,7 +59,7 @@ describe("the cache of a Trident state in a database", () => {
     assert.deepEqual(await read(listKeys(1, droppedAtOnce + 2)), listKeys(2, droppedAtOnce + 2));
   });
 
-  it("returns a remembered value that the same read drops", async () => {
+  it("returns a cached value that the same read evicts", async () => {
     const read = await openState();
     await read(listKeys(0, rememberedMax - 1));
     const others = listKeys(rememberedMax, 2 * rememberedMax - 2);
@@ -68,14 +68,14 @@ describe("the cache of a Trident state in a database", () => {
     assert.deepEqual(await read([0, 0, rememberedMax, 0]), [0, 0, 0]);
   });
 
-  it("is left as it is by a read of more keys than it holds", async () => {
+  it("is unchanged by a read of more keys than it holds", async () => {
     const read = await openState();
     await read([0]);
     assert.deepEqual(await read(listKeys(0, rememberedMax)), listKeys(0, rememberedMax));
     assert.deepEqual(await read([0, rememberedMax]), [rememberedMax]);
   });
 
-  it("has no old value after a write of more keys than it holds", async () => {
+  it("has no stale value after a write of more keys than it holds", async () => {
     const texts = new Map<string, string | undefined>();
     const state = await openOn({
       get: async (keys) => keys.map((key) => texts.get(key)),
@@ -131,7 +131,7 @@ describe("several tasks on the rows of one Trident state", () => {
     }
   });
 
-  it("show a static state each new value, and it does not disturb the writer", async () => {
+  it("make each new value visible to a static state, which does not disturb the writer", async () => {
     const database = new MemoryStore();
     const writer = await openTask(database, "results");
     const reader = await openTask(database, "static");

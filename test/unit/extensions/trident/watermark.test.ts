@@ -53,8 +53,8 @@ async function startWindows(config = {}) {
   return { topic, cluster, send };
 }
 
-describe("a partition of Kafka", () => {
-  it("holds the windows for a minute after its last tuple, whatever times the others have", async () => {
+describe("a Kafka partition", () => {
+  it("keeps windows open for a minute after its last tuple, whatever the other partitions' times", async () => {
     const { send } = await startWindows();
     assert.deepEqual(await send(5, [5, 105], [1]), []);
     assert.deepEqual(await send(50, [600_000]), []);
@@ -69,7 +69,7 @@ describe("a partition of Kafka", () => {
     assert.deepEqual(await send(2, [], [7, 15]), ["0: 3"]);
   });
 
-  it("holds the windows only for a while if all of its records are filtered out", async () => {
+  it("keeps windows open only for a while if all of its records are filtered out", async () => {
     const { send } = await startWindows();
     assert.deepEqual(await send(10, [5, 15], [-1]), []);
     const rows: string[] = [];
@@ -77,7 +77,7 @@ describe("a partition of Kafka", () => {
     assert.deepEqual(rows, ["0: 1"]);
   });
 
-  it("does not become idle while the broker is away", async () => {
+  it("does not become idle while the broker is unreachable", async () => {
     const { topic, send } = await startWindows();
     await send(2, [5, 105], [1]);
     topic.isAway = true;
@@ -95,7 +95,7 @@ describe("a partition of Kafka", () => {
     assert.deepEqual(await send(2), ["0: 4"]);
   });
 
-  it("holds the windows again once a right time follows a wrong one", async () => {
+  it("keeps windows open again once a valid timestamp follows a wrong one", async () => {
     const { send } = await startWindows();
     assert.deepEqual(await send(2, [1, dayMs, 2], [105]), []);
     assert.deepEqual(await send(2, [3, 15]), ["0: 3"]);
@@ -106,14 +106,14 @@ describe("a partition of Kafka", () => {
     ["a little later", 5],
     ["after a pause", 70],
   ] as const)
-    it(`does not move the watermark by one wrong time that comes ${when}, while all are idle`, async () => {
+    it(`does not advance the watermark for one wrong timestamp that arrives ${when}, while all are idle`, async () => {
       const { send } = await startWindows();
       const rows = [...(await send(seconds, [1, 12], [2])), ...(await send(100, [], [dayMs]))];
       assert.deepEqual(rows, ["0: 2"]);
       assert.deepEqual(await send(2, [13, 25], [14, 25]), ["10: 3"]);
     });
 
-  it("is named if its time has pushed the watermark into the future", async () => {
+  it("is reported if its timestamp has pushed the watermark into the future", async () => {
     const { cluster, send } = await startWindows();
     await send(2, [1], [2]);
     assert.deepEqual(await send(70, [], [dayMs, dayMs]), ["0: 2"]);
@@ -144,7 +144,7 @@ for (const query of [
     assert.deepEqual(await tasks.run(4, toEvents(50)), ['["late",50]']);
   });
 
-describe("live sources of the user's own close their windows", () => {
+describe("user-defined live sources close their windows", () => {
   const createSpout = (more = {}): IOpaquePartitionedTridentSpout<null> => ({
     componentKind: "opaque-partitioned-trident-spout",
     getOutputFields: () => ["shard", "time"],

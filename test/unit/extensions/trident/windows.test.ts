@@ -107,7 +107,7 @@ describe("windows by time of a Trident stream", () => {
     assert.deepEqual(Object.keys(results), []);
   });
 
-  it("count each tuple in every window that it lies in", async () => {
+  it("count each tuple in every window that contains it", async () => {
     const conf = { "topology.trident.batch.emit.interval.millis": 1000 };
     const window = { length: Duration.seconds(3), slide: Duration.seconds(1) };
     const sums = await collectOutput(
@@ -118,7 +118,7 @@ describe("windows by time of a Trident stream", () => {
     assert.deepEqual(sums.flat(), [10, 21, 34, 45, 49, 6]);
   });
 
-  it("let a file go on after empty batches, with each line once", async () => {
+  it("continue reading a file after empty batches, and count each line once", async () => {
     const cluster = new VirtualCluster();
     const write = (text: string) =>
       cluster.finish(cluster.runtime.fs.writeFile("/lines.txt", Buffer.from(text)), "a write");

@@ -41,13 +41,13 @@ describe("Trident without ZooKeeper", () => {
     assert.equal(output.length, 3);
   });
 
-  it("asks a source again that could not write", async () => {
+  it("retries a source whose write has failed", async () => {
     const asked: number[] = [];
     await runBatches((_, txid) => (asked.push(txid) === 2 ? Promise.reject(unreachable) : null));
     assert.deepEqual(asked, [1, 2, 2, 3]);
   });
 
-  it("does not ask it again when another coordinator has taken over", async () => {
+  it("does not retry the source when another coordinator has taken over", async () => {
     let calls = 0;
     const run = runBatches(async (state) => {
       calls++;

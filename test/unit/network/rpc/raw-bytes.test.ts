@@ -116,7 +116,7 @@ describe("a Thrift server", () => {
     );
   });
 
-  it("runs calls with the same sequence id one after the other: their client cannot tell the answers apart", async () => {
+  it("runs calls with the same sequence id sequentially, because their client cannot tell the responses apart", async () => {
     const running: string[] = [];
     const ends = new Map<string, () => void>();
     const harness = new Harness({

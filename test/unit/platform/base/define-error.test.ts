@@ -28,7 +28,7 @@ describe("defineError", () => {
     });
   });
 
-  it("prefers the parts of an occurrence, but keeps its own code", () => {
+  it("lets an individual error override parts of the definition, but not the code", () => {
     const parts = { ...toErrorData(shelfFullError(7)), why: verbatim("why"), hint: verbatim("hint") };
     assert.deepEqual(toErrorData(shelfError(parts)), { ...parts, code: "SL-SHELF" });
   });

@@ -26,7 +26,7 @@ for (const [type, use] of Object.entries(usesByType))
   it(`${type} refuses an unknown key`, () =>
     assert.rejects(async () => use({ ssl: true } as never), { code: "SL-OPTION-UNKNOWN", message: /"ssl"/ }));
 
-it("each type of options in the API reference is among them", () => {
+it("every options type in the API reference is covered by this test", () => {
   const pages = ["storm-lab", "trident", "lab"].map((name) =>
     readFileSync(`${repositoryRoot}/docs/api/${name}.md`, "utf8").replace(/^## Supporting types.*/ms, ""),
   );

@@ -62,7 +62,7 @@ describe("a tar archive", () => {
     );
   });
 
-  it("is not written with a name that would be cut", () => {
+  it("is not written with a name that would be truncated", () => {
     for (const path of [`a/${"b".repeat(101)}`, `${"a".repeat(156)}/b`, `a/${"文".repeat(34)}`])
       assert.throws(() => encodeTarEntry({ path, isExecutable: false, bytes: Buffer.alloc(0) }), RangeError, path);
   });

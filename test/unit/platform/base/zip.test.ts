@@ -26,7 +26,7 @@ describe("a zip archive", () => {
     assert.deepEqual(Buffer.from(ours), Buffer.from(theirs));
   });
 
-  it("is read when its sizes follow the data, as Java writes them, also behind a program", () => {
+  it("is read when its sizes follow the data, as Java writes them, even when appended to a program", () => {
     const pieces: Uint8Array[] = [];
     const stream = new Zip((_error, piece) => pieces.push(piece));
     const file = new ZipDeflate("a");
@@ -37,7 +37,7 @@ describe("a zip archive", () => {
       assert.deepEqual(readAll(Buffer.concat([Buffer.from(before), ...pieces])), [["a", text.toString()]]);
   });
 
-  it("is read when its sizes stand in Zip64 records", () => {
+  it("is read when its sizes are in Zip64 records", () => {
     // Info-ZIP has written this: echo hello > a && zip -X -fz a.zip a
     const archive = Buffer.from(
       [
@@ -57,7 +57,7 @@ describe("a zip archive", () => {
     assert.equal(listZipEntries(archive)?.length, 66_000);
   });
 
-  it("gives a file of exactly the limit, and none above it", () => {
+  it("extracts a file of exactly the size limit, but not a larger file", () => {
     for (const name of ["deflated", "stored.png"]) {
       const archive = zip(new Map([[name, text]]));
       const read = (bytesMax: number) =>

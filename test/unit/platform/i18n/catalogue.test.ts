@@ -39,7 +39,7 @@ describe("a template", () => {
 });
 
 describe("the compiler", () => {
-  it("refuses a missing, a misspelt and a needless value", () => {
+  it("rejects a missing, a misspelt and an unused value", () => {
     // @ts-expect-error the values are missing
     assert.equal(t("awaited"), "waits for {name}");
     // @ts-expect-error the value is called name
@@ -54,7 +54,7 @@ describe("the compiler", () => {
     fillText(texts.awaited, { nmae: "wc" });
   });
 
-  it("asks for the values of each text that a key may name", () => {
+  it("requires the values of every text that a key may refer to", () => {
     const keys: TextKey<typeof texts, "name">[] = ["done", "awaited"];
     assert.deepEqual(
       keys.map((key) => t(key, { name: "wc" })),

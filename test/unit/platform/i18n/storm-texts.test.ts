@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { describeScheduling, describeUptime, describeWindow } from "../../../../src/platform/i18n/storm-texts.ts";
 
-describe("the texts for Storm's answers", () => {
+describe("the texts for Storm's responses", () => {
   const detail = { en: "Placed", zh: "已放好", lacksSlots: false, isWithheld: false };
 
-  it("take a scheduling status from its detail, whatever its English words are", () => {
+  it("derive a scheduling status from its detail, regardless of its English wording", () => {
     assert.deepEqual(describeScheduling("Placed", detail), { en: "Placed", zh: "已放好" });
   });
 

@@ -217,7 +217,7 @@ test("strings that do not repeat are sent without reference numbers", () => {
   assert.equal(encodeFrame(rows).length - encodeFrame(rows.slice(1)).length, 5 + 1 + long.length + 3);
 });
 
-test("each frame can be read without the others, also after a refused tuple", () => {
+test("each frame can be read without the others, even after a refused tuple", () => {
   // These strings differ only where their number does not look.
   const text = fc.nat(5).map((digit) => `a${digit}${long}`);
   const tuples = fc.array(

@@ -41,7 +41,7 @@ describe("a bundle", () => {
       await assertRejected(gzipSync(tar.subarray(0, length)), /not a complete|no SHA256SUMS/);
   });
 
-  it("is refused when a file in it was changed, added, left out or doubled", async () => {
+  it("is refused when a file in it was changed, added, omitted or duplicated", async () => {
     const other = contents.map(([path, text]) => [path, path === "empty" ? "!" : text] as const);
     await assertRejected(gzipSync(createTar(other, contents)), /empty is not what was exported/);
     await assertRejected(gzipSync(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);

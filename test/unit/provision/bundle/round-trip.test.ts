@@ -93,13 +93,13 @@ describe("bundle export and import", () => {
     }
   });
 
-  it("carry no Node from a system that has none in npm, since the starter then takes the machine's own", async () => {
+  it("include no Node for a system that npm has none for, because the start script then uses the machine's Node", async () => {
     await using test = await setUp();
     const exported = await exportBundle(test.context, { ...test.installation, system: "linux-riscv64" }, test.options);
     assert.equal(exported.files, Object.keys(installed).length);
   });
 
-  it("carry the same files in a zip for Windows, with a starter for cmd, and refuse a truncated zip", async () => {
+  it("carry the same files in a zip for Windows, with a start script for cmd, and refuse a truncated zip", async () => {
     await using test = await setUp();
     const { directory, context } = test;
     const installation = { ...test.installation, system: "win32-x64" };

@@ -153,12 +153,12 @@ const stormYamls: readonly (readonly [text: string, expected: string])[] = [
   ["topology.environment: { A: 1 }\ntopology.kryo.register: [1]", "fails wrong-type@1 wrong-type@2"],
 ];
 
-describe("the doctor's rules of Apache's programs", () => {
-  it("judge a zoo.cfg", () => {
+describe("the doctor's rules for Apache's programs", () => {
+  it("validate a zoo.cfg", () => {
     for (const [text, expected] of zooCfgs) assert.equal(summarize(judgeZooCfg(text).causes), expected, text);
   });
 
-  it("judge a storm.yaml", () => {
+  it("validate a storm.yaml", () => {
     for (const [text, expected] of stormYamls) assert.equal(summarize(judgeStormYaml(text).causes), expected, text);
   });
 
@@ -167,14 +167,14 @@ describe("the doctor's rules of Apache's programs", () => {
     assert.equal(causes[0]?.values.value, "-XX:+PrintGCDateStamps -XX:GCLogFileSize=1M");
   });
 
-  it("guess a key only for a misspelling", () => {
+  it("suggest a key only for a misspelling", () => {
     for (const key of ["pacemaker.host", "storm.messaging.netty.max_retries", "topology.executor.send.buffer.size"])
       assert.equal(suggestKey(key), null, key);
     for (const key of ["storm.zookeper.server", "storm_zookeeper_servers", "storm.zookeeper.serevrs"])
       assert.equal(suggestKey(key), "storm.zookeeper.servers", key);
   });
 
-  it("tell a storm.yaml from other YAML", () => {
+  it("distinguish a storm.yaml from other YAML", () => {
     assert.equal(hasStormKeys(' nimbus.seeds: ["a"]'), true);
     assert.equal(hasStormKeys("services:\n  nimbus:\n    image: storm"), false);
     assert.equal(hasStormKeys("name: words\nconfig:\n  topology.workers: 1"), false);

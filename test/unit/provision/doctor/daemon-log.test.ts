@@ -67,7 +67,7 @@ describe("worker exits in a supervisor's log", () => {
     );
   });
 
-  it("have stopped after a minute without one, and later if they were far apart", () => {
+  it("count as over after a minute without an exit, or later if they were far apart", () => {
     const haveStopped = (exitSecs: number[], nowSecs: number) =>
       haveExitsStopped(
         exitSecs.map((secs) => ({ atMs: secs * 1000 })),

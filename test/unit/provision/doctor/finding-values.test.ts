@@ -3,7 +3,7 @@ import { it } from "node:test";
 import { createCause } from "../../../../provision/doctor/apache/cause.ts";
 import { localizeFinding, warning } from "../../../../provision/doctor/finding.ts";
 
-it("a finding and a cause need the values of their texts", () => {
+it("a finding and a cause require the values of their message templates", () => {
   const finding = warning("SL-DOCTOR-FILE-MISTAKE", { problem: { en: "a tab", zh: "制表符" } }, "storm.yaml");
   assert.equal(localizeFinding(finding, "zh").what, "制表符");
   // @ts-expect-error the value is called problem

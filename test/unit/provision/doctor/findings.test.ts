@@ -264,7 +264,7 @@ describe("the doctor", () => {
     );
   });
 
-  it("calls the exits of a worker an error only while they go on", () => {
+  it("reports a worker's exits as an error only while they continue", () => {
     const loop = { topologyId: "wc-1-1", slot: "node2:6700", count: 3, lastError: "x", logFile: "/worker.log" };
     const listSeverities = (isOver: boolean) => onCluster({ exits: [{ ...loop, isOver }] }).map((one) => one.severity);
     assert.deepEqual(listSeverities(false), ["error"]);
@@ -292,7 +292,7 @@ describe("the doctor", () => {
     );
   });
 
-  it("names the use of a port in Chinese too", () => {
+  it("describes a port's purpose in Chinese too", () => {
     const found = onHost({ taken: "6700 12" }).map((finding) => localizeFinding(finding, "zh").what);
     assert.match(found.join(), /端口 6700（node2 的 worker）/);
   });

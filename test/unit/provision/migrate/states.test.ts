@@ -24,7 +24,7 @@ describe("a migration", () => {
     assert.equal(count(false, createRunning("bolt", "sqlite:/a.db")), 0);
   });
 
-  it("moves a state into the database that was named last, and leaves it in SQLite if it goes back", () => {
+  it("moves a state into the database that was named last, and leaves it in SQLite when migrating back", () => {
     const conf = { "storm-lab.topology.host": "node2" };
     const saved = { conf, stateMove: { engine: "apache-storm", database: "redis://typo" } };
     const key = "storm-lab.state.database";

@@ -95,7 +95,7 @@ describe("a listener with an allow list", () => {
       assert.equal(await (await createMachine(allow, { service })).accepts("10.0.0.9"), service === "ui");
   });
 
-  it("follows a change of the list at once, and understands ranges of both families", async () => {
+  it("applies a change of the list immediately, and supports IPv4 and IPv6 ranges", async () => {
     const { state, accepts } = await createMachine([]);
     const closed = state.list;
     state.list =
@@ -105,7 +105,7 @@ describe("a listener with an allow list", () => {
     assert.equal(await accepts("10.0.0.9"), false);
   });
 
-  it("looks names up at a bounded rate, and forgets the old address of a host", async () => {
+  it("resolves names at a bounded rate, and forgets the old address of a host", async () => {
     const { state, accepts, advance } = await createMachine([]);
     for (let number = 10; number < 200; number++) await accepts(`10.0.0.${number}`);
     assert.deepEqual(state.lookups, ["node2"]);
@@ -122,7 +122,7 @@ describe("a listener with an allow list", () => {
     assert.deepEqual([await accepts("10.0.0.9"), await accepts("10.0.0.2")], [false, true]);
   });
 
-  it("lets no silent name delay a host, and bounds the wait and the number of those who wait", async () => {
+  it("does not let a hanging lookup delay a host, and bounds the wait and the number of waiting connections", async () => {
     const { state, accepts, open, advance } = await createMachine([{ from: "away" }]);
     state.addresses.set("away", "silent");
     assert.equal(await accepts("10.0.0.2"), true);

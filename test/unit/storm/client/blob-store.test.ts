@@ -13,7 +13,7 @@ it("reads the access lists that storm blobstore takes, and no others", () => {
     assert.equal(parseAcl(text), null, text);
 });
 
-it("cancels the upload of a blob whose content breaks off", async () => {
+it("cancels the upload of a blob whose content ends prematurely", async () => {
   const called: string[] = [];
   const calls = new Proxy(
     {},

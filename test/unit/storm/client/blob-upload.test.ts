@@ -7,7 +7,7 @@ import { Nimbuses } from "./nimbuses.ts";
 const content = Uint8Array.from({ length: 700_000 }, (_, index) => index % 251);
 
 describe("a content-addressed blob", () => {
-  it("is uploaded only once, also after an interrupted upload", async () => {
+  it("is uploaded only once, even after an interrupted upload", async () => {
     const nimbuses = new Nimbuses("a");
     const store = new ApacheBlobs();
     store.reservedKeys.add("broken");

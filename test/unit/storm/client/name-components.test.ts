@@ -47,7 +47,7 @@ it("names the bolts of a DRPC function in TypeScript, and numbers a class that i
   assert.equal(listBoltNames(topology), "Exclaim Exclaim-2 JoinResult ReturnResults prepare-request");
 });
 
-it("leads from each name and each id to one component", () => {
+it("resolves each name and each id to one component", () => {
   const names = new ComponentNames([{ id: "b-10", label: "spout" }, { id: "b-9", label: "spout" }, { id: "spout" }]);
   assert.deepEqual(
     ["spout", "spout-2", "spout-3", "b-9", "unknown"].map((typed) => names.getId(typed)),

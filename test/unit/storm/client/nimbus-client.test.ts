@@ -98,7 +98,7 @@ describe("a nimbus client that finds no leader", () => {
     assert.match(error.hint, /storm\.local\.hostname/);
   });
 
-  it("advises to try again when the leader has died and has no successor yet", async () => {
+  it("suggests a retry when the leader has died and has no successor yet", async () => {
     const world = new Nimbuses("n1");
     for (const host of ["n1", "n2"]) await world.start(host);
     world.kill("n1");

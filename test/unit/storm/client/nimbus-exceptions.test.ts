@@ -4,14 +4,14 @@ import { it } from "node:test";
 import { InvalidTopologyException, KeyNotFoundException } from "../../../../src/platform/wire/thrift/index.ts";
 import { translateException } from "../../../../src/storm/client/nimbus-exceptions.ts";
 
-it("names a missing blob in a sentence, and keeps the value of the wire", () => {
+it("reports a missing blob in a full sentence, and keeps the wire value", () => {
   const error = translateException(KeyNotFoundException.error({ msg: "nope" }), "beginBlobDownload", { key: "nope" });
   assert.ok(KeyNotFoundException.is(error));
   assert.deepEqual(error.messages.what, { en: 'there is no blob "nope"', zh: '没有 blob "nope"' });
   assert.deepEqual(KeyNotFoundException.toValue(error), { msg: "nope" });
 });
 
-it("quotes the reason of nimbus behind a Chinese sentence", () => {
+it("quotes nimbus's reason after a Chinese sentence", () => {
   const error = translateException(InvalidTopologyException.error({ msg: "no such bolt" }), "rebalance", {
     name: "wc",
   });

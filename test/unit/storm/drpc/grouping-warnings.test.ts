@@ -40,14 +40,14 @@ describe("the groupings of a linear DRPC function", () => {
     );
   });
 
-  it("get a warning if a later bolt has none", () => {
+  it("get a warning if a later bolt has no grouping", () => {
     assert.match(
       getWarnings((builder) => builder.addBolt(new Batch())),
       /^Batch-2 of "sum" has no grouping/,
     );
   });
 
-  it("get none with a grouping by the request, with one task, or without batches", () => {
+  it("get no warning with a grouping by the request, with one task, or without batches", () => {
     const plain = basicBolt({ declares: ["id", "value"], execute: () => {} });
     assert.equal(
       getWarnings((builder) => builder.addBolt(new Batch(), 3).fieldsGrouping(["id"])),

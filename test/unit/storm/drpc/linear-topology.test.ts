@@ -67,7 +67,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     assert.equal(await call("exclamation"), "!");
   });
 
-  it("gathers all tuples of a request before a batch bolt finishes it, also when there are none", async () => {
+  it("gathers all tuples of a request before a batch bolt finishes it, even when there are none", async () => {
     const { cluster, drpc, submit, call } = createFixture();
     await submit(buildUniqueWords(), { "topology.workers": 3 });
     assert.equal(await call("unique-words", "a b a c d e f a"), "6");
@@ -92,7 +92,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     });
   });
 
-  it("fails what a bolt never acks within the message time-out", async () => {
+  it("fails a call whose tuple is not acked within the message timeout", async () => {
     const { submit, call } = createFixture();
     const builder = new LinearDRPCTopologyBuilder("silent");
     builder.addBolt(new SilentBolt());

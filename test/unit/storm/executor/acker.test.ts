@@ -141,7 +141,7 @@ describe("the acker's ledger", () => {
   });
 });
 
-describe("the acker's time-outs", () => {
+describe("the acker's timeouts", () => {
   it("drop a root at the third rotation, without notifying the spout (Storm's three buckets)", () => {
     const bench = new Bench();
     bench.send(ackInit, 1, 2, 1, 1, spoutTask);

@@ -73,7 +73,7 @@ describe("fields grouping", () => {
 });
 
 describe("partial key grouping", () => {
-  it("draws as java.util.Random does", () => {
+  it("generates the same numbers as java.util.Random does", () => {
     // Java's new Random(42) draws these two by nextInt(10). For a bound that is a power of two, it uses the high bits.
     assert.deepEqual(pickJavaRandomPair(42, 10), [0, 3]);
     assert.deepEqual(pickJavaRandomPair(42, 16), [11, 0]);

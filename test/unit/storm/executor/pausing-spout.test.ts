@@ -39,7 +39,7 @@ async function listEvents(pauseMs: number, boltMs: number, answer: "ack" | "fail
 }
 
 describe("a spout's pause", () => {
-  it("is no part of the latency, but the bolt's time is", async () => {
+  it("does not count towards the latency, but the bolt's time does", async () => {
     assert.deepEqual(await listEvents(1000, 0, "ack"), ["awake", "ack 0"]);
     assert.deepEqual(await listEvents(1000, 300, "ack"), ["awake", "ack 3"]);
     assert.deepEqual(await listEvents(1000, 300, "fail"), ["awake", "fail 3"]);

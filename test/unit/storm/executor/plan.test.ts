@@ -129,7 +129,7 @@ describe("the plan of a topology", () => {
     assert.equal(planned.executors.filter(({ componentId }) => componentId === "b").length, 1);
   });
 
-  it("has one acker executor a worker by default, none with 0 (Storm, topology.acker.executors)", () => {
+  it("has one acker executor per worker by default, none with 0 (Storm, topology.acker.executors)", () => {
     assert.equal(plan([["a", 1]]).ackerTasks.length, 1);
     assert.equal(plan([["a", 1]], { "topology.workers": 4 }).ackerTasks.length, 4);
     const without = plan([["a", 1]], { ...noAckers, "topology.workers": 4 });

@@ -10,7 +10,7 @@ const createCounts = (size: number, count: (index: number) => number) =>
 const add = (numbers: readonly number[]) => numbers.reduce((sum, number) => sum + number, 0);
 
 describe("a published value", () => {
-  it("of up to 10,000 entries is whole, whatever the limit", () => {
+  it("of up to 10,000 entries is kept in full, whatever the limit", () => {
     const counts = createCounts(10_000, (index) => index);
     assert.deepEqual(readPublished(counts, 3), { value: counts, omission: null });
   });
@@ -52,14 +52,14 @@ describe("a published value", () => {
       assert.deepEqual(readPublished(state, limit).value, new Map([['["north",1]', 2]]));
   });
 
-  it("keeps the first entries of a list, and never looks like a map of numbers if it is none", () => {
+  it("keeps the first entries of a list, and never looks like a map of numbers unless it is one", () => {
     const list = Array.from({ length: 20_000 }, (_, index) => index);
     assert.deepEqual(readPublished(list, 2), { value: [0, 1], omission: { entries: 19_998, sum: 0 } });
     const mixed = { ...Object.fromEntries(createCounts(20_000, () => 1)), last: "text" };
     assert.deepEqual(readPublished(mixed, 1).value, new Map([["last", "text"]]));
   });
 
-  it("is marked as cut when a value inside it is", () => {
+  it("is marked as truncated when a nested value is truncated", () => {
     assert.deepEqual(readPublished({ task: createCounts(20_000, (index) => index) }, 1), {
       value: new Map([["task", new Map([["w19999", 19_999]])]]),
       omission: { entries: 0, sum: 0 },

@@ -301,7 +301,7 @@ it("has a case for each code", () => {
   assert.deepEqual(new Set(tested), new Set(Object.keys(problemTexts)));
 });
 
-it("calls nothing an error if this machine reaches no daemon and no host", () => {
+it("reports no error if this machine can reach no daemon and no host", () => {
   const severities = findProblems(withDaemons(/./, lost, noNimbus)).map(({ severity }) => severity);
   assert.deepEqual(new Set(severities), new Set(["unknown"]));
 });

@@ -42,7 +42,7 @@ async function setUp({ env = {}, jvmFolder = "lib", verifyCode = 0 } = {}) {
 
 describe("a class archive", () => {
   for (const jvmFolder of ["lib", "bin"])
-    it(`serves the second run of a JVM in ${jvmFolder}, and has the whole lines of the first`, async () => {
+    it(`is used by a JVM's second run in ${jvmFolder}, and is built from the first run's complete lines`, async () => {
       const { runtime, finish, open, runFirst } = await setUp({ jvmFolder });
       await runFirst(`${executor}java/la`);
       const archive = readOption((await open()).flags, "SharedArchiveFile");
@@ -56,7 +56,7 @@ describe("a class archive", () => {
     assert.equal((await open()).isListing, true);
   });
 
-  it("is not used if Java refuses the dump, and is tried again after an hour", async () => {
+  it("is not used if Java refuses the dump, and is retried after an hour", async () => {
     const { world, open, runFirst } = await setUp({ verifyCode: 1 });
     await runFirst(executor);
     assert.deepEqual((await open()).flags, []);
@@ -64,12 +64,12 @@ describe("a class archive", () => {
     assert.equal((await open()).isListing, true);
   });
 
-  it("does not override the user's own", async () => {
+  it("does not override the user's own archive", async () => {
     const { open } = await setUp({ env: { JAVA_TOOL_OPTIONS: "-Xss1m -XX:SharedArchiveFile=/own.jsa" } });
     assert.deepEqual((await open()).flags, []);
   });
 
-  it("is made from one worker while that runs", async () => {
+  it("is created from a single worker while that worker runs", async () => {
     const { world, runtime, finish, load } = await setUp({ env: { JAVA_TOOL_OPTIONS: "-Xss1m" } });
     const listFlags = createWorkerArchive(runtime, "/storm");
     await load(await finish(listFlags("/jdk", [])), executor);

@@ -13,13 +13,13 @@ describe("the user's own debugging agent", () => {
     assert.deepEqual(options.map(withOptions).map(hasDebugger), [true, true, true, false, false]);
   });
 
-  it("is loaded by a local run, which then stays", () => {
+  it("is loaded by a local run, which then keeps running", () => {
     const { jvmOptions, until } = planDebugging({ conf: withOptions(`-Xmx1g ${agent}`) }, null) ?? {};
     assert.deepEqual([jvmOptions, until], [[agent], "ctrl-c"]);
     assert.equal(planDebugging({ conf: withOptions("-Xmx1g") }, null), null);
   });
 
-  it("gives way to --debugger, since Java refuses a second one", () => {
+  it("is replaced by --debugger, because Java refuses a second agent", () => {
     const options = planDebugging({ jvmOptions: [agent, "-ea"] }, 5006)?.jvmOptions;
     assert.match(options?.join(" ") ?? "", /^-ea \S+address=127\.0\.0\.1:5006$/);
   });

@@ -30,7 +30,7 @@ function watch(
 describe("the local run of a Java topology", () => {
   const isSelfContained = true;
 
-  it("ends at once only if it is self-contained, and each spout was asked often enough", () => {
+  it("ends at once only if it is self-contained, and each spout was polled often enough", () => {
     assert.equal(
       watch(() => ({}), { isSelfContained }),
       "hurry 1, end 2",
@@ -91,7 +91,7 @@ describe("the local run of a Java topology", () => {
     );
   });
 
-  it("takes Trident's empty batches for no movement, but waits for the last one with data", () => {
+  it("does not count Trident's empty batches as activity, but waits for the last batch with data", () => {
     const commitFrom = (first: number) => (second: number) => ({
       ...toCounts(second, second),
       batches: [{ started: second + 1, committed: second < first ? 0 : second }],

@@ -91,12 +91,12 @@ describe("a tuned Java worker", () => {
   const formatCommand = (childopts: string, env = {}) =>
     buildJavaCommand({ ...tuned, topologyConf: { "topology.worker.childopts": childopts } }, env).args.join(" ");
 
-  it("has the changed classes before Storm's, a small heap and later compilers", () => {
+  it("has the patched classes before Storm's, a small heap and higher JIT thresholds", () => {
     assert.match(formatCommand("-Xmx1G"), /UseSerialGC -Xms.*Tier4.* -cp \/rewritten\.jar/);
     assert.doesNotMatch(buildJavaCommand(worker).args.join(" "), /UseSerialGC|-Xms|Tier4|rewritten/);
   });
 
-  it("keeps the collector, the sizes and the thresholds of the user", () => {
+  it("keeps the user's garbage collector, sizes and thresholds", () => {
     for (const option of ["-XX:+UseG1GC", "-Xms512m", "-Xmn8m", "-XX:NewRatio=3", "-Xmx64m", "-Xmx2g", "@options"])
       assert.doesNotMatch(formatCommand(option), /UseSerialGC|NewSize/, option);
     for (const name of ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"])
@@ -107,7 +107,7 @@ describe("a tuned Java worker", () => {
       );
   });
 
-  it("blocks, unless its node names another wait strategy", () => {
+  it("uses the blocking wait strategy, unless its node configures another", () => {
     const own = buildJavaWorkerConf({ ...tuned, conf: new StormConf({ "topology.spout.wait.strategy": "a.Own" }) });
     assert.equal(own["topology.bolt.wait.strategy"], "stormlab.waits.BoltWait");
     assert.equal(own["topology.spout.wait.strategy"], "a.Own");

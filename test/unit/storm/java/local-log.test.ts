@@ -20,7 +20,7 @@ it("the log of a local run shows each kind of a library's warning once, and none
   assert.equal(log.firstWarning, "X [WARN] no node 1");
 });
 
-it("the log finds a need in an event that it does not show, but not in the cluster's", () => {
+it("the log detects a missing requirement in a hidden event, but not in the cluster's events", () => {
   const log = new LocalLog(() => false);
   const refused = (port: number) => `lost\u2424java.net.ConnectException: Connection refused: /127.0.0.1:${port}`;
   assert.deepEqual(log.add(event("WARN", "org.apache.storm.utils.NimbusClient", refused(6627))), []);
@@ -34,7 +34,7 @@ it("an exception that the program has only printed counts as a warning", () => {
   assert.equal(log.firstWarning, "SQLException: No suitable driver");
 });
 
-it("the first exception is kept, also after a warning, but none from the time of closing", () => {
+it("the first exception is kept, even after a warning, unless it occurs during shutdown", () => {
   const log = new LocalLog(() => false);
   log.add("10:00:00 TimeTriggerPolicy [ERROR] handler.onTrigger failed");
   log.add("java.lang.AbstractMethodError: no getContext");
@@ -46,7 +46,7 @@ it("the first exception is kept, also after a warning, but none from the time of
   assert.equal(closing.output.firstException, null);
 });
 
-it("a logger below org.apache is the program's if its jar has the class, unless that is a library's", () => {
+it("a logger under org.apache belongs to the program if its jar has the class, unless it is a library class", () => {
   const classes = new Set(["org.apache.shop.Bolt", "org.apache.storm.Bolt", "org.apache.kafka.Client"]);
   const own = [...classes, "org.apache.storm.Config"].filter((name) =>
     isOwnLogger(name, "org.apache.shop.Main", classes),

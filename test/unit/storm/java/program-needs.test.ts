@@ -17,7 +17,7 @@ function withCalls(...calls: string[]) {
   return { ownClassNames: ["a.Main"], calls: { own: new Set([...plain, ...calls]), libraries: new Set<string>() } };
 }
 
-it("a program gets daemons only if it does more than to submit and to kill", () => {
+it("a program gets daemons only if it does more than submit and kill topologies", () => {
   assert.equal(needsDaemons(withCalls(`${storm}/trident/TridentTopology.<init>:()V`)), false);
   for (const call of [
     "LocalCluster.rebalance:(",

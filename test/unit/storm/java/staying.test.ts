@@ -30,7 +30,7 @@ function watch(until: "auto" | "idle" | "ctrl-c", describe: (second: number) => 
 }
 
 describe("a run in Java", () => {
-  it("stays if it reads Kafka, unless the user chooses its end", () => {
+  it("keeps running if it reads Kafka, unless the user specifies when it ends", () => {
     const plain = () => ({ kafkaTopics: null });
     assert.deepEqual(
       [watch("auto", plain), watch("ctrl-c", plain), watch("idle", () => ({}))],
@@ -45,7 +45,7 @@ describe("a run in Java", () => {
     );
   });
 
-  it("names its topics also if nextTuple or open never returns", () => {
+  it("names its topics even if nextTuple or open never returns", () => {
     assert.equal(
       watch("auto", () => ({ emptyCalls: 0 })),
       "stays; 5: waiting a,b 0",
@@ -56,7 +56,7 @@ describe("a run in Java", () => {
     );
   });
 
-  it("says that it is ready also after a slow start", () => {
+  it("says that it is ready even after a slow start", () => {
     assert.equal(
       watch("auto", (second) => ({ startingTasks: second < 20 ? 1 : 0 })),
       "stays; 15: waiting a,b 1; 22: waiting a,b 0",

@@ -26,7 +26,7 @@ function watch(hasTicks: boolean, countsAt: (second: number) => Counts): Record<
   return Object.fromEntries(Object.entries(reports[8] ?? {}).map(([id, { emitted }]) => [id, emitted]));
 }
 
-it("omits the emits of a bolt that has only ticks, and the bolts behind it", () => {
+it("omits the emits of a bolt that receives only ticks, and of its downstream bolts", () => {
   const emitted = watch(true, (second) => ({ emitted: second, executed: 3, acked: 3 }));
   assert.deepEqual(emitted, { words: 3, counts: 0, other: 3 });
 });

@@ -145,7 +145,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
     assert.deepEqual(values.toSorted(), ["mocked", "real", "real"]);
   });
 
-  it("refuses a source that is no spout", async () => {
+  it("refuses a source that is not a spout", async () => {
     for (const id of ["split", "nobody"]) {
       await assert.rejects(
         completeTopology(buildWordCount(), { mockSources: { [id]: [] } }),

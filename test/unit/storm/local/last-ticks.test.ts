@@ -68,7 +68,7 @@ describe("the last tick", () => {
     }
   }
 
-  it("comes after the windows before the bolt, and before those behind it", async () => {
+  it("comes after the windows upstream of the bolt, and before those downstream", async () => {
     const builder = createBuilder();
     builder.setBolt("before", () => new Join().withTumblingWindow(Count.of(1))).shuffleGrouping("numbers");
     builder.setBolt("sum", sumAtTicks(false)).shuffleGrouping("before").addConfiguration(tickKey, longSecs);
@@ -110,7 +110,7 @@ describe("the last tick", () => {
     assert.deepEqual((await run(builder, { [tickKey]: longSecs }))("sum"), [6]);
   });
 
-  it("ends the ticks before it, so that a slow bolt is not due for ever", async () => {
+  it("stops the periodic ticks, so that a slow bolt does not stay busy forever", async () => {
     const cluster = new VirtualCluster();
     const builder = createBuilder();
     builder.setBolt("sum", sumAtTicks(false)).shuffleGrouping("numbers").addConfiguration(tickKey, 1);
@@ -119,7 +119,7 @@ describe("the last tick", () => {
     assert.deepEqual((await run(builder, {}, cluster))("sum"), [6]);
   });
 
-  it("does not come in a LocalCluster, whose topologies go on", async () => {
+  it("is not sent in a LocalCluster, whose topologies keep running", async () => {
     const builder = createBuilder();
     builder.setBolt("sum", sumAtTicks(false)).shuffleGrouping("numbers");
     const { components } = await new VirtualCluster().complete(builder.createTopology(), { [tickKey]: longSecs });

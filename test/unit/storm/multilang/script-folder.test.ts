@@ -7,7 +7,7 @@ import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "scripts", self: { command: [] } });
 
-it("the scripts of a project for Maven get storm.py in a copy of their folder, unless they have their own", async () => {
+it("the scripts of a Maven project get storm.py in a copy of their folder, unless they have their own", async () => {
   await using directory = await createTemporaryDirectory();
   const scripts = directory.join("multilang/resources");
   await mkdir(scripts, { recursive: true });

@@ -11,7 +11,7 @@ function setUp() {
 }
 
 describe("a delayed event of a topology", () => {
-  it("happens once, after its newest delay, and leaves other topologies alone", async () => {
+  it("fires once, after its most recent delay, and does not affect other topologies", async () => {
     const { world, delay } = setUp();
     const happened: string[] = [];
     delay("a", "REMOVE", 1, () => happened.push("a, replaced"));
@@ -21,7 +21,7 @@ describe("a delayed event of a topology", () => {
     assert.deepEqual(happened, ["b", "a"]);
   });
 
-  it("does not happen once the nimbus has lost its leadership", async () => {
+  it("does not fire once the nimbus has lost its leadership", async () => {
     const { world, term, delay } = setUp();
     const happened: string[] = [];
     delay("a", "REMOVE", 1, () => happened.push("a"));

@@ -107,7 +107,7 @@ describe("a topology's conf", () => {
 });
 
 describe("a topology's structure", () => {
-  it("is accepted when it is valid, also without bolts", () => {
+  it("is accepted when it is valid, even without bolts", () => {
     check({});
     check({ bolts: new Map() });
   });

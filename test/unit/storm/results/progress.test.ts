@@ -15,7 +15,7 @@ it("shows no watermark while a task with tuples has none, and ignores a task wit
   assert.equal(merge(false).watermarks?.[0]?.atMs, 5);
 });
 
-it("gives the late tuples of Java to a bolt only if no other can have dropped them", () => {
+it("attributes Java's late tuples to a bolt only if no other bolt can have dropped them", () => {
   const listLate = (ids: readonly string[], isComplete: boolean) => {
     const workers = ids.map((id) => createWorker(id, 5));
     return mergeProgress(workers, isComplete, [{ kind: "late-tuples", count: 3 }]).watermarks?.map(({ late }) => late);

@@ -35,7 +35,7 @@ describe("published values", () => {
     ]);
   });
 
-  it("are cut to a limited size, and keep their largest entries, their exact sum and the small values", () => {
+  it("are truncated to a limited size, and keep their largest entries, their exact sum and the small values", () => {
     const counts = Object.fromEntries(Array.from({ length: 40_000 }, (_, index) => [`word-${index}`, index]));
     const limited = limitValues({
       values: { counts, nested: { counts }, text: "x".repeat(300_000), small: [1, 2] },
@@ -49,7 +49,7 @@ describe("published values", () => {
     assert.match(text, /^small: \[1,2\]$/m);
   });
 
-  it("are read for a limited share of the time, however often somebody asks", async () => {
+  it("are read for a limited share of the time, however often they are requested", async () => {
     let nowMs = 0;
     let reads = 0;
     const clock = { monotonicMs: () => nowMs } as Parameters<typeof throttle>[0]["clock"];
@@ -72,7 +72,7 @@ describe("printed lines", () => {
     return printed.list().map(({ component, tasks, lines }) => [component, tasks, lines.map(({ text }) => text)]);
   };
 
-  it("of Java are told from the lines of Apache Storm 2.8.3", () => {
+  it("of a Java program are distinguished from the lines of Apache Storm 2.8.3", () => {
     assert.deepEqual(
       parse(
         "@o.a.s.e.b.BoltExecutor Thread-18-count-executor[8, 8] [INFO] Prepared bolt count:[8]",
@@ -95,7 +95,7 @@ describe("printed lines", () => {
     );
   });
 
-  it("of a quiet task stay while another task prints many long ones", () => {
+  it("of a quiet task are kept while another task prints many long ones", () => {
     const many = Array.from(
       { length: 50 },
       (_, index) => `@STDIO a b-executor[2, 2] [INFO] ${"x".repeat(600)}${index}`,

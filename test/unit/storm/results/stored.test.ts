@@ -38,7 +38,7 @@ function format(stored: Partial<StoredResult>): string {
 }
 
 describe("a stored table", () => {
-  it("has bars for the largest of all numbers, and none beside a text", () => {
+  it("shows bars for its largest numbers, and no bars if any value is text", () => {
     const entries = { a: "1.50", c: 1, d: 0, e: 1, f: 1, b: 6 };
     assert.deepEqual(chartTable(collect(entries, 2)).rows, [
       { cells: ["b", "6"], share: 1 },
@@ -83,7 +83,7 @@ describe("a stored table", () => {
     assert.equal(format({ tables: [chartTable({ ...table, name: "\u001bt" })] }).includes("\u001b"), false);
   });
 
-  it("is called empty only after all was read", () => {
+  it("is reported as empty only after it has been read completely", () => {
     assert.match(format({}), /^No results yet: nothing is stored in Redis/);
     assert.match(format({ isPartial: true }), /^Redis has more tables/);
     assert.match(
@@ -95,8 +95,8 @@ describe("a stored table", () => {
   });
 });
 
-describe("a shared reading", () => {
-  it("finishes a scan in the background within its budget, repeats it for a viewer, and ends with its signal", async () => {
+describe("a read that viewers share", () => {
+  it("finishes a scan in the background within its budget, repeats it for a viewer, and stops when its signal aborts", async () => {
     let nowMs = 0;
     let pages = 0;
     const pending = new Set<{ readonly atMs: number; readonly callback: () => void }>();
@@ -136,7 +136,7 @@ describe("a shared reading", () => {
     assert.deepEqual([pages, pending.size], [32, 0]);
   });
 
-  it("serves all viewers, pauses by its cost, and keeps its tables when it is late or fails", async () => {
+  it("serves all viewers, pauses in proportion to its cost, and keeps its tables when it is slow or fails", async () => {
     let nowMs = 0;
     let expire = () => {};
     const after = (_ms: number, callback: () => void) => {
@@ -188,7 +188,7 @@ describe("the reader of stored results", () => {
     assert.deepEqual(asked, [["shop"]]);
   });
 
-  it("answers with the reason if the topology cannot be loaded, and tries again", async () => {
+  it("responds with the reason if the topology cannot be loaded, and retries", async () => {
     let loads = 0;
     const loadTopology = async () => (++loads === 1 ? Promise.reject(new Error("no code")) : submitted);
     const reader = new StoredReader({ runtime, loadTopology });

@@ -39,8 +39,8 @@ async function* split(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>):
 
 const readSection = (index: number) => split(bytes.slice(index, index + 1));
 
-describe("the file of a savepoint", () => {
-  it("gives back the entries of each section", async () => {
+describe("a savepoint file", () => {
+  it("returns the entries of each section", async () => {
     await using directory = await createTemporaryDirectory();
     const path = directory.join("words.savepoint");
     assert.equal(await writeSavepointFile(fs, path, header, readSection), (await readFile(path)).length);
@@ -53,7 +53,7 @@ describe("the file of a savepoint", () => {
     }
   });
 
-  it("is refused when it is cut anywhere, or when any byte has changed", async () => {
+  it("is refused when it is truncated anywhere, or when any byte has changed", async () => {
     await using directory = await createTemporaryDirectory();
     const path = directory.join("words.savepoint");
     await writeSavepointFile(fs, path, header, readSection);

@@ -38,7 +38,7 @@ async function standStill(lastRound: number): Promise<boolean> {
   return agent.isPaused;
 }
 
-describe("a task whose worker has stood still for longer than the lease", () => {
+describe("a task whose worker has stalled for longer than the lease", () => {
   it("stays paused if the request was renewed meanwhile", async () => assert.equal(await standStill(120), true));
-  it("goes on if it was not", async () => assert.equal(await standStill(1), false));
+  it("resumes if the request was not renewed", async () => assert.equal(await standStill(1), false));
 });

@@ -33,7 +33,7 @@ describe("a user's scheduler", () => {
     assert.match(formatSchedule(swapped), /a:6700 2 4 6\n {2}b:6700 1 3 5\nu: Fully Scheduled\n {2}b:6701 1\n/);
   });
 
-  it("sees live workers, also without their supervisor, but not the slot of a dead one", async () => {
+  it("sees live workers, even without their supervisor, but not the slot of a dead one", async () => {
     const running = applySchedule(fresh, await scheduleWith(fresh, two));
     const hurt = { ...running, supervisors: [supervisor("b", 3)], deadExecutors: new Map([["u", [[1, 1] as const]]]) };
     let received: SchedulerInput | undefined;

@@ -120,7 +120,7 @@ for (const isChangelog of [false, true]) {
       for (const row of rows) assert.equal(again.get(row[0] as StateKey), row.length);
     });
 
-    it("undoes a change of an object that was not put", async () => {
+    it("rolls back a mutation of an object that was not put", async () => {
       const state = await load(createStore(), isChangelog);
       state.put("a", [1]);
       await checkpoint(state, 0);
@@ -129,7 +129,7 @@ for (const isChangelog of [false, true]) {
       assert.deepEqual(state.get("a"), [1]);
     });
 
-    it("reads and writes no more for a checkpoint or a rollback when the state is large", async () => {
+    it("does not need more reads and writes for a checkpoint or a rollback when the state is large", async () => {
       const store = createStore();
       const state = await load(store, isChangelog);
       for (let key = 0; key < 20_000; key++) state.put(key, key);
@@ -159,7 +159,7 @@ for (const isChangelog of [false, true]) {
       assert.equal((await load(store, isChangelog)).get("a"), "new");
     });
 
-    it("is refused in the other form, and stays as it is", async () => {
+    it("is rejected and left unchanged when it is opened in the other format", async () => {
       const store = createStore();
       const state = await load(store, isChangelog);
       state.put("a", 1);

@@ -37,7 +37,7 @@ async function runJoin(join: JoinBolt, inputs: Inputs, { tasks = 1, failed = "" 
 }
 
 describe("a JoinBolt", () => {
-  it("emits each pair with equal keys, and a null key has no partner", async () => {
+  it("emits each pair with equal keys, and a null key matches nothing", async () => {
     const a = [
       [1, "a0"],
       [2, "a1"],
@@ -54,7 +54,7 @@ describe("a JoinBolt", () => {
     assert.deepEqual(lines, ["a0 b0", "a0 b2", "a2 b0", "a2 b2"]);
   });
 
-  it("keeps every row of a left join, also if its key is null or its prior input had no partner", async () => {
+  it("keeps every row of a left join, even if its key is null or its prior input had no match", async () => {
     const join = new JoinBolt("a", "key").leftJoin("b", "key", "a").leftJoin("c", "key", "b").select("a, b, c");
     const a = [
       [1, "a0"],
@@ -174,7 +174,7 @@ describe("a JoinBolt", () => {
     for (const mistake of mistakes) assert.throws(mistake, withCode("SL-JOIN"), String(mistake));
   });
 
-  it("names what does not fit its inputs", async () => {
+  it("reports join settings that do not match its inputs", async () => {
     const inputs = { a: [[1, "a0"]], b: [[1, "b0"]] } as const;
     const mistakes: readonly (readonly [JoinBolt, RegExp])[] = [
       [joinAb(), /has no output fields/],

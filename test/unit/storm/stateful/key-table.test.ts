@@ -12,13 +12,13 @@ const anyUnits = fc.array(fc.nat(0xffff), { maxLength: 6 }).map((units) => Strin
 const anyKey = fc.oneof(anyUnits, fc.double(), fc.nat(20), fc.nat(20).map(String), fc.constant("é".repeat(9000)));
 
 describe("a key table", () => {
-  it("gives two keys one number exactly if the rule of equality calls them equal", () => {
+  it("assigns two keys the same number if and only if they are equal", () => {
     const table = new KeyTable(7);
     for (const [number, row] of equalKeys.entries())
       for (const key of row) assert.equal(table.add(toMapKey(key)), number, `row ${number}`);
   });
 
-  it("numbers keys as a Map does, and gives them back, also after they were packed", () => {
+  it("numbers keys as a Map does, and returns them, even after they were packed", () => {
     const property = fc.property(fc.integer(), fc.array(anyKey, { maxLength: 300, size: "max" }), (seed, keys) => {
       const table = new KeyTable(seed);
       const numbers = new Map<MapKey, number>();
@@ -49,7 +49,7 @@ describe("a key table", () => {
 });
 
 describe("a value table", () => {
-  it("does not grow with keys that come and go", () => {
+  it("does not grow when keys are repeatedly added and removed", () => {
     const table = new ValueTable<number>(1);
     table.set(table.keys.add("stays"), 1);
     for (let key = 0; key < 10_000; key++) {

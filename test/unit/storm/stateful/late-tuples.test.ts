@@ -5,7 +5,7 @@ import { LateTuples } from "../../../../src/storm/stateful/windowing/late-tuples
 import type { Tuple } from "../../../../src/storm/topology/index.ts";
 import { createClusterTask } from "../../../kit/summing-loss-store.ts";
 
-it("a windowed bolt acks a late tuple after it is counted, and goes on from the count of the worker before", async () => {
+it("a windowed bolt acks a late tuple after counting it, and continues from the previous worker's count", async () => {
   const { losses, context } = createClusterTask();
   const totalsAtAck: number[] = [];
   for (const losesAnswer of [false, true]) {

@@ -88,7 +88,7 @@ describe("the generations of a state", () => {
     assert.deepEqual(Object.fromEntries(await store.scan("")), { ...others, ...own });
   });
 
-  it("go on with the newest one on a cluster whose ZooKeeper does not know it", async () => {
+  it("resume from the newest generation on a cluster whose ZooKeeper has no record of it", async () => {
     const store = new MemoryStore();
     await put(store, createContext(10, 10_500), "kept");
     assert.equal(await get(store, createContext(60, 0)), "kept");

@@ -100,7 +100,7 @@ describe("the keys of a stored state", () => {
     return openState(store);
   }
 
-  it("are equal by value, also after a restart", async () => {
+  it("are equal by value, even after a restart", async () => {
     const store = new MemoryStore();
     let state = await openState(store);
     const rows = equalKeys as readonly (readonly StateKey[])[];
@@ -116,7 +116,7 @@ describe("the keys of a stored state", () => {
     assert.equal((await saveAndReopen(state, store)).size, 0);
   });
 
-  it("do not change with the list that was put", async () => {
+  it("are unaffected by a later mutation of the list that was put", async () => {
     const state = await openState(new MemoryStore());
     const key = ["north"];
     state.put(key, 1);

@@ -9,7 +9,7 @@ import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { createSlowSpout, formatValues, Join, numberTuples, Seen } from "./components.ts";
 
 describe("a windowed bolt", () => {
-  it("gets each window when it is full, and at the end of a run what is left; each tuple is acked once", async () => {
+  it("gets each window when it is full, and the remainder at the end of a run; each tuple is acked once", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const seen = new Seen();
@@ -25,7 +25,7 @@ describe("a windowed bolt", () => {
     assert.ok(cluster.runtime.clock.monotonicMs() - beganMs < 1000, "nobody waits for tuples that will not come");
   });
 
-  it("gets time windows when they end, also when no more tuples arrive", async () => {
+  it("gets time windows when they end, even when no more tuples arrive", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();

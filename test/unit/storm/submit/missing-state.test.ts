@@ -25,13 +25,13 @@ function listChosenHosts(supervisorHosts: string[], conf: Conf, { isFresh = fals
 }
 
 describe("the state of a topology's last run", () => {
-  it("is there while its host has a supervisor, unless it was deleted or the user chooses another host", () => {
+  it("is available while its host has a supervisor, unless it was deleted or the user chooses another host", () => {
     assert.deepEqual(listChosenHosts(["node2", "node3"], {}), []);
     assert.deepEqual(listChosenHosts(["node2", "node3"], {}, { isLost: true }), [null]);
     assert.deepEqual(listChosenHosts(["node2", "node3"], onNode2), ["node2"]);
   });
 
-  it("is missing while its host is away, also for a fresh submit that names no other host", () => {
+  it("is missing while its host is unreachable, also for a fresh submit that names no other host", () => {
     assert.deepEqual(listChosenHosts(["node2"], {}), [null]);
     assert.deepEqual(listChosenHosts(["node2"], {}, { isFresh: true }), [null]);
     assert.deepEqual(listChosenHosts(["node2"], onNode2, { isFresh: true }), []);
@@ -51,7 +51,7 @@ describe("the state of a topology's last run", () => {
     assert.equal(count("words-1-2-1700000009", "words-1", "node3"), 0);
   });
 
-  it("is given up by naming a host that has a supervisor", () => {
+  it("is abandoned when the user specifies a host that has a supervisor", () => {
     assert.equal(
       formatRecoveryOptions(file, ["node2"]).fresh,
       "--replace --fresh --conf storm-lab.topology.host=node2",
@@ -93,7 +93,7 @@ describe("a submit under the name of an earlier topology", () => {
     return [event.notice.resumed, event.notice.missing.map((each) => each.file.host)];
   }
 
-  it("says that it goes on only while the host of its state is there", async () => {
+  it("reports that it resumes only while the host of its state is available", async () => {
     assert.deepEqual(await submit(["node2", "node3"]), [["count", "lines"], []]);
     assert.deepEqual(await submit(["node2"]), [[], ["node3"]]);
   });

@@ -47,7 +47,7 @@ describe("the sections of a savepoint", () => {
     assert.deepEqual(fitSections(sections, countInto("lines", inDatabase("counts"))), sections);
   });
 
-  it("follow a state's name to a component that Trident has numbered anew", () => {
+  it("follow a state's name to a component that Trident has renumbered", () => {
     const topology = countInto("lines", inMemory("added"), inMemory("counts"));
     assert.deepEqual(listIds(topology), ["$mastercoord-bg0", "b-2-count"]);
     assert.deepEqual(listUnsavedComponents(fitSections(sections, topology), topology), ["b-1-count"]);
@@ -76,7 +76,7 @@ describe("the sections of a savepoint", () => {
     assert.deepEqual(listIds(countInto("lines", own)), ["$mastercoord-bg0", "b-1-count"]);
   });
 
-  it("do not fit a component of the same id that keeps another kind of thing", () => {
+  it("do not fit a component of the same id that stores a different kind of data", () => {
     const builder = new TopologyBuilder();
     builder.setSpout("lines", new FileSpout("/words.txt"));
     const topology = { name: "words", description: builder.createTopology().description, conf: {} };
@@ -100,7 +100,7 @@ describe("a restore beside other topologies", () => {
     }
   });
 
-  it("goes on if the stream has another name, or a generation of its own", () => {
+  it("proceeds if the stream has another name, or a generation of its own", () => {
     const volatile = countInto("lines", inMemory("counts"));
     requireOwnStreams(restored, [toOther(countInto("theirs", inDatabase("theirs")))]);
     requireOwnStreams(restored, [toOther(volatile, { [stateKeys.generation]: 5 })]);
@@ -108,7 +108,7 @@ describe("a restore beside other topologies", () => {
   });
 });
 
-describe("the state of a bolt with another number of tasks", () => {
+describe("the state of a bolt with a different number of tasks", () => {
   const { description } = savedCounts(["/words.txt", "bolt", "memory", "3"]).topology;
 
   /** Each of the earlier tasks has saved one key. */
@@ -130,7 +130,7 @@ describe("the state of a bolt with another number of tasks", () => {
     );
   });
 
-  it("does not fit if one key belongs to another task, which does not matter with the same number", async () => {
+  it("does not fit if a key belongs to another task, unless the task count is unchanged", async () => {
     await assert.rejects(fit(["a", "a"]), refusal(/its key "a" is not the value/));
     assert.equal((await fit(["a", "a", "a"])).length, 3);
   });

@@ -17,13 +17,13 @@ for (const kind of ["bolt", "memory", "file-spout"]) {
         ["node2"],
       );
 
-    it("may lie on one host, if the topology can move there", async () => {
+    it("may be on one host, if the topology can move there", async () => {
       await check(["node2"]);
       await check(["node2"], { chosenHost: "node2" });
       await assert.rejects(check(["node2"], { chosenHost: "node3" }), refusal);
     });
 
-    it("must lie on every host of Apache Storm", async () => {
+    it("must be on every host with Apache Storm", async () => {
       await check(["node2", "node3"], { followsFiles: false });
       await assert.rejects(check(["node2"], { followsFiles: false }), refusal);
     });

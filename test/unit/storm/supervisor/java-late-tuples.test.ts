@@ -28,11 +28,11 @@ function listCounts(logs: readonly string[]): Promise<(number | undefined)[]> {
 }
 
 describe("the late tuples of a Java worker", () => {
-  it("are stored at each look, and stay when the log is rolled over", async () => {
+  it("are stored at each poll, and survive log rotation", async () => {
     assert.deepEqual(await listCounts(["", formatLine(1), formatLine(2), "3 Thr"]), [undefined, 1, 2, 2]);
   });
 
-  it("are counted by the last whole line of a long log", async () => {
+  it("are counted from the last complete line of a long log", async () => {
     const log = Array.from({ length: 30_000 }, (_, at) => formatLine(at + 1, "by-minute")).join("");
     assert.deepEqual(await listCounts([`${log}30001 Thread-14-by`]), [30_000]);
   });

@@ -15,7 +15,7 @@ function buildGraph(edges: Readonly<Record<string, readonly string[]>>): Compone
   }));
 }
 
-test("chains and diamonds are no cycles", () => {
+test("chains and diamonds are not cycles", () => {
   assert.deepEqual(findCycles(buildGraph({ a: [], b: ["a"], c: ["a"], d: ["b", "c"] })), []);
 });
 

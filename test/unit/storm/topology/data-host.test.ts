@@ -15,7 +15,7 @@ function openOnOtherHost(conf: Conf, defersTaskIds = false): unknown[] {
   return reported;
 }
 
-it("only the user can leave a state on another host behind", () => {
+it("only the user can abandon a state that is on another host", () => {
   const refusal = { code: "SL-DATA-ELSEWHERE", message: /is on node1, but this task runs on node2/ };
   assert.throws(() => openOnOtherHost({}), { ...refusal, hint: /^storm-lab rebalance / });
   assert.throws(() => openOnOtherHost({}, true), { ...refusal, hint: /^use Redis/ });

@@ -8,7 +8,7 @@ import { equalKeys } from "./equal-keys.ts";
 
 const isSameInMap = (first: unknown, second: unknown) => new Set([toMapKey(first), toMapKey(second)]).size === 1;
 
-test("the keys of a row are equal, and equal no key of another row", () => {
+test("keys in the same row of the test table are equal, and keys in different rows are not", () => {
   const keys = equalKeys.flatMap((row, rowIndex) => row.map((key) => ({ key, rowIndex })));
   for (const first of keys) {
     for (const second of keys) {
@@ -35,7 +35,7 @@ test("a key that is read back equals the key, and has its hash", () => {
   fc.assert(fc.property(anyKey, (key) => hasEqualMembers(key) || check(key)));
 });
 
-test("strings, finite numbers and lists of them are saved as their JSON, and stand for themselves in a Map", () => {
+test("strings, finite numbers and lists of them are saved as JSON, and the scalars are their own Map keys", () => {
   const scalar = fc.oneof(fc.string({ unit: "binary" }), fc.double({ noNaN: true, noDefaultInfinity: true }));
   const key = fc.oneof(scalar, fc.array(fc.oneof(scalar, fc.boolean(), fc.constant(null), fc.array(scalar))));
   fc.assert(fc.property(key, (value) => encodeKey(value) === JSON.stringify(value)));

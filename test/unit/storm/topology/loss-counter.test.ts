@@ -4,7 +4,7 @@ import { it } from "node:test";
 import { countBatchLoss, LossCounter } from "../../../../src/storm/topology/index.ts";
 import { createClusterTask } from "../../../kit/summing-loss-store.ts";
 
-it("the last attempt at a batch decides its share, in whichever worker", async () => {
+it("the last attempt of a batch determines its loss count, whichever worker runs it", async () => {
   const { losses, context } = createClusterTask();
   for (const [txid, count, total] of [
     [1, 5, 5],
@@ -19,7 +19,7 @@ it("the last attempt at a batch decides its share, in whichever worker", async (
   }
 });
 
-it("batches without a loss ask the store only once, and again after a write without an answer", async (t) => {
+it("batches without a loss query the store only once, and again after an unacknowledged write", async (t) => {
   const { losses, context } = createClusterTask();
   const counter = new LossCounter(context, "late-tuples", "0");
   const commit = (txid: number, count: number) => counter.update((before) => countBatchLoss(before, txid, count));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { missingExportError } from "../../../../src/storm/user-code/errors/missing-export.ts";
 
-it("the import of a type is advised only if no code needs the missing name", () => {
+it("a type import is suggested only if no code needs the missing name at run time", () => {
   const advisesType = (stripped: string | null) => {
     const missing = { location: "a.ts:1", from: "storm-lab", name: "HdfsBolt", stripped };
     return missingExportError(missing, new Error()).hint.includes("import { type HdfsBolt }");

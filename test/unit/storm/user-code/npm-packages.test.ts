@@ -40,7 +40,7 @@ async function packProject(directory: TemporaryDirectory, entry = "topology.mjs"
 }
 
 describe("the npm packages of a topology", () => {
-  it("go whole and with their dependencies, but without types, documents, hidden files and links that lead out", {
+  it("are packed in full with their dependencies, but without types, documents, hidden files or links to outside files", {
     skip: posixOnly("links and modes"),
   }, async () => {
     await using directory = await createTemporaryDirectory();
@@ -66,7 +66,7 @@ describe("the npm packages of a topology", () => {
     assert.deepEqual([await isExecutable("tool"), await isExecutable("index.js")], [true, false]);
   });
 
-  it("go with their imported files only, and are named, when they are too large", async () => {
+  it("are reduced to their imported files, and are reported, when they are too large", async () => {
     await using directory = await createTemporaryDirectory();
     await writeFiles(directory, project);
     await truncate(directory.join("node_modules/@rs/cut/data/dict.txt"), codeBytesMax);
@@ -85,7 +85,7 @@ describe("the npm packages of a topology", () => {
     assert.deepEqual((await packProject(directory, "node_modules/labs/topology.mjs")).paths, ["topology.mjs"]);
   });
 
-  it("are named with what to install when they have no addon for a node's system", async () => {
+  it("are reported with an install hint when they have no addon for a node's system", async () => {
     await using directory = await createTemporaryDirectory();
     await writeFiles(directory, project);
     // The header of a library for macOS on ARM64.

@@ -8,7 +8,7 @@ import { formatError } from "../../../../src/storm/worker/cluster/error-reporter
 
 const listHeads = (text: string) => text.split("\n").filter((line) => !line.startsWith(" "));
 
-it("keeps the causes of an error, and ends a circle of causes", () => {
+it("keeps an error's causes, and stops at a cycle of causes", () => {
   const error = new Error("no price", { cause: new TypeError("fetch failed", { cause: "ECONNREFUSED" }) });
   assert.deepEqual(listHeads(formatError(error)), [
     "Error: no price",

@@ -51,8 +51,8 @@ async function watch(limitMb: number | null, live: (secs: number) => readonly [n
   return { warnings, deaths, collections };
 }
 
-describe("the watch on a worker's memory", () => {
-  it("does not count garbage, and collects it for a tenth of the time", async () => {
+describe("the worker memory monitor", () => {
+  it("does not count garbage, and spends a tenth of the time collecting it", async () => {
     const { warnings, deaths, collections } = await watch(200, () => [50, 50]);
     assert.deepEqual([warnings, deaths], [[], []]);
     assert.ok(collections <= 7, `${collections} collections`);

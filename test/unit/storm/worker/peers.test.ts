@@ -36,7 +36,7 @@ describe("a worker whose peers change", () => {
     ["pressure", (bench: WorkerHarness) => bench.handlers.onPressure(1, [3])],
     ["congestion", (bench: WorkerHarness) => bench.handlers.onCongestion(1, true)],
   ] as const) {
-    it(`resumes despite the ${what} of a removed worker, also when that worker is added again`, async () => {
+    it(`resumes despite the ${what} of a removed worker, even when that worker is added again`, async () => {
       const bench = new WorkerHarness();
       await bench.start();
       press(bench);

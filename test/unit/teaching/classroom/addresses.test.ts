@@ -21,7 +21,7 @@ describe("the first address of a class", () => {
     assert.equal(listReachableAddresses({ ...vmware, ...cable, ...wlan }, room)[0], room);
   });
 
-  it("is no virtual machines' network in a room without a default route", () => {
+  it("is not on a virtual machine network when there is no default route", () => {
     assert.deepEqual(listReachableAddresses({ ...vmware, ...wlan }, null), [room, "192.168.88.1", "192.168.56.1"]);
   });
 
@@ -30,13 +30,13 @@ describe("the first address of a class", () => {
     ["Meta", "00:00:00:00:00:00"],
     ["以太网 2", "00:ff:00:00:00:04"],
   ] as const) {
-    it(`is not that of the tunnel ${name}, although the default route leads there`, () => {
+    it(`is not that of the tunnel ${name}, although the default route uses it`, () => {
       const tunnel = { [name]: createAdapter("192.168.200.5", mac) };
       assert.equal(listReachableAddresses({ ...tunnel, ...vmware, ...wlan }, "192.168.200.5")[0], room);
     });
   }
 
-  it("is that of a virtual switch if the default route leads there", () => {
+  it("is that of a virtual switch if the default route uses it", () => {
     const bridged = { "vEthernet (External)": createAdapter(room, "02:00:00:00:00:01") };
     assert.equal(listReachableAddresses({ ...vmware, ...bridged }, room)[0], room);
   });

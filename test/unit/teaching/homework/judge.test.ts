@@ -131,7 +131,7 @@ describe("a grade", () => {
     assert.equal(await getRow(printReport(0, "hhhh")), 'anna,failed,0,7,0,0,0,"0: sum is 0, but 7 is right."');
   });
 
-  it("leaves a check that cannot tell to the teacher", async () => {
+  it("leaves an inconclusive check to the teacher", async () => {
     assert.equal(await getRow(printReport(7, "hhhu")), "anna,review,,7,1,2,,0: words");
     assert.equal(await getRow(printReport(7, "hhhu"), printReport(7, "hhhf")), "anna,review,,7,1,2,,0: words");
   });
@@ -146,7 +146,7 @@ describe("a grade", () => {
     }
   });
 
-  it("has no number while the teacher must decide, and is not red with some points", async () => {
+  it("has no score while the teacher must decide, and is not shown in red for partial points", async () => {
     const review = await grade([printReport(7, "uuuu")]);
     const partial = await grade([printReport(7, "hhhf")]);
     const table = renderTablePage(context, [review, partial], { en: "", zh: "" });
@@ -155,7 +155,7 @@ describe("a grade", () => {
     assert.match(renderStudentPage(context, review), /<strong>your teacher decides; at most 7 points/);
   });
 
-  it("is an error when the output is no whole report", async () => {
+  it("is an error when the output is not a complete report", async () => {
     for (const output of ["", "null", '{"topology":"t","properties":[]}'])
       assert.equal(await getRow(output), "anna,error,0,7,0,0,0,0: The check ended without a report.");
   });
@@ -191,7 +191,7 @@ describe("two results", () => {
     assert.equal(compare({ a: 1, b: { c: 0.3 } }, { b: { c: 0.1 + 0.2 }, a: 1 }), null);
   });
 
-  it("differ in a missing, a further or a wrong entry, and the first one is named", () => {
+  it("differ by a missing, extra or wrong entry, and the first difference is reported", () => {
     assert.equal(compare([1, 1], [1]), "r has 1 entry, and the right result has 2. It lacks 1.");
     assert.equal(compare([1], [1, 1]), "r has 2 entries, and the right result has 1. 1 is one too many.");
     assert.equal(compare({ constructor: 1 }, {}), 'r["constructor"] is missing, but 1 is right.');

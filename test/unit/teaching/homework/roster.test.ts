@@ -20,7 +20,7 @@ describe("a roster", () => {
       assert.deepEqual(parse(text), [{ number: "07", name: "张三", siteId: "" }]);
   });
 
-  it("is refused if its numbers are not certain", () => {
+  it("is rejected if its student numbers are ambiguous", () => {
     for (const text of ["", "anna\nben", "1,2001,anna", "7,anna\n7,ben", "PK\0"])
       assert.throws(() => parse(text), { code: "SL-GRADE-ROSTER" });
   });
@@ -36,7 +36,7 @@ describe("a roster", () => {
     ]);
   });
 
-  it("gives nobody a submission that may be another's", () => {
+  it("does not assign a submission that could belong to another student", () => {
     assert.deepEqual(match("1,anna\n2,ben\n3,ben", "2-anna.zip", "ben.zip"), [
       "1:",
       "2:",

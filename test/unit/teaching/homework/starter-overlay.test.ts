@@ -13,16 +13,16 @@ function lay(...paths: string[]): Record<string, string> {
   return Object.fromEntries([...files].map(([path, bytes]) => [path, String(bytes)]));
 }
 
-describe("a submission over the starter", () => {
+describe("a submission applied on top of the starter", () => {
   const java = { "src/Main.java": "starter", "src/Bolt.java": "starter" };
 
-  it("replaces the files of the same names, also without the topology file", () => {
+  it("replaces the files of the same names, even without the topology file", () => {
     const changedBolt = { ...java, "topology.ts": "starter", "bolt.ts": "student" };
     assert.deepEqual(lay("bolt.ts"), changedBolt);
     assert.deepEqual(lay("work/bolt.ts", "work/new.ts"), { ...changedBolt, "new.ts": "student" });
   });
 
-  it("takes its only source file for the topology", () => {
+  it("uses its only source file as the topology", () => {
     assert.deepEqual(lay("zoe.ts", "notes.md"), { ...java, "topology.ts": "student", "bolt.ts": "starter" });
   });
 

@@ -54,7 +54,7 @@ function send(tuples: string, compared?: JudgedReport["compared"]): CheckInput {
 }
 
 describe("totals by key", () => {
-  it("get full marks however often they are sent, also if lab.yaml has no key", async () => {
+  it("get full marks however often they are sent, even if lab.yaml has no key", async () => {
     for (const tuples of [running, final, `${final}, ${final}`])
       for (const key of [1, null]) assert.equal(await mark(send(tuples), key), "100 passed");
     assert.match(await mark(send(final), "none"), /^40 partial/);

@@ -55,14 +55,14 @@ function createCheck(folder: string, runs: PlannedRun[]) {
 }
 
 describe("a check that runs the student's program", () => {
-  it("gives no verdict at its time limit, tries again with more time, and keeps only the verdict", async () => {
+  it("gives no verdict at its time limit, retries with more time, and keeps only the verdict", async () => {
     await using folder = await createTemporaryDirectory();
     const { ask } = createCheck(folder.path, [{ secs: 130 }, { secs: 130 }]);
     assert.match(await ask(), /did not finish/);
     assert.deepEqual([await ask(), await ask()], [blame.en, blame.en]);
   });
 
-  it("gives none if local gives up, or is killed", async () => {
+  it("gives no verdict if the local run gives up or is killed", async () => {
     await using folder = await createTemporaryDirectory();
     const { ask } = createCheck(folder.path, [
       { secs: 1, code: exitCodes.deadline },
@@ -72,7 +72,7 @@ describe("a check that runs the student's program", () => {
     assert.match(await ask(), /ended from outside/);
   });
 
-  it("ends its run when the student starts one, and waits for the end of that", async () => {
+  it("stops its run when the student starts a run, and waits for the student's run to end", async () => {
     await using folder = await createTemporaryDirectory();
     await using students = new AsyncDisposableStack();
     const onStart = async () => students.use(await recordLocalRun(real, folder.path, folder.path));

@@ -7,7 +7,7 @@ import { validateLabs } from "../../../../src/teaching/lab-engine/verify.ts";
 
 const findFaults = (lab: Lab) => validateLabs([lab], new Map()).filter((fault) => !fault.endsWith("it has no texts"));
 
-describe("the half-right answers of the labs", () => {
+describe("the partly correct answers of the labs", () => {
   it("cover each step with a check, in TypeScript and in Java", () => {
     const labs = labTable.flatMap((lab) => (lab.java === undefined ? [lab] : [lab, lab.java]));
     assert.deepEqual(labs.flatMap(findFaults), []);

@@ -92,7 +92,7 @@ describe("the verification of a lab without a cluster", () => {
     assert.deepEqual(never.stages.at(-1), "solution false dark, before: night");
   });
 
-  it("tries a half-right answer before the solution, and then restores its files", async () => {
+  it("tries a partly correct answer before the solution, and then restores its files", async () => {
     const mistake = { name: "buys a bulb", actions: [{ write: "bulb", text: "" }], fails: /^dark/ };
     const { isProven, stages, hasBulb } = await prove({ fails: /^dark/, solution: [lamp] }, [mistake]);
     assert.deepEqual(stages.slice(1), [
@@ -102,7 +102,7 @@ describe("the verification of a lab without a cluster", () => {
     assert.deepEqual([isProven, hasBulb], [true, false]);
   });
 
-  it("fails when a half-right answer passes, or fails with an unexpected message", async () => {
+  it("fails when a partly correct answer passes, or fails with an unexpected message", async () => {
     const proof = { fails: /^dark/, solution: [lamp] };
     const passes = await prove(proof, [{ name: "it", actions: [lamp], fails: /./ }]);
     assert.deepEqual([passes.isProven, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
@@ -110,7 +110,7 @@ describe("the verification of a lab without a cluster", () => {
     assert.deepEqual([other.isProven, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
   });
 
-  it("fails when a half-right answer passes shortly after it got the expected message", async () => {
+  it("fails when a partly correct answer passes shortly after it got the expected message", async () => {
     const late = { name: "it", actions: [{ start: ["late-lamp"], name: "lamp" }], fails: /^dark/ };
     assert.equal(
       (await prove({ fails: /^dark/, solution: [] }, [late])).stages.at(-1),

@@ -50,7 +50,7 @@ describe("a lab's session", () => {
     assert.deepEqual([(await session.check())?.seen.en, (await session.check())?.seen.en], ["2", "2"]);
   });
 
-  it("stays at the next step if the student goes on while a check takes its baseline", async () => {
+  it("stays at the next step if the student advances while a check takes its baseline", async () => {
     await using folder = await createTemporaryDirectory();
     let looks = 0;
     const baseline = async (): Promise<string> =>

@@ -23,7 +23,7 @@ import {
   splitRecords,
 } from "../../../../src/teaching/topology-check/analysis/guesses.ts";
 
-describe("a check guesses", () => {
+describe("a check infers", () => {
   const task = { id: 5, index: 0 };
 
   it("that a published count of tuples is a metric", () => {
@@ -66,7 +66,7 @@ describe("a check guesses", () => {
     assert.equal(isKeyColumn([3], 0), false);
   });
 
-  it("that a key or a line has the number of its task", () => {
+  it("that a key or a line contains its task id", () => {
     assert.equal(namesTask({ path: ["seen", "task 5"] }, task), true);
     assert.equal(namesTask({ path: ["top5", "task 15"] }, task), false);
     assert.equal(beginWithTask(["task 5: tea 1", "task 5: oil 2"], task), true);
@@ -82,7 +82,7 @@ describe("a check guesses", () => {
     assert.equal(maskVolatileText("tea: 12345 at 10:30"), "tea: 12345 at 10:30");
   });
 
-  it("which tuple a line or a place is about", () => {
+  it("which tuple a printed line or a result entry refers to", () => {
     assert.equal(isAboutTuple("new visitor ada", ["ada", 3]), true);
     assert.equal(isAboutTuple("--- report ---", ["ada", ""]), false);
     assert.equal(concernsTuple({ path: ["counts", "tea"] }, ["tea", 1]), true);
@@ -144,17 +144,17 @@ describe("a check guesses", () => {
   });
 });
 
-describe("the guesses about files", () => {
-  it("takes the files of several tasks for one", () => {
+describe("the heuristics for files", () => {
+  it("treat the files of several tasks as one file", () => {
     assert.equal(maskFileName("out/part-3.txt"), maskFileName("out/part-12.txt"));
     assert.notEqual(maskFileName("out/part-3.txt"), maskFileName("out/part-3.tmp"));
   });
 
-  it("splits lines and Java's maps, and leaves out the date of properties", () => {
+  it("split lines and Java maps, and omit the date line of a properties file", () => {
     assert.deepEqual(splitRecords("#Mon Jan 05 10:00:00 UTC 2026\r\n{a=1, b=2}\r\n\r\nc, d"), ["a=1", "b=2", "c, d"]);
   });
 
-  it("takes a first line for a heading only if it stays first and has no number", () => {
+  it("treat a first line as a heading only if it stays first and has no number", () => {
     assert.equal(findHeading(["city,pm25", "a", "b"], ["city,pm25", "b", "a"]), "city,pm25");
     assert.equal(findHeading(["a", "b"], ["b", "a"]), undefined);
     assert.equal(findHeading(["sum 3", "a"], ["sum 3", "a"]), undefined);

@@ -25,7 +25,7 @@ function createWorker(commands: string[]): JavaProcess {
   return { notify, listen, exited: new Promise(() => {}) } as unknown as JavaProcess;
 }
 
-it("a status from before a timeout causes no second one, which would fail the replay", async () => {
+it("a status from before a timeout does not cause a second timeout, which would fail the replay", async () => {
   let nowMs = 0;
   const after = (delayMs: number, callback: () => void) => {
     nowMs += delayMs;

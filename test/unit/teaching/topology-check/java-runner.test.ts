@@ -36,7 +36,7 @@ describe("a run whose Java workers are idle", () => {
     assert.equal(choose({}, {}, { hasSteadySpouts: false }), "wait");
   });
 
-  it("waits for no spout that has been asked in vain, unless time can change something", () => {
+  it("does not wait for a spout that was polled without result, unless time can affect it", () => {
     const run = { readsClock: false, silentMs: 0 };
     assert.equal(choose({ isExhausted: true }, {}, run), "complete");
     assert.equal(choose({}, {}, run), "wait");
@@ -44,7 +44,7 @@ describe("a run whose Java workers are idle", () => {
     assert.equal(choose({ isExhausted: true }, {}, { ...run, readsClock: true }), "wait");
   });
 
-  it("lets a tuple time out at once that nobody can ack any more", () => {
+  it("immediately times out a tuple that can no longer be acked", () => {
     assert.equal(choose({ pending: 1 }, {}), "expire");
     assert.equal(choose({ pending: 1 }, { pending: 1 }), "expire");
   });
@@ -122,7 +122,7 @@ describe("a Java run with open windows", () => {
     assert.equal(choose({}, {}, { tasks, flow: ["b", "a"] }), "close-windows b");
   });
 
-  it("closes them only once for tuples that nobody tracks", () => {
+  it("closes them only once for untracked tuples", () => {
     assert.equal(choose({}, { inWindows: 1 }), "close-windows bolt");
     assert.equal(choose({}, { inWindows: 1 }, { sent: ["close-windows bolt"] }), "complete");
   });
@@ -142,11 +142,11 @@ describe("a Java run with open windows", () => {
   });
 });
 
-describe("what a Java program reaches outside", () => {
+describe("the external resources of a Java program", () => {
   const list = (own: string[], libraries: string[] = [], conf = {}) =>
     listOutside({ own: new Set(own), libraries: new Set(libraries) }, conf);
 
-  it("has databases, sockets, processes and written files", () => {
+  it("include databases, sockets, processes and written files", () => {
     const calls = {
       "java/sql/DriverManager.getConnection:(Ljava/lang/String;)Ljava/sql/Connection;": "java.sql",
       "redis/clients/jedis/Jedis.<init>:(Ljava/lang/String;I)V": "Redis",
@@ -160,7 +160,7 @@ describe("what a Java program reaches outside", () => {
     for (const [call, name] of Object.entries(calls)) assert.deepEqual(list([call]), [name]);
   });
 
-  it("has a spout for Kafka unless the agent takes its place", () => {
+  it("include a Kafka spout unless the agent replaces it", () => {
     const own = new Set(["storm/kafka/KafkaSpout.<init>:(Lstorm/kafka/SpoutConfig;)V"]);
     const calls = { own, libraries: new Set<string>() };
     const kafka = { brokers: "localhost:9092", topics: ["lines"], isolationLevel: "read_uncommitted" } as const;
@@ -169,7 +169,7 @@ describe("what a Java program reaches outside", () => {
     assert.equal(reachesKafka(calls, [{ kafka: null }]), true);
   });
 
-  it("can have a private Redis only if all clients are Jedis for one server", () => {
+  it("allow a private Redis only if all clients are Jedis for one server", () => {
     const jedis = "redis/clients/jedis/Jedis.<init>:()V";
     const judge = (own: string[], libraries: string[] = []) =>
       usesOnlyJedis({ own: new Set(own), libraries: new Set(libraries) });
@@ -178,17 +178,17 @@ describe("what a Java program reaches outside", () => {
       assert.equal(judge([jedis, other]), false);
   });
 
-  it("has no file that is only read, and no writer in memory", () => {
+  it("exclude files that are only read, and in-memory writers", () => {
     const calls = ["FileReader.<init>:(Ljava/lang/String;)V", "PrintWriter.<init>:(Ljava/io/Writer;)V"];
     assert.deepEqual(list(calls.map((call) => `java/io/${call}`)), []);
   });
 
-  it("has a library's sockets, but not its files", () => {
+  it("include a library's sockets, but not its files", () => {
     const calls = ["java/net/Socket.<init>:()V", "java/io/FileOutputStream.<init>:(Ljava/io/File;)V"];
     assert.deepEqual(list([], calls), ["java.net"]);
   });
 
-  it("has a store for states that only the conf names", () => {
+  it("include a state store that is named only in the conf", () => {
     const conf = { "topology.state.provider": "org.apache.storm.redis.state.RedisKeyValueStateProvider" };
     assert.deepEqual(list([], [], conf), ["Redis"]);
   });

@@ -21,14 +21,14 @@ function createTask(call: Partial<LongCall>): TaskStatus {
 }
 
 describe("a long call in Java", () => {
-  it("is not blamed if it wants the processor and gets little of it", () => {
+  it("is not blamed if it is runnable but gets little CPU time", () => {
     const task = createTask({});
     refuseEndlessLoop([task]);
     assert.equal(explainLateRun([task]).code, "SL-CHECK-UNFINISHED");
     assert.equal(hasClosedOrHangs(task), false);
   });
 
-  it("is named if it loops in prepare, or in the nextTuple of a spout that emits nothing", () => {
+  it("is reported if it loops in prepare, or in the nextTuple of a spout that emits nothing", () => {
     refuseEndlessLoop([createTask({ isWorking: false, cpuMs: 30_000 })]);
     assert.throws(() => refuseEndlessLoop([createTask({ isWorking: false, cpuMs: 60_000 })]), /Sum\.java:7/);
     const spout = { isSpout: true, isBlocked: true };
@@ -36,7 +36,7 @@ describe("a long call in Java", () => {
     assert.throws(() => refuseSpinningSpout([{ ...createTask({}), ...spout }]), /Sum\.java:7/);
   });
 
-  it("is named if it computes or waits", () => {
+  it("is reported if it computes or waits", () => {
     assert.throws(() => refuseEndlessLoop([createTask({ cpuMs: 20_000 })]), /Sum\.java:7/);
     assert.equal(explainLateRun([createTask({ isWaiting: true })]).code, "SL-CHECK-STOPPED");
     assert.equal(hasClosedOrHangs(createTask({ isWaiting: true })), true);

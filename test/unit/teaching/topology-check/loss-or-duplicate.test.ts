@@ -28,7 +28,7 @@ describe("a difference after a fault", () => {
     ]);
   });
 
-  it("is no duplicate if an entry is missing that the second run has", () => {
+  it("is not a duplicate if an entry is missing that the second run has", () => {
     assert.deepEqual(areDuplicates({ tea: 1 }, {}, { tea: 2 }), [false]);
     assert.deepEqual(areDuplicates(["a", "b"], ["a", "a"], ["a", "a", "b"]), [true, false]);
   });
@@ -50,7 +50,7 @@ describe("a difference after a fault", () => {
     );
   });
 
-  it("is a loss if the run without the replayed message has it, or a part of that message's sum is gone", () => {
+  it("is a loss if it also appears in the run without the replayed message, or part of that message's sum is missing", () => {
     const lacks = (faultRun: number, secondRun: number, thirdRun: number, messages: number, hasPartlyArrived = false) =>
       lacksReplayedMessages(compare(9, faultRun), {
         faultRun: toEntries(faultRun),
@@ -66,7 +66,7 @@ describe("a difference after a fault", () => {
     assert.equal(lacks(8, 10, 7, 1), false);
   });
 
-  it("has its place as data, whatever a key contains", () => {
+  it("has its location as structured data, whatever characters a key contains", () => {
     assert.deepEqual(
       compare({ "a.b": { "c ∋ d": 1 } }, { a: { b: { "c ∋ d": 1 } } }).map(({ path }) => path),
       [

@@ -42,12 +42,12 @@ function judgeReports(whole: string[], parts: string[], keys = [["east"], ["west
 }
 
 describe("the result of a check", () => {
-  it("has a negative number only behind a single minus", () => {
+  it("parses a number as negative only after a single minus sign", () => {
     const read = (line: string) => [...readNumbers([line]).values()][0]?.value;
     assert.deepEqual(["aqn----5", "aqn-5", "aqn -5", "aqn-->-5", "茶: 5元"].map(read), [5, 5, -5, -5, 5]);
   });
 
-  it("lacks the time of day even if all runs have the same, and keeps a time of the input", () => {
+  it("omits the time of day even if it is the same in all runs, but keeps a time from the input", () => {
     const run = createRun({});
     const mask = createClockMask(
       run,
@@ -57,7 +57,7 @@ describe("the result of a check", () => {
     assert.equal(mask("12:47 2023-11-14 22:14 1700000041000"), "… 2023-11-14 22:14 1700000041000");
   });
 
-  it("names the key that has the time of day, and compares the others", () => {
+  it("reports the key that contains the time of day, and compares the other keys", () => {
     const store = (total: number, updated: number) => createRun({ stored: { Redis: { total, updated } } });
     const reference = store(3, startMs);
     const other = store(3, startMs + 5);
@@ -85,7 +85,7 @@ describe("the result of a check", () => {
     for (const { read } of views) assert.notDeepEqual(read(store(99)), read(store(5)));
   });
 
-  it("lacks the numbers of tasks and windows, and a map that each window fills anew", () => {
+  it("omits task and window numbers, and a map that each window refills", () => {
     assert.equal(createTaskMask(["a=1 task 3", "b=2 task 3"])("a=1 task 4"), "a=1 task …");
     assert.equal(createTaskMask(["task 1 done", "task 2 done"])("task 1 done"), "task 1 done");
     assert.deepEqual(["window #3: 5", "window 12:30"].map(maskWindowNumber), ["window #…: 5", "window 12:30"]);
@@ -107,7 +107,7 @@ describe("the reports of several tasks", () => {
     assert.equal(judgeReports(["sum 8"], ["sum 3", "sum 5"]), "sum 8");
   });
 
-  it("leave it open whether totals beside the right keys add up", () => {
+  it("are inconclusive on whether the totals next to correct keys add up", () => {
     assert.equal(judgeReports(["east 3", "west 5", "sum 8"], ["east 3", "sum 3", "west 5", "sum 5"]), "unknown");
   });
 });

@@ -69,7 +69,7 @@ describe("a replay", () => {
     assert.deepEqual(listIndexes(emit("tea", "a"), emit("oil", "b"), fail("b"), emit("oil, again", "b")), [1]);
   });
 
-  it("is no tuple that only has the values or the id of an earlier one", () => {
+  it("is not a tuple that merely has the values or the id of an earlier tuple", () => {
     assert.deepEqual(listIndexes(emit("tea", null), lose("tea"), emit("tea", null)), []);
     assert.deepEqual(listIndexes(emit("tea", "a"), emit("tea", "b"), emit("oil", "a")), []);
   });
@@ -96,7 +96,7 @@ describe("a replay", () => {
 describe("a lost tuple", () => {
   const findCause = (...events: TaskEvent[]) => findDroppedTuple(summarize(...events), "bolt")?.cause;
 
-  it("is dropped unless its message comes again", () => {
+  it("is dropped unless its message is replayed", () => {
     assert.equal(findCause(emit("tea", null), lose("tea")), "no-message-id");
     assert.equal(findCause(emit("tea", "a"), lose("tea"), fail("a")), "no-replay");
     assert.equal(
@@ -109,8 +109,8 @@ describe("a lost tuple", () => {
   });
 });
 
-describe("a last bolt", () => {
-  it("only prints its tuples if the same tuple always gives the same line", () => {
+describe("a terminal bolt", () => {
+  it("counts as merely printing its tuples if the same tuple always gives the same line", () => {
     const printsOnlyTuples = (...lines: string[]) => {
       const run = summarize(...lines.map((line, input) => execute(input, "tea", "print", line)));
       return printsEachTuple(run, "bolt", { chance: run, order: run, time: run });
@@ -119,7 +119,7 @@ describe("a last bolt", () => {
     assert.equal(printsOnlyTuples("tea 1", "tea 2"), false);
   });
 
-  it("may have a cache in its field only if it writes", () => {
+  it("has a field treated as a possible cache only if the bolt writes output", () => {
     const hasCache = (kind: "print" | "write") => {
       const run = summarize(execute(0, "tea", kind, "counts.db"));
       return mayBeCache(createSnapshotView(run, "bolt", "fields", "counts"), run);

@@ -22,7 +22,7 @@ async function listKinds(errors: { warm?: string | Error; new?: string }): Promi
   return kinds.join(" ");
 }
 
-it("runs stay in warm processes, unless these have an exception that new ones lack", async () => {
+it("runs stay in warm processes, unless an exception occurs there that does not occur in new processes", async () => {
   assert.equal(await listKinds({}), "warm warm");
   assert.equal(await listKinds({ warm: "no price", new: "no price" }), "warm new warm");
   assert.equal(await listKinds({ warm: "no class" }), "warm new new");

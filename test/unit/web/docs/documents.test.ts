@@ -73,7 +73,7 @@ describe("the search", () => {
     assert.deepEqual(findHeadings("理处"), []);
   });
 
-  it("finds pages without a translation, by the parts and the beginning of a name", () => {
+  it("finds untranslated pages, and matches the parts and the prefix of a name", () => {
     for (const query of ["fieldsgrouping", "fields grouping", "Group"])
       assert.deepEqual(findHeadings(query), ["Streams"], query);
   });
@@ -86,7 +86,7 @@ describe("the search", () => {
     );
   });
 
-  it("marks a short term only as a word", () => {
+  it("highlights a short term only as a whole word", () => {
     const { html } = renderSearchResults("a", index.search("a"), "en");
     assert.match(html, /<mark>a<\/mark> b absent/);
   });

@@ -271,7 +271,7 @@ describe("the logs of other machines", () => {
     assert.equal((await request(viewer, "daemonlog?file=notes.txt&host=n1")).status, 404);
   });
 
-  it("are not called absent when their node does not answer", async () => {
+  it("are not reported as missing when their node does not respond", async () => {
     await using directory = await createTemporaryDirectory();
     const viewer = await createRemoteViewer(directory);
     for (const path of ["listLogs", `log?file=${name}&host=n0`, "daemonlog?file=supervisor.log"]) {

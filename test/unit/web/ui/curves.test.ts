@@ -71,7 +71,7 @@ describe("the curves of a topology", () => {
     ]);
   });
 
-  it("are kept for an hour with their marks, also after a kill", async () => {
+  it("are kept for an hour with their marks, even after a kill", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     const { runtime } = world.start({ host: "ui" });
     const topologies = new Map([["wc-1-1", { name: "wc" } as TopologySnapshot]]);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { buildVisualization, type VisualizationInput } from "../../../../src/web/ui/rest/responses/visualization.ts";
 
-it("tells a global grouping from one by fields", () => {
+it("distinguishes a global grouping from a fields grouping", () => {
   const groupings = [{ fields: [] }, { fields: ["word"] }, { shuffle: {} }];
   const inputs = groupings.map((grouping) => [{ componentId: "split", streamId: "default" }, grouping]);
   const topology = { spouts: new Map(), bolts: new Map([["count", { common: { inputs } }]]) };

@@ -5,7 +5,7 @@ import { FileTailer } from "../../../../../src/extensions/connectors/files/file-
 import { type FileSystem, FsError } from "../../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../../src/runtime/simulated/index.ts";
 
-it("names a file that cannot be read once, reads the others, and tries it again", async ({ mock }) => {
+it("reports an unreadable file once, reads the other files, and retries it", async ({ mock }) => {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const { runtime } = world.start({ host: "node1" });
   const { fs } = runtime;

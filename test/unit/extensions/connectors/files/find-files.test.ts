@@ -4,7 +4,7 @@ import { findFiles } from "../../../../../src/extensions/connectors/files/find-f
 import { bothSides } from "../../../../contract/runtime/harness.ts";
 
 for (const side of bothSides.slice(-2)) {
-  describe(`files of a pattern, ${side.name}`, () => {
+  describe(`files matching a pattern, ${side.name}`, () => {
     it("are found by folder, path or glob, the oldest first", () =>
       side.run(async ({ runtime, directory }) => {
         const { fs, timers } = runtime;

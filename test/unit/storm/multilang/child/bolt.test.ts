@@ -19,7 +19,7 @@ const createEmit = (id: string, word: string) => ({
   tuple: [word],
 });
 
-describe("a bolt in a process of its own", () => {
+describe("a bolt in its own process", () => {
   it("sends its anchored emits and its acks, those of one turn in one write", async () => {
     const side = await FakeWorker.start(splitting);
     side.send(createSentence("-12", "say hello"), createSentence("34", "über"));
@@ -34,7 +34,7 @@ describe("a bolt in a process of its own", () => {
     assert.equal(await side.end(), 0);
   });
 
-  it("names no anchor that it has acked, since Storm would end the worker", async () => {
+  it("omits anchors that it has already acked, because Storm would kill the worker", async () => {
     const side = await FakeWorker.start(
       bolt({
         execute: (tuple, out) => {
@@ -78,7 +78,7 @@ describe("a bolt in a process of its own", () => {
     assert.deepEqual([emit?.tuple, ack], [["say"], { command: "ack", id: "1" }]);
   });
 
-  it("answers heartbeats, also while it is busy, and gets ticks as tuples", async () => {
+  it("answers heartbeats, even while it is busy, and gets ticks as tuples", async () => {
     const { promise, resolve } = Promise.withResolvers<void>();
     const side = await FakeWorker.start(
       bolt({
@@ -189,7 +189,7 @@ describe("a bolt in a process of its own", () => {
   });
 });
 
-describe("the context of a component in a process of its own", () => {
+describe("the context of a component in its own process", () => {
   it("throws a specific error for data that multilang lacks, such as target tasks or the worker's port", async () => {
     const responses: string[] = [];
     const probe = (question: () => unknown): void => {

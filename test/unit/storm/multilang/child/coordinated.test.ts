@@ -41,7 +41,7 @@ function createCoordination(id: string, task: number, tuple: readonly unknown[])
   return { ...direct, anchors: [id], tuple };
 }
 
-describe("a coordinated bolt in a process of its own", () => {
+describe("a coordinated bolt in its own process", () => {
   it("sends its counts downstream and acks only after the worker has returned all target tasks", async () => {
     const side = await start();
     side.send(request("1", 77, "a b c"));

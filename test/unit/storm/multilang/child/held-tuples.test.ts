@@ -15,8 +15,8 @@ const encoded = withConf({ [subprocessKeys.streams]: streams });
 const idle = bolt({ execute: () => {} });
 const ack = { command: "ack", id: "1" };
 
-describe("the tuples that the worker holds for a bolt's process", () => {
-  it("acks an untracked one for the bolt, and marks its children as untracked", async () => {
+describe("tuple tracking in a bolt's process", () => {
+  it("acks an untracked tuple on behalf of the bolt, and marks its children as untracked", async () => {
     const side = await FakeWorker.start(
       bolt({ execute: (tuple, out) => void out.emit(tuple, [`${tuple.getString(0)}!`]) }),
       encoded,
@@ -36,13 +36,13 @@ describe("the tuples that the worker holds for a bolt's process", () => {
     assert.deepEqual(await side.listen(1000), [ack]);
   });
 
-  it("acks each one if there are no ackers", async () => {
+  it("acks each tuple if there are no ackers", async () => {
     const side = await FakeWorker.start(idle, withoutAckers);
     side.send(createSentence("1", "a"));
     assert.deepEqual(await side.listen(1000), [ack]);
   });
 
-  it("fails a tracked one after three to four message timeouts", async () => {
+  it("fails a tracked tuple after three to four message timeouts", async () => {
     const side = await FakeWorker.start(idle, withConf({ "topology.message.timeout.secs": 10 }));
     await side.listen(9000);
     side.send(createSentence("1", "a"));
@@ -50,7 +50,7 @@ describe("the tuples that the worker holds for a bolt's process", () => {
     assert.deepEqual(await side.listen(10_000), [{ command: "fail", id: "1" }]);
   });
 
-  it("keeps a tracked one if trees do not time out", async () => {
+  it("keeps a tracked tuple if trees do not time out", async () => {
     const side = await FakeWorker.start(
       idle,
       withConf({ "topology.message.timeout.secs": 1, "topology.enable.message.timeouts": false }),
@@ -83,7 +83,7 @@ describe("the tuples that the worker holds for a bolt's process", () => {
     });
   }
 
-  it("shows that it lives while it reads no more of them", async () => {
+  it("signals that the process is alive while it has stopped reading tuples", async () => {
     const side = await FakeWorker.start(bolt({ execute: () => new Promise(() => {}) }));
     side.send(...Array.from({ length: 1000 }, (_, id) => createSentence(String(id), "a")));
     await side.listen(5000);

@@ -11,7 +11,7 @@ const handshake = {
 const sync = { command: "sync" };
 const next = { command: "next", id: "" };
 
-describe("a spout in a process of its own", () => {
+describe("a spout in its own process", () => {
   it("answers each command with sync after its emits, and maps message ids back for ack and fail", async () => {
     const log: unknown[] = [];
     const ids = [{ an: "object" }, 7, 0];
@@ -52,7 +52,7 @@ describe("a spout in a process of its own", () => {
     assert.equal(await side.end(), 0);
   });
 
-  it("answers while nextTuple waits, but calls the spout only afterwards, and lets deactivate wait", async () => {
+  it("responds while nextTuple is pending, but calls the spout only afterwards, and makes deactivate wait", async () => {
     const log: unknown[] = [];
     const { promise, resolve } = Promise.withResolvers<void>();
     const side = await FakeWorker.start(
