@@ -21,11 +21,11 @@ async function assertRefused(args: readonly string[], code: string, exitCode: nu
 describe("a file that cannot be used", () => {
   const inputs: ReadonlyArray<readonly [what: string, code: string, input: string]> = [
     ["does not exist", "SL-FILE-MISSING", "nowhere.txt"],
-    ["lies below a file", "SL-FILE-MISSING", "topology.mjs/input.txt"],
+    ["has a file as its parent folder", "SL-FILE-MISSING", "topology.mjs/input.txt"],
     ["is a directory", "SL-FILE-DIRECTORY", "folder"],
     ["is a pipe", "SL-FILE-PIPE", "pipe"],
     ["fails when it is read", "SL-FILE-UNREADABLE", "/proc/self/mem"],
-    ["is packed, and broken", "SL-FILE-UNREADABLE", "broken.gz"],
+    ["is compressed and corrupt", "SL-FILE-UNREADABLE", "broken.gz"],
   ];
   for (const [what, code, input] of inputs) {
     it(`is rejected as input when it ${what}`, async () => {
@@ -81,7 +81,7 @@ describe("a local run rejects a topology file", () => {
       /types are only removed/,
     ],
     [
-      "that imports what is not there",
+      "that imports a missing name",
       "a.js",
       'import {\n  Utils } from "storm-lab";\nexport default () => Utils;',
       "SL-TOPOLOGY-LOAD",
@@ -89,14 +89,14 @@ describe("a local run rejects a topology file", () => {
     ],
     ["with StreamBuilder", "a.ts", 'import { StreamBuilder } from "storm-lab";', "SL-TOPOLOGY-LOAD", /use Trident/],
     [
-      "that imports a type as if it were there",
+      "that imports a type as a value",
       "a.ts",
       'import { OutputCollector } from "storm-lab";\nexport default (): OutputCollector => {};',
       "SL-TOPOLOGY-LOAD",
       /import \{ type OutputCollector \} from "storm-lab"/,
     ],
     [
-      "that imports a class that is not there, which no import of a type would bring",
+      "that imports a missing class, which a type import would not fix",
       "a.ts",
       'import { HdfsBolt } from "storm-lab";\nexport default (): unknown => new HdfsBolt();',
       "SL-TOPOLOGY-LOAD",
@@ -111,7 +111,7 @@ describe("a local run rejects a topology file", () => {
       "SL-TOPOLOGY-EXPORT",
       /it exports a, b/,
     ],
-    ["whose default export is no function", "a.ts", "export default 5;", "SL-TOPOLOGY-EXPORT", /of type number/],
+    ["whose default export is not a function", "a.ts", "export default 5;", "SL-TOPOLOGY-EXPORT", /of type number/],
     [
       "whose function returns nothing",
       "a.ts",

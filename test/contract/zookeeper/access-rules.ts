@@ -9,7 +9,7 @@ const adaDigest = "ada:BQn2eIntEkP0ldaGkwF+SiJLMTg=";
 
 export const accessRules: readonly Rule[] = [
   {
-    name: "setAcl replaces the list, counts it, and expects a version",
+    name: "setAcl replaces the ACL, and checks and increments its version",
     async run(world) {
       const client = world.openClient();
       const path = await client.create(world.createPath());
@@ -42,7 +42,7 @@ export const accessRules: readonly Rule[] = [
     },
   },
   {
-    name: "deleting needs the right at the parent, not at the node",
+    name: "delete needs permission on the parent, not on the node",
     async run(world) {
       const client = world.openClient();
       const guarded = await client.create(world.createPath());
@@ -55,7 +55,7 @@ export const accessRules: readonly Rule[] = [
     },
   },
   {
-    name: "digest authentication opens what its identity may",
+    name: "digest authentication grants its identity's permissions",
     async run(world) {
       const ada = world.openClient();
       const other = world.openClient();
@@ -99,7 +99,7 @@ export const accessRules: readonly Rule[] = [
     },
   },
   {
-    name: "whoAmI lists the address and the proved identities",
+    name: "whoAmI lists the address and the authenticated identities",
     needs38: true,
     async run(world) {
       const client = world.openClient();

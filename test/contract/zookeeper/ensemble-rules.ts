@@ -53,7 +53,7 @@ export const ensembleRules: readonly Rule[] = [
     },
   },
   {
-    name: "a watch at one server tells of a change made through another",
+    name: "a watch on one server reports a change made through another",
     async run(world) {
       const [first, second] = world.ensemble.servers;
       const watcher = world.openClient({ servers: getAddress(first) });
@@ -127,7 +127,7 @@ export const ensembleRules: readonly Rule[] = [
     },
   },
   {
-    name: "without a majority nobody is served, with it everybody is again",
+    name: "service stops without a majority, and resumes with one",
     async run(world) {
       const [first, second, third] = world.ensemble.servers;
       assert.ok(first && second && third);

@@ -28,7 +28,7 @@ export const lookingRules: readonly Rule[] = [
     },
   },
   {
-    name: "srvr says version, traffic, zxid, mode and node count",
+    name: "srvr reports version, traffic, zxid, mode and node count",
     async run(world) {
       const wire = await world.openWire();
       const { zxid } = await wire.request({
@@ -57,7 +57,7 @@ export const lookingRules: readonly Rule[] = [
     },
   },
   {
-    name: "stat is srvr behind a list of clients, cons is the list in full",
+    name: "stat prints a client list and then srvr; cons prints the full list",
     async run(world) {
       const wire = await world.openWire();
       const stat = await sendWord(world, "stat");
@@ -81,7 +81,7 @@ export const lookingRules: readonly Rule[] = [
     },
   },
   {
-    name: "srvr counts the answers to words as sent",
+    name: "srvr counts four-letter-word responses as sent",
     async run(world) {
       await sendWord(world, "srst");
       const before = Number(/^Sent: (\d+)$/m.exec(await sendWord(world, "srvr"))?.[1]);
@@ -109,7 +109,7 @@ export const lookingRules: readonly Rule[] = [
     },
   },
   {
-    name: "mntr gives keys and values divided by a tab",
+    name: "mntr prints tab-separated keys and values",
     async run(world) {
       await world.openWire();
       const answer = await sendWord(world, "mntr");
@@ -160,7 +160,7 @@ export const lookingRules: readonly Rule[] = [
     },
   },
   {
-    name: "wchs, wchc and wchp leave child watches out, mntr counts a lasting watch twice",
+    name: "wchs, wchc and wchp omit child watches; mntr counts a persistent watch twice",
     async run(world) {
       const wire = await world.openWire();
       const path = world.createPath();
@@ -194,7 +194,7 @@ export const lookingRules: readonly Rule[] = [
     },
   },
   {
-    name: "resets empty the counters they name",
+    name: "reset commands clear their counters",
     async run(world) {
       assert.equal((await sendWord(world, "srst")).trim(), "Server stats reset.");
       assert.equal((await sendWord(world, "crst")).trim(), "Connection stats reset.");

@@ -74,7 +74,7 @@ async function sum(world: World, key: string): Promise<number> {
 
 export const countingRules: readonly Rule[] = [
   {
-    name: "mntr has the keys of the server's part",
+    name: "mntr has the keys for the server's role",
     async run(world) {
       const found = await fetchMonitors(world);
       const states = found.map((monitor) => monitor.get("zk_server_state"));

@@ -4,7 +4,7 @@ import type { Rule } from "./contract.ts";
 
 export const multiRules: readonly Rule[] = [
   {
-    name: "a multi carries out all of its parts with one zxid",
+    name: "a multi applies all its operations with one zxid",
     async run(world) {
       const client = world.openClient();
       const a = world.createPath();
@@ -31,7 +31,7 @@ export const multiRules: readonly Rule[] = [
     },
   },
   {
-    name: "a multi with one impossible part does nothing and names the part",
+    name: "a multi with one failing operation applies nothing, and reports which",
     async run(world) {
       const client = world.openClient();
       const a = world.createPath();
@@ -60,7 +60,7 @@ export const multiRules: readonly Rule[] = [
     },
   },
   {
-    name: "parts of a multi see the parts before them",
+    name: "operations in a multi see the effects of earlier ones",
     async run(world) {
       const client = world.openClient();
       const path = world.createPath();
@@ -95,13 +95,13 @@ export const multiRules: readonly Rule[] = [
     },
   },
   {
-    name: "an empty multi is done",
+    name: "an empty multi succeeds",
     async run(world) {
       assert.deepEqual(await world.openClient().multi([]), { done: true, results: [] });
     },
   },
   {
-    name: "multiRead answers every part by itself",
+    name: "multiRead returns a separate result for each operation",
     needs38: true,
     async run(world) {
       const client = world.openClient();

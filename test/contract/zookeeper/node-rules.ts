@@ -27,7 +27,7 @@ export const nodeRules: readonly Rule[] = [
     },
   },
   {
-    name: "no data and empty data are two things",
+    name: "null data and empty data are distinct",
     async run(world) {
       const client = world.openClient();
       const without = world.createPath();
@@ -92,7 +92,7 @@ export const nodeRules: readonly Rule[] = [
     },
   },
   {
-    name: "setData counts the version, and expects the one it is given",
+    name: "setData checks and increments the version",
     async run(world) {
       const client = world.openClient();
       const path = await client.create(world.createPath(), Buffer.from("a"));
@@ -106,7 +106,7 @@ export const nodeRules: readonly Rule[] = [
     },
   },
   {
-    name: "delete expects a version, and no children",
+    name: "delete requires a matching version and no children",
     async run(world) {
       const client = world.openClient();
       const path = await client.create(world.createPath());
@@ -139,7 +139,7 @@ export const nodeRules: readonly Rule[] = [
     },
   },
   {
-    name: "getChildren lists names with the parent's numbers",
+    name: "getChildren returns the names and the parent's stat",
     async run(world) {
       const client = world.openClient();
       const parent = await client.create(world.createPath());
@@ -150,7 +150,7 @@ export const nodeRules: readonly Rule[] = [
     },
   },
   {
-    name: "the root and ZooKeeper's own nodes are there and stay",
+    name: "the root and ZooKeeper's own nodes exist and cannot be deleted",
     async run(world) {
       const client = world.openClient();
       assert.ok((await client.getChildren("/"))?.children.includes("zookeeper"));
@@ -198,7 +198,7 @@ export const nodeRules: readonly Rule[] = [
     },
   },
   {
-    name: "createWithStat answers the numbers of the new node",
+    name: "createWithStat returns the new node's stat",
     needs38: true,
     async run(world) {
       const client = world.openClient();
@@ -247,7 +247,7 @@ export const nodeRules: readonly Rule[] = [
     },
   },
   {
-    name: "a client with a root of its own sees the nodes below it alone",
+    name: "a client with a chroot sees only the nodes below it",
     async run(world) {
       const top = world.createPath();
       const rootClient = world.openClient();

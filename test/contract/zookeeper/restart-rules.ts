@@ -20,7 +20,7 @@ async function listSnapshots(world: World): Promise<readonly string[]> {
 
 export const restartRules: readonly Rule[] = [
   {
-    name: "what was answered is there after kill -9",
+    name: "acknowledged writes survive kill -9",
     async run(world) {
       const client = world.openClient({ connectionTimeoutMs: timeouts.response });
       const top = await client.create(world.createPath());
@@ -37,7 +37,7 @@ export const restartRules: readonly Rule[] = [
       assert.equal(
         (await listSnapshots(world)).length,
         snapshots.length + 1,
-        "a start writes a snapshot of what it found",
+        "a starting server writes a snapshot of the restored data",
       );
       const names = (await client.getChildren(top))?.children.map((name) => `${top}/${name}`);
       assert.deepEqual(names?.sort(), made.filter((path) => path !== `${top}/n-0000000008`).sort());
@@ -49,7 +49,7 @@ export const restartRules: readonly Rule[] = [
     },
   },
   {
-    name: "sessions, their ephemeral nodes and watches live on over a restart",
+    name: "sessions, their ephemeral nodes and watches survive a restart",
     async run(world) {
       const lasting = { connectionTimeoutMs: timeouts.response, sessionTimeoutMs: 60_000 };
       const owner = world.openClient(lasting);
@@ -85,7 +85,7 @@ export const restartRules: readonly Rule[] = [
     },
   },
   {
-    name: "ACLs and credentials hold over a restart",
+    name: "ACLs and credentials survive a restart",
     async run(world) {
       const ada = world.openClient({ connectionTimeoutMs: timeouts.response });
       const other = world.openClient({ connectionTimeoutMs: timeouts.response });

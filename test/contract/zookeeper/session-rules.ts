@@ -39,7 +39,7 @@ export const sessionRules: readonly Rule[] = [
     },
   },
   {
-    name: "a short cut of the connection leaves the session and its ephemeral nodes",
+    name: "a session and its ephemeral nodes survive a brief disconnect",
     async run(world) {
       const link = await world.openLink();
       const owner = world.openClient({ servers: link.address });
@@ -58,7 +58,7 @@ export const sessionRules: readonly Rule[] = [
     },
   },
   {
-    name: "half an answer, with which a connection ends, is forgotten",
+    name: "a partial response is discarded when its connection closes",
     async run(world) {
       const link = await world.openLink();
       const owner = world.openClient({ servers: link.address });
@@ -74,7 +74,7 @@ export const sessionRules: readonly Rule[] = [
     },
   },
   {
-    name: "a watch survives a cut connection and tells what was missed",
+    name: "a watch survives a disconnect, and reports missed changes",
     async run(world) {
       const link = await world.openLink();
       const watcher = world.openClient({ servers: link.address });
@@ -104,7 +104,7 @@ export const sessionRules: readonly Rule[] = [
     },
   },
   {
-    name: "a session that is away for its time-out ends, here and at the servers",
+    name: "a session disconnected for its timeout expires on client and servers",
     async run(world) {
       const link = await world.openLink();
       const owner = world.openClient({ servers: link.address, sessionTimeoutMs: 1000 });
@@ -128,7 +128,7 @@ export const sessionRules: readonly Rule[] = [
     },
   },
   {
-    name: "watches set through the client live on in the next session",
+    name: "watches set through the client carry over to the next session",
     async run(world) {
       const link = await world.openLink();
       const watcher = world.openClient({
@@ -196,7 +196,7 @@ export const sessionRules: readonly Rule[] = [
     },
   },
   {
-    name: "a server that takes a connection and never answers is tried again",
+    name: "a server that accepts a connection but never responds is retried",
     async run(world) {
       const link = await world.openLink();
       link.stall();
@@ -213,7 +213,7 @@ export const sessionRules: readonly Rule[] = [
     },
   },
   {
-    name: "requests wait for a connection, reads are asked again, and nothing waits for ever",
+    name: "requests wait for a connection, reads are retried, and every wait is bounded",
     async run(world) {
       const link = await world.openLink();
       const client = world.openClient({ servers: link.address, connectionTimeoutMs: 1500 });

@@ -5,7 +5,7 @@ import { Events } from "./world.ts";
 
 export const watchRules: readonly Rule[] = [
   {
-    name: "a data watch tells of the next change only",
+    name: "a data watch fires for the next change only",
     async run(world) {
       const watcher = world.openClient();
       const writer = world.openClient();
@@ -21,7 +21,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "exists watches a missing node for its creation, and a present one for its end",
+    name: "exists watches a missing node for creation, and an existing node for deletion",
     async run(world) {
       const watcher = world.openClient();
       const writer = world.openClient();
@@ -52,7 +52,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "a child watch tells of children that come and go, not of their data",
+    name: "a child watch fires for created and deleted children, not for their data",
     async run(world) {
       const watcher = world.openClient();
       const writer = world.openClient();
@@ -71,7 +71,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "the end of a node is told to its data and child watches",
+    name: "deleting a node fires its data and child watches",
     async run(world) {
       const watcher = world.openClient();
       const writer = world.openClient();
@@ -86,7 +86,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "changing an ACL tells nobody",
+    name: "changing an ACL fires no watch",
     async run(world) {
       const watcher = world.openClient();
       const writer = world.openClient();
@@ -101,7 +101,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "an event comes before any answer that shows the change",
+    name: "an event arrives before any response that shows the change",
     async run(world) {
       const watcher = world.openClient();
       const writer = world.openClient();
@@ -122,7 +122,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "a client's own change is told before its answer",
+    name: "the event for a client's own change precedes the response",
     async run(world) {
       const client = world.openClient();
       const path = await client.create(world.createPath());
@@ -133,7 +133,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "many watchers of one node are all told",
+    name: "all watchers of a node are notified",
     async run(world) {
       const watcher = world.openClient();
       const writer = world.openClient();
@@ -145,7 +145,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "a persistent watch stays, for the node and its children",
+    name: "a persistent watch keeps firing for the node and its children",
     needs38: true,
     async run(world) {
       const watcher = world.openClient();
@@ -202,7 +202,7 @@ export const watchRules: readonly Rule[] = [
     },
   },
   {
-    name: "removed watches are silent, and only set ones can be removed",
+    name: "removed watches do not fire, and only existing watches can be removed",
     needs38: true,
     async run(world) {
       const watcher = world.openClient();

@@ -37,7 +37,7 @@ export const eventZxidRule: Rule = {
 export const wireRules: readonly Rule[] = [
   eventZxidRule,
   {
-    name: "each refusal has its number",
+    name: "each error has its numeric code",
     async run(world) {
       const wire = await world.openWire();
       const path = world.createPath();
@@ -73,7 +73,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "a path that is none is refused by create with −8",
+    name: "create rejects an invalid path with −8",
     async run(world) {
       const wire = await world.openWire();
       const base = world.createPath();
@@ -91,7 +91,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "a write answers its own zxid, a read the newest one, and zxids never go back",
+    name: "a write returns its own zxid, a read the latest zxid, and zxids never decrease",
     async run(world) {
       const wire = await world.openWire();
       const path = world.createPath();
@@ -108,7 +108,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "a failed multi answers 0, the culprit's number, then −2",
+    name: "a failed multi returns 0, the failing operation's code, then −2",
     async run(world) {
       const wire = await world.openWire();
       const a = world.createPath();
@@ -127,7 +127,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "every kind of create answers in a multi",
+    name: "every kind of create returns a result in a multi",
     async run(world) {
       const wire = await world.openWire();
       const path = world.createPath();
@@ -185,7 +185,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "setWatches tells what changed since, and arms the rest",
+    name: "setWatches fires for missed changes, and restores the other watches",
     async run(world) {
       const wire = await world.openWire();
       const other = await world.openWire();
@@ -253,7 +253,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "a session is taken up again with its password, and by nobody else",
+    name: "a session can be resumed only with its password",
     async run(world) {
       const first = await world.openWire();
       const path = world.createPath();
@@ -284,7 +284,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "an ephemeral node stays for the time-out of a dropped session, then goes",
+    name: "an ephemeral node remains until its disconnected session times out",
     async run(world) {
       // The other client must look before the time-out is over, so it connects first.
       const other = world.openClient();
@@ -314,7 +314,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "a client that has seen more than the server is sent away without an answer",
+    name: "a client that is ahead of the server is disconnected without a response",
     async run(world) {
       await assert.rejects(world.openWire({ lastZxidSeen: 2 ** 50 }), /closed|ECONNRESET/);
     },
@@ -332,7 +332,7 @@ export const wireRules: readonly Rule[] = [
     },
   },
   {
-    name: "a packet that is too long, or no packet at all, ends that connection only",
+    name: "an oversized or malformed packet closes only that connection",
     async run(world) {
       const wire = await world.openWire();
       const tooLong = Buffer.alloc(8);

@@ -14,16 +14,16 @@ import { checkWordCount } from "./word-count-case.ts";
 
 const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
   "the word count counts each word, in one task": checkWordCount,
-  "each grouping of lab 3 gives its tuples to whom it promises": checkLabGroupings,
-  "so do the others; what the engine lacks is refused": checkFurtherGroupings,
-  "a Python program splits sentences, and another one when it is killed": checkPythonSplit,
+  "each grouping of lab 3 sends its tuples to the right tasks": checkLabGroupings,
+  "the other groupings work too, and unsupported ones are refused": checkFurtherGroupings,
+  "a Python process splits sentences, and is replaced when it is killed": checkPythonSplit,
   "functions answer calls": checkDrpcCalls,
-  "keys reach the same tasks unchanged, and a FileSpout goes on where it was": checkKeysAndOffsets,
+  "keys reach the same tasks unchanged, and a FileSpout resumes at its offset": checkKeysAndOffsets,
   "Trident counts exactly once, also through a killed worker": checkTrident,
   "Trident's windows, sessions and joins in event time are exact, also through a killed worker": checkEventTime,
   "every tracked sentence is acked, whatever gets kill -9": checkSurvivesKills,
-  "a rebalance gives it other workers and executors": isRebalanced,
-  "a kill with a wait lets it finish what is under way": checkEndsAfterWait,
+  "a rebalance changes a topology's workers and executors": isRebalanced,
+  "a kill with a wait lets in-flight tuples finish": checkEndsAfterWait,
 };
 
 /** Runs all tests on one cluster. `plan` is its cluster.yaml. `further`: what only this engine promises. */

@@ -26,8 +26,12 @@ const daemonCases: readonly Case[] = [
   ["nothing is wrong", healthy, ""],
   ["a daemon is killed", withDaemons(/drpc/, stopped), "error STOPPED drpc1", /storm-lab start drpc1 --cluster c$/],
   ["a daemon is paused", withDaemons(/supervisor/, { process: "paused" }), "error PAUSED supervisor1"],
-  ["a running daemon is silent to a laptop", withDaemons(/drpc/, { responds: false }), "unknown SILENT drpc1"],
-  ["it is silent to a node", { ...withDaemons(/drpc/, { responds: false }), isInside: true }, "error SILENT drpc1"],
+  ["a laptop cannot reach a running daemon", withDaemons(/drpc/, { responds: false }), "unknown SILENT drpc1"],
+  [
+    "a node cannot reach a running daemon",
+    { ...withDaemons(/drpc/, { responds: false }), isInside: true },
+    "error SILENT drpc1",
+  ],
   [
     "the user's own server is silent",
     withDaemons(/drpc/, { responds: false, externalAddress: "node1:6379" }),
@@ -78,7 +82,12 @@ const workerCases: readonly Case[] = [
     withTopology({ executors: [], uptime_secs: 1, sched_detail: lacking }, {}, full),
     "error SLOTS wc",
   ],
-  ["too few are free", withTopology({ sched_detail: lacking, wanted_workers: 3 }), "warning SLOTS wc", /1 of the 3 /],
+  [
+    "too few slots are free",
+    withTopology({ sched_detail: lacking, wanted_workers: 3 }),
+    "warning SLOTS wc",
+    /1 of the 3 /,
+  ],
   ["the same on Apache Storm", withTopology({}, { conf: { "topology.workers": 3 } }, full), "warning SLOTS wc"],
   ["no free slot fits", withTopology({ executors: [], sched_status: "no Java" }), "error UNSCHEDULED wc", /no Java/],
   [
@@ -101,7 +110,7 @@ const restarted = { executors: [createSpout(), { ...createBolt(), uptime_secs: 2
 
 const errorCases: readonly Case[] = [
   [
-    "an error goes on",
+    "an error recurs",
     withTopology(report("b-0", 8)),
     "error COMPONENT-ERROR wc/b-0",
     /^Split of wc .* 8 s ago: boom$/m,
@@ -111,7 +120,7 @@ const errorCases: readonly Case[] = [
     { ...withTopology(report("b-0", 8)), nowSecs: nowSecs + 28_800 },
     "error COMPONENT-ERROR wc/b-0",
   ],
-  ["it has not come again", withTopology(report("b-0", 40)), "resolved RECOVERED wc/b-0"],
+  ["an error has not recurred", withTopology(report("b-0", 40)), "resolved RECOVERED wc/b-0"],
   [
     "its worker has only just started",
     withTopology({ ...report("b-0", 40), ...restarted }),
@@ -142,7 +151,7 @@ const errorCases: readonly Case[] = [
     "error WORKER-DIED wc, error WORKER-SILENT wc",
   ],
   [
-    "it dies at its start",
+    "a worker dies at startup",
     withTopology({ ...report("__system", 2), ...silent, uptime_secs: 9 }),
     "error WORKER-START wc, error WORKER-SILENT wc",
   ],
@@ -160,7 +169,7 @@ const acknowledged = {
 };
 
 const lastingCases: readonly Case[] = [
-  ["an error cannot heal", withTopology({}, store({})), "error RESULTS wc/lines", /get-errors wc --acknowledge/],
+  ["an error is permanent", withTopology({}, store({})), "error RESULTS wc/lines", /get-errors wc --acknowledge/],
   [
     "Apache's worker has passed it on, too",
     withTopology(report("lines", 40, { error: "x\nSL-DOCTOR-RESULTS" }), store({})),
@@ -257,7 +266,7 @@ const tupleCases: readonly Case[] = [
     "",
   ],
   [
-    "it holds them too long",
+    "a window holds tuples too long",
     withTopology({ executors: [createSpout(tenth), createBolt({ acked: 2690 })] }, { windowedBolts: ["b-0"] }),
     "warning TUPLES-FAILED wc/b-0",
     /in a window of Split/,
