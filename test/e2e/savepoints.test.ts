@@ -114,7 +114,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       ),
       /does not fit this topology/,
     );
-    assert.match(await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused), /exists already/);
+    assert.match(await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused), /already exists/);
     assert.match(await lab.run(["list", "--output", "json"]), new RegExp(`"${before}"`));
 
     await lab.run([
@@ -196,7 +196,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       await lab.run([...restore, ...good, "--conf", "saved-counts.fails=true"], exitCodes.refused),
       /has not loaded its savepoint.*"count" has failed on .*a mistake in prepare/s,
     );
-    assert.match(await lab.run(["submit", ...good], exitCodes.refused), /cannot go on where it stopped/);
+    assert.match(await lab.run(["submit", ...good], exitCodes.refused), /cannot continue where it stopped/);
     await leaveBlob("restore");
     await lab.run(["submit", "--from", "half.savepoint", ...good]);
     await assertNoBlobsLeft(lab);

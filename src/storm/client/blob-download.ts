@@ -42,7 +42,7 @@ const truncatedBlobError = defineError({
     zh: "收到的 blob 的长度与 nimbus 给出的不一致。",
   },
   hint: {
-    en: "Download it again. If the error stays, check nimbus' log and disk.",
+    en: "Download it again. If the error persists, check nimbus' log and disk.",
     zh: "重新获取；如果还是这样，查看 nimbus 的日志和磁盘。",
   },
   exitCode: exitCodes.refused,

@@ -23,7 +23,7 @@ export interface LegendEntry {
 export const chartSize = { width: 520, height: 190 } as const;
 
 export const chartTexts = {
-  tuplesPerSecond: { en: "Tuples a second", zh: "每秒 tuple 数" },
+  tuplesPerSecond: { en: "Tuples per second", zh: "每秒 tuple 数" },
   completeMs: { en: "Complete latency (ms)", zh: "完成延迟（ms）" },
   executeMs: { en: "Execute latency (ms)", zh: "执行延迟（ms）" },
   capacity: { en: "Capacity", zh: "负载" },

@@ -7,7 +7,7 @@ import type { UiClusterEvent } from "./ui-responses.ts";
 export const clusterEventTexts = {
   "nimbus-joined": { en: "nimbus {place} joined", zh: "nimbus {place} 加入" },
   "nimbus-lost": { en: "nimbus {place} is gone", zh: "nimbus {place} 离线" },
-  "leader-elected": { en: "nimbus {place} leads", zh: "nimbus {place} 成为 leader" },
+  "leader-elected": { en: "nimbus {place} is the leader", zh: "nimbus {place} 成为 leader" },
   "leader-lost": { en: "nimbus {place} is no longer the leader", zh: "nimbus {place} 不再是 leader" },
   "supervisor-joined": {
     en: "supervisor {place} joined with {slots|slot}",
@@ -24,7 +24,7 @@ export const clusterEventTexts = {
   "worker-started": { en: "{name}: a worker started on {place}", zh: "{name}：{place} 上的 worker 启动" },
   "worker-ended": { en: "{name}: the worker on {place} ended", zh: "{name}：{place} 上的 worker 结束" },
   "tuple-sampled": {
-    en: "{name}: {component} emitted {values}, which is followed",
+    en: "{name}: {component} emitted {values}, which is being traced",
     zh: "{name}：{component} 发出 {values}，正在跟踪",
   },
   error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },

@@ -19,7 +19,7 @@ export interface ServerFailure {
 const drpcNoServerError = defineError({
   code: "SL-DRPC-NO-SERVER",
   meaning: {
-    en: "No DRPC server answered a call: the client knows none, or none runs at the addresses that it knows.",
+    en: "No DRPC server responded to a call: no server is configured, or none is running at the configured addresses.",
     zh: "没有 DRPC 服务器应答：没有指定服务器，或指定的服务器没有运行、已经退出。",
   },
   hint: {
@@ -90,7 +90,7 @@ export function withFunction(functionName: string, error: unknown): unknown {
 export const drpcTimeoutError = defineError({
   code: "SL-DRPC-DEADLINE",
   meaning: {
-    en: "A DRPC call was not answered in the time that its client gave it.",
+    en: "A DRPC call did not complete within the client's timeout.",
     zh: "DRPC 调用超过了客户端设置的超时时间。",
   },
   hint: suggest(

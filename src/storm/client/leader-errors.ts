@@ -74,12 +74,12 @@ function buildHint(failures: readonly SeedFailure[], lost: string | null): Text 
     };
   if (failures.some(({ error }) => !isStormLabError(error, "SL-RPC-UNREACHABLE")))
     return suggest(
-      { en: "{0}   finds out why no nimbus leads", zh: "{0}   查找没有 leader 的原因" },
+      { en: "{0}   finds out why no nimbus is the leader", zh: "{0}   查找没有 leader 的原因" },
       "storm-lab doctor",
     );
   return suggest(
     {
-      en: "{0}   makes a cluster; {1}   starts a stopped one; --cluster NAME or --config FILE names another",
+      en: "{0}   creates a cluster; {1}   starts a stopped one; --cluster NAME or --config FILE names another",
       zh: "{0}   创建集群；{1}   启动已停止的集群；--cluster 名字 或 --config 文件 指定另一个集群",
     },
     "storm-lab up",
@@ -91,7 +91,7 @@ function describeFailure({ seed, leader, error }: SeedFailure): Text {
   const detail = describeError(error);
   if (leader !== null)
     return {
-      en: `${seed} says that ${leader.name} leads, but this machine cannot reach it (${detail})`,
+      en: `${seed} says that ${leader.name} is the leader, but this machine cannot reach it (${detail})`,
       zh: `${seed} 说 leader 是 ${leader.name}，但从这里连不到它（${detail}）`,
     };
   if (isStormLabError(error, "SL-RPC-UNREACHABLE"))
@@ -101,7 +101,7 @@ function describeFailure({ seed, leader, error }: SeedFailure): Text {
       en: `${seed} accepts calls, but does not answer: it hangs, is paused or is overloaded`,
       zh: `${seed} 接受了调用却没有应答：它卡住了、被暂停了，或负载过重`,
     };
-  return { en: `${seed} does not know who leads (${detail})`, zh: `${seed} 不知道谁是 leader（${detail}）` };
+  return { en: `${seed} does not know the leader (${detail})`, zh: `${seed} 不知道谁是 leader（${detail}）` };
 }
 
 /** Returns the operating system's error code, if there is one. */

@@ -28,7 +28,7 @@ export function translateException(error: unknown, method: string, args: NamingA
     });
   if (key !== undefined && KeyAlreadyExistsException.is(error))
     return KeyAlreadyExistsException.error(error.value, {
-      what: { en: `the blob "${key}" exists already`, zh: `blob "${key}" 已经存在` },
+      what: { en: `the blob "${key}" already exists`, zh: `blob "${key}" 已经存在` },
     });
   // In this method, `id` is a supervisor id.
   const topology = method === "getSupervisorPageInfo" ? undefined : (args.name ?? args.id);

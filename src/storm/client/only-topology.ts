@@ -18,7 +18,7 @@ export async function requireOnlyTopology(calls: NimbusCalls): Promise<string> {
 const topologyWhichError = defineError({
   code: "SL-TOPOLOGY-WHICH",
   meaning: {
-    en: "The command names no topology, and the cluster has none, or several.",
+    en: "No topology name was given, and the cluster does not have exactly one topology.",
     zh: "命令没有指定 topology，而集群里没有 topology，或者有多个。",
   },
   hint: {
@@ -31,7 +31,10 @@ const topologyWhichError = defineError({
       first === undefined
         ? { en: "no topology runs", zh: "没有正在运行的 topology" }
         : { en: `${names.length} topologies run: ${listed}`, zh: `有 ${names.length} 个 topology 在运行：${listed}` },
-    why: { en: "without a name, the command means the only topology", zh: "不写名字时，命令指的是唯一的 topology" },
+    why: {
+      en: "the name can be omitted only if there is exactly one topology",
+      zh: "不写名字时，命令指的是唯一的 topology",
+    },
     hint:
       first === undefined
         ? suggestCommand("storm-lab submit TOPOLOGY.ts")

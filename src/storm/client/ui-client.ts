@@ -175,7 +175,7 @@ export class UiClient {
         },
         onBody: (piece) => {
           bytes += piece.length;
-          if (bytes > responseBytesMax) throw new Error(`the answer has more than ${responseBytesMax} bytes`);
+          if (bytes > responseBytesMax) throw new Error(`the response has more than ${responseBytesMax} bytes`);
           pieces.push(piece);
         },
       });
@@ -303,16 +303,19 @@ const uiRefusedError = defineError({
     zh: "UI 守护进程返回了错误：nimbus 没有 leader、请求的对象不存在，或没有权限。",
   },
   hint: {
-    en: "Read the reason in the answer. `storm-lab docs ui` says who may ask for what.",
+    en: "Read the reason in the response. `storm-lab docs ui` explains the permissions.",
     zh: "请看返回的原因；权限规则见 storm-lab docs ui。",
   },
   exitCode: exitCodes.refused,
   describe: (status: number, target: string, text: string) => ({
     what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
-    why: parseErrorMessage(text) ?? { en: "it gives no reason", zh: "它没有说明原因" },
+    why: parseErrorMessage(text) ?? { en: "the response contains no reason", zh: "它没有说明原因" },
     hint:
       status === 401 || status === 403
-        ? suggest({ en: "{0}   says who may ask", zh: "{0}   说明谁可以访问" }, 'storm-lab docs "ui#who-may-ask"')
+        ? suggest(
+            { en: "{0}   explains the permissions", zh: "{0}   说明谁可以访问" },
+            'storm-lab docs "ui#who-may-ask"',
+          )
         : suggestCommand("storm-lab status"),
     retriable: status >= 500,
   }),

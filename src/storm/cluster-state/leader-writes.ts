@@ -70,7 +70,7 @@ export class LeaderWrites {
     }
     throw stateContendedError({
       what: {
-        en: `${path} was made and deleted by others again and again`,
+        en: `other clients repeatedly created and deleted ${path}`,
         zh: `${path} 被别人反复创建和删除`,
       },
     });
@@ -118,7 +118,7 @@ export class LeaderWrites {
     }
     throw stateContendedError({
       what: {
-        en: `${base.path} could not be deleted: others write there`,
+        en: `${base.path} could not be deleted: other clients keep writing to it`,
         zh: `无法删除 ${base.path}：别人在那里写入`,
       },
     });

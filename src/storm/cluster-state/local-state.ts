@@ -75,7 +75,7 @@ export class LocalState {
         // The process is short of resources. Falling back to the previous version would return stale data.
         if (toShortageError(error) !== null) throw error;
         this.#runtime.log.warn(
-          `LocalState file '${path}' is corrupted, taking the version before: ${getErrorMessage(error)}`,
+          `LocalState file '${path}' is corrupted, using the previous version: ${getErrorMessage(error)}`,
         );
       }
     }

@@ -136,7 +136,7 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
   }
   throw stateContendedError({
     what: {
-      en: `${path} was written by others again and again`,
+      en: `other clients repeatedly overwrote ${path}`,
       zh: `${path} 被别人反复写入`,
     },
   });

@@ -4,11 +4,11 @@ import { defineError } from "../../platform/base/index.ts";
 export const stateNotLeaderError = defineError({
   code: "SL-STATE-NOT-LEADER",
   meaning: {
-    en: "Only the nimbus that leads writes the cluster's state, and another one leads now.",
+    en: "Only the leader nimbus may write the cluster state, and another nimbus is now the leader.",
     zh: "只有作为 leader 的 nimbus 可以写集群状态，而现在 leader 是另一个。",
   },
   hint: {
-    en: "Run the command again: it finds the nimbus that leads now.",
+    en: "Run the command again: it will find the new leader.",
     zh: "再运行一次命令：它会找到现在的 leader。",
   },
 });
@@ -16,7 +16,7 @@ export const stateNotLeaderError = defineError({
 export const stateValueError = defineError({
   code: "SL-STATE-VALUE",
   meaning: {
-    en: "A znode does not hold the struct that Storm keeps there: somebody else wrote it, or it was cut short.",
+    en: "A znode does not contain the struct that Storm expects: another client wrote it, or it is truncated.",
     zh: "znode 里的数据不是 Storm 预期的结构：它被其他程序写过，或被截断了。",
   },
   hint: {
@@ -28,18 +28,18 @@ export const stateValueError = defineError({
 export const stateContendedError = defineError({
   code: "SL-STATE-CONTENDED",
   meaning: {
-    en: "A write failed at every try, because others changed the same znodes in the meantime.",
+    en: "Every attempt to write failed, because other clients changed the same znodes concurrently.",
     zh: "每次重试都有其他客户端抢先修改了同一批 znode，所以这次修改一直没有成功。",
   },
   hint: {
-    en: "See who else writes there: two clusters may share one storm.zookeeper.root.",
+    en: "Check which other clients write these znodes: two clusters may share one storm.zookeeper.root.",
     zh: "看还有谁在那里写：可能有两个集群用了同一个 storm.zookeeper.root。",
   },
 });
 
 export const stateRefusedError = defineError({
   code: "SL-STATE-REFUSED",
-  meaning: { en: "ZooKeeper refused a write that it should have taken.", zh: "ZooKeeper 拒绝了本应接受的写入。" },
+  meaning: { en: "ZooKeeper unexpectedly rejected a write.", zh: "ZooKeeper 拒绝了本应接受的写入。" },
   hint: {
     en: "Check the ACL of the znode, and read the logs of the ZooKeeper servers.",
     zh: "检查这个节点的 ACL，并看 ZooKeeper 服务器的日志。",

@@ -51,7 +51,7 @@ export class TransactionalZnodes {
       }
     }
     throw stateContendedError({
-      what: { en: `others write ${at} again and again`, zh: `别人在反复写入 ${at}` },
+      what: { en: `other clients repeatedly overwrote ${at}`, zh: `别人在反复写入 ${at}` },
     });
   }
 

@@ -72,7 +72,7 @@ export class Znodes {
     }
     throw stateContendedError({
       what: {
-        en: `${path} was made and deleted by others again and again`,
+        en: `other clients repeatedly created and deleted ${path}`,
         zh: `${path} 被别人反复创建和删除`,
       },
     });
@@ -93,7 +93,7 @@ export class Znodes {
     }
     throw stateContendedError({
       what: {
-        en: `the parents of ${path} were deleted by others again and again`,
+        en: `other clients repeatedly deleted the parents of ${path}`,
         zh: `${path} 的父节点被别人反复删除`,
       },
     });
@@ -143,7 +143,7 @@ export class Znodes {
     }
     throw stateContendedError({
       what: {
-        en: `others write below ${path} while it is deleted`,
+        en: `other clients keep writing below ${path} while it is being deleted`,
         zh: `删除 ${path} 时，别人在它下面写入`,
       },
     });

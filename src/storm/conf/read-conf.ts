@@ -127,7 +127,7 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
       why:
         error instanceof FsError
           ? {
-              en: `it is not there, is a folder, or belongs to somebody else (${error.code})`,
+              en: `it does not exist, is a folder, or belongs to another user (${error.code})`,
               zh: `它不存在、是个文件夹，或者属于别的用户（${error.code}）`,
             }
           : verbatim(getErrorMessage(error)),
@@ -160,7 +160,7 @@ function explainInvalidYaml(hasTab: boolean, lacksColon: boolean): Text {
       zh: "每个配置项后面要有冒号，冒号后面要有空格",
     };
   return {
-    en: "the line, or the one before it, is not what YAML allows there",
+    en: "this line or the previous one is not valid YAML",
     zh: "这一行或它的上一行不符合 YAML 的语法",
   };
 }
@@ -183,7 +183,7 @@ const confFileError = defineError({
     zh: "storm.yaml 无法读取、不是合法的 YAML，或内容不是键值对。",
   },
   hint: {
-    en: "Correct the line that is named: spaces instead of tabs, a space after each colon and dash.",
+    en: "Correct the reported line: spaces instead of tabs, a space after each colon and dash.",
     zh: "改正出错的那一行：用空格不用制表符，冒号和短横后面要有空格。",
   },
   exitCode: exitCodes.usage,

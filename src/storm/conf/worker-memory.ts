@@ -98,7 +98,7 @@ export const memoryLowError = defineError({
 const outOfMemoryError = defineError({
   code: "SL-MEMORY-FULL",
   meaning: {
-    en: "A worker ran out of memory, and ended. On a cluster it starts again, and its states in memory begin empty.",
+    en: "A worker ran out of memory and exited. On a cluster it is restarted, and its in-memory states are lost.",
     zh: "worker 用完了内存，已经退出。在集群上它会重新启动，内存里的状态从空开始。",
   },
   hint: {

@@ -49,12 +49,12 @@ export class CallCounts {
       ),
       counter(
         "storm_drpc_withdrawn_calls_total",
-        "Calls whose clients disconnected before the result came.",
+        "Calls whose clients disconnected before the result arrived.",
         mapCounts(({ withdrawn }) => withdrawn),
       ),
       gauge(
         "storm_drpc_waiting_calls",
-        "Calls that wait for a result.",
+        "Calls that are waiting for a result.",
         mapCounts(({ waiting }) => waiting),
       ),
       gauge(

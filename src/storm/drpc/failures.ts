@@ -33,7 +33,7 @@ export function shutdownError(): Failure {
     { msg: "Server Shutting Down", type: "SERVER_SHUTDOWN" },
     {
       why: { en: "The DRPC server was stopped while the call waited.", zh: "调用还在等待时，DRPC 服务器被停止了" },
-      hint: { en: "Call another of drpc.servers.", zh: "调用 drpc.servers 里的另一台服务器" },
+      hint: { en: "Call another server in drpc.servers.", zh: "调用 drpc.servers 里的另一台服务器" },
     },
   );
 }

@@ -46,7 +46,7 @@ export const unknownStreamError = defineError({
     en: "A component emitted on a stream that it does not declare.",
     zh: "组件向未声明的 stream 发出了 tuple。",
   },
-  hint: { en: "Declare it in declareOutputFields.", zh: "在 declareOutputFields 里声明它。" },
+  hint: { en: "Declare the stream in declareOutputFields.", zh: "在 declareOutputFields 里声明它。" },
   exitCode: exitCodes.refused,
   describe: (streamId: string, known: readonly string[]) => {
     const declared = known.filter((id) => !isSystemId(id)).join(", ");

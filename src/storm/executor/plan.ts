@@ -140,7 +140,10 @@ export function planTopology(
 
 function planExecutor([first, last]: ExecutorRange, componentOfTask: readonly string[]): ExecutorPlan {
   const componentId = must(componentOfTask[first - 1], `task ${first}`);
-  assert(first <= last && componentOfTask[last - 1] === componentId, `tasks ${first} to ${last} are of one component`);
+  assert(
+    first <= last && componentOfTask[last - 1] === componentId,
+    `tasks ${first} to ${last} belong to one component`,
+  );
   return { componentId, tasks: Array.from({ length: last - first + 1 }, (_, index) => first + index) };
 }
 

@@ -51,7 +51,7 @@ export class TaskCalls {
     try {
       await runInTaskScope(this.awaited, close);
     } catch (thrown) {
-      this.#log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
+      this.#log.warn(`a component failed while closing: ${getErrorMessage(thrown)}`);
     } finally {
       this.awaited = null;
     }

@@ -116,9 +116,9 @@ function checkEnds(stream: StreamDef, parts: readonly Part[], locations: SourceL
   if (!has(parts, from) && from !== Constants.SYSTEM_COMPONENT_ID)
     refuse(
       "from",
-      { en: `a stream comes from ${from}, which is not there`, zh: `stream 来自 ${from}，它不存在` },
+      { en: `a stream comes from ${from}, which does not exist`, zh: `stream 来自 ${from}，它不存在` },
       {
-        en: `there are ${formatIds(parts)}; a bolt that no stream leads to does not count`,
+        en: `there are ${formatIds(parts)}; a bolt without an input stream does not count`,
         zh: `有 ${formatIds(parts)}；没有 stream 通向的 bolt 不算`,
       },
     );
@@ -127,7 +127,7 @@ function checkEnds(stream: StreamDef, parts: readonly Part[], locations: SourceL
       "grouping",
       { en: "a FIELDS grouping has no args", zh: "FIELDS grouping 没有 args" },
       {
-        en: "they name the fields, such as args: [word]",
+        en: "args lists the fields, such as args: [word]",
         zh: "args 写出字段名，例如 args: [word]",
       },
     );
@@ -136,7 +136,7 @@ function checkEnds(stream: StreamDef, parts: readonly Part[], locations: SourceL
       "grouping",
       { en: "a CUSTOM grouping has no customClass", zh: "CUSTOM grouping 没有 customClass" },
       {
-        en: "it says which class chooses the tasks",
+        en: "customClass is the class that chooses the tasks",
         zh: "customClass 指定由哪个类来选择 task",
       },
     );
@@ -151,7 +151,7 @@ function refuseHooks({ workerHooks = [] }: TopologyDef, locations: SourceLocatio
   throw fluxClassError(
     { location: locations.get(hook), what, why },
     {
-      en: "do its work in open or prepare of a component, and leave it out",
+      en: "move the hook's code into open or prepare of a component, and remove the hook",
       zh: "在组件的 open 或 prepare 里做这件事，并删去 hook",
     },
   );
@@ -164,11 +164,11 @@ function refuseBoth(
 ): void {
   if ([spouts, bolts, streams].every((list) => list === undefined || list.length === 0)) return;
   const what = {
-    en: "there are a topologySource and spouts, bolts or streams",
+    en: "the file has both a topologySource and spouts, bolts or streams",
     zh: "同时有 topologySource 和 spouts、bolts 或 streams",
   };
   const why = {
-    en: "either code makes the topology, or this file does",
+    en: "a topology is defined either by code or by this file",
     zh: "要么由代码生成 topology，要么由这个文件描述",
   };
   throw fluxFileError([{ location: locations.get(source), what, why }]);

@@ -47,7 +47,7 @@ async function readFilter(
 const unknownArgError = defineError({
   code: "SL-TOPOLOGY-ARGUMENT",
   meaning: {
-    en: "The function that builds the topology got an argument that it does not know.",
+    en: "The function that builds the topology received an unknown argument.",
     zh: "topology 文件导出的函数不支持某个参数。",
   },
   hint: {
@@ -75,7 +75,7 @@ function noFilterError(path: string): StormLabError {
     what: { en: `there is no file ${path} to filter with`, zh: `--filter 指定的文件 ${path} 不存在` },
     why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
     hint: {
-      en: "correct the path after --filter, or make this file, with lines such as   kafka.topic=words",
+      en: "correct the path after --filter, or create this file, with lines such as   kafka.topic=words",
       zh: "改正 --filter 后面的路径，或创建这个文件，每行形如   kafka.topic=words",
     },
   });

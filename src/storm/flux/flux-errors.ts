@@ -23,7 +23,7 @@ export const fluxFileError = defineError({
     zh: "YAML topology 不是合法的 YAML，或不符合 Storm Flux 的格式：有未知的键、类型不对的值，或不存在的 id。",
   },
   hint: {
-    en: "Correct the line that is named. `storm-lab docs topologies/12-yaml` has an example.",
+    en: "Correct the reported line. `storm-lab docs topologies/12-yaml` has an example.",
     zh: "改正错误指出的那一行。storm-lab docs topologies/12-yaml 有一个例子。",
   },
   exitCode: exitCodes.usage,
@@ -47,7 +47,7 @@ export const fluxClassError = defineError({
       "用 ./file.ts#Name 写 TypeScript 的类，还有几个 Storm 自带的类；其他 Java 类需要 Apache Storm。",
   },
   hint: {
-    en: "Name one of these, or submit the file to Apache Storm.",
+    en: "Use one of the supported classes, or submit the file to Apache Storm.",
     zh: "改用这些类，或把文件提交给 Apache Storm。",
   },
   exitCode: exitCodes.usage,
@@ -73,7 +73,7 @@ function withLocation(location: string, what: Text): Text {
 export const fluxVariableError = defineError({
   code: "SL-FLUX-VARIABLE",
   meaning: {
-    en: `A YAML topology has a variable such as \${kafka.topic}, and nothing that gives it a value.`,
+    en: `A YAML topology has a variable such as \${kafka.topic}, but no value for it.`,
     zh: `YAML topology 里有 \${kafka.topic} 这样的变量，却没有为它提供值。`,
   },
   hint: {

@@ -26,6 +26,9 @@ export async function resolveModules(runtime: Runtime, flux: FluxTopology): Prom
 
 function noModuleError(location: string, path: string): Error {
   const what = { en: `there is no file ${path}`, zh: `没有文件 ${path}` };
-  const why = { en: "a class is named from the folder of the YAML file", zh: "类的路径从 YAML 文件所在的文件夹算起" };
+  const why = {
+    en: "the path of a class is relative to the folder of the YAML file",
+    zh: "类的路径从 YAML 文件所在的文件夹算起",
+  };
   return fluxClassError({ location, what, why }, { en: "correct the path", zh: "改正路径" });
 }

@@ -77,7 +77,7 @@ export function readDefinition(
 function invalidYamlError(location: string, message: string): StormLabError {
   const what = { en: `is not YAML: ${message}`, zh: `不是合法的 YAML：${message}` };
   const why = {
-    en: "the line, or the one before it, is not what YAML allows there: tabs, a missing space after a colon or dash, an indent",
+    en: "this line or the previous one is invalid: check for tabs, wrong indentation, or a missing space after a colon or dash",
     zh: "这一行或上一行不符合 YAML：用了制表符、冒号或短横后缺少空格，或缩进不对",
   };
   return fluxFileError([{ location, what, why }]);
@@ -175,8 +175,8 @@ function withIds<T extends BeanDef>(element: Shape<T>): Shape<readonly T[]> {
 function describeDuplicateId(location: string, id: string): Problem {
   return {
     location,
-    what: { en: `the id ${id} is there twice`, zh: `id ${id} 出现了两次` },
-    why: { en: "streams and references name things by their ids", zh: "stream 和引用都靠 id 来查找对象" },
+    what: { en: `the id ${id} is used twice`, zh: `id ${id} 出现了两次` },
+    why: { en: "ids must be unique, because streams and references use them", zh: "stream 和引用都靠 id 来查找对象" },
   };
 }
 

@@ -56,7 +56,7 @@ export function oneOf<T extends string>(choices: readonly T[]): Shape<T> {
     if (known !== undefined) return known;
     const near = findNearest(String(value), choices, 2);
     const list = choices.join(", ");
-    const meant = near === null ? { en: "", zh: "" } : { en: `; is ${near} meant?`, zh: `；是不是 ${near}？` };
+    const meant = near === null ? { en: "", zh: "" } : { en: `; did you mean ${near}?`, zh: `；是不是 ${near}？` };
     return wrong(context, value, { en: `one of ${list}${meant.en}`, zh: `${list} 之一${meant.zh}` });
   };
 }
@@ -125,7 +125,7 @@ function unknownKey({ path, locate }: ValueContext, key: string, name: Text, kno
     why:
       near === null
         ? { en: `its keys are ${list}`, zh: `它的键有 ${list}` }
-        : { en: `${near} is probably meant`, zh: `可能是想写 ${near}` },
+        : { en: `you probably meant ${near}`, zh: `可能是想写 ${near}` },
   };
 }
 

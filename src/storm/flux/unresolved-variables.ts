@@ -42,10 +42,10 @@ export function unresolvedVariableError(location: string, name: string): StormLa
   return fluxVariableError({
     what: { en: `${location} \${${name}} has no value`, zh: `${location} \${${name}} 没有值` },
     why: inEnvironment
-      ? { en: "variables of the environment are filled in with --env-filter", zh: "加上 --env-filter 才会填入环境变量" }
+      ? { en: "environment variables are substituted only with --env-filter", zh: "加上 --env-filter 才会填入环境变量" }
       : { en: "its value comes from the file that --filter names", zh: "它的值来自 --filter 指定的文件" },
     hint: {
-      en: `add ${option} behind the YAML file, and ${inEnvironment ? "first type" : "write into FILE.properties"}: ${line}`,
+      en: `add ${option} after the YAML file, and ${inEnvironment ? "first type" : "write into FILE.properties"}: ${line}`,
       zh: `在 YAML 文件后面加上 ${option}，并${inEnvironment ? "先输入" : "在 FILE.properties 里写上"}：${line}`,
     },
   });

@@ -146,7 +146,7 @@ export class LocalCluster implements AsyncDisposable {
 
 const topologyExistsError = defineError({
   code: "SL-TOPOLOGY-EXISTS",
-  meaning: { en: "A topology of this name runs already.", zh: "已经有同名的 topology 在运行。" },
+  meaning: { en: "A topology with this name is already running.", zh: "已经有同名的 topology 在运行。" },
   hint: { en: "Kill it first, or choose another name.", zh: "先终止它，或换一个名字。" },
   exitCode: exitCodes.conflict,
   describe: (name: string) => ({
@@ -164,7 +164,7 @@ const topologyExistsError = defineError({
 
 const topologyUnknownError = defineError({
   code: "SL-TOPOLOGY-UNKNOWN",
-  meaning: { en: "No topology of this name runs.", zh: "没有这个名字的 topology 在运行。" },
+  meaning: { en: "No topology with this name is running.", zh: "没有这个名字的 topology 在运行。" },
   hint: { en: "submit it first, or correct the name", zh: "先提交它，或改正名字" },
   exitCode: exitCodes.noCluster,
   describe: (name: string, running: Map<string, InProcessTopology>) => ({

@@ -34,7 +34,7 @@ function formatProcess(name: ProcessName): string {
 export const cannotStartError = defineError({
   code: "SL-MULTILANG-START",
   meaning: {
-    en: "The process of a spout or bolt could not be started: its program or its working directory is not there.",
+    en: "The process of a spout or bolt could not be started: its program or its working directory does not exist.",
     zh: "无法启动 spout 或 bolt 的进程：找不到程序，或找不到它的工作目录。",
   },
   hint: {
@@ -52,7 +52,7 @@ export const cannotStartError = defineError({
     const hint = hasDirectory
       ? { en: "install it on every node where workers run", zh: "在每个运行 worker 的节点上安装它" }
       : {
-          en: "make a folder `resources` beside the topology's file and put the scripts there",
+          en: "create a folder `resources` beside the topology's file and put the scripts there",
           zh: "在 topology 文件旁边建一个 `resources` 文件夹，把脚本放进去",
         };
     const what = { en: `${formatProcess(name)} cannot be started`, zh: `无法启动 ${formatProcess(name)}` };
@@ -69,7 +69,7 @@ export const cannotStartError = defineError({
 export const processEndedError = defineError({
   code: "SL-MULTILANG-ENDED",
   meaning: {
-    en: "The process of a spout or bolt has ended while the topology needs it. The worker starts again.",
+    en: "The process of a spout or bolt exited unexpectedly. The worker is restarted.",
     zh: "spout 或 bolt 的进程结束了，而 topology 还需要它。worker 会重新启动。",
   },
   hint: { en: "Read its last output in the worker's log.", zh: "在 worker 的日志里查看它最后的输出。" },
@@ -95,7 +95,7 @@ export const processTimeoutError = defineError({
     zh: "spout 或 bolt 的进程没有应答的时间超过了 `topology.subprocess.timeout.secs`。",
   },
   hint: {
-    en: "Let it answer each tuple sooner, or raise the time-out.",
+    en: "Make it respond to each tuple sooner, or raise the timeout.",
     zh: "缩短每个 tuple 的处理时间，或调大这个超时。",
   },
   exitCode: exitCodes.refused,
@@ -126,7 +126,7 @@ export const processTimeoutError = defineError({
 export const tooLargeError = defineError({
   code: "SL-MULTILANG-MEMORY",
   meaning: {
-    en: "The process of a spout or bolt holds more memory than `storm-lab.subprocess.memory.max.mb` allows.",
+    en: "The process of a spout or bolt uses more memory than `storm-lab.subprocess.memory.max.mb` allows.",
     zh: "spout 或 bolt 的进程占用的内存超过了 `storm-lab.subprocess.memory.max.mb`。",
   },
   hint: { en: "Look for a memory leak, or raise the limit.", zh: "检查是否有内存泄漏，或调大这个上限。" },
@@ -184,7 +184,7 @@ export const noHandshakeError = defineError({
     zh: "spout 或 bolt 的进程没有发送自己的 pid；它的第一条消息必须是 pid。",
   },
   hint: {
-    en: "`storm-lab doctor multilang FILE` runs the handshake and shows what comes.",
+    en: "`storm-lab doctor multilang FILE` runs the handshake and shows the output.",
     zh: "`storm-lab doctor multilang FILE` 会试一次握手，并显示收到的内容。",
   },
   exitCode: exitCodes.refused,
@@ -207,7 +207,7 @@ export const noHandshakeError = defineError({
 export const wrongMessageError = defineError({
   code: "SL-MULTILANG-MESSAGE",
   meaning: {
-    en: "A component's process sent a message that makes no sense here, such as the ack of a tuple that it does not have.",
+    en: "A component's process sent an invalid message, such as the ack of a tuple that it does not have.",
     zh: "组件的进程发来一条无效的消息，例如 ack 了一个它没有收到的 tuple。",
   },
   hint: {

@@ -174,7 +174,7 @@ export class NimbusDaemon {
   #armDelays(term: Term): void {
     this.#context.actions.begin(term).catch((error: unknown) => {
       if (term.over.aborted) return;
-      this.#runtime.log.warn(`Could not arm the delays of the leader before: ${getErrorMessage(error)}`);
+      this.#runtime.log.warn(`Could not restart the delays of the previous leader: ${getErrorMessage(error)}`);
       this.#scope.after(retryMs, () => {
         if (!term.over.aborted) this.#armDelays(term);
       });

@@ -86,7 +86,7 @@ export class Sessions<T> {
     try {
       await session.queue.run(() => this.#options.release(session.value));
     } catch (error) {
-      this.#runtime.log.warn(`Could not give up a ${this.#options.name}: ${getErrorMessage(error)}`);
+      this.#runtime.log.warn(`Could not release a ${this.#options.name}: ${getErrorMessage(error)}`);
     }
   }
 

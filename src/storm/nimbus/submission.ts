@@ -91,7 +91,7 @@ export class Submissions {
       await this.#submitInTerm(request, term);
     } catch (error) {
       if (!(error instanceof LeadLostError)) throw error;
-      runtime.log.warn(`Lost the lead during the submission of ${request.name}: ${error.message}`);
+      runtime.log.warn(`Lost leadership during the submission of ${request.name}: ${error.message}`);
       const wait = { what: "a new term", intervalMs: newTermPollMs, timeoutMs: newTermTimeoutMs };
       await waitFor(runtime, wait, () => (leader.term ?? term) !== term);
       await this.#submitInTerm(request, await leader.require());

@@ -110,7 +110,7 @@ function validateIds(topology: StormTopology): void {
     }
   }
   if (topology.state_spouts.size > 0)
-    throw invalidTopologyError("State spouts are not supported, in no version of Storm");
+    throw invalidTopologyError("State spouts are not supported in any version of Storm");
 }
 
 /** Rejects custom groupings written in Java, which only Apache Storm's worker can run. */
@@ -148,7 +148,7 @@ function validateInputs(id: string, { inputs }: ComponentCommon, topology: Storm
     }
     if ((grouping.direct !== undefined) !== stream.direct) {
       throw invalidTopologyError(
-        `Component: [${id}] and stream [${streamId}] of component [${componentId}]: a direct stream and a direct grouping need each other`,
+        `Component: [${id}] and stream [${streamId}] of component [${componentId}]: a direct stream and a direct grouping must go together`,
       );
     }
   }
@@ -168,7 +168,8 @@ function validateSize(topology: StormTopology, conf: ConfObject, cluster: StormC
     tasks += own;
     executors += hint;
   }
-  if (tasks > tasksMax) throw invalidTopologyError(`The topology has ${tasks} tasks; nimbus takes at most ${tasksMax}`);
+  if (tasks > tasksMax)
+    throw invalidTopologyError(`The topology has ${tasks} tasks; nimbus accepts at most ${tasksMax}`);
   const workers = getConfNumber(conf, "topology.workers", 1);
   if (workers < 1 || workers > parallelismMax)
     throw invalidTopologyError(`topology.workers is ${workers}: take 1 to ${parallelismMax}`);

@@ -262,7 +262,7 @@ function nameOutput(output: TaskOutput, executors: Executors): TaskOutput[] {
 const resultsTooLargeError = defineError({
   code: "SL-RESULTS-TOO-LARGE",
   meaning: {
-    en: "storm-lab results --all lists at most 5 million entries, since each worker must copy its own for that.",
+    en: "storm-lab results --all lists at most 5 million entries, since each worker must copy its entries to list them.",
     zh: "storm-lab results --all 最多列出 500 万项，因为每个 worker 都要为此复制自己的条目。",
   },
   hint: {

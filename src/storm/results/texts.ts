@@ -45,7 +45,7 @@ export const texts = {
   },
   justNow: { en: "just now", zh: "刚刚" },
   silent: {
-    en: "No answer from the worker at {workers}. You see the values that it has saved last.\n{command}   shows its log",
+    en: "No answer from the worker at {workers}. These are its last saved values.\n{command}   shows its log",
     zh: "{workers} 上的 worker 没有应答。显示的是它最后保存的值。\n{command}   显示它的日志",
   },
   unreachable: {
@@ -72,7 +72,7 @@ machine.
     zh: "还没有结果：这个 topology 没有激活。\n{command}   启动它的 spout",
   },
   starting: {
-    en: "No results yet: the workers are starting.\n{command}   shows the results when they come",
+    en: "No results yet: the workers are starting.\n{command}   shows the results when they arrive",
     zh: "还没有结果：worker 正在启动。\n{command}   在有结果时立即显示",
   },
   nothing: {
@@ -82,7 +82,7 @@ Call context.publish("counts", this.counts) in prepare, or console.log in execut
   },
   nothingOnApache: {
     en: `No results yet: no task has published a value or printed a line. A worker of Apache Storm needs some seconds to start.
-{command}   shows how far it is`,
+{command}   shows its progress`,
     zh: "还没有结果：没有 task 发布过值，也没有打印过内容。Apache Storm 的 worker 启动需要几秒钟。\n{command}   显示它的进度",
   },
   nothingInJava: {

@@ -4,7 +4,7 @@ import { defineError, exitCodes } from "../../platform/base/index.ts";
 export const savepointFileError = defineError({
   code: "SL-SAVEPOINT-FILE",
   meaning: {
-    en: "The file of a savepoint cannot be read or written. It may be cut off or damaged, or a file of that name exists already.",
+    en: "A savepoint file cannot be read or written. It may be truncated or damaged, or a file with that name already exists.",
     zh: "无法读取或写入 savepoint 的文件。它可能不完整或已损坏，或者已经有同名的文件。",
   },
   hint: {
@@ -21,7 +21,7 @@ export const savepointRestoreError = defineError({
     zh: "savepoint 与 topology 不匹配，或者 task 没有加载它。",
   },
   hint: {
-    en: "Keep the ids of the components and the names of the states. Mend the cause that the error names, and submit again.",
+    en: "Keep the ids of the components and the names of the states. Fix the reported cause, and submit again.",
     zh: "保持组件的 id 和状态的名字不变。排除错误里指出的原因，然后重新提交。",
   },
   exitCode: exitCodes.refused,

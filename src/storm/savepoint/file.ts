@@ -120,7 +120,7 @@ async function readText(handle: FileHandle, start: number, end: number): Promise
 const reasons = {
   missing: { en: "there is no such file", zh: "没有这个文件" },
   other: { en: "it does not begin like a savepoint", zh: "它的开头不像 savepoint" },
-  damaged: { en: "it is cut off or damaged: its checksum does not match", zh: "它不完整或已损坏：校验和不符" },
+  damaged: { en: "it is truncated or damaged: its checksum does not match", zh: "它不完整或已损坏：校验和不符" },
 } as const;
 
 function badFileError(path: string, why: (typeof reasons)[keyof typeof reasons]): StormLabError {

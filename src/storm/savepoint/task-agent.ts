@@ -98,7 +98,7 @@ export class TaskAgent implements TaskSavepoints {
     const { runtime } = this.#context;
     this.#scope.after(this.#session === null ? idlePollMs : busyPollMs, async () => {
       await this.#poll().catch((error: unknown) =>
-        runtime.log.debug(`no answer to a request for a savepoint: ${getErrorMessage(error)}`),
+        runtime.log.debug(`could not respond to a savepoint request: ${getErrorMessage(error)}`),
       );
       this.#schedulePoll();
     });
@@ -107,7 +107,7 @@ export class TaskAgent implements TaskSavepoints {
   async #poll(): Promise<void> {
     const { transactional, topologyId, runtime } = this.#context;
     if (this.#session !== null && (await this.#hasExpired(this.#session))) {
-      runtime.log.warn("The savepoint's command has ended without a word. The topology goes on.");
+      runtime.log.warn("The savepoint command has stopped renewing its request. The topology resumes.");
       await this.#endSession();
       return transactional.remove(getTopologyPath(topologyId));
     }
@@ -152,7 +152,7 @@ export class TaskAgent implements TaskSavepoints {
   /** Never rejects. An error is written to the task's report instead. */
   async #upload(session: Session): Promise<void> {
     const onEntries = (count: number): void => {
-      if (this.#session !== session || this.#scope.signal.aborted) throw new Error("the savepoint was given up");
+      if (this.#session !== session || this.#scope.signal.aborted) throw new Error("the savepoint was aborted");
       session.progress = { entries: session.progress.entries + count };
     };
     try {

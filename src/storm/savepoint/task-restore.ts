@@ -106,7 +106,7 @@ function unfinishedRestoreError(): StormLabError {
   return savepointRestoreError({
     what: { en: "the savepoint of this topology is not restored", zh: "这个 topology 的 savepoint 还没有恢复" },
     why: {
-      en: "its submit has ended before it wrote the positions of the sources",
+      en: "the submit command exited before it wrote the positions of the sources",
       zh: "提交在写入数据源的位置之前就结束了",
     },
     hint: submitAgain,

@@ -63,7 +63,7 @@ const unknownSchedulerError = defineError({
     zh: "storm-lab 没有 storm.scheduler 指定的调度器。",
   },
   hint: {
-    en: "Leave the key out, or take one of the names in `storm-lab docs storm-yaml`.",
+    en: "Remove the key, or use one of the names in `storm-lab docs storm-yaml`.",
     zh: "去掉这个配置项，或使用 storm-lab docs storm-yaml 里的一个名字。",
   },
   exitCode: exitCodes.usage,

@@ -31,7 +31,7 @@ export function createAnchoringCollector(collector: OutputCollector, ack: (tuple
 const unanchoredEmitError = defineError({
   code: "SL-STATEFUL-ANCHOR",
   meaning: {
-    en: "A bolt emitted a tuple without an anchor, in a topology with stateful bolts: if it is lost, nobody emits it again.",
+    en: "A bolt emitted a tuple without an anchor, in a topology with stateful bolts: if it is lost, it is not replayed.",
     zh: "topology 里有带状态的 bolt，而某个 bolt 发出了没有锚定的 tuple：这样的 tuple 丢失后不会重发。",
   },
   hint: {
@@ -45,7 +45,7 @@ const unanchoredEmitError = defineError({
       zh: "topology 里有带状态的 bolt，而某个 bolt 发出了没有锚定的 tuple",
     },
     why: {
-      en: "if such a tuple is lost, nobody emits it again, and the state never counts it",
+      en: "if such a tuple is lost, it is not replayed, and the state never counts it",
       zh: "这样的 tuple 丢失后没有人会重发，状态里就永远缺少它",
     },
   }),

@@ -115,7 +115,7 @@ export class CheckpointSpout extends BaseRichSpout {
   }
 
   override ack(): void {
-    assert(this.outcome === null, "only the one marker that is on its way can be acked");
+    assert(this.outcome === null, "only the marker in flight can be acked");
     this.outcome = "acked";
   }
 
@@ -173,7 +173,7 @@ export class CheckpointSpout extends BaseRichSpout {
 const noAckersError = defineError({
   code: "SL-STATEFUL-ACKERS",
   meaning: {
-    en: "A topology with stateful bolts has no ackers, so nobody would know when a checkpoint is done.",
+    en: "A topology with stateful bolts has no ackers, so the completion of a checkpoint cannot be detected.",
     zh: "topology 里有带状态的 bolt，却没有 acker，因此无法判断 checkpoint 何时完成。",
   },
   hint: {

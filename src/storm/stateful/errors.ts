@@ -54,7 +54,7 @@ export function lateWithoutTimeError(): StormLabError {
     },
     why: { en: "without such a time no tuple can be late", zh: "没有这样的时间，tuple 就不可能迟到" },
     hint: {
-      en: 'say which field has the tuple\'s time: .withTimestampField("ts")',
+      en: 'specify the field with the tuple\'s time: .withTimestampField("ts")',
       zh: '指明哪个字段是 tuple 的时间：.withTimestampField("ts")',
     },
   });

@@ -50,7 +50,7 @@ function createFencedStore(store: StateStore, name: string, fence: ReadonlyMap<s
 export const fencedError = defineError({
   code: "SL-STATEFUL-FENCED",
   meaning: {
-    en: "Another task has opened the same state, so this one may not write it any more. The worker ends.",
+    en: "Another task has opened the same state, so this task may no longer write it. The worker exits.",
     zh: "另一个 task 打开了同一个状态，所以这个 task 不能再写它。它的 worker 会结束。",
   },
   hint: {

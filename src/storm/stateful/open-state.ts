@@ -41,7 +41,7 @@ const otherFormatError = defineError({
     zh: "bolt 的状态是按行保存的，而配置要求 changelog；或者正好相反。",
   },
   hint: {
-    en: "Set storm-lab.state.changelog as it was. Or submit with --fresh, to begin anew.",
+    en: "Restore the previous value of storm-lab.state.changelog, or submit with --fresh to start from scratch.",
     zh: "把 storm-lab.state.changelog 改回原来的值。或者提交时加上 --fresh，从头开始。",
   },
   exitCode: exitCodes.usage,
@@ -56,7 +56,7 @@ const otherFormatError = defineError({
       },
       why: { en: "the bolt would begin with an empty state", zh: "bolt 会从空状态开始" },
       hint: {
-        en: `set ${changelogKey} to ${isChangelog} to go on with the state; or submit with --fresh to begin anew`,
+        en: `set ${changelogKey} to ${isChangelog} to keep the state; or submit with --fresh to start from scratch`,
         zh: `要继续使用这个状态，请把 ${changelogKey} 设为 ${isChangelog}；要从头开始，请在提交时加上 --fresh`,
       },
     };

@@ -54,7 +54,7 @@ const fileGoneError = defineError({
   canHeal: false,
   meaning: {
     en:
-      "The SQLite file of a state was removed. A topology that has used the file does not go on. One that was submitted later begins " +
+      "The SQLite file of a state was removed. A topology that has used the file cannot continue. One that was submitted later begins " +
       "with an empty state.",
     zh: "保存状态的 SQLite 文件被删除了。用过这个文件的 topology 不会继续运行；之后提交的 topology 从空状态开始。",
   },

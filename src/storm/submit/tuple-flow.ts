@@ -68,11 +68,11 @@ async function checkStarted({ id: topologyId, name, errors }: TopologyInfo, call
 const topologyStartError = defineError({
   code: "SL-TOPOLOGY-START",
   meaning: {
-    en: "Apache Storm has taken the topology, but one of its processes could not start, or ended at once.",
+    en: "Apache Storm accepted the topology, but one of its processes failed to start or exited immediately.",
     zh: "Apache Storm 已接受这个 topology，但它的某个进程无法启动，或刚启动就结束了。",
   },
   hint: {
-    en: "Correct the cause that the message names, and submit again with --replace. Storm restarts the worker until then.",
+    en: "Fix the reported cause, and submit again with --replace. Storm restarts the worker until then.",
     zh: "先解决消息里指出的原因，再用 --replace 重新提交。在此之前 Storm 会不断重启 worker。",
   },
   exitCode: exitCodes.refused,

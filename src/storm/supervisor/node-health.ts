@@ -105,7 +105,7 @@ export class NodeHealth {
   #setDiskProblem(problem: Text | null): void {
     if (problem?.en === this.#diskProblem?.en) return;
     this.#diskProblem = problem;
-    if (problem === null) this.#runtime.log.info("The disk takes writes again: this supervisor offers its slots");
+    if (problem === null) this.#runtime.log.info("The disk is writable again: this supervisor offers its slots");
     else this.#runtime.log.error(`This supervisor offers no slots: ${problem.en}`);
     this.#onChange();
   }

@@ -379,7 +379,7 @@ class SupervisorDaemon {
       try {
         if (await this.#code.refresh(id)) this.#stepAll();
       } catch (error) {
-        this.#runtime.log.debug(`Could not see whether the code of ${id} has changed: ${getErrorMessage(error)}`);
+        this.#runtime.log.debug(`Could not check whether the code of ${id} has changed: ${getErrorMessage(error)}`);
       }
     }
     this.#refreshing = false;
@@ -390,7 +390,9 @@ class SupervisorDaemon {
       this.#registration?.refresh(),
       this.#watcher && this.#onAssignments(this.#assignments),
     ]);
-    changed.catch((error: unknown) => this.#runtime.log.warn(`After a change of health: ${getErrorMessage(error)}`));
+    changed.catch((error: unknown) =>
+      this.#runtime.log.warn(`Could not apply a change in node health: ${getErrorMessage(error)}`),
+    );
   }
 
   /** Runs repeatedly, because Java may be installed or upgraded while the supervisor is running. */

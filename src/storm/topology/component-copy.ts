@@ -87,7 +87,7 @@ const createCopyError = defineError({
     zh: "组件有多个 task，每个都需要自己的副本，但组件的某个成员（函数、#private 成员、句柄）无法复制。",
   },
   hint: {
-    en: "Make the member in open or prepare, or give the builder a function that makes the component.",
+    en: "Create the member in open or prepare, or give the builder a function that creates the component.",
     zh: "在 open 或 prepare 里创建这个成员，或给 builder 一个生成组件的函数。",
   },
   exitCode: exitCodes.usage,
@@ -101,7 +101,7 @@ const createCopyError = defineError({
       zh: "有多个 task 的组件会被复制，就像 Storm 把它序列化一样；只有数据才能复制",
     },
     hint: {
-      en: "make it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
+      en: "create it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
       zh: "在 open 或 prepare 里创建它，或给 builder 一个函数：setBolt(id, () => new MyBolt(), 4)",
     },
   }),

@@ -68,7 +68,7 @@ export const dataOnOtherHostError = defineError({
     zh: "task 在一台主机上运行，而它的 SQLite 文件或它读取的文件在另一台上。worker 会请 nimbus 把整个 topology 移过去。这一步失败时，或在 Apache Storm 上，你会看到这个错误。",
   },
   hint: {
-    en: "Do what the error shows. For states on several hosts, use Redis.",
+    en: "Follow the hint in the error. For states on several hosts, use Redis.",
     zh: "按错误信息的提示操作。要在多台主机上保存状态，请使用 Redis。",
   },
 });
@@ -79,7 +79,7 @@ function dataElsewhereError(host: string | null, path: string, dataHost: string,
       en: `${path} is on ${dataHost}, but this task runs on ${host}`,
       zh: `${path} 在 ${dataHost} 上，而这个 task 在 ${host} 上`,
     },
-    why: { en: "here the task would go on with empty or old data", zh: "在这里继续，用到的会是空的或过时的数据" },
+    why: { en: "here the task would continue with empty or old data", zh: "在这里继续，用到的会是空的或过时的数据" },
     hint,
     exitCode: exitCodes.conflict,
     details: { dataHost },
@@ -95,7 +95,7 @@ const dataLeftError = defineError({
   code: "SL-DATA-LEFT",
   canHeal: false,
   meaning: {
-    en: "storm-lab.topology.host names another host than the one that has a task's files. The task goes on with what it finds there.",
+    en: "storm-lab.topology.host is not the host that has a task's files. The task continues with the files on its new host.",
     zh: "storm-lab.topology.host 指定的主机不是 task 的文件所在的主机。task 会用新主机上现有的内容继续运行。",
   },
   hint: {

@@ -112,18 +112,18 @@ const invalidKeyError = defineError({
   meaning: {
     en:
       "The key of a state, a group or a join holds a function or an instance of a class, or it contains itself. Keys are compared by " +
-      "value, and only plain data can be compared so.",
+      "value, and only plain data can be compared that way.",
     zh: "状态、分组或 join 的 key 里含有函数或类的实例，或者含有它自己。key 按值比较，而只有普通数据才能这样比较。",
   },
   hint: {
-    en: "make the key of strings, numbers, lists, plain objects, Map, Set, Date or bytes",
+    en: "build the key from strings, numbers, lists, plain objects, Map, Set, Date or bytes",
     zh: "请用字符串、数字、列表、普通对象、Map、Set、Date 或字节来构成 key",
   },
   exitCode: exitCodes.refused,
   describe: (part: Text) => ({
     what: { en: `a key holds ${part.en}`, zh: `key 里含有${part.zh}` },
     why: {
-      en: "keys are compared by value, and only plain data can be compared so",
+      en: "keys are compared by value, and only plain data can be compared that way",
       zh: "key 按值比较，而只有普通数据才能这样比较",
     },
   }),

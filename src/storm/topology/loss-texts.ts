@@ -50,6 +50,6 @@ export const lateTuplesError = defineError({
   },
   describe: (loss: Loss) => ({
     what: describeLoss(loss),
-    why: { en: "the watermark had passed their time when they came", zh: "它们到达时，水位线已经越过了它们的时间" },
+    why: { en: "the watermark had passed their time when they arrived", zh: "它们到达时，水位线已经越过了它们的时间" },
   }),
 });

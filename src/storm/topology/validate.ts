@@ -73,7 +73,7 @@ function listWarnings({ id, conf }: ComponentSpec, replaced: ReadonlyMap<string,
     ...Object.keys(conf)
       .filter((key) => !isComponentKey(key) && key !== "topology.tasks")
       .map((key) => ({
-        en: `${key} has no effect in the conf of component "${id}": it counts for the whole topology`,
+        en: `${key} has no effect in the conf of component "${id}": it applies to the whole topology`,
         zh: `${key} 写在组件“${id}”的配置里没有作用：它对整个 topology 生效`,
       })),
   ];
@@ -160,7 +160,7 @@ export function fieldsNotListError(id: string, type: "fields" | "partial-key", t
       en: `${call} of bolt "${id}" was given the text "${text}" instead of a list of fields`,
       zh: `bolt“${id}”的 ${call} 收到的是文本“${text}”，而不是字段列表`,
     },
-    why: { en: "fields are a list, also when there is only one", zh: "字段要写成列表，只有一个时也是" },
+    why: { en: "fields are a list, even when there is only one", zh: "字段要写成列表，只有一个时也是" },
     hint: { en: `write the list: ${call}(…, ["${text}"])`, zh: `写成列表：${call}(…, ["${text}"])` },
   });
 }

@@ -60,7 +60,7 @@ export const directMismatchError = defineError({
     return {
       what,
       why: {
-        en: "only emitDirect names its task, so a direct stream and a direct grouping need each other",
+        en: "only emitDirect specifies a target task, so direct streams and direct groupings must be used together",
         zh: "只有 emitDirect 会指明 task，所以 direct stream 和 direct grouping 必须搭配使用",
       },
       hint: direct
@@ -80,7 +80,7 @@ export const duplicateIdError = defineError({
   exitCode: exitCodes.usage,
   describe: (id: string) => ({
     what: { en: `two components have the id "${id}"`, zh: `两个组件的 id 都是“${id}”` },
-    why: { en: "ids are unique over spouts and bolts", zh: "所有 spout 和 bolt 的 id 都不能重复" },
+    why: { en: "ids must be unique across spouts and bolts", zh: "所有 spout 和 bolt 的 id 都不能重复" },
   }),
 });
 

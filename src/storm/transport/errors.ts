@@ -9,7 +9,7 @@ export const foreignFrameError = defineError({
   },
   hint: suggest(
     {
-      en: "Wait a minute. If it goes on, two clusters may share a port. This lists them: {0}",
+      en: "Wait a minute. If it continues, two clusters may share a port. This lists them: {0}",
       zh: "等一分钟。如果一直这样，可能有两个集群共用一个端口。这条命令列出它们：{0}",
     },
     "storm-lab clusters",
@@ -29,7 +29,7 @@ export const foreignFrameError = defineError({
 export const brokenLinkError = defineError({
   code: "SL-TRANSPORT-LINK",
   meaning: {
-    en: "A link to another worker cannot send. The cause is not that the other worker is down.",
+    en: "A link to another worker cannot send, for a reason other than that worker being down.",
     zh: "无法向另一个 worker 发送数据，而且原因不是对方没有运行。",
   },
   hint: suggest(

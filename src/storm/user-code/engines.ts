@@ -46,12 +46,12 @@ export const features = {
     onApacheStorm: "yes",
   },
   customGrouping: {
-    name: { en: "a grouping of one's own (customGrouping)", zh: "自定义 grouping（customGrouping）" },
+    name: { en: "a custom grouping (customGrouping)", zh: "自定义 grouping（customGrouping）" },
     onApacheStorm: "yes",
   },
   groupingsOfPrograms: {
     name: {
-      en: "customGrouping, or partial-key grouping by other fields, of what a program in another language emits",
+      en: "customGrouping, or partial-key grouping by other fields, of tuples from a program in another language",
       zh: "对其他语言程序所发 tuple 的 customGrouping，或按其他字段的 partial-key grouping",
     },
     onApacheStorm: "no",
@@ -75,12 +75,12 @@ export const features = {
   },
   directOfPrograms: {
     name: {
-      en: "direct grouping of what a program in another language emits",
+      en: "direct grouping of tuples from a program in another language",
       zh: "对其他语言程序所发 tuple 的 direct grouping",
     },
     onApacheStorm: "no",
     why: {
-      en: "Apache Storm 2.8 ends the worker when such a program names a task",
+      en: "Apache Storm 2.8's worker crashes when such a program specifies a target task",
       zh: "这种程序一指定 task，Apache Storm 2.8 就会结束 worker",
     },
     isUsed: ({ type }, source) => type === "direct" && isProgram(source),
@@ -194,7 +194,7 @@ const unsupportedFeatureError = defineError({
   },
   hint: suggest(
     {
-      en: "do without this feature, or submit the topology to a cluster of storm-lab's own; {0}   lists what works where",
+      en: "avoid this feature, or submit the topology to a storm-lab cluster; {0}   lists what works where",
       zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；{0}   列出各引擎支持的功能",
     },
     "storm-lab docs engines",

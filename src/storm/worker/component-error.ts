@@ -94,7 +94,7 @@ export function reportedError(
         zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
       },
       hint: findBatchHint(thrown) ?? {
-        en: "the run goes on; look for the cause in the component",
+        en: "the run continues; look for the cause in the component",
         zh: "运行会继续；请到组件的代码里找原因",
       },
     }),
@@ -179,7 +179,7 @@ const componentFailedError = defineError({
 const componentReportedError = defineError({
   code: "SL-COMPONENT-REPORTED",
   meaning: {
-    en: "A spout or bolt reported an error with reportError. The run goes on.",
+    en: "A spout or bolt reported an error with reportError. The run continues.",
     zh: "spout 或 bolt 用 reportError 报告了一个错误。运行会继续。",
   },
   hint: { en: "Look for the cause in the component's code.", zh: "在组件的代码里查找原因。" },

@@ -55,7 +55,7 @@ export function createHangDetector(
 export const hangError = defineError({
   code: "SL-EXECUTOR-HANGS",
   meaning: {
-    en: "A call of a spout or bolt has lasted longer than storm-lab.executor.hang.secs allows. The worker ends.",
+    en: "A call of a spout or bolt has lasted longer than storm-lab.executor.hang.secs allows. The worker exits.",
     zh: "spout 或 bolt 的一次调用超过了 storm-lab.executor.hang.secs 允许的时间。它的 worker 会退出。",
   },
   hint: {

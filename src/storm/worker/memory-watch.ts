@@ -180,7 +180,7 @@ function findLargestState(states: readonly StateSize[]): LargestState | null {
 const mapFullError = defineError({
   code: "SL-MAP-FULL",
   meaning: {
-    en: "A Map, a Set or the state of one task has reached V8's limit of 16,777,216 keys. The worker ends.",
+    en: "A Map, a Set or the state of one task has reached V8's limit of 16,777,216 keys. The worker exits.",
     zh: "一个 task 的 Map、Set 或状态达到了 V8 的上限 16,777,216 个 key。worker 会退出。",
   },
   hint: {

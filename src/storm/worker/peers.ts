@@ -241,7 +241,7 @@ function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, str
 const strayTuplesError = defineError({
   code: "SL-TUPLES-STRAY",
   meaning: {
-    en: "Tuples came for tasks that this worker does not run: another worker has not yet read a new assignment.",
+    en: "Tuples arrived for tasks that this worker does not run: another worker has not yet read a new assignment.",
     zh: "这个 worker 收到了发给其他 task 的 tuple：发送方 worker 还不知道新的分配。",
   },
   hint: {

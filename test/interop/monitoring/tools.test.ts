@@ -180,7 +180,7 @@ async function checkPlots(): Promise<void> {
   );
   const [svg = "", png = ""] = ["a.svg", "a.png"].map((name) => lab.directory.join(name));
   for (const file of [svg, png, png]) await lab.run(["plot", "watched", "--file", file]);
-  assert.match(await readFile(svg, "utf8"), />count<.*>Tuples a second<.*\d\d kill </s);
+  assert.match(await readFile(svg, "utf8"), />count<.*>Tuples per second<.*\d\d kill </s);
   assert.equal((await readFile(png)).toString("latin1", 1, 4), "PNG");
   await writeFile(svg, "mine");
   await using refused = lab.start(["plot", "watched", "--file", svg]);

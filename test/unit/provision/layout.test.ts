@@ -225,7 +225,7 @@ describe("the storm.yaml of a node", () => {
         yaml.split("\n").filter((line) => line.startsWith(key)),
         [`${key}: ${JSON.stringify(value)}`],
       );
-    assert.doesNotMatch(yaml, /A slot for each port/, "a comment on nothing");
+    assert.doesNotMatch(yaml, /Worker ports; each port is a slot/, "a comment on nothing");
   });
 
   it("has Apache's nimbuses copy the code before a submit is done, when there are several", () => {

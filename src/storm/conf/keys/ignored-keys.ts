@@ -47,10 +47,10 @@ export const ignoredKeys: Keys = {
   ),
   ...ignoredGroup(
     {
-      en: "storm-lab serves its sockets and queues without pools of threads",
+      en: "storm-lab serves its sockets and queues without thread pools",
       zh: "storm-lab 处理 socket 和队列时不用线程池",
     },
-    { en: "threads, and how they wait", zh: "线程及其等待方式" },
+    { en: "threads and wait strategies", zh: "线程及其等待方式" },
     {
       "topology.worker.receiver.thread.count": 1,
       "topology.worker.shared.thread.pool.size": 4,

@@ -27,7 +27,7 @@ export const nimbusKeys: Keys = {
     zh: "运行 nimbus 的主机；客户端向其中任意一台询问 leader",
   }),
   "storm-lab.cluster.id": supported(null, nullable(text), {
-    en: "storm-lab only: the id that up gives a cluster; a client with an id refuses a nimbus with another one",
+    en: "storm-lab only: cluster id that `up` assigns; a client with an id rejects a nimbus with a different id",
     zh: "仅 storm-lab：up 给集群的 id；带 id 的客户端会拒绝 id 不同的 nimbus",
   }),
   "storm-lab.client.hosts": supported({}, mapping, {
@@ -48,47 +48,47 @@ export const nimbusKeys: Keys = {
   "nimbus.thrift.threads": ignored(
     64,
     atLeastOne,
-    { en: "threads that answer calls", zh: "回答调用的线程数" },
+    { en: "number of threads that handle calls", zh: "回答调用的线程数" },
     {
-      en: "storm-lab answers calls without threads, and limits connections instead",
+      en: "storm-lab handles calls without threads, and limits connections instead",
       zh: "storm-lab 回答调用时不用线程，而是限制连接数",
     },
   ),
   "nimbus.thrift.max_buffer_size": supported(1_048_576, atLeastOne, {
-    en: "largest message, in bytes",
+    en: "maximum message size, in bytes",
     zh: "最大的消息，单位字节",
   }),
   "nimbus.queue.size": ignored(
     100_000,
     atLeastOne,
-    { en: "calls that may wait for a thread", zh: "可以等待线程的调用数" },
+    { en: "maximum number of calls waiting for a thread", zh: "可以等待线程的调用数" },
     {
-      en: "storm-lab answers calls without threads, and limits connections instead",
+      en: "storm-lab handles calls without threads, and limits connections instead",
       zh: "storm-lab 回答调用时不用线程，而是限制连接数",
     },
   ),
   "nimbus.task.timeout.secs": supported(30, positive, {
-    en: "after this time without a heartbeat, nimbus takes an executor for dead",
+    en: "after this time without a heartbeat, nimbus considers an executor dead",
     zh: "这么久没有心跳，nimbus 就认为 executor 已经崩溃",
   }),
   "nimbus.supervisor.timeout.secs": ignored(
     60,
     positive,
     {
-      en: "after this time without a heartbeat, nimbus takes a supervisor for dead",
+      en: "after this time without a heartbeat, nimbus considers a supervisor dead",
       zh: "这么久没有心跳，nimbus 就认为 supervisor 已经崩溃",
     },
     {
-      en: "as in Storm 2.8, the supervisor's ZooKeeper session decides",
+      en: "as in Storm 2.8, a supervisor is alive as long as its ZooKeeper session is",
       zh: "和 Storm 2.8 一样，由 supervisor 的 ZooKeeper 会话决定",
     },
   ),
   "nimbus.task.launch.secs": supported(120, positive, {
-    en: "a new executor may take this long until its first heartbeat",
+    en: "timeout for the first heartbeat of a new executor",
     zh: "新的 executor 发出第一次心跳之前可以用这么久",
   }),
   "nimbus.monitor.freq.secs": supported(10, positive, {
-    en: "how often nimbus checks heartbeats and assigns executors again",
+    en: "how often nimbus checks heartbeats and reassigns executors",
     zh: "nimbus 多久检查一次心跳并重新分配 executor",
   }),
   "nimbus.cleanup.inbox.freq.secs": supported(600, positive, {
@@ -100,7 +100,7 @@ export const nimbusKeys: Keys = {
     zh: "上传的文件过了这么久就被 nimbus 删除",
   }),
   "nimbus.file.copy.expiration.secs": supported(600, positive, {
-    en: "nimbus gives up an upload or download after this time without data",
+    en: "nimbus aborts an upload or download after this time without data",
     zh: "上传或下载这么久没有数据，nimbus 就放弃它",
   }),
   "nimbus.code.sync.freq.secs": supported(120, positive, {
@@ -121,7 +121,7 @@ export const nimbusKeys: Keys = {
   "nimbus.impersonation.authorizer": ignored(
     "org.apache.storm.security.auth.authorizer.ImpersonationAuthorizer",
     text,
-    { en: "which users may act for others", zh: "哪些用户可以代表别人操作" },
+    { en: "which users may impersonate others", zh: "哪些用户可以代表别人操作" },
     openCluster,
   ),
   "nimbus.authorizer": unsupported(

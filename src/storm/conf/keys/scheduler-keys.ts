@@ -56,7 +56,7 @@ export const schedulerKeys: Keys = {
     },
   ),
   "isolation.scheduler.machines": supported({}, machines, {
-    en: "isolation scheduler: topology name → how many machines it has for itself",
+    en: "isolation scheduler: topology name → how many machines are dedicated to it",
     zh: "隔离调度器：topology 的名字 → 它独占多少台机器",
   }),
   "multitenant.scheduler.user.pools": unsupported(
@@ -110,21 +110,21 @@ export const schedulerKeys: Keys = {
     "org.apache.storm.scheduler.resource.strategies.priority.DefaultSchedulingPriorityStrategy",
     text,
     {
-      en: `${byResources.en}class that decides which topology comes first`,
+      en: `${byResources.en}class that decides which topology is scheduled first`,
       zh: `${byResources.zh}决定哪个 topology 优先的类`,
     },
     { en: "storm-lab has only the default", zh: "storm-lab 只有默认的那个" },
   ),
   "resource.aware.scheduler.max.topology.scheduling.attempts": supported(undefined, atLeastOne, {
-    en: `${byResources.en}how often it tries to place a topology; each time it evicts topologies of lower priority; default 5`,
+    en: `${byResources.en}maximum attempts to place a topology; each attempt evicts topologies of lower priority; default 5`,
     zh: `${byResources.zh}尝试放置一个 topology 的次数；每次都会驱逐优先级更低的 topology；默认 5`,
   }),
   "resource.aware.scheduler.constraint.max.state.search": supported(100_000, atLeastOne, {
-    en: `${byResources.en}how many placements it tries for one topology at most, for all topologies`,
+    en: `${byResources.en}cluster-wide limit on the number of placements tried per topology`,
     zh: `${byResources.zh}为一个 topology 最多尝试多少种放置，对所有 topology 生效`,
   }),
   "topology.ras.constraint.max.state.search": supported(10_000, atLeastOne, {
-    en: `${byResources.en}how many placements it tries for this topology at most`,
+    en: `${byResources.en}maximum number of placements tried for this topology`,
     zh: `${byResources.zh}为这个 topology 最多尝试多少种放置`,
   }),
   "scheduling.timeout.seconds.per.topology": ignored(
@@ -140,7 +140,7 @@ export const schedulerKeys: Keys = {
     { en: "storm-lab limits the number of placements, not the time", zh: "storm-lab 限制的是放置的数量，而不是时间" },
   ),
   "storm.worker.min.cpu.pcore.percent": supported(0, notNegative, {
-    en: "least CPU that a worker is counted with; 100 is one core",
+    en: "minimum CPU that is charged for a worker; 100 is one core",
     zh: "一个 worker 至少按多少 CPU 计算；100 是一个核",
   }),
   "topology.ras.acker.executors.per.worker": supported(1, count, {
@@ -156,7 +156,7 @@ export const schedulerKeys: Keys = {
     zh: `${byResources.zh}一个 worker 只运行一个组件的 executor`,
   }),
   "topology.ras.order.executors.by.proximity.needs": supported(undefined, boolean, {
-    en: `${byResources.en}it places components in order from the spouts on`,
+    en: `${byResources.en}place components in topological order, starting at the spouts`,
     zh: `${byResources.zh}从 spout 开始按顺序放置组件`,
   }),
   "topology.ras.constraints": unsupported(
@@ -182,7 +182,7 @@ export const schedulerKeys: Keys = {
   "topology.isolate.machines": ignored(
     undefined,
     atLeastOne,
-    { en: "how many machines the topology has for itself", zh: "这个 topology 独占多少台机器" },
+    { en: "how many machines are dedicated to the topology", zh: "这个 topology 独占多少台机器" },
     { en: "set isolation.scheduler.machines instead", zh: "请改为设置 isolation.scheduler.machines" },
   ),
   "topology.component.resources.map": supported(undefined, amounts, {
@@ -226,11 +226,11 @@ export const schedulerKeys: Keys = {
     zh: "一个指标消费者的 CPU；100 是一个核",
   }),
   "topology.worker.max.heap.size.mb": supported(768, positive, {
-    en: `${byResources.en}most memory for all executors of a worker, in MB`,
+    en: `${byResources.en}maximum memory for all executors of a worker, in MB`,
     zh: `${byResources.zh}一个 worker 的所有 executor 最多用多少内存，单位 MB`,
   }),
   "topology.priority": supported(29, count, {
-    en: `${byResources.en}priority among the topologies of a user; 0 comes first`,
+    en: `${byResources.en}priority among the topologies of a user; 0 is the highest`,
     zh: `${byResources.zh}在同一用户的 topology 中的优先级；0 最优先`,
   }),
   "topology.scheduler.strategy": supported(
@@ -250,11 +250,11 @@ export const schedulerKeys: Keys = {
   "storm.network.topography.plugin": unsupported(
     "org.apache.storm.networktopography.DefaultRackDNSToSwitchMapping",
     text,
-    { en: "class that tells which rack a host is in", zh: "判断主机在哪个机架的类" },
+    { en: "class that maps a host to its rack", zh: "判断主机在哪个机架的类" },
     { en: "storm-lab treats all hosts as one rack", zh: "storm-lab 把所有主机看作同一个机架" },
   ),
   "scheduler.display.resource": supported(false, boolean, {
-    en: "the UI shows resources also when the scheduler ignores them",
+    en: "the UI shows resources even if the scheduler ignores them",
     zh: "即使调度器不考虑资源，UI 也显示资源",
   }),
 };

@@ -17,7 +17,10 @@ const noTls = {
   en: "storm-lab does not encrypt connections; Apache Storm can",
   zh: "storm-lab 不加密连接；Apache Storm 可以",
 };
-const noHttps = { en: "storm-lab has no HTTPS; Apache Storm has", zh: "storm-lab 没有 HTTPS；Apache Storm 有" };
+const noHttps = {
+  en: "storm-lab does not support HTTPS; Apache Storm does",
+  zh: "storm-lab 没有 HTTPS；Apache Storm 有",
+};
 
 const httpsKeys = (daemon: string) => ({
   ...unsetKeys(

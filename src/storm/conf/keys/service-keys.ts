@@ -75,11 +75,11 @@ export const serviceKeys: Keys = {
     zh: "崩溃的 worker 的日志这么久没有写入就被删除；nimbus 也在同样的时间后忘掉已结束的 topology",
   }),
   "logviewer.max.sum.worker.logs.size.mb": supported(4096, positive, {
-    en: "most MB for the logs of all workers of a node; the oldest files are deleted first",
+    en: "maximum MB for the logs of all workers of a node; the oldest files are deleted first",
     zh: "一个节点上所有 worker 的日志最多占多少 MB；最旧的文件先删除",
   }),
   "logviewer.max.per.worker.logs.size.mb": supported(2048, positive, {
-    en: "most MB for the logs of one worker; at most half of logviewer.max.sum.worker.logs.size.mb",
+    en: "maximum MB for the logs of one worker; at most half of logviewer.max.sum.worker.logs.size.mb",
     zh: "一个 worker 的日志最多占多少 MB；不超过 logviewer.max.sum.worker.logs.size.mb 的一半",
   }),
   "logviewer.childopts": ignored("-Xmx128m", text, { en: "options of the Java process", zh: "Java 进程的选项" }, noJvm),
@@ -100,18 +100,18 @@ export const serviceKeys: Keys = {
     -1,
     portOrOff,
     { en: "port for calls over HTTPS", zh: "通过 HTTPS 调用的端口" },
-    { en: "storm-lab has no HTTPS; Apache Storm has", zh: "storm-lab 没有 HTTPS；Apache Storm 有" },
+    { en: "storm-lab does not support HTTPS; Apache Storm does", zh: "storm-lab 没有 HTTPS；Apache Storm 有" },
   ),
   "drpc.worker.threads": ignored(
     64,
     atLeastOne,
-    { en: "threads that answer calls", zh: "回答调用的线程数" },
+    { en: "number of threads that handle calls", zh: "回答调用的线程数" },
     noThreads,
   ),
   "drpc.queue.size": ignored(
     128,
     atLeastOne,
-    { en: "calls that may wait for a thread", zh: "可以等待线程的调用数" },
+    { en: "maximum number of calls waiting for a thread", zh: "可以等待线程的调用数" },
     noThreads,
   ),
   "drpc.request.timeout.secs": supported(600, positive, {
@@ -119,7 +119,7 @@ export const serviceKeys: Keys = {
     zh: "一次调用可以用多久；也可以是零点几秒",
   }),
   "drpc.max_buffer_size": supported(1_048_576, positive, {
-    en: "largest arguments or result of a call, in bytes",
+    en: "maximum size of a call's arguments or result, in bytes",
     zh: "一次调用的参数或结果最多多少字节",
   }),
   "drpc.childopts": ignored("-Xmx768m", text, { en: "options of the Java process", zh: "Java 进程的选项" }, noJvm),

@@ -47,7 +47,7 @@ export const stormKeys: Keys = {
   "storm.zookeeper.retry.times": ignored(
     5,
     count,
-    { en: "how often a request to ZooKeeper is repeated", zh: "对 ZooKeeper 的请求重试多少次" },
+    { en: "how many times a request to ZooKeeper is retried", zh: "对 ZooKeeper 的请求重试多少次" },
     {
       en: "requests wait for a connection instead, up to storm.zookeeper.connection.timeout",
       zh: "请求改为等待连接，最多等 storm.zookeeper.connection.timeout",
@@ -56,13 +56,13 @@ export const stormKeys: Keys = {
   "storm.zookeeper.retry.interval": ignored(
     1000,
     count,
-    { en: "ms until a request is repeated", zh: "过多少毫秒重试请求" },
+    { en: "delay before a retry, in ms", zh: "过多少毫秒重试请求" },
     { en: "see storm.zookeeper.retry.times", zh: "见 storm.zookeeper.retry.times" },
   ),
   "storm.zookeeper.retry.intervalceiling.millis": ignored(
     30_000,
     count,
-    { en: "longest time until a request is repeated, in ms", zh: "重试请求之前最长等多少毫秒" },
+    { en: "maximum delay before a retry, in ms", zh: "重试请求之前最长等多少毫秒" },
     { en: "see storm.zookeeper.retry.times", zh: "见 storm.zookeeper.retry.times" },
   ),
   "storm.zookeeper.auth.scheme": supported(null, nullable(oneOf("digest")), {
@@ -99,11 +99,11 @@ export const stormKeys: Keys = {
   "storm.thrift.transport": unsupported(
     "org.apache.storm.security.auth.SimpleTransportPlugin",
     text,
-    { en: "class that makes Thrift connections", zh: "建立 Thrift 连接的类" },
+    { en: "class that creates Thrift connections", zh: "建立 Thrift 连接的类" },
     openCluster,
   ),
   "storm.thrift.socket.timeout.ms": supported(600_000, positive, {
-    en: "how many ms a client waits for an answer from nimbus",
+    en: "how many ms a client waits for a response from nimbus",
     zh: "客户端等待 nimbus 回答的毫秒数",
   }),
   "storm.principal.tolocal": ignored(
@@ -119,15 +119,15 @@ export const stormKeys: Keys = {
     openCluster,
   ),
   "storm.nimbus.retry.times": supported(5, count, {
-    en: "how often a client tries again to reach nimbus",
+    en: "how many times a client retries to reach nimbus",
     zh: "客户端重试连接 nimbus 的次数",
   }),
   "storm.nimbus.retry.interval.millis": supported(2000, count, {
-    en: "ms until the first new try; the time doubles with each try",
-    zh: "过多少毫秒第一次重试；之后每次加倍",
+    en: "ms before the first retry; the delay grows with each retry",
+    zh: "过多少毫秒第一次重试；之后每次变长",
   }),
   "storm.nimbus.retry.intervalceiling.millis": supported(60_000, count, {
-    en: "longest time between two tries, in ms",
+    en: "maximum delay between retries, in ms",
     zh: "两次尝试之间最长隔多少毫秒",
   }),
   "storm.health.check.dir": supported("healthchecks", text, {
@@ -147,7 +147,7 @@ export const stormKeys: Keys = {
   "storm.messaging.netty.buffer_size": ignored(
     5_242_880,
     count,
-    { en: "bytes of Netty's buffers", zh: "Netty 缓冲区的字节数" },
+    { en: "size of Netty's buffers, in bytes", zh: "Netty 缓冲区的字节数" },
     { en: "storm-lab's workers use ZeroMQ", zh: "storm-lab 的 worker 使用 ZeroMQ" },
   ),
   "storm.messaging.netty.transfer.batch.size": ignored(
@@ -159,14 +159,14 @@ export const stormKeys: Keys = {
   "storm.messaging.netty.buffer.high.watermark": ignored(
     16_777_216,
     count,
-    { en: "a worker stops sending when this many bytes wait", zh: "有这么多字节在等待时，worker 停止发送" },
+    { en: "a worker stops sending when this many bytes are queued", zh: "有这么多字节在等待时，worker 停止发送" },
     { en: "storm-lab's workers stop at 2 MiB", zh: "storm-lab 的 worker 在 2 MiB 时停止" },
   ),
   "storm.messaging.netty.buffer.low.watermark": ignored(
     8_388_608,
     count,
-    { en: "it sends again when only this many bytes wait", zh: "只剩这么多字节在等待时，它恢复发送" },
-    { en: "storm-lab's workers send again at 1 MiB", zh: "storm-lab 的 worker 在 1 MiB 时恢复发送" },
+    { en: "a worker resumes sending when only this many bytes are queued", zh: "只剩这么多字节在等待时，它恢复发送" },
+    { en: "storm-lab's workers resume at 1 MiB", zh: "storm-lab 的 worker 在 1 MiB 时恢复发送" },
   ),
   "storm.exhibitor.port": ignored(
     8080,
@@ -183,7 +183,7 @@ export const stormKeys: Keys = {
     zh: "Trident 用的 ZooKeeper 服务器；null：storm.zookeeper.servers",
   }),
   "transactional.zookeeper.port": supported(null, nullable(port), {
-    en: "client port of these servers; null: storm.zookeeper.port",
+    en: "client port of Trident's ZooKeeper servers; null: storm.zookeeper.port",
     zh: "这些服务器的客户端端口；null：storm.zookeeper.port",
   }),
   "dev.zookeeper.path": ignored(
@@ -196,7 +196,7 @@ export const stormKeys: Keys = {
     },
   ),
   "num.stat.buckets": supported(20, atLeastOne, {
-    en: "parts into which each time window of the statistics is divided",
+    en: "number of buckets in each time window of the statistics",
     zh: "统计的每个时间窗口分成多少份",
   }),
   "java.library.path": ignored(

@@ -20,7 +20,7 @@ import {
 
 export const supervisorKeys: Keys = {
   "supervisor.slots.ports": supported([6700, 6701, 6702, 6703], ports, {
-    en: "a slot for each port: one worker can run there",
+    en: "worker ports; each port is a slot for one worker",
     zh: "每个端口是一个 slot：可以运行一个 worker",
   }),
   "supervisor.thrift.port": supported(6628, port, { en: "port of the supervisor", zh: "supervisor 的端口" }),
@@ -29,17 +29,17 @@ export const supervisorKeys: Keys = {
     zh: "仅 storm-lab：supervisor 向 Prometheus 提供 `/metrics` 的端口；-1：不提供",
   }),
   "storm-lab.worker.metrics.port.offset": supported(-1, fixedPortOrOff, {
-    en: "storm-lab only: a worker that is not Java serves `/metrics` on the port of its slot plus this; -1: none",
+    en: "storm-lab only: a worker that is not Java serves `/metrics` on the port of its slot plus this offset; -1: none",
     zh: "仅 storm-lab：非 Java 的 worker 在它的 slot 端口加上这个数的端口上提供 `/metrics`；-1：不提供",
   }),
   "supervisor.thrift.threads": ignored(
     16,
     count,
-    { en: "threads that answer calls", zh: "回答调用的线程数" },
-    { en: "storm-lab answers calls without threads", zh: "storm-lab 回答调用时不用线程" },
+    { en: "number of threads that handle calls", zh: "回答调用的线程数" },
+    { en: "storm-lab handles calls without threads", zh: "storm-lab 回答调用时不用线程" },
   ),
   "supervisor.thrift.max_buffer_size": supported(1_048_576, positive, {
-    en: "largest message, in bytes",
+    en: "maximum message size, in bytes",
     zh: "最大的消息，单位字节",
   }),
   "supervisor.worker.timeout.secs": supported(30, positive, {
@@ -47,11 +47,11 @@ export const supervisorKeys: Keys = {
     zh: "这么久没有心跳，supervisor 就重启 worker",
   }),
   "supervisor.worker.start.timeout.secs": supported(120, positive, {
-    en: "a new worker may take this long until its first heartbeat; a Java worker has at least 120 s",
+    en: "timeout for the first heartbeat of a new worker; at least 120 s for a Java worker",
     zh: "新的 worker 发出第一次心跳之前可以用这么久；Java worker 至少有 120 秒",
   }),
   "supervisor.worker.shutdown.sleep.secs": supported(3, count, {
-    en: "how long a worker may take to end before it is killed, apart from saving large results; a Java worker gets 7 seconds more",
+    en: "how long a worker may take to exit before it is killed, apart from saving large results; a Java worker gets 7 seconds more",
     zh: "worker 可以用多久来结束，之后 supervisor 就杀掉它；保存大量结果的时间不计在内；Java worker 多 7 秒",
   }),
   "supervisor.monitor.frequency.secs": supported(3, positive, {
@@ -79,7 +79,7 @@ export const supervisorKeys: Keys = {
     zh: "节点的其他资源：名字 → 数量",
   }),
   "supervisor.scheduler.meta": supported({}, mapping, {
-    en: "facts about the node for schedulers: name → value",
+    en: "node metadata for schedulers: name → value",
     zh: "提供给调度器的节点信息：名字 → 值",
   }),
   "supervisor.childopts": ignored(
@@ -101,7 +101,7 @@ export const supervisorKeys: Keys = {
     },
   ),
   "supervisor.localizer.update.blob.interval.secs": supported(30, positive, {
-    en: "how often the supervisor looks for a topology's new blobs, code and configuration; the last two restart the workers",
+    en: "how often the supervisor checks for updated blobs, code and configuration; new code or configuration restarts the workers",
     zh: "supervisor 多久查找一次 topology 的新 blob、代码和配置；后两者会让 worker 重启",
   }),
   "supervisor.localizer.cache.target.size.mb": ignored(
@@ -115,7 +115,7 @@ export const supervisorKeys: Keys = {
     zh: "worker 多久发送一次心跳",
   }),
   "worker.max.timeout.secs": supported(600, positive, {
-    en: "largest value that topology.worker.timeout.secs may have",
+    en: "maximum value of topology.worker.timeout.secs",
     zh: "topology.worker.timeout.secs 的最大值",
   }),
   "worker.childopts": supported(
@@ -125,7 +125,7 @@ export const supervisorKeys: Keys = {
       "-XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=artifacts/heapdump",
     ].join(" "),
     textOrTexts,
-    { en: "options of Java, for workers of Java topologies", zh: "Java 的选项，用于 Java topology 的 worker" },
+    { en: "JVM options for workers of Java topologies", zh: "Java 的选项，用于 Java topology 的 worker" },
   ),
   "storm-lab.java.storm.version": supported(
     null,
@@ -134,7 +134,7 @@ export const supervisorKeys: Keys = {
       isValid: (value) => /^2\.8\.\d+$/.test(String(value)),
     }),
     {
-      en: "storm-lab only: the Apache Storm whose worker runs Java topologies; null: the one that `storm-lab docs engines` names",
+      en: "storm-lab only: the Apache Storm version that runs Java topologies; null: the default, see `storm-lab docs engines`",
       zh: "仅 storm-lab：用哪个 Apache Storm 的 worker 运行 Java topology；null：`storm-lab docs engines` 里写的那个",
     },
   ),
@@ -156,7 +156,7 @@ export const supervisorKeys: Keys = {
     },
   ),
   "worker.gc.childopts": supported("", text, {
-    en: "further options of Java, for workers of Java topologies",
+    en: "additional JVM options for workers of Java topologies",
     zh: "更多 Java 选项，用于 Java topology 的 worker",
   }),
   "worker.log.level.reset.poll.secs": supported(30, positive, {

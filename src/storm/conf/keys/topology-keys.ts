@@ -33,7 +33,7 @@ const onlyJavaWaits = {
   zh: "只有 Java worker 使用它；默认情况下它们阻塞等待，而不是轮询",
 };
 const noThreads = {
-  en: "executors take turns in their thread, and rings join the threads",
+  en: "executors share a thread cooperatively, and threads communicate through ring buffers",
   zh: "executor 在各自的线程里轮流运行，线程之间用环形缓冲区连接",
 };
 
@@ -55,7 +55,7 @@ export const topologyKeys: Keys = {
     zh: "storm-lab 总是每 50 毫秒一次",
   }),
   "topology.spout.max.batch.size": supported(undefined, atLeastOne, {
-    en: "the most records in a batch of Trident",
+    en: "maximum number of records in a Trident batch",
     zh: "Trident 的一个批次最多有多少条记录",
   }),
   "topology.bolts.window.length.count": supported(undefined, atLeastOne, {
@@ -79,7 +79,7 @@ export const topologyKeys: Keys = {
     zh: "bolt 的水位线比最新的时间落后多少毫秒",
   }),
   "topology.bolts.watermark.event.interval.ms": supported(undefined, positive, {
-    en: "the ms between two watermarks of a bolt",
+    en: "the interval between a bolt's watermarks, in ms",
     zh: "bolt 每隔多少毫秒计算一次水位线",
   }),
   "topology.bolts.late.tuple.stream": supported(undefined, text, {
@@ -87,7 +87,7 @@ export const topologyKeys: Keys = {
     zh: "窗口 bolt 把迟到的 tuple 发到哪个 stream",
   }),
   "topology.eventlogger.rotation.size.mb": supported(100, positive, {
-    en: "at this size, in MB, a new events.log begins",
+    en: "the size in MB at which events.log is rotated",
     zh: "达到这个大小（MB）就开始新的 events.log",
   }),
   "topology.eventlogger.max.retained.files": supported(5, count, {
@@ -105,7 +105,7 @@ export const topologyKeys: Keys = {
     atLeastOne,
     { en: "how many tuples may wait to be sent to other workers", zh: "可以有多少个 tuple 等待发给其他 worker" },
     {
-      en: "storm-lab limits the bytes that wait, not the tuples",
+      en: "storm-lab limits queued bytes instead of tuples",
       zh: "storm-lab 限制的是等待的字节数，而不是 tuple 数",
     },
   ),
@@ -113,7 +113,7 @@ export const topologyKeys: Keys = {
     1,
     atLeastOne,
     { en: "how many tuples are sent to another worker at once", zh: "一次向另一个 worker 发送多少个 tuple" },
-    { en: "storm-lab sends together all that is ready", zh: "storm-lab 把所有准备好的一起发送" },
+    { en: "storm-lab sends all tuples that are ready in one batch", zh: "storm-lab 把所有准备好的一起发送" },
   ),
   "topology.producer.batch.size": ignored(
     1,
@@ -130,8 +130,8 @@ export const topologyKeys: Keys = {
   "topology.executor.overflow.limit": ignored(
     0,
     count,
-    { en: "how many tuples may wait beside a full queue", zh: "队列满了之后，还可以有多少个 tuple 在旁边等待" },
-    { en: "a full queue stops those who send to it", zh: "队列满了会让发送方停下来" },
+    { en: "how many tuples may overflow a full queue", zh: "队列满了之后，还可以有多少个 tuple 在旁边等待" },
+    { en: "a full queue pauses its senders", zh: "队列满了会让发送方停下来" },
   ),
   "topology.spout.wait.strategy": ignored(
     "org.apache.storm.policy.WaitStrategyProgressive",
@@ -188,12 +188,12 @@ export const topologyKeys: Keys = {
       isValid: Array.isArray,
     }),
     {
-      en: "reporters of the workers' metrics; workers that are not Java know only PrometheusStormReporter, see `storm-lab docs monitoring`",
+      en: "reporters of the workers' metrics; non-Java workers support only PrometheusStormReporter, see `storm-lab docs monitoring`",
       zh: "worker 指标的 reporter；非 Java 的 worker 只认识 PrometheusStormReporter，见 `storm-lab docs monitoring`",
     },
   ),
   "topology.tracing.tracer": supported(null, nullable(text), {
-    en: "Storm 3.2: the class that traces tuples; non-Java workers know only OpenTelemetryTupleTracer, see `storm-lab docs monitoring`",
+    en: "Storm 3.2: tuple tracer class; non-Java workers support only OpenTelemetryTupleTracer, see `storm-lab docs monitoring`",
     zh: "Storm 3.2：追踪 tuple 的类；非 Java 的 worker 只认识 OpenTelemetryTupleTracer，见 `storm-lab docs monitoring`",
   }),
   "topology.blobstore.map": submitOnly(blobMap, { en: "blobs that the workers need", zh: "worker 需要的 blob" }),

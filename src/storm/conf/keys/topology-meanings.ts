@@ -20,7 +20,7 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "一个组件的 task 数；null：等于它的并行度",
   },
   "topology.max.task.parallelism": {
-    en: "the most tasks that a component may have; null: no limit",
+    en: "maximum number of tasks per component; null: no limit",
     zh: "一个组件最多有多少个 task；null：不限",
   },
   "topology.message.timeout.secs": {
@@ -48,7 +48,7 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "executor 的队列里有多少个 tuple 时，发送方就必须等待；storm-lab 最多用 2048",
   },
   "topology.disable.loadaware.messaging": {
-    en: "true: a shuffle grouping ignores how near and how busy a task is",
+    en: "true: a shuffle grouping ignores the locality and load of tasks",
     zh: "true：shuffle grouping 不考虑 task 的远近和忙闲",
   },
   "topology.localityaware.higher.bound": {
@@ -64,11 +64,11 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "nextTuple 什么都没发出时，spout 等待的毫秒数",
   },
   "topology.error.throttle.interval.secs": {
-    en: "the seconds in which topology.max.error.report.per.interval counts the errors",
+    en: "the length in seconds of the interval for topology.max.error.report.per.interval",
     zh: "topology.max.error.report.per.interval 按多少秒一段来计数",
   },
   "topology.max.error.report.per.interval": {
-    en: "how many errors of an executor reach ZooKeeper in one interval; the log gets all",
+    en: "how many errors per executor and interval are written to ZooKeeper; all errors are logged",
     zh: "每段时间里，一个 executor 最多把多少个错误写进 ZooKeeper；日志里有全部错误",
   },
   "topology.backpressure.check.millis": {
@@ -88,7 +88,7 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "multilang 进程这么多秒没有应答，就算出了故障；null：取 supervisor.worker.timeout.secs",
   },
   "topology.trident.batch.emit.interval.millis": {
-    en: "the least ms between the starts of two Trident batches; unless you set it, Kafka and files set the pace in TypeScript",
+    en: "minimum ms between the starts of two Trident batches; unless you set it, Kafka and files set the pace in TypeScript",
     zh: "Trident 的两个批次开始的时间至少相隔多少毫秒；不设置时，TypeScript 的 Kafka 和文件数据源自己决定节奏",
   },
   "topology.state.checkpoint.interval.ms": {
@@ -112,7 +112,7 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "仅 storm-lab：有状态 bolt 把状态保存为 changelog，而不是一行一行的记录",
   },
   "storm-lab.state.database": {
-    en: "storm-lab only: this database, such as a Redis, takes the place of each SQLite file of a state",
+    en: "storm-lab only: a database, such as Redis, that replaces the SQLite files of all states",
     zh: "仅 storm-lab：用这个数据库（比如 Redis）代替状态的每个 SQLite 文件",
   },
   "storm-lab.subprocess.memory.max.mb": {
@@ -120,19 +120,19 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "仅 storm-lab：multilang 进程用的内存超过这个值就被杀掉",
   },
   "storm-lab.worker.threads": {
-    en: "storm-lab only: the threads of each worker; without a value, bolts that compute get the cores",
+    en: "storm-lab only: number of threads per worker; if unset, CPU-bound bolts are spread over the cores",
     zh: "仅 storm-lab：每个 worker 的线程数；不设置时，把各个核分给计算量大的 bolt",
   },
   "storm-lab.worker.thread.memory.max.mb": {
-    en: "storm-lab only: a further thread whose objects need more memory ends its worker",
+    en: "storm-lab only: heap limit of each additional thread; the worker exits if a thread exceeds it",
     zh: "仅 storm-lab：额外线程的对象需要的内存超过这个值，它的 worker 就结束",
   },
   "storm-lab.executor.hang.secs": {
-    en: "storm-lab only: a call of a component that lasts this long ends its worker",
+    en: "storm-lab only: the worker exits if a call to a component takes this long",
     zh: "仅 storm-lab：组件的一次调用持续这么久，它的 worker 就结束",
   },
   "storm-lab.topology.host": {
-    en: "storm-lab only: all workers run on this host; it is set by itself when a task finds its files there",
+    en: "storm-lab only: all workers run on this host; set automatically when a task finds its files there",
     zh: "仅 storm-lab：所有 worker 都在这台主机上运行；task 在那里找到自己的文件时会自动设置",
   },
 };

@@ -34,7 +34,7 @@ const noBoltError = defineError({
   exitCode: exitCodes.usage,
   describe: (functionName: string) => ({
     what: { en: `the DRPC function "${functionName}" has no bolt`, zh: `DRPC 函数“${functionName}”没有 bolt` },
-    why: { en: "without a bolt nobody answers its calls", zh: "没有 bolt 就没人回答它的调用" },
+    why: { en: "a function needs at least one bolt to compute its results", zh: "没有 bolt 就没人回答它的调用" },
   }),
 });
 

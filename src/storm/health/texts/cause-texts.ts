@@ -25,7 +25,7 @@ export const causeTexts = {
   slow: {
     what: { en: "probably {bolt} is too slow, so they time out", zh: "很可能是 {bolt} 太慢，导致它们超时" },
     next: {
-      en: "set topology.max.spout.pending to {pending}, or give {bolt} more executors; replays may have counted twice",
+      en: "set topology.max.spout.pending to {pending}, or give {bolt} more executors; replays may be counted twice",
       zh: "把 topology.max.spout.pending 设为 {pending}，或者给 {bolt} 增加 executor；重发的 tuple 可能已被重复计算",
     },
   },
@@ -38,7 +38,7 @@ export const causeTexts = {
   },
   restart: {
     what: { en: "probably they were in a worker that was restarted", zh: "很可能是它们所在的 worker 重启了" },
-    next: { en: "look again when all workers run", zh: "等所有 worker 都运行后再看一次" },
+    next: { en: "check again when all workers are running", zh: "等所有 worker 都运行后再看一次" },
   },
   timeout: {
     what: { en: "probably they time out while they wait in a queue", zh: "很可能是它们在队列里等到了超时" },

@@ -11,7 +11,7 @@ export const daemonTexts = {
   "SL-DOCTOR-PAUSED": {
     what: { en: "{process} is paused", zh: "{process} 被暂停了" },
     why: {
-      en: "storm-lab fault pause or Ctrl-Z froze it: it holds its connections and answers nobody",
+      en: "storm-lab fault pause or Ctrl-Z froze it: its connections stay open, but it does not respond",
       zh: "storm-lab fault pause 或 Ctrl-Z 冻结了它：连接还在，但不应答",
     },
     hint: { en: "storm-lab resume", zh: "storm-lab resume" },
@@ -33,7 +33,7 @@ export const daemonTexts = {
       zh: "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码",
     },
     why: {
-      en: "nimbus has lost its disk, and it leads only with the code of every topology; supervisors keep copies",
+      en: "nimbus has lost its disk, and a leader needs the code of every topology; supervisors keep copies",
       zh: "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader；supervisor 上有副本",
     },
     hint: {
@@ -69,10 +69,10 @@ export const daemonTexts = {
       zh: "ZooKeeper 服务器 {server} 在运行，但不提供服务",
     },
     why: {
-      en: "it finds no leader among the other servers, or it is frozen; the others go on without it",
+      en: "it finds no leader among the other servers, or it is frozen; the others continue without it",
       zh: "它找不到其他服务器中的 leader，或被冻结了；其他服务器照常工作",
     },
-    hint: { en: "look again in ten seconds, then read its log", zh: "十秒后再看一次，还是这样就看它的日志" },
+    hint: { en: "check again in ten seconds, then read its log", zh: "十秒后再看一次，还是这样就看它的日志" },
   },
   "SL-DOCTOR-ZK-MAJORITY": {
     what: {
@@ -80,7 +80,7 @@ export const daemonTexts = {
       zh: "{servers} 台 ZooKeeper 服务器只有 {running} 台在运行，至少要 {needed} 台",
     },
     why: {
-      en: "unless more than half of them run, they answer nobody: no topology can be started or killed",
+      en: "without a majority, ZooKeeper serves no requests, so no topology can be started or killed",
       zh: "没有超过半数在运行，它们就不应答任何请求：不能启动也不能终止 topology",
     },
     hint: { en: "start servers until more than half of them run", zh: "启动服务器，直到超过半数在运行" },
@@ -91,11 +91,11 @@ export const daemonTexts = {
       zh: "{servers} 台 ZooKeeper 服务器有 {running} 台在运行，但没有选出 leader",
     },
     why: {
-      en: "they do not reach each other, or they have just been started and still vote",
+      en: "they cannot reach each other, or they have just started and are still electing a leader",
       zh: "它们互相连不上，或刚刚启动、还在选举",
     },
     hint: {
-      en: "look again in ten seconds; then compare the lines server.N, and check that their ports are open to each other",
+      en: "check again in ten seconds; then compare the server.N lines, and check that the servers can reach each other's ports",
       zh: "十秒后再看一次；还是这样就比较 server.N 行，并检查这些端口互相是否连得通",
     },
   },
@@ -105,7 +105,7 @@ export const daemonTexts = {
       zh: "{host} 上的 supervisor 不提供 slot：{problem}",
     },
     why: {
-      en: "a worker cannot run on a node whose disk takes no writes, or whose health check fails",
+      en: "a worker cannot run on a node whose disk is not writable, or whose health check fails",
       zh: "节点的磁盘无法写入，或健康检查没有通过，worker 就无法在上面运行",
     },
     hint: {
@@ -157,7 +157,7 @@ export const daemonTexts = {
   "SL-DOCTOR-SCHEDULER": {
     what: schedulerFailureText,
     why: {
-      en: "the scheduler that storm.scheduler names has thrown an error, or has given an invalid answer",
+      en: "the scheduler in storm.scheduler threw an error or returned an invalid result",
       zh: "storm.scheduler 指定的调度器抛出了错误，或给出了无效的结果",
     },
     hint: { en: "correct the scheduler's file, then run storm-lab up", zh: "改正调度器的文件，再运行 storm-lab up" },

@@ -38,7 +38,7 @@ export const topologyTexts = {
     },
     why: {
       en: `the topology waits for that host; if it is gone for good, the state is lost: \
---fresh begins anew, and --from restores a savepoint`,
+--fresh starts from scratch, and --from restores a savepoint`,
       zh: "topology 在等那台主机；如果它不会再回来，状态就丢失了：--fresh 从头开始，--from 恢复一个 savepoint",
     },
     hint: {
@@ -52,7 +52,7 @@ export const topologyTexts = {
       zh: "{topology} 的状态已丢失，因为 {file} 已随 {host} 一起删除",
     },
     why: {
-      en: "the topology cannot go on without its state: --fresh begins anew, and --from restores a savepoint",
+      en: "the topology cannot continue without its state: --fresh starts from scratch, and --from restores a savepoint",
       zh: "没有状态，topology 无法继续：--fresh 从头开始，--from 恢复一个 savepoint",
     },
     hint: {
@@ -66,7 +66,7 @@ export const topologyTexts = {
       zh: "{topology} 在 {host} 上的 worker 在 {seconds} 秒前内存不足：{error}",
     },
     why: {
-      en: "a state or another object grows beyond the worker's memory; the worker then ends, and its states in memory begin empty",
+      en: "a state or another object grows beyond the worker's memory; the worker then exits, and its in-memory states are lost",
       zh: "某个状态或其他对象超出了 worker 的内存；这时 worker 会退出，内存里的状态从空开始",
     },
     hint: {
@@ -81,7 +81,7 @@ export const topologyTexts = {
     },
     why: { en: "no spout or bolt of this topology runs", zh: "这个 topology 没有任何 spout 或 bolt 在运行" },
     hint: {
-      en: "correct what the error names; if it is the topology's code or conf, kill the topology and submit it again",
+      en: "fix the reported error; if it is in the topology's code or conf, kill the topology and submit it again",
       zh: "解决错误所说的问题；如果是 topology 的代码或配置，终止 topology 后重新提交",
     },
   },
@@ -105,7 +105,7 @@ export const topologyTexts = {
       zh: "{topology} 的 {component} 在 {host} 上 {seconds} 秒前出错：{error}",
     },
     why: {
-      en: "the topology's code threw an error; its tuple fails, or its worker ends",
+      en: "the topology's code threw an error; its tuple fails, or its worker exits",
       zh: "topology 的代码抛出了错误；它的 tuple 会失败，或 worker 会退出",
     },
     hint: {
@@ -134,7 +134,7 @@ export const topologyTexts = {
       zh: "有操作或状态抛出了错误、有 worker 崩溃，或者一个批次的处理时间超过 topology.message.timeout.secs",
     },
     hint: {
-      en: "storm-lab get-errors TOPOLOGY   shows the errors; if there are none, make the batches smaller or raise the time-out",
+      en: "storm-lab get-errors TOPOLOGY   shows the errors; if there are none, make the batches smaller or raise the timeout",
       zh: "storm-lab get-errors TOPOLOGY 会显示错误；如果没有错误，请减小批次或调大超时",
     },
   },
@@ -148,7 +148,7 @@ export const topologyTexts = {
       zh: "有 bolt 忘了 ack、主动 fail，或处理时间超过 topology.message.timeout.secs",
     },
     hint: {
-      en: "ack every tuple, lower topology.max.spout.pending, or raise the time-out",
+      en: "ack every tuple, lower topology.max.spout.pending, or raise the timeout",
       zh: "每个 tuple 都要 ack；降低 topology.max.spout.pending，或调大超时",
     },
   },
@@ -158,7 +158,7 @@ export const topologyTexts = {
       zh: "{topology} 中 {component} 的 tuple 要 {completeMs} ms 才被 ack；超过 {messageSecs} 秒就算失败",
     },
     why: {
-      en: "a bolt is slow, or too many tuples wait in its queue; those that come too late are sent again",
+      en: "a bolt is slow, or too many tuples wait in its queue; tuples that time out are replayed",
       zh: "有 bolt 太慢，或它的队列里积压了太多 tuple；超时的会被重发",
     },
     hint: {
@@ -172,21 +172,21 @@ export const topologyTexts = {
       zh: "{topology} 需要 blob {key}，而 nimbus 上没有它",
     },
     why: {
-      en: "nimbus has lost its disk; workers that run go on, but a node without a copy cannot start one",
+      en: "nimbus has lost its disk; running workers continue, but a node without a copy cannot start one",
       zh: "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
     },
     hint: {
-      en: "storm-lab blobstore create KEY   stores a blob of yours again; for one of ours, submit the topology again with --replace",
+      en: "storm-lab blobstore create KEY   uploads your own blob again; for a blob of storm-lab, resubmit with --replace",
       zh: "storm-lab blobstore create KEY   重新存入你自己的 blob；如果是我们的 blob，加上 --replace 重新提交 topology 即可",
     },
   },
   "SL-DOCTOR-WORKER-SILENT": {
     what: { en: "{topology} has no running worker on {slots}", zh: "{topology} 在 {slots} 上没有正在运行的 worker" },
     why: {
-      en: "the worker has ended, is frozen, or cannot start; its supervisor starts it again, or nimbus moves it",
+      en: "the worker has exited, is frozen, or cannot start; its supervisor restarts it, or nimbus moves it",
       zh: "worker 已退出、被冻结或无法启动；supervisor 会重新启动它，或者 nimbus 会把它移到别处",
     },
-    hint: { en: "if this lasts, read the worker's log", zh: "如果一直这样，请查看 worker 的日志" },
+    hint: { en: "if this persists, read the worker's log", zh: "如果一直这样，请查看 worker 的日志" },
   },
   "SL-DOCTOR-WORKER-DIED": {
     what: {
@@ -194,10 +194,10 @@ export const topologyTexts = {
       zh: "{topology} 在 {host} 上的 worker 在 {seconds} 秒前崩溃：{error}",
     },
     why: {
-      en: "an error has ended the worker, and no new one runs in its slot yet",
+      en: "the worker exited with an error, and has not been restarted yet",
       zh: "worker 因错误退出，它的 slot 上还没有新的 worker 在运行",
     },
-    hint: { en: "correct what the error names", zh: "解决错误所说的问题" },
+    hint: { en: "fix the reported error", zh: "解决错误所说的问题" },
   },
   "SL-DOCTOR-UNSCHEDULED": {
     what: {
@@ -209,7 +209,7 @@ export const topologyTexts = {
       zh: "空闲的 slot 都不满足 topology 的要求，或者调度器没有把它们分配出来",
     },
     hint: {
-      en: "provide what the scheduler names, or read the log of nimbus",
+      en: "provide the resources that the scheduler asks for, or read the log of nimbus",
       zh: "满足调度器所说的条件，或查看 nimbus 的日志",
     },
   },
@@ -218,13 +218,13 @@ export const topologyTexts = {
       en: "{component} of {topology} has recovered from an error {seconds} s ago: {error}",
       zh: "{topology} 的 {component} 在 {seconds} 秒前出过错，现已恢复：{error}",
     },
-    why: { en: "the error has not come again, and the topology works", zh: "这个错误没有再出现，topology 工作正常" },
+    why: { en: "the error has not recurred, and the topology works", zh: "这个错误没有再出现，topology 工作正常" },
     hint: { en: "nothing needs to be done", zh: "不需要处理" },
   },
   "SL-DOCTOR-RESULTS": {
     what: { en: "the results of {topology} may be wrong: {error}", zh: "{topology} 的结果可能有误：{error}" },
     why: {
-      en: "data was lost, or may have counted twice; that does not heal while the topology goes on",
+      en: "data was lost or may have been counted twice; the topology cannot correct this by itself",
       zh: "有数据丢失，或可能被重复计算；topology 继续运行也不会纠正它",
     },
     hint: {
@@ -238,6 +238,6 @@ export const topologyTexts = {
       zh: "{daemon} 没有及时应答，所以无法检查 {topology}",
     },
     why: { en: "the daemon is busy, or this machine cannot reach it", zh: "守护进程很忙，或者本机连不上它" },
-    hint: { en: "look again in a few seconds", zh: "过几秒再看一次" },
+    hint: { en: "check again in a few seconds", zh: "过几秒再看一次" },
   },
 } as const satisfies Readonly<Record<string, ProblemText>>;

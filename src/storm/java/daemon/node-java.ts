@@ -121,7 +121,7 @@ async function listProgressOptions(toolchain: Toolchain): Promise<string[]> {
   try {
     return [await writeAgentJar(toolchain, "progress-agent")];
   } catch (error) {
-    toolchain.runtime.log.warn(`A Java worker will not tell its watermarks: ${getErrorMessage(error)}`);
+    toolchain.runtime.log.warn(`A Java worker will not report its watermarks: ${getErrorMessage(error)}`);
     return [];
   }
 }

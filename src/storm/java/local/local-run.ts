@@ -82,7 +82,7 @@ const closeMs = 15_000;
 const haltMs = 5000;
 /** Status requests need a timeout, because a JVM that is paused at a breakpoint does not respond. */
 const statusMs = 1000;
-const foldedTraces = { en: "a stack trace that comes again is left out", zh: "重复出现的调用栈不再显示" };
+const foldedTraces = { en: "repeated stack traces are omitted", zh: "重复出现的调用栈不再显示" };
 
 export class JavaProgram {
   readonly #traces = new TraceFolder();
@@ -142,7 +142,7 @@ export class JavaProgram {
       describePending: () => ({ en: "the Java program", zh: "Java 程序" }),
       report: async (results) => {
         // Request a fresh status, because the last periodic one may miss the activity just before Ctrl-C.
-        const { channel } = must(this.#java, "the Java of a run");
+        const { channel } = must(this.#java, "the JVM of a run");
         const sent = Promise.allSettled(results && !this.hasEnded ? [channel.call.sendStatus()] : []);
         await withTimeout<unknown>(this.#options.runtime.timers, statusMs, sent, () => {});
         return buildReport(getFirst(), this.lateTuples, this.#status?.topologies.length === 1);
@@ -171,7 +171,7 @@ export class JavaProgram {
     if (need !== null) return appendSentence(formatNeedWarning(need, "local"), need.kind === "file" ? null : foreseen);
     if (exception === null) return foreseen;
     const printed = {
-      en: `the run has printed an exception, so its results may lack something. The first one was ${exception}`,
+      en: `the run has printed an exception, so its results may be incomplete. The first one was ${exception}`,
       zh: `这次运行打印过异常，所以结果可能不完整。第一个异常是 ${exception}`,
     };
     return appendSentence(printed, foreseen);
@@ -338,7 +338,7 @@ export class JavaProgram {
 
   async #endJava(): Promise<void> {
     const { runtime } = this.#options;
-    const { child, channel } = must(this.#java, "the Java of a run");
+    const { child, channel } = must(this.#java, "the JVM of a run");
     try {
       if (this.hasEnded || this.#topologies.length === 0) return;
       this.#log.isClosing = true;

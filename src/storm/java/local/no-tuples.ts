@@ -15,7 +15,7 @@ export const noTuplesError = defineError({
     zh: "Java topology 在本地模式下运行了，但没有任何 spout 发出 tuple。错误里会写出第一个连不上的服务器或找不到的文件，否则写出日志中的第一条警告。",
   },
   hint: {
-    en: "check that the spout's source, such as a file or Kafka, is there and has data, and that nextTuple calls emit",
+    en: "check that the spout's source, such as a file or Kafka, exists and has data, and that nextTuple calls emit",
     zh: "确认 spout 的数据源（例如文件或 Kafka）存在并且有数据，并确认 nextTuple 调用了 emit",
   },
   exitCode: exitCodes.refused,

@@ -103,7 +103,7 @@ export const notInHandshakeError = defineError({
   },
   hint: suggest(
     {
-      en: "do without it here, or run the topology on storm-lab, where the component gets it: {0}",
+      en: "avoid this call, or run the topology on storm-lab, which provides the information: {0}",
       zh: "在这里不要用它，或在 storm-lab 上运行 topology，那里组件可以得到它：{0}",
     },
     "storm-lab submit FILE",

@@ -75,7 +75,7 @@ export class Parent {
     // Supervisors use pid files to kill orphans. This is best effort, because this process exits when stdin closes.
     await fs
       .writeFile(`${pidDir}/${pid}`, new Uint8Array())
-      .catch((error: unknown) => log.warn(`${pidDir} has no file for this process: ${String(error)}`));
+      .catch((error: unknown) => log.warn(`Could not write the pid file in ${pidDir}: ${String(error)}`));
     this.#writer.write({ pid });
     this.flush();
     this.isGreeted = true;

@@ -203,7 +203,7 @@ export class ComponentProcess {
     const { promise: tooLong, resolve: giveUp } = Promise.withResolvers<void>();
     const timer = runtime.timers.after(stretchTimeout(runtime.timers, closeMsMax), giveUp);
     const closed = this.#task.close().catch((thrown: unknown) => {
-      runtime.log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
+      runtime.log.warn(`a component failed while closing: ${getErrorMessage(thrown)}`);
     });
     await Promise.race([closed, tooLong]);
     timer.cancel();

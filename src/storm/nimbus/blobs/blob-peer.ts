@@ -72,7 +72,7 @@ const damagedError = defineError({
   describe: (what: Text) => ({
     what,
     why: {
-      en: "The bytes changed on the way, or the blob was replaced while it was copied.",
+      en: "The data was corrupted in transit, or the blob was replaced while it was copied.",
       zh: "字节在传输中变了，或者 blob 在复制期间被替换了",
     },
   }),

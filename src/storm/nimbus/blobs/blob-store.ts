@@ -236,7 +236,7 @@ export class BlobStore {
     const node = await this.#state.keepBlob(key, this.#nimbusId, version);
     if (this.has(key)) this.#kept.set(key, { version, node });
     else await node.close();
-    this.#runtime.log.debug(`Blob ${key} is here as version ${version}`);
+    this.#runtime.log.debug(`Blob ${key} is stored locally as version ${version}`);
   }
 
   #requireBlob(key: string): void {

@@ -112,7 +112,7 @@ export class BlobSync {
   }
 
   async #keepOwn(key: string): Promise<string | null> {
-    if (!this.#store.has(key)) return "no nimbus that is alive has it";
+    if (!this.#store.has(key)) return "no running nimbus has it";
     await this.#store.holdAsNewest(key);
     return null;
   }

@@ -99,7 +99,7 @@ function cleanOverrides(text: string): string {
     return writeJson(overrides);
   } catch (error) {
     const why = isStormLabError(error) ? `${error.message}: ${error.why}; ${error.hint}` : getErrorMessage(error);
-    throw invalidTopologyError(`The conf of the rebalance cannot be taken: ${why}`);
+    throw invalidTopologyError(`The conf of the rebalance is invalid: ${why}`);
   }
 }
 

@@ -30,10 +30,10 @@ export class ClusterCollector {
     const leads = this.#sources.leader.term !== null;
     const found = leads ? await this.#readWithTimeout() : [];
     return [
-      gauge("storm_nimbus_leader", "1 if this nimbus leads.", Number(leads)),
+      gauge("storm_nimbus_leader", "1 if this nimbus is the leader.", Number(leads)),
       gauge(
         "storm_nimbus_cluster_unread",
-        "1 if this nimbus leads but could not read the cluster's numbers from ZooKeeper.",
+        "1 if this nimbus is the leader but could not read the cluster's metrics from ZooKeeper.",
         Number(found === null),
       ),
       ...(found ?? []),
@@ -65,7 +65,7 @@ export class ClusterCollector {
         ...buildTopologyFamilies(topologies.filter((each) => each !== null)),
       ];
     } catch (error) {
-      runtime.log.debug(`Could not read the cluster's numbers: ${getErrorMessage(error)}`);
+      runtime.log.debug(`Could not read the cluster's metrics: ${getErrorMessage(error)}`);
       return null;
     }
   }

@@ -79,7 +79,7 @@ export class Scheduling {
   rescheduleFromScratch(id: string): Promise<void> {
     return this.#queue.run(async () => {
       for (let attempt = 0; attempt < attemptsMax; attempt++) if (await this.#runRound(id)) return;
-      throw applicationError("INTERNAL_ERROR", `${id} could not be assigned: the cluster changed at every try`);
+      throw applicationError("INTERNAL_ERROR", `${id} could not be assigned: the cluster changed during every attempt`);
     });
   }
 
@@ -106,7 +106,7 @@ export class Scheduling {
     if (term === null) return true;
     const view = await readView(this.#context);
     for (const id of view.orphans) {
-      this.#runtime.log.warn(`Removing the assignment of ${id}, which is no more`);
+      this.#runtime.log.warn(`Removing the assignment of ${id}, which no longer exists`);
       await term.writes.removeAssignment(id);
     }
     const { settings, heartbeats, scheduler } = this.#context;

@@ -80,7 +80,7 @@ const missingRecordError = defineError({
     zh: "状态的 changelog 里有一条记录不在数据库中，所以无法加载状态。",
   },
   hint: {
-    en: "Put back a copy of the database. Or give the state a new name, to begin anew.",
+    en: "Restore a backup of the database, or give the state a new name to start from scratch.",
     zh: "恢复数据库的副本。或者给状态换个名字，从头开始。",
   },
   exitCode: exitCodes.refused,
@@ -91,7 +91,7 @@ const missingRecordError = defineError({
       zh: "别的程序把它从数据库里删除了，或者更新的 worker 已经接管了这个状态",
     },
     hint: {
-      en: "if the error comes again, put back a copy of the database, or give the state a new name",
+      en: "if the error recurs, restore a backup of the database, or give the state a new name",
       zh: "如果错误再次出现，请恢复数据库的副本，或给状态换个名字",
     },
   }),

@@ -43,17 +43,17 @@ export function stateMismatchError(
   return incompatibleStateError({
     // Include the reason here, because `status` shows only the first line of a task's error.
     what: {
-      en: `${topologyName} cannot go on with its state "${name}": ${why.en}`,
+      en: `${topologyName} cannot continue with its state "${name}": ${why.en}`,
       zh: `${topologyName} 无法接着使用状态 "${name}"：${why.zh}`,
     },
     why: {
-      en: "a state and the position of its sources belong together; otherwise tuples are lost, or count twice",
+      en: "a state must match the position of its sources; otherwise tuples are lost or counted twice",
       zh: "状态和数据源的位置必须对应；否则 tuple 会丢失，或被重复统计",
     },
     hint: {
       en:
         `${undo.en}to restore a savepoint, submit with --replace --from FILE; ` +
-        `to empty the state and begin anew, with --replace ${fresh}`,
+        `to empty the state and start from scratch, with --replace ${fresh}`,
       zh: `${undo.zh}要恢复 savepoint，请在提交时加上 --replace --from FILE；要清空状态并从头开始，请加上 --replace ${fresh}`,
     },
     exitCode: exitCodes.refused,
@@ -137,7 +137,7 @@ export function countedAgainError({ name, database }: StateSpec): ReportableErro
   const place = formatDatabase(database);
   return incompatibleStateError({
     what: {
-      en: `"${name}" goes on with the state of an earlier local run in ${place.en}, so lines that both runs read count twice`,
+      en: `"${name}" continues with the state of an earlier local run in ${place.en}, so lines that both runs read count twice`,
       zh: `"${name}" 接着使用以前的本地运行留在 ${place.zh} 里的状态，所以两次都读到的行会被重复统计`,
     },
     why: { en: "a local run always reads from the beginning", zh: "本地运行总是从头读取" },

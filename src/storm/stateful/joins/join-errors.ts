@@ -14,7 +14,7 @@ export function invalidFieldError(got: unknown): StormLabError {
   return createJoinError(
     { en: `a JoinBolt cannot use ${shown} as a field`, zh: `JoinBolt 不能把 ${shown} 当作字段` },
     {
-      en: "a field is one text: a name, or outer.inner for a nested value; only select takes input:name",
+      en: "a field is a string: a name, or outer.inner for a nested value; only select takes input:name",
       zh: "字段是一个字符串：字段名，或表示嵌套值的 outer.inner；只有 select 接受 输入:字段名",
     },
     verbatim('new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, users:name")'),
@@ -61,7 +61,7 @@ export function noSelectError(): StormLabError {
   return createJoinError(
     { en: "a JoinBolt has no output fields", zh: "JoinBolt 没有输出字段" },
     {
-      en: "select names them in one text, with commas between them",
+      en: "select takes the output fields as one comma-separated string",
       zh: "输出字段由 select 给出：写在一个字符串里，用逗号分隔",
     },
     verbatim('.select("item, users:name")'),
@@ -126,7 +126,7 @@ export function notNestedError(name: string, key: string, value: unknown): Storm
   return joinFieldError({
     what: { en: `"${name}" looks for "${key}" in a ${type}`, zh: `"${name}" 要在一个 ${type} 里查找 "${key}"` },
     why: {
-      en: "a dot in a join's field leads into an object or a Map",
+      en: "a dot in a join's field selects a key of an object or a Map",
       zh: "join 的字段里，点号表示进入一个对象或 Map",
     },
     hint: {

@@ -44,11 +44,11 @@ export function unwritableFileError(path: string, why: Text): StormLabError {
 const savepointNoRestError = defineError({
   code: "SL-SAVEPOINT-NO-REST",
   meaning: {
-    en: "The topology did not come to rest, so no savepoint was written. It goes on as before.",
+    en: "The topology did not come to rest, so no savepoint was written. It keeps running.",
     zh: "topology 没有静止下来，所以没有写 savepoint。它照常继续运行。",
   },
   hint: {
-    en: "Look at the components that the error names. A window by count holds its tuples until it is full. --timeout gives more time.",
+    en: "Check the reported components. A count-based window holds its tuples until it is full. --timeout allows more time.",
     zh: "查看错误里提到的组件。按个数的窗口会一直持有 tuple，直到窗口装满。--timeout 可以给更多时间。",
   },
   exitCode: exitCodes.refused,
@@ -66,12 +66,12 @@ export function noRestError(
     zh: `${silent.join("、")} 没有应答；task 只有在运行时才会应答`,
   };
   const noRest = {
-    en: `${busy.join(", ")} still had work under way; a bolt may hold tuples, or never ack them`,
+    en: `${busy.join(", ")} still had work in progress; a bolt may hold tuples, or never ack them`,
     zh: `${busy.join("、")} 仍有未完成的工作；可能有 bolt 持有 tuple，或者从不 ack`,
   };
   return savepointNoRestError({
     what: {
-      en: `${name} did not come to rest within ${seconds} s, and goes on without a savepoint`,
+      en: `${name} did not come to rest within ${seconds} s, and keeps running without a savepoint`,
       zh: `${name} 在 ${seconds} 秒内没有静止下来，没有写 savepoint，它会继续运行`,
     },
     why: silent.length > 0 ? noAnswer : noRest,
@@ -94,10 +94,10 @@ export function unopenedTasksError(name: string, silent: readonly string[]): Sto
 export const savepointFailedError = defineError({
   code: "SL-SAVEPOINT-FAILED",
   meaning: {
-    en: "A savepoint was given up. A task could not save its state or has changed it meanwhile, or another savepoint is being taken.",
+    en: "A savepoint was aborted. A task could not save its state or has changed it meanwhile, or another savepoint is being taken.",
     zh: "savepoint 被放弃了。某个 task 无法保存状态或在此期间改变了状态，或者另一个 savepoint 正在进行。",
   },
-  hint: { en: "the topology goes on as before; try again", zh: "topology 照常继续运行；请再试一次" },
+  hint: { en: "the topology keeps running; try again", zh: "topology 照常继续运行；请再试一次" },
   exitCode: exitCodes.refused,
   describe: (name: string, why: Text) => ({
     what: { en: `no savepoint of ${name} was written`, zh: `没有写出 ${name} 的 savepoint` },
@@ -113,7 +113,7 @@ export function notRestoredError(name: string, why: Text): StormLabError {
     },
     why,
     hint: {
-      en: "the file is unchanged; mend the cause, and submit with --from again",
+      en: "the file is unchanged; fix the cause, and submit with --from again",
       zh: "文件没有改变；请排除原因，再用 --from 提交一次",
     },
   });

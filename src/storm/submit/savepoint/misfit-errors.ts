@@ -9,7 +9,7 @@ const keyLengthMax = 80;
 export function missingComponentError(id: string): StormLabError {
   return misfitError(
     {
-      en: `it holds what "${id}" has kept, but the topology has no such component that keeps the same kind of thing`,
+      en: `it contains data of "${id}", but the topology has no component with that id and the same kind of state`,
       zh: `它保存着 "${id}" 的内容，但这个 topology 没有这样一个保存同类内容的组件`,
     },
     {
@@ -58,7 +58,7 @@ export function sharedStreamError(stream: string, other: string): StormLabError 
       zh: `没有做任何改动，因为正在运行的 topology ${other} 也有名为 "${stream}" 的 stream`,
     },
     why: {
-      en: "Trident keeps one position for each name of a stream, so each topology would overwrite that of the other",
+      en: "Trident keeps one position per stream name, so the two topologies would overwrite each other's",
       zh: "Trident 为每个 stream 名字只保存一个位置，所以两个 topology 会互相覆盖",
     },
     hint: {

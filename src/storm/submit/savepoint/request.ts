@@ -79,7 +79,7 @@ export class Request {
     const { id } = this.#topology;
     if (this.#text === null || (await transactional.get(getRequestPath(id))) !== this.#text) return;
     if (this.#request.phase !== "stopped") await transactional.remove(getRequestPath(id));
-    const wait = { what: "the tasks to go on", intervalMs: roundMs, timeoutMs: releaseMs };
+    const wait = { what: "the tasks to resume", intervalMs: roundMs, timeoutMs: releaseMs };
     await waitFor(runtime, wait, async () => (await transactional.list(getReportsPath(id))).length === 0);
     await transactional.remove(getTopologyPath(id));
   }
@@ -88,7 +88,7 @@ export class Request {
     const text = JSON.stringify(request);
     if (!(await this.#context.transactional.replace(getRequestPath(this.#topology.id), before, text))) {
       throw savepointFailedError(this.#topology.name, {
-        en: "another command is taking a savepoint of it, or this one was away for too long",
+        en: "another command is taking a savepoint of it, or this command was paused or disconnected for too long",
         zh: "另一个命令正在给它做 savepoint，或者这个命令离开得太久了",
       });
     }

@@ -118,7 +118,7 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
 }
 
 async function requireNewFile({ runtime: { fs } }: SavepointContext, path: string): Promise<void> {
-  if ((await fs.stat(path)) !== null) throw unwritableFileError(path, { en: "it exists already", zh: "它已经存在" });
+  if ((await fs.stat(path)) !== null) throw unwritableFileError(path, { en: "it already exists", zh: "它已经存在" });
   await fs.checkWritable(dirname(path)).catch((error: unknown) => {
     throw unwritableFileError(path, verbatim(getErrorMessage(error)));
   });

@@ -29,7 +29,7 @@ export function unfinishedRestoreError(name: string, carriedPath: string | null)
         };
   return savepointRestoreError({
     what: {
-      en: `${name} cannot go on where it stopped, so nothing was submitted`,
+      en: `${name} cannot continue where it stopped, so nothing was submitted`,
       zh: `${name} 无法从停下的地方继续，所以没有提交`,
     },
     why: {
@@ -37,7 +37,7 @@ export function unfinishedRestoreError(name: string, carriedPath: string | null)
       zh: "上一次提交没有加载完 savepoint，所以它的状态和位置可能不一致",
     },
     hint: {
-      en: `submit it with --replace --from FILE again, or with --replace --fresh to start anew${left.en}`,
+      en: `submit it with --replace --from FILE again, or with --replace --fresh to start from scratch${left.en}`,
       zh: `请再用 --replace --from FILE 提交一次，或者用 --replace --fresh 从头开始${left.zh}`,
     },
   });

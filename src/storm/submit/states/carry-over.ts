@@ -79,6 +79,6 @@ function notCarriedError(name: string, path: string, cause: unknown): StormLabEr
       zh: `新的 ${name} 没有启动；旧的状态已安全地保存在 savepoint 里`,
     },
     why: isStormLabError(cause, "SL-SAVEPOINT-RESTORE") ? cause.messages.why : verbatim(getErrorMessage(cause)),
-    hint: { en: `mend the cause, and submit with ${options}`, zh: `请排除原因，再加上 ${options} 提交` },
+    hint: { en: `fix the cause, and submit with ${options}`, zh: `请排除原因，再加上 ${options} 提交` },
   });
 }

@@ -67,7 +67,7 @@ export interface StateDecision {
 
 const reasons = {
   sourcesGoOn: {
-    en: "its sources go on where they have stopped, and do not read the earlier tuples again",
+    en: "its sources resume where they stopped, and do not read the earlier tuples again",
     zh: "它的数据源会从停下的地方继续，不会重新读取以前的 tuple",
   },
   usersData: {
@@ -75,7 +75,7 @@ const reasons = {
     zh: "别的程序可能会读取数据库里的 Trident 状态",
   },
   noZooKeeper: {
-    en: "ZooKeeper did not answer, and it knows where each state lies",
+    en: "ZooKeeper did not answer, so the location of each state is unknown",
     zh: "ZooKeeper 没有应答，而状态的位置记录在它那里",
   },
 } as const;

@@ -37,14 +37,14 @@ export function describeStateLoss({ kind, name, database }: StateLoss): Text {
       return { en: `${en} begins empty`, zh: `${zh}会从空开始` };
     case "dropped":
       return {
-        en: `${en} is given up, since the new topology lacks it`,
+        en: `${en} is dropped, since the new topology lacks it`,
         zh: `${zh}会被放弃，因为新的 topology 没有它`,
       };
     case "emptied":
       return { en: `${en} is emptied`, zh: `${zh}会被清空` };
     case "untried":
       return {
-        en: `${en} may not load, since its database could not be tried`,
+        en: `${en} may not load, since its database could not be tested`,
         zh: `${zh}可能无法加载，因为无法事先测试它的数据库`,
       };
     case "unknown":
@@ -58,7 +58,7 @@ export function stateLossError(topologyName: string, losses: readonly StateLoss[
     zh: "要接受这个损失，请加上 --accept-state-loss",
   };
   const others = {
-    en: `to begin anew, add --fresh; to restore a savepoint, add --from FILE; ${accept.en}`,
+    en: `to start from scratch, add --fresh; to restore a savepoint, add --from FILE; ${accept.en}`,
     zh: `要从头开始，请加上 --fresh；要恢复 savepoint，请加上 --from FILE；${accept.zh}`,
   };
   return wouldLoseStateError({
@@ -86,7 +86,7 @@ export function inactiveLossError(topologyName: string, losses: readonly StateLo
 export function rebalanceLossError(topologyName: string, losses: readonly StateLoss[]): StormLabError {
   return wouldLoseStateError({
     what: describeRefusal(topologyName, losses),
-    why: { en: "a rebalance may start the workers again", zh: "rebalance 可能会重启 worker" },
+    why: { en: "a rebalance may restart the workers", zh: "rebalance 可能会重启 worker" },
     hint: {
       en: "to keep the state, submit the changed topology with --replace; to accept the loss, add --accept-state-loss",
       zh: "要保留状态，请用 --replace 提交修改后的 topology；要接受这个损失，请加上 --accept-state-loss",
@@ -97,7 +97,7 @@ export function rebalanceLossError(topologyName: string, losses: readonly StateL
 export function rebalanceMoveError(topologyName: string, { name }: StateSpec): StormLabError {
   return incompatibleStateError({
     what: {
-      en: `nothing was changed, because the conf gives the state "${name}" another place or form`,
+      en: `nothing was changed, because the conf gives the state "${name}" a different location or format`,
       zh: `没有做任何改动，因为这个配置改变了状态 "${name}" 的位置或形式`,
     },
     why: { en: "a rebalance does not move a state", zh: "rebalance 不会移动状态" },
@@ -124,10 +124,13 @@ function describeRefusal(topologyName: string, losses: readonly StateLoss[]): Te
 export function passwordNeededError({ name }: StateSpec, key: string, address: string): StormLabError {
   return incompatibleStateError({
     what: {
-      en: `nothing was changed, because the state "${name}" lies in ${address}, which needs a password`,
+      en: `nothing was changed, because the state "${name}" is stored in ${address}, which needs a password`,
       zh: `没有做任何改动，因为状态 "${name}" 在 ${address} 里，而它需要密码`,
     },
-    why: { en: "the cluster records where a state lies, but no password", zh: "集群会记录状态的位置，但不记录密码" },
+    why: {
+      en: "the cluster records a state's address, but not its password",
+      zh: "集群会记录状态的位置，但不记录密码",
+    },
     hint: {
       en: `add --conf ${key}=ADDRESS, with the password in it`,
       zh: `请加上 --conf ${key}=ADDRESS，并在地址里写上密码`,
@@ -203,7 +206,7 @@ export function noSupervisorError({ topologyName, hosts }: Placement, host: stri
 export function inactiveResetError(): StormLabError {
   return commandValueError({
     what: {
-      en: "with --inactive, --fresh cannot begin a Trident state in a database anew",
+      en: "with --inactive, --fresh cannot reset a Trident state in a database",
       zh: "加了 --inactive 时，--fresh 无法让数据库里的 Trident 状态从头开始",
     },
     why: {

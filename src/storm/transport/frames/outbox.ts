@@ -117,7 +117,7 @@ export class Outbox {
 
   /** Resolves when the outbox is empty. Call it at most once. */
   waitUntilEmpty(): Promise<void> {
-    assert(this.#onEmpty === null, "one waits for an outbox to be empty");
+    assert(this.#onEmpty === null, "only one caller waits for an outbox to be empty");
     this.flush();
     if (this.#isEmpty()) return Promise.resolve();
     return new Promise((resolve) => {

@@ -90,7 +90,7 @@ export const reservedFileError = defineError({
 export const invalidArchiveError = defineError({
   code: "SL-CODE-ARCHIVE",
   meaning: {
-    en: "A topology's archive is damaged, is too large, or has paths that lead out of it.",
+    en: "A topology's archive is damaged, is too large, or has paths that point outside it.",
     zh: "topology 的代码包已损坏、太大，或含有指向包外的路径。",
   },
   hint: { en: "submit the topology again", zh: "重新提交 topology" },
@@ -98,7 +98,7 @@ export const invalidArchiveError = defineError({
   describe: (reason: Text) => ({
     what: { en: `the topology's archive is not used: ${reason.en}`, zh: `无法使用 topology 的压缩包：${reason.zh}` },
     why: {
-      en: "it was damaged on its way, or another program made it",
+      en: "it was damaged in transit, or another program created it",
       zh: "它在传输中损坏了，或者它是别的程序生成的",
     },
   }),
@@ -124,7 +124,7 @@ export const codeDiffersError = defineError({
       zh: `${path} 生成的 topology 与提交的不同：${difference.zh}`,
     },
     why: {
-      en: "each worker makes the topology again, from the same code and arguments",
+      en: "each worker rebuilds the topology from the same code and arguments",
       zh: "每个 worker 都会用同样的代码和参数重新生成 topology",
     },
   }),

@@ -20,7 +20,7 @@ export function missingExportError({ location, from, name, stripped }: MissingEx
       zh: `${location} import 了 ${name}，但 "${from}" 里没有 ${name}`,
     },
     why: {
-      en: "the name is wrong, or it is a type: types are not there when the program runs",
+      en: "the name is wrong, or it is a type: types do not exist at run time",
       zh: "名字写错了，或它是一个类型：程序运行时没有类型",
     },
     hint: mayBeType

@@ -54,7 +54,7 @@ export function findMistakeHint(thrown: unknown): Hint | null {
   const message = thrown instanceof Error ? thrown.message : "";
   if (needsMainThread(thrown))
     return {
-      en: "this works only in a worker's first thread; set storm-lab.worker.threads to 1 in the topology's conf",
+      en: "this works only in a worker's main thread; set storm-lab.worker.threads to 1 in the topology's conf",
       zh: "这只能在 worker 的第一个线程里使用；请在 topology 的 conf 里把 storm-lab.worker.threads 设为 1",
     };
   if (message.includes("was compiled against a different Node.js version")) {

@@ -29,8 +29,7 @@ function compareComponents(a: ComponentSpec, b: ComponentSpec): Text | null {
   if ((a.kind === "spout") !== (b.kind === "spout"))
     return { en: "work: one is a spout, one a bolt", zh: "种类变了：一个是 spout，一个是 bolt" };
   if (formatStreams(a) !== formatStreams(b)) return { en: "streams", zh: "输出 stream 变了" };
-  if (a.shell?.join(" ") !== b.shell?.join(" "))
-    return { en: "words by which its process is started", zh: "进程的启动命令变了" };
+  if (a.shell?.join(" ") !== b.shell?.join(" ")) return { en: "command-line arguments", zh: "进程的启动命令变了" };
   return formatInputs(a) === formatInputs(b) ? null : { en: "groupings", zh: "输入 grouping 变了" };
 }
 

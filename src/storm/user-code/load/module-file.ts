@@ -70,7 +70,7 @@ const topologyParseError = defineError({
       "enums, parameter properties, namespaces and decorators cannot be used.",
     zh: "topology 的文件，或它 import 的文件，不是合法的 TypeScript 或 JavaScript。运行时只擦除类型、不做编译，所以不能使用 enum、参数属性、namespace 和装饰器。",
   },
-  hint: { en: "Correct the line that the error names, or the one before it.", zh: "改正出错的那一行，或它的上一行。" },
+  hint: { en: "Correct the reported line, or the one before it.", zh: "改正出错的那一行，或它的上一行。" },
   exitCode: exitCodes.usage,
 });
 
@@ -113,7 +113,7 @@ export async function importModule(runtime: Runtime, path: string, imported: Ite
     const isAboutText = isSyntaxError(thrown) && listUserFrames(thrown).length === 0;
     throw isAboutText
       ? await sourceError(runtime, path, thrown, imported)
-      : loadError(path, thrown, "failed while it was loaded");
+      : loadError(path, thrown, "failed while loading");
   }
 }
 
@@ -142,7 +142,7 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
 
 const unreadableModuleError = defineError({
   code: "SL-FILE-UNREADABLE",
-  meaning: { en: "The file is there but cannot be read.", zh: "文件存在，但读不了。" },
+  meaning: { en: "The file exists but cannot be read.", zh: "文件存在，但读不了。" },
   hint: {
     en: "Check its permissions with ls -l, or with icacls on Windows.",
     zh: "用 ls -l 检查它的权限；Windows 上用 icacls。",

@@ -94,7 +94,7 @@ export function defineTopology(
 ): TopologyDefinition | Promise<TopologyDefinition> {
   const rethrow = (thrown: unknown): never => {
     if (isStormLabError(thrown)) throw thrown;
-    throw loadError(given.path, thrown, "threw while it made its topology");
+    throw loadError(given.path, thrown, "threw while building its topology");
   };
   let definition: TopologyDefinition | Promise<TopologyDefinition>;
   try {

@@ -52,7 +52,7 @@ const submitFailedError = defineError({
     zh: "直接运行的程序调用了 storm-lab submit，但提交失败，原因见它的输出。",
   },
   hint: {
-    en: "Correct what the message names. To run without a cluster: `storm-lab local FILE`.",
+    en: "Fix the reported error. To run without a cluster: `storm-lab local FILE`.",
     zh: "解决它指出的问题；没有集群时：storm-lab local FILE。",
   },
   exitCode: exitCodes.refused,
@@ -67,7 +67,7 @@ const submitFailedError = defineError({
           },
     hint: suggest(
       {
-        en: "correct what the message names; to run without a cluster: {0}",
+        en: "fix the reported error; to run without a cluster: {0}",
         zh: "改正消息里指出的问题；不用集群运行：{0}",
       },
       `storm-lab local ${quoteTypedArg(file)}`,

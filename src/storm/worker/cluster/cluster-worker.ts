@@ -381,7 +381,7 @@ export class ClusterWorker {
     const runtime = this.#runtime;
     const limitMs = this.#conf.getNumber("supervisor.worker.shutdown.sleep.secs") * 1000;
     const closed = this.#scope.close().catch((error: unknown) => {
-      runtime.log.warn(`A part of the worker failed while it was closed: ${getErrorMessage(error)}`);
+      runtime.log.warn(`A part of the worker failed while closing: ${getErrorMessage(error)}`);
     });
     if (!(await this.#shutdown.wait(closed, limitMs)))
       runtime.log.warn(`Forcing the end of worker ${this.#name}: its parts were not closed in time`);
@@ -392,11 +392,11 @@ export class ClusterWorker {
 const workerPortError = defineError({
   code: "SL-WORKER-PORT",
   meaning: {
-    en: "A worker cannot listen on the port of its slot: another program has it.",
+    en: "A worker cannot listen on the port of its slot: another program is using it.",
     zh: "worker 无法在它的 slot 端口上监听：端口被别的程序占用了。",
   },
   hint: {
-    en: "End that program; the supervisor then starts the worker again.",
+    en: "Stop that program; the supervisor then restarts the worker.",
     zh: "结束那个程序；supervisor 会重新启动这个 worker。",
   },
   retriable: true,
@@ -423,7 +423,7 @@ const workerPortError = defineError({
     why: { en: "a worker listens on the port of its slot", zh: "worker 监听它的 slot 的端口" },
     hint: isTaken
       ? {
-          en: "end that program; the supervisor then starts the worker again",
+          en: "stop that program; the supervisor then restarts the worker",
           zh: "结束那个程序；之后 supervisor 会重新启动 worker",
         }
       : {

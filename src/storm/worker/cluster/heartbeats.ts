@@ -64,7 +64,7 @@ export class Heartbeats {
       const { calls } = await this.#getClient();
       return await calls.getLocalAssignmentForStorm({ id: slot.topologyId }, { timeoutMs: requestTimeoutMs });
     } catch (error) {
-      runtime.log.debug(`The supervisor tells no assignment: ${getErrorMessage(error)}`);
+      runtime.log.debug(`Could not get the assignment from the supervisor: ${getErrorMessage(error)}`);
       return null;
     }
   }

@@ -38,12 +38,12 @@ export class LineFile {
     this.#timer = null;
     const lines = this.#waiting.splice(0);
     if (lines.length === 0) return;
-    if (lines.length === waitingMax) this.#runtime.log.warn("Some events of tuples came too fast and were not written");
+    if (lines.length === waitingMax) this.#runtime.log.warn("Some tuple events arrived too fast and were not written");
     try {
       this.#file ??= this.#open();
       this.#file?.write(lines.join("\n"));
     } catch (error) {
-      this.#runtime.log.warn(`Events of tuples cannot be written: ${getErrorMessage(error)}`);
+      this.#runtime.log.warn(`Tuple events cannot be written: ${getErrorMessage(error)}`);
     }
   }
 }

@@ -48,7 +48,7 @@ export function buildTaskFamilies({ worker, now, before, elapsedMs, registered }
   ];
   return [...Map.groupBy(series, ({ name }) => name)].map(([name, all]) => ({
     name,
-    help: Object.hasOwn(helps, name) ? helps[name as keyof typeof helps] : "A component has registered it.",
+    help: Object.hasOwn(helps, name) ? helps[name as keyof typeof helps] : "A metric that a component has registered.",
     type: name.endsWith("_total") ? "counter" : "gauge",
     series: all,
   }));

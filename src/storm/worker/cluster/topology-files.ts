@@ -40,7 +40,7 @@ const workerCodeError = defineError({
     zh: "worker 读不了 supervisor 下载的 topology 文件。",
   },
   hint: {
-    en: "End the supervisor, remove supervisor/stormdist below storm.local.dir, and start it again.",
+    en: "Stop the supervisor, remove supervisor/stormdist below storm.local.dir, and start it again.",
     zh: "停止 supervisor，删除 storm.local.dir 下的 supervisor/stormdist，再启动它。",
   },
   exitCode: exitCodes.refused,

@@ -8,7 +8,7 @@ const threadsKey = "storm-lab.worker.threads";
 export const threadEndedError = defineError({
   code: "SL-THREAD-ENDED",
   meaning: {
-    en: "A thread of a worker ended: its components ran out of memory, or called process.exit. The worker ends.",
+    en: "A thread of a worker ended: its components ran out of memory, or called process.exit. The worker exits.",
     zh: "worker 的一个线程结束了：它的组件用完了内存，或调用了 process.exit。worker 会随之退出。",
   },
   hint: {
@@ -63,11 +63,11 @@ export const threadTimeoutError = defineError({
 export const threadsUnusedError = defineError({
   code: "SL-THREADS-UNUSED",
   meaning: {
-    en: "A bolt is CPU-bound, but its executors stay in one thread, because more threads could change its results. The run goes on.",
+    en: "A bolt is CPU-bound, but its executors stay in one thread, because more threads could change its results. The run continues.",
     zh: "有一个计算密集的 bolt，但它的 executor 仍共用一个线程，因为多线程可能改变结果。运行会继续。",
   },
   hint: {
-    en: "Remove the cause that the message names, or choose the number yourself with storm-lab.worker.threads.",
+    en: "Remove the reported cause, or set the number of threads yourself with storm-lab.worker.threads.",
     zh: "消除消息里指出的原因，或用 storm-lab.worker.threads 自己指定线程数。",
   },
   describe: (componentIds: readonly string[], why: StormLabError["messages"]["why"]) => {
@@ -79,7 +79,7 @@ export const threadsUnusedError = defineError({
       },
       why,
       hint: {
-        en: `change that in your code; or set ${threadsKey} in the topology's conf: 1 ends this warning`,
+        en: `change that in your code; or set ${threadsKey} in the topology's conf: 1 silences this warning`,
         zh: `在代码里改掉这一点，或在 topology 的 conf 里设置 ${threadsKey}：设为 1 就不再有这条警告`,
       },
     };
@@ -95,7 +95,7 @@ export function describeCopiedVariable(variable: string): Text {
 
 export function describeMainThreadCall(call: string): Text {
   return {
-    en: `the topology uses ${call}, which works only in the first thread of a process`,
+    en: `the topology uses ${call}, which works only in the main thread of a process`,
     zh: `topology 使用了 ${call}，它只在进程的第一个线程里有效`,
   };
 }
@@ -104,7 +104,7 @@ export function describeMainThreadCall(call: string): Text {
 export const lateMainThreadCallError = defineError({
   code: "SL-THREADS-CALL",
   meaning: {
-    en: "Code in a further thread has added a handler of a signal or of exit. Node calls those only in the first thread. The run goes on.",
+    en: "Code in an additional thread added a signal or exit handler, which Node calls only in the main thread. The run continues.",
     zh: "额外线程里的代码添加了信号或 exit 的处理函数，而 Node 只在第一个线程里调用它们。运行会继续。",
   },
   hint: {
@@ -115,9 +115,9 @@ export const lateMainThreadCallError = defineError({
     const place =
       frame === undefined ? { en: "", zh: "" } : { en: `; it was called ${frame}`, zh: `；调用位置：${frame}` };
     return {
-      what: { en: `${call} has no effect in a further thread`, zh: `${call} 在额外的线程里不起作用` },
+      what: { en: `${call} has no effect in an additional thread`, zh: `${call} 在额外的线程里不起作用` },
       why: {
-        en: `it works only in the first thread of a process${place.en}`,
+        en: `it works only in the main thread of a process${place.en}`,
         zh: `它只在进程的第一个线程里有效${place.zh}`,
       },
       hint: {
@@ -131,7 +131,7 @@ export const lateMainThreadCallError = defineError({
 export const moduleVariableError = defineError({
   code: "SL-THREADS-VARIABLE",
   meaning: {
-    en: "A module of the topology has a variable outside its classes. Each thread has its own copy of it. The run goes on.",
+    en: "A module of the topology has a variable outside its classes. Each thread has its own copy of it. The run continues.",
     zh: "topology 的某个模块定义了模块级变量，每个线程各有一份副本。运行会继续。",
   },
   hint: {

@@ -42,7 +42,7 @@ export class ExecutorThread {
 
   /** The thread runs until the main thread stops it. */
   constructor(runtime: Runtime, load: LoadThreadCode = loadThreadCode) {
-    const parent = must(runtime.processes.parentChannel(), "a channel to the first thread");
+    const parent = must(runtime.processes.parentChannel(), "a channel to the main thread");
     this.#runtime = runtime;
     this.#load = load;
     this.#parent = new Channel(parent);

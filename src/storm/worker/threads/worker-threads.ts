@@ -222,7 +222,7 @@ export class WorkerThreads {
           if (this.pool === pool || this.#configuredThreads !== null) this.#fail(taskId, thrown);
           else
             problem = {
-              en: `a further thread cannot load the topology: ${getErrorMessage(thrown)}`,
+              en: `an additional thread cannot load the topology: ${getErrorMessage(thrown)}`,
               zh: `额外的线程无法加载 topology：${getErrorMessage(thrown)}`,
             };
         },
@@ -254,7 +254,7 @@ export class WorkerThreads {
     peers.bridge(inner);
     for (const executor of executorsByThread.flat()) runner.release(executor);
     runtime.log.debug(
-      `Running ${listComponentIds(executorsByThread.flat()).join(", ")} in ${pluralize(executorsByThread.length, "further thread")}`,
+      `Running ${listComponentIds(executorsByThread.flat()).join(", ")} in ${pluralize(executorsByThread.length, "additional thread")}`,
     );
     this.#opened = pool.open();
     this.update({});

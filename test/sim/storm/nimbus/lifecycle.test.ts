@@ -202,7 +202,7 @@ describe("a topology", () => {
     const topology_conf_overrides = JSON.stringify({ "topology.blobstore.map": {} });
     await assert.rejects(
       fixture.call((calls) => calls.rebalance({ name: "wc", options: { topology_conf_overrides } })),
-      /The conf of the rebalance cannot be taken: .*topology\.blobstore\.map/,
+      /The conf of the rebalance is invalid: .*topology\.blobstore\.map/,
     );
     await fixture.call((calls) => calls.rebalance({ name: "wc", options }));
     assert.equal((await fixture.finish(fixture.state.getStormBase(id)))?.status, "REBALANCING");

@@ -317,7 +317,7 @@ describe("a supervisor", () => {
       "storm-lab.system": "linux-x64",
     });
     assert.equal(node.countLogs(/SLOT 6700: WAITING_FOR_WORKER_START -> RUNNING/), 1);
-    assert.equal(node.countLogs(/supervisor (warn|error) |takes writes again/), 0);
+    assert.equal(node.countLogs(/supervisor (warn|error) |is writable again/), 0);
   });
 
   it("tells a worker that its topology is not assigned", async () => {
@@ -412,7 +412,7 @@ describe("a node's health", () => {
     assert.equal(node.countLogs(/offers no slots: the disk is full: \/storm-local$/), 1);
     node.world.setDisk("s1", { full: false });
     await node.run(5000);
-    assert.deepEqual([(await node.readInfo()).meta, node.countLogs(/takes writes again/)], [ports, 1]);
+    assert.deepEqual([(await node.readInfo()).meta, node.countLogs(/is writable again/)], [ports, 1]);
     assert.deepEqual(await node.list("/storm-local"), ["supervisor"]);
   });
 

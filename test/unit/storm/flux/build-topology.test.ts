@@ -387,7 +387,7 @@ configMethods:
     [
       "a source that gives nothing",
       "name: a\ntopologySource: { className: ./b.ts#Source, methodName: getNothing }",
-      /SL-FLUX-CLASS topology\.yaml:2 .*gave back no topology/,
+      /SL-FLUX-CLASS topology\.yaml:2 .*returned no topology/,
     ],
     [
       "a worker hook",

@@ -43,7 +43,7 @@ streams:
 `;
     assert.deepEqual(await catchErrorLines(readFiles({ "topology.yaml": text })), [
       'SL-FLUX-FILE topology.yaml:5 a bolt has no key "paralelism"',
-      "parallelism is probably meant",
+      "you probably meant parallelism",
       'topology.yaml:8 parallelism is "two"',
       "topology.yaml:9 a bolt has no id",
       "topology.yaml:6 the id split is there twice",
@@ -55,7 +55,7 @@ streams:
     const text = "name: a\nbolts:\n  - id: b\n    clasName: x.Bolt\n";
     assert.deepEqual(await catchErrorLines(readFiles({ "topology.yaml": text })), [
       'SL-FLUX-FILE topology.yaml:4 a bolt has no key "clasName"',
-      "className is probably meant",
+      "you probably meant className",
     ]);
   });
 

@@ -141,7 +141,7 @@ describe("a topology's structure", () => {
     );
     assertRejected(
       with_(createInputs("s", "default", { direct: {} })),
-      /a direct stream and a direct grouping need each other/,
+      /a direct stream and a direct grouping must go together/,
     );
     with_(createInputs("s", "default", { fields: ["word"] }))();
     with_(createInputs("s", "default", { fields: [] }))();

@@ -168,7 +168,7 @@ test("a topology-wide key in a component's conf gets a warning that it has no ef
   });
   assert.deepEqual(
     warnings.map(({ en }) => en),
-    ['topology.message.timeout.secs has no effect in the conf of component "spout": it counts for the whole topology'],
+    ['topology.message.timeout.secs has no effect in the conf of component "spout": it applies to the whole topology'],
   );
 });
 

@@ -43,7 +43,7 @@ function assertNotCopied(held: unknown, what: RegExp): void {
     code: "SL-COMPONENT-COPY",
     what,
     why: "a component with more than one task is copied, as Storm serialises it; only data can be copied",
-    hint: "make it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
+    hint: "create it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
   });
 }
 

@@ -102,7 +102,7 @@ test("a duplicate id, also between a spout and a bolt, throws SL-COMPONENT-DUPLI
   assertRefused(action, {
     code: "SL-COMPONENT-DUPLICATE",
     what: 'two components have the id "a"',
-    why: "ids are unique over spouts and bolts",
+    why: "ids must be unique across spouts and bolts",
     hint: "rename one of them",
   });
 });
@@ -225,7 +225,7 @@ test("a fields or partial key grouping on an unknown field throws SL-FIELD-UNKNO
     assertRefused(asText, {
       code: "SL-FIELD-UNKNOWN",
       what: `${grouping} of bolt "count" was given the text "word" instead of a list of fields`,
-      why: "fields are a list, also when there is only one",
+      why: "fields are a list, even when there is only one",
       hint: `write the list: ${grouping}(…, ["word"])`,
     });
   }
@@ -270,7 +270,7 @@ test("a duplicate or malformed stream declaration throws SL-STREAM-DECLARED", ()
 });
 
 test("a direct stream without a direct grouping, or the reverse, throws SL-GROUPING-DIRECT", () => {
-  const why = "only emitDirect names its task, so a direct stream and a direct grouping need each other";
+  const why = "only emitDirect specifies a target task, so direct streams and direct groupings must be used together";
   assertRefused(
     deferBuild((builder) => {
       const spout = builder.setSpout("spout", new LineSpout());

@@ -313,7 +313,7 @@ describe("user code on a worker", () => {
     flags.throws = true;
     await assert.rejects(onAWorker(userDir, worker, packed), {
       code: "SL-TOPOLOGY-LOAD",
-      message: `${userDir.path}/topology.ts failed while it was loaded: not on workers`,
+      message: `${userDir.path}/topology.ts failed while loading: not on workers`,
       why: new RegExp(`${pathToFileURL(userDir.path)}/topology\\.ts:1:`),
     });
     flags.throws = false;
@@ -324,7 +324,7 @@ describe("user code on a worker", () => {
     const changes: Readonly<Record<string, string>> = {
       'component "spout" has other streams': "declarer.declare([globalThis.changed ? 'other' : 'word']);",
       'component "more" is new': "declarer.declare(['word']);",
-      'component "spout" has other words by which its process is started':
+      'component "spout" has other command-line arguments':
         "this.shellCommand = ['python3', globalThis.changed ? 'a.py' : 'b.py']; declarer.declare(['word']);",
     };
     for (const [index, [expression, declares]] of Object.entries(changes).entries()) {
