@@ -13,6 +13,7 @@ import type {
 type Wrapped = Pick<BoltComponent, "declareOutputFields" | "getComponentConfiguration" | "cleanup">;
 
 export abstract class WrappingBolt<B extends Wrapped = IRichBolt> implements IRichBolt {
+  /** The wrapped bolt. */
   protected readonly bolt: B;
 
   constructor(bolt: B) {

@@ -61,7 +61,7 @@ export class FileWatcher {
       for (const path of await this.#list()) this.add(path);
     }
     const paths = [...this.#added];
-    // A file that becomes unreadable counts as changed, so that the next run reports the error.
+    // Best effort: an unreadable file counts as changed, so that the next run reports the error.
     const stats = await Promise.all(paths.map((path) => this.#runtime.fs.stat(path).catch(() => null)));
     this.#versions = new Map();
     return paths.filter((path, at) => {

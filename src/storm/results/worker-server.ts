@@ -120,7 +120,7 @@ async function askWorker<T>(
   request: ResultsRequest,
   timeoutMs: number,
 ): Promise<T | "absent" | "silent" | null> {
-  // Any failure is reported to the caller as "silent".
+  // Best effort: any failure is reported to the caller as "silent".
   try {
     const listening = Number(await readTextIfExists(runtime.fs, `${artifacts}/${portFile}`));
     if (listening === 0) return "absent";

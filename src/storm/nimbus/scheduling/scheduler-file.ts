@@ -76,7 +76,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
   /** Reuses the last response if neither the cluster nor the file has changed, which is true in most rounds. */
   async #query(input: SchedulerInput): Promise<SchedulerResponse> {
     const { fs, clock } = this.#runtime;
-    // An unreadable file is reported below, and must not stop nimbus.
+    // Best effort: an unreadable file is reported below, and must not stop nimbus.
     const code = await readTextIfExists(fs, this.name).catch(() => null);
     if (code === null) return { fault: `${this.name} cannot be read` };
     const requestKey = JSON.stringify([code, input]);

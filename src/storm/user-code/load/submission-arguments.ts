@@ -7,7 +7,7 @@ export interface SubmissionArguments {
   /** The module's path, which `process.argv` shows as the running program. */
   readonly path: string;
   readonly args: readonly string[];
-  /** The absolute path that `process.cwd()` returns. The real directory is not changed, so this one need not exist. */
+  /** The absolute working directory that user code sees. It is only simulated, so it need not exist. */
   readonly workingDirectory: string;
   /** True means a YAML topology whose arguments were applied at the submission. Default false. */
   readonly isResolved?: boolean;

@@ -262,7 +262,7 @@ describe("a topology's worker summaries", () => {
       base: { owner: "me" },
       assignment: null,
       locations: placements,
-      beats: [],
+      heartbeats: [],
       components,
     };
     const topology = known as unknown as TopologyView;
