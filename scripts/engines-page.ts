@@ -18,8 +18,8 @@ const inJava: Readonly<Record<string, Text>> = {
     zh: "worker 在这里也会结束；提交时看不出 jar 里有这样的程序",
   },
   trident: { en: `${yes.en}, Storm's own`, zh: `${yes.zh}，Storm 自己的` },
-  sinks: { en: "not tried with Storm's own bolts", zh: "没有用 Storm 自己的 bolt 试过" },
-  kafka: { en: "not tried", zh: "没有试过" },
+  sinks: { en: `${yes.en}, with storm-redis and storm-jdbc`, zh: `${yes.zh}，用 storm-redis 和 storm-jdbc` },
+  kafka: { en: `${yes.en}, Storm's own`, zh: `${yes.zh}，Storm 自己的` },
   states: {
     en: `${yes.en} in memory and in Redis ([tried](java-programs.md))`,
     zh: `${yes.zh}，在内存和 Redis 里（[试过](java-programs.zh.md)）`,
