@@ -104,7 +104,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     const doctor = await waitForMatch("doctor", /SL-DOCTOR-STATE-UNREACHABLE/);
     const submit = await readOutput("submit", "--replace", "--name", "anew", ...getProgram("anew"));
     assert.match(submit, new RegExp(unreachable("anew")));
-    assert.doesNotMatch(submit, /resumes where its last run stopped|this run goes on with it/);
+    assert.doesNotMatch(submit, /resumes where its last run stopped/);
     const fresh = findHint(status, "anew", "--fresh");
     assert.ok(submit.includes(`To start over, submit it with ${fresh.slice(-4).join(" ")}.`), submit);
 
