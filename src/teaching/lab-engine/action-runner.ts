@@ -23,7 +23,7 @@ export interface ActionContext {
   readonly move: number;
   readonly open: OpenCluster;
   /** Called when a step needs a manual action. */
-  readonly onHands: (what: Text) => void;
+  readonly onManualStep: (what: Text) => void;
 }
 
 const readyMs = 60_000;
@@ -48,7 +48,7 @@ export class ActionRunner implements AsyncDisposable {
     else if ("edit" in action) await this.#edit(action);
     else if ("shell" in action) await this.#runInShell(action.shell);
     else if ("kill" in action) await this.#kill(action);
-    else if ("hands" in action) this.#context.onHands(action.hands);
+    else if ("hands" in action) this.#context.onManualStep(action.hands);
     else await this.#finish(["storm-lab", ...action]);
   }
 

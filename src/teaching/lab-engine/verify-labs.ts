@@ -133,7 +133,7 @@ async function solveLab(
   lab: Lab,
   { root, cluster, signal: interrupted }: VerifyOptions & { readonly cluster: string },
   onStage: (stage: StageReport) => void,
-  onHands: (action: Text) => void,
+  onManualStep: (action: Text) => void,
 ): Promise<boolean> {
   const { runtime } = context;
   await using work = await createTemporaryFolder(runtime, "storm-lab-verify-");
@@ -147,7 +147,7 @@ async function solveLab(
   const open = async () => new LabCluster(context, await loadCluster(context, cluster), interrupted);
   const move = await findRandomPortOffset(runtime, lab.ports ?? []);
   const cleanUp = async () => lab.needs !== null && (await killTopologies(lab, await open()));
-  const proof = { runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onHands };
+  const proof = { runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onManualStep };
   const isRemote = lab.needs !== null && !getTraits((await open()).layout.spec).sharesMachine;
   const ok = await proveLab(isRemote ? { ...proof, intervalMs: remoteIntervalMs } : proof).catch(
     async (error: unknown) => {

@@ -101,7 +101,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
           open: async () => new LabCluster(context, await loadCluster(context, "classroom"), t.signal),
           interrupted: t.signal,
           onStage,
-          onHands: () => assert.fail("these labs need no person"),
+          onManualStep: () => assert.fail("these labs need no person"),
         });
       } finally {
         // The group can be removed only when it is empty.

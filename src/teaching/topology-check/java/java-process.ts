@@ -26,7 +26,7 @@ const ignoreAll: CheckListener = {
   onState: ignore,
   onPut: ignore,
   onCheckpointFail: ignore,
-  onStruck: ignore,
+  onFault: ignore,
   onDying: ignore,
 };
 

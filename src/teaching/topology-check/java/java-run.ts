@@ -379,7 +379,7 @@ export class JavaRun {
       onCheckpointFail: () => this.#counts.checkpointFails++,
       onState: (task, id, isAsked, values) => this.states.push({ task, id, isAsked, values }),
       onPut: (key, text) => this.#put(key, text),
-      onStruck: (fault) => {
+      onFault: (fault) => {
         this.#faults[fault] = null;
         // A later tick or timer may send the lost value again.
         if (this.#options.awaitsFinalValues !== true) return;

@@ -41,7 +41,7 @@ export interface CheckListener {
   /** A tuple of one of Storm's internal spouts failed. */
   onCheckpointFail(): void;
   /** A fault was triggered. `fault` is its index in the scenario. */
-  onStruck(fault: number): void;
+  onFault(fault: number): void;
   /** The worker has stopped between two steps, and is waiting to be killed. */
   onDying(cause: DeathCause): void;
 }

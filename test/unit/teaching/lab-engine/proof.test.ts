@@ -53,7 +53,7 @@ async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
     move: 0,
     open: () => Promise.reject(new Error("nobody may ask for a cluster")),
     interrupted: new AbortController().signal,
-    onHands: () => {},
+    onManualStep: () => {},
     onStage: (stage: StageReport) => stages.push(stage),
   };
   const proven = runtime.fs.makeDirectory(`${root}/lamp/starter`).then(() => proveLab(proving));

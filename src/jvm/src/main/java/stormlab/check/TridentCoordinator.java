@@ -70,7 +70,7 @@ final class TridentCoordinator extends BaseRichSpout {
             return;
         }
         failedTxid = txid;
-        Channel.send("onStruck", fault);
+        Channel.send("onFault", fault);
         task.record("commit-failure", Json.object("batch", Trident.describe(attempt)));
         master.fail(attempt);
     }

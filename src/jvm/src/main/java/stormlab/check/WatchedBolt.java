@@ -115,7 +115,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         String kind = null;
         if (fault != Scenario.NO_FAULT) {
             kind = Scenario.current().getFaultKind(fault);
-            Channel.send("onStruck", fault);
+            Channel.send("onFault", fault);
             record(kind, describeInput(tuple));
         }
         if ("loss".equals(kind)) {

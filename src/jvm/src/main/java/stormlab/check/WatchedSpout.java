@@ -271,7 +271,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
             return false;
         }
         if (isMessage) {
-            Channel.send("onStruck", fault);
+            Channel.send("onFault", fault);
         } else if (System.nanoTime() - failedNs > (wasSilentSinceFail ? DELAY_NS : SLEEP_NS)) {
             // Stop injecting failures, so that a spout with exponential backoff does not appear to have given up.
             forcedFailures = Integer.MAX_VALUE;
