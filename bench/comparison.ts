@@ -4,10 +4,10 @@ import { median, print } from "./kit.ts";
 /** The readings of one build in one round, by the titles of their rows. */
 export type Figures = Record<string, number>;
 
-/** Returns its rounds. Each has the figures of the earlier commit, and then the present ones. */
+/** Measures one part. Each returned round has the earlier commit's figures, then the current ones. */
 type Part = () => Promise<Figures[][]>;
 
-/** Runs the parts that `only` names, with commas between them, and prints the medians. */
+/** Runs the parts in the comma-separated list `only`, and prints the medians. */
 export async function printComparison(
   baseline: string,
   only: string,

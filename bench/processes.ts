@@ -36,10 +36,7 @@ export function readChildrenCpuSeconds(pid = process.pid): Promise<number> {
   return readTimes(pid, 13);
 }
 
-/**
- * Adds the user time in this field and the system time behind it.
- * Fields are counted from the one behind the program's name.
- */
+/** Sums the user time in `field` and the system time in the next field. Numbering starts after the program name. */
 async function readTimes(pid: number | string, field: number): Promise<number> {
   const fields = (await readFile(`/proc/${pid}/stat`, "utf8")).split(") ").at(-1)?.split(" ") ?? [];
   return (Number(fields[field]) + Number(fields[field + 1])) / ticksPerSecond;

@@ -8,7 +8,7 @@ const folder = fileURLToPath(new URL(".", import.meta.url));
 const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
   entry.isDirectory() ? [entry.name] : [],
 );
-// `--check` looks for lost speed, and `check` measures the command of that name.
+// `--check` looks for performance regressions, while `check` benchmarks the `check` command.
 const first = process.argv[2] === "--check" ? "regression" : (process.argv[2] ?? "word-count");
 const isOption = first.startsWith("-") && !names.includes(first.slice(2));
 const name = isOption ? "word-count" : first.replace(/^--/, "");

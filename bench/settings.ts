@@ -27,7 +27,7 @@ const flink = [
 ];
 const flinkQueries = [...flink, "for Flink, pipeline.generic-types false"];
 
-/** By the arguments that select the benchmark. A benchmark that is not here changes no setting. */
+/** Non-default settings, keyed by the arguments that select a benchmark. Unlisted benchmarks have none. */
 const settings: Readonly<Record<string, readonly string[]>> = {
   "java-cost": [
     "-XX:MaxRAM=2g for each JVM",

@@ -60,7 +60,7 @@ export const labTable: readonly Lab[] = [
 /** The labs that need no code. They are loaded from these folders, just like a teacher's own. */
 export const labFolders: readonly string[] = ["20-project", "21-trending", "22-join"];
 
-/** What a student reads after a lab: a chapter in docs/book, and the file of the real implementation. */
+/** Further reading for a lab: a chapter in docs/book, and the file of the real implementation. */
 interface LabReading {
   readonly chapter: string;
   readonly source: string;

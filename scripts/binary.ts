@@ -21,9 +21,9 @@ import { buildProgramFiles, startScript } from "./binary/program-files.ts";
 import { runTool, withFolder } from "./binary/tools.ts";
 import { wrapExecutable } from "./binary/wrap.ts";
 
-/** Node searches itself for this text to see whether it is such an executable. */
+/** The marker in Node's binary that identifies it as a single executable application. */
 const fuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
-/** As `uname -m` prints them. */
+/** Processor names as `uname -m` prints them. */
 const processors = { x64: "x86_64", arm64: "aarch64" };
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
@@ -44,7 +44,7 @@ await withFolder(async (folder) => {
     new Map([[executableFormat.program, program], ...libraries.files]),
   );
   const target = values.output ?? join(root, "dist", arch === process.arch ? "storm-lab" : `storm-lab-${arch}`);
-  // A program that runs from the old file keeps it.
+  // Write a new file, so that processes running from the old one are unaffected.
   writeFileSync(`${target}.${process.pid}`, bytes, { mode: 0o755 });
   renameSync(`${target}.${process.pid}`, target);
   const megabytes = Math.ceil(statSync(target).size / 1_000_000);
@@ -66,7 +66,7 @@ async function buildProgram(folder: string, arch: Architecture, libraryLicences:
     ),
     docs: compress(joinFiles(await collectDocumentFiles(realFileSystem, root))),
     "zeromq.node": readZeromqAddon(root, arch),
-    // Further threads begin with this script, too.
+    // Worker threads start with this script, too.
     "start.cjs": await startScript(root),
   };
   for (const [name, bytes] of Object.entries(carried)) writeFileSync(join(folder, name), bytes);
@@ -88,7 +88,7 @@ async function buildProgram(folder: string, arch: Architecture, libraryLicences:
   return file;
 }
 
-/** A large window finds what files have in common. The qualities above 9 are many times slower. */
+/** Compresses with a large window, to exploit redundancy between files. Qualities above 9 are much slower. */
 function compress(bytes: Uint8Array): Buffer {
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
   return brotliCompressSync(bytes, { params });

@@ -7,8 +7,8 @@
  *     <!-- excerpt: src/storm/executor/acker.ts Acker.ack -->        a declaration or a member
  *     <!-- run: zab -->                                              a golden text, in the page's language
  *
- * An excerpt or a run may go on with the lines that matter: `"one line" "first line".."last line"`.
- * Each is named by a piece of its text.
+ * An excerpt or a run may be followed by a line selection: `"one line" "first line".."last line"`. Each is named by a
+ * piece of its text.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ const runsFolder = "test/scenarios/teaching/scenarios";
 const generatedPart = /^(<!-- (program|output|excerpt|run): (\S+) ?(.*) -->)\n[\s\S]*?^<!-- end -->$/gm;
 const renderers = { program: renderProgram, output: renderOutput, excerpt: renderExcerpt, run: renderRun };
 
-/** Returns each page as it should be, by its path in the repository. */
+/** Returns the generated content of each page, keyed by repository path. */
 export function renderBookPages(): Map<string, string> {
   const pages = new Map<string, string>();
   for (const name of readdirSync(join(root, bookFolder)).filter((each) => each.endsWith(".md"))) {
@@ -60,7 +60,7 @@ export function readDeclaration(path: string, name: string): string[] {
  * A gap between them is a line `…`.
  */
 export function readRun(name: string, selection = ""): Text[] {
-  // A timeline ends with the same list of kept promises in every chapter. The verdict above it is enough.
+  // Omit the timeline's closing list of verified properties, which is the same in every chapter.
   const [en = [], zh = []] = readBlocks(name).map(({ output }) =>
     output.split("\n").filter((line) => !line.startsWith("✓")),
   );

@@ -112,7 +112,7 @@ function linkCommand(): void {
   mkdirSync(bin, { recursive: true });
   chmodSync(join(root, "bin", "storm-lab.mjs"), 0o755);
   if (process.platform === "win32") {
-    // A link needs an administrator there. Git Bash takes the file without an ending.
+    // On Windows, symbolic links need administrator rights. Git Bash uses the file without an extension.
     writeFileSync(join(bin, "storm-lab.cmd"), '@node "%~dp0..\\..\\bin\\storm-lab.mjs" %*\r\n');
     writeFileSync(join(bin, "storm-lab"), '#!/bin/sh\nexec node "$(dirname "$0")/../../bin/storm-lab.mjs" "$@"\n');
     return;

@@ -70,7 +70,7 @@ export const withoutMavenSnapshots: Plugin = {
   },
 };
 
-/** rattler has 3 MB of WebAssembly, and storm-lab needs one address from it. So the build asks for that. */
+/** storm-lab needs only one URL from rattler (3 MB of WebAssembly), so this plugin resolves it at build time. */
 export const withoutRattler: Plugin = {
   name: "without rattler",
   setup: ({ onLoad }) => {
@@ -102,7 +102,7 @@ export const carriedPackages: readonly string[] = [
   "unbzip2-stream",
 ];
 
-/** The sources import these, but the build replaces them with their answers. */
+/** Packages that the sources import, but that the build replaces with precomputed results. */
 export const replacedPackages: readonly string[] = ["@conda-org/rattler"];
 
 /** These are bundled into the web page and the playground. */

@@ -1,14 +1,14 @@
 /**
- * Runs the checks of the whole repository. No test may be skipped, and missing programs are installed with apt-get.
- * The last line is `N passed, N failed`.
+ * Runs the checks of the whole repository. No test may be skipped, and missing programs are installed with apt-get. The
+ * last line is `N passed, N failed`.
  *
  *   .ci/run, npm run ok                 the gate: npm test, lint, slower tests, and a short real run of each kind
- *   npm run ci:full                     the gate, the check for lost speed, and other tests until 45 minutes are over
+ *   npm run ci:full                     the gate, the performance check, and other tests until 45 minutes are over
  *   npm run ci:release                  every test and check
- *   npm run ci:release -- --shard 2/6   the second of six parts; the first also has the checks that are no test files
+ *   npm run ci:release -- --shard 2/6   the second of six parts; the first also has the checks that are not test files
  *
- * ci:full writes its result into docs/soak.md. It updates test/durations.json, and so does a whole ci:release.
- * After a stop or a failure, both go on and keep what has passed. If the sources have changed, that needs --resume.
+ * ci:full writes its result into docs/soak.md. It updates test/durations.json, and so does a whole ci:release. After a
+ * stop or a failure, both resume and keep what has passed. If the sources have changed, that needs --resume.
  */
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
@@ -23,9 +23,9 @@ import { formatDurations, readResults } from "./test-results.ts";
 
 /** The rotation ends at this time. The rest of 45 minutes is for the installation before, and the clean-up after. */
 const rotationEndMinutes = 43;
-/** A run that is killed loses this much of its measured time at most. */
+/** The interval for saving state, which bounds the elapsed time that a killed run loses. */
 const saveEveryMs = 5000;
-/** The summary names so many files. */
+/** The number of slowest files listed in the summary. */
 const slowestFiles = 15;
 
 const root = join(import.meta.dirname, "..");
@@ -104,12 +104,12 @@ async function runFull(run: FullRun): Promise<Counts> {
   return counts;
 }
 
-/** The last step is made when the others have ended, so that it gets the time that is really left. */
+/** Yields the steps lazily, so that the last step's time budget is the time actually remaining. */
 function* generateFullSteps(run: FullRun): Generator<Step> {
   yield* [...gate.map(withRecording), speedCheck];
   const { elapsedMs, repeated } = run.save();
   const minutes = Math.max(rotationEndMinutes - elapsedMs / 60_000, 0).toFixed(2);
-  // A file that has failed must pass, also if the time is up.
+  // Previously failed files must pass, even if the time is up.
   const required = repeated.map((name) => `--require=${name}`);
   yield withRecording(createTestStep("the other tests", "--full", "--within", minutes, ...required));
   write(`\n== left out this time; npm run ci:release runs everything\n${listLeftOut(run.resultsFile).join("\n")}\n`);

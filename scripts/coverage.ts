@@ -27,6 +27,6 @@ const args = [
   "--test-reporter=lcov",
   "--test-reporter-destination=coverage/lcov.info",
 ];
-// Counting makes the code several times slower.
+// Coverage instrumentation makes the code several times slower.
 const env = { STORM_LAB_TIMEOUT_FACTOR: "5", ...process.env };
 process.exitCode = spawnSync(process.execPath, [...args, ...files], { cwd: root, env, stdio: "inherit" }).status ?? 1;

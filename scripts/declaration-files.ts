@@ -12,7 +12,7 @@ export interface Declaration {
   readonly comment: string;
   /** The code without `export` and `declare`. For a class or an interface, it ends before the body. */
   readonly code: string;
-  /** Without private and internal members. */
+  /** The members, excluding private and internal ones. */
   readonly members: readonly Declaration[];
 }
 

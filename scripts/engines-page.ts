@@ -6,7 +6,7 @@ import { renderGeneratedPart } from "./translations.ts";
 
 const yes = { en: "**yes**", zh: "**是**" };
 const onlyOurs = { en: "only in TypeScript", zh: "只在 TypeScript 里" };
-/** What Java topologies were seen to do on a cluster of our own, with Storm's own classes. */
+/** The observed behaviour of Java topologies that use Storm's classes on a storm-lab cluster. */
 const inJava: Readonly<Record<string, Text>> = {
   ...{ groupings: yes, partialKey: yes, partialKeyElse: yes, customGrouping: yes, coordination: yes, functions: yes },
   ...{ tracking: yes, windows: yes, ticks: yes, hooks: yes, errors: yes, programs: yes },

@@ -48,7 +48,7 @@ export function extractExplanations(path: string, source: string): Explanation[]
   return explanations;
 }
 
-/** A terminal sets a command apart by three spaces, and running text by backticks. */
+/** Reads a hint, and puts backticks around commands, which terminal output sets off with three spaces. */
 function readHint(node: ts.Node): Text {
   const quote = (command: ts.Node) => `\`${readString(command)}\``;
   if (isCallOf(node, "suggestCommand")) return suggestCommand(quote(node.arguments[0] ?? node));

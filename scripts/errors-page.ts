@@ -1,7 +1,4 @@
-/**
- * Writes what is made from the definitions of the errors: docs/errors.md, its twin, the table of `explain`,
- * and the type of the codes.
- */
+/** Generates docs/errors.md, its translation, the table of `explain` and the error code type from error definitions. */
 import { exitCodes } from "../src/platform/base/index.ts";
 import {
   type Catalogue,

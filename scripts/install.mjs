@@ -1,7 +1,7 @@
 /**
- * Installs the packages of a checkout in parts (docs/design/packaging.md). npm works in a staging folder,
- * and complete packages are then moved into node_modules. So a cluster that runs from the checkout keeps its files,
- * and an interrupted install leaves no half package. Plain JavaScript for any Node.
+ * Installs the packages of a checkout in parts (docs/design/packaging.md). npm works in a staging folder, and complete
+ * packages are then moved into node_modules. So a cluster that runs from the checkout keeps its files, and an
+ * interrupted install leaves no partial package. Plain JavaScript for any Node.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -42,7 +42,7 @@ export const buildPackages = [
  */
 const stampName = ".storm-lab-installed";
 const stagingName = ".storm-lab-staging";
-/** npm puts the user's registry in its place. */
+/** A placeholder host that npm replaces with the user's registry. */
 const reservedHost = "registry.invalid";
 /** npm writes package-lock.json and its hidden copy one after the other, in either order. */
 const sameWriteMs = 2000;
@@ -62,7 +62,7 @@ export function isInstalled(root, needed) {
   return listLeftOut(root)?.every((name) => !needed.includes(name)) ?? false;
 }
 
-/** Adds what is missing. Only a changed lockfile makes it replace packages. Throws if npm fails. */
+/** Installs missing packages. Replaces existing ones only if the lockfile changed. Throws if npm fails. */
 export function install(root, needed) {
   const modules = join(root, "node_modules");
   const { dependencies, optionalDependencies, devDependencies } = readManifest(root);
@@ -91,7 +91,7 @@ export function install(root, needed) {
   } finally {
     remove(join(modules, stagingName));
   }
-  // A stamp that is cut short would claim too much, so it is renamed into place.
+  // Write the stamp atomically, because a truncated one would mark omitted packages as installed.
   const stamp = join(modules, stampName);
   fs.writeFileSync(`${stamp}.new`, [digest, ...absent.filter((name) => !needed.includes(name))].join("\n"));
   rename(`${stamp}.new`, stamp);
@@ -106,7 +106,7 @@ function listLeftOut(root) {
   const stamp = join(modules, stampName);
   const [digest, ...leftOut] = fs.existsSync(stamp) ? fs.readFileSync(stamp, "utf8").split("\n") : [];
   if (digest === computeLockDigest(root)) return leftOut;
-  // Only an npm that somebody has run by hand leaves this file, when it has finished.
+  // This file exists only after a manual npm install has completed.
   const hidden = fs.statSync(join(modules, ".package-lock.json"), { throwIfNoEntry: false });
   if (hidden === undefined || hidden.mtimeMs + sameWriteMs < fs.statSync(join(root, "package-lock.json")).mtimeMs)
     return undefined;
@@ -152,18 +152,18 @@ function readLockfileWithUrls(root) {
   return lockfile;
 }
 
-/** A third of the carried Node is headers for C++, which nothing here compiles. */
+/** Removes the unused C++ headers, which make up a third of the bundled Node. */
 function removeNodeHeaders(modules, names) {
   for (const name of names) if (name.startsWith("node-")) remove(join(modules, name, "include"));
 }
 
-/** The files that say "installed" go first, in case this is interrupted. */
+/** Removes the packages, starting with the installation markers in case of an interruption. */
 function removePackages(modules) {
   for (const name of [stampName, ".package-lock.json", ...fs.readdirSync(modules)])
     if (name !== stagingName) remove(join(modules, name));
 }
 
-/** A package that is there already is the same one, since both came from one lockfile. */
+/** Moves in the missing packages. Existing ones are identical, because they come from the same lockfile. */
 function moveMissing(from, to) {
   fs.mkdirSync(to, { recursive: true });
   const present = new Set(fs.readdirSync(to));

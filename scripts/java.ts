@@ -20,7 +20,7 @@ const args = [
 ];
 const { status, stdout, error } = spawn.sync("mvn", args, {
   cwd: join(root, "src", "jvm"),
-  // Maven ends before Java's better compiler pays.
+  // Maven exits before the optimizing JIT compiler pays off.
   env: { MAVEN_OPTS: "-XX:TieredStopAtLevel=1", ...process.env },
   stdio: ["ignore", "pipe", "inherit"],
   encoding: "utf8",

@@ -32,7 +32,7 @@ async function recordSheets(to: string): Promise<Record<string, string[]>> {
       const sheet = Math.floor(screens++ / screensPerSheet) + 1;
       for (const { columns, rows } of sizes) {
         terminal.resize(columns, rows);
-        // The head ends at the right edge, and the keys are in the last row.
+        // Wait for a full redraw: the header reaches the right edge, and the key hints are in the last row.
         await terminal.waitFor(new RegExp(`^ storm-lab ›.{${columns - 42},}[●◐].* \\n(.*\\n){${rows - 2}}.* q `));
         const path = join(to, `lab${number}-${reads}-${language}-${columns}x${rows}-${sheet}.png`);
         sheets[path] = [...(sheets[path] ?? []), renderScreen(terminal)];

@@ -19,7 +19,7 @@ export interface Lockfile {
 export interface Absent {
   readonly name: string;
   readonly version: string;
-  /** The key of the package that needs it. */
+  /** The key of the package that needs the missing one. */
   readonly parent: string;
 }
 

@@ -3,7 +3,7 @@
 /** A machine that does one round within this time needs no factor. An idle core of an AMD EPYC took 36 ms. */
 const fastRoundMs = 40;
 const rounds = 5;
-/** With a larger factor, a test that hangs would be waited for too long. */
+/** Caps the factor, so that a hanging test still fails reasonably soon. */
 const factorMax = 5;
 
 /**

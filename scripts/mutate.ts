@@ -21,7 +21,7 @@ const folders: Readonly<Record<string, string>> = {
   zookeeper: "src/zookeeper",
   provision: "provision",
 };
-/** Tests that take this many times longer with a fault than without, and some seconds more, are taken to hang. */
+/** Tests count as hanging if a fault slows them by this factor plus a few seconds. */
 const slowdownMax = 3;
 const slackMs = 3000;
 

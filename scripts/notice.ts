@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import packageFile from "../package.json" with { type: "json" };
 import { carriedPackages, pagePackages, replacedPackages } from "./bundled-packages.ts";
 
-/** What a package's entry in the lockfile does not tell. */
+/** Notes on packages, beyond what the lockfile records. */
 const remarks: Readonly<Record<string, string>> = {
   zeromq: "It carries libzmq, whose source is at https://github.com/zeromq/libzmq.",
 };

@@ -1,5 +1,5 @@
 /**
- * Takes the pictures of the web page and of the dashboard. A word count runs on a real cluster. For the dashboard it
+ * Takes screenshots of the web page and of the dashboard. A word count runs on a real cluster. For the dashboard it
  * loses its workers, and Chromium draws the cells of the pseudo-terminal. This takes about four minutes.
  */
 import { join } from "node:path";

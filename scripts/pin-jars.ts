@@ -20,7 +20,7 @@ import {
 const runtime = createRealRuntime({ name: "pin-jars", self: { command: [] } });
 const storm1 = { group: "org.apache.storm", artifact: "storm-core", version: storm1Version, without: allDependencies };
 
-/** Maven takes only one version of an artifact, so it is asked for each by itself. */
+/** Resolves each library separately, because Maven selects only one version of an artifact. */
 async function getLibraries(): Promise<Record<string, string>> {
   const files: Record<string, string> = {};
   for (const coordinates of Object.values(pinnedLibraries)) {

@@ -28,7 +28,7 @@ interface SolvedPackage {
 
 const cpp = "libstdcxx libgcc";
 const tools = "bash coreutils findutils gawk grep gzip procps-ng sed tar";
-/** These dependencies serve compilers, windows and the installation of further packages. */
+/** Dependencies needed only for compilers, GUIs and installing other packages. */
 const unusedDependency =
   /^(?:kernel-headers_.+|ld_impl_.+|zstd|libgomp|_openmp_mutex|libpython|tk|pip|setuptools|wheel|packaging)$/;
 const openJdk = { product: "OpenJDK", trial: ["bin/java", "-version"] };
@@ -47,7 +47,7 @@ const recipes: readonly Recipe[] = [
     specs: { "linux-x64": `python=3.12 sysroot_linux-64=2.28 ${cpp} ${tools}` },
     withDependencies: true,
   },
-  // A JDK's other dependencies are for windows, fonts and sound.
+  // A JDK's other dependencies are for GUIs, fonts and sound.
   {
     name: "jdk",
     ...openJdk,

@@ -1,7 +1,7 @@
 /**
- * Ends what a run of the tests leaves behind, also after Ctrl-C or `kill -9`: daemons outlive the test that has
- * started them. The reaper is a process of its own, which waits for the end of the runner.
- * It needs /proc, so other systems have none.
+ * Cleans up the processes and folders of a test run, also after Ctrl-C or `kill -9`: daemons outlive the test that has
+ * started them. The reaper is a process of its own, which waits for the end of the runner. It needs /proc, so other
+ * systems have none.
  */
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";

@@ -33,7 +33,7 @@ if (problems.length > 0) {
   process.exit(1);
 }
 
-/** The folder gets its name only when every file has passed. */
+/** A staging folder, which is renamed only when every file has passed its check. */
 const unfinished = `${target}.unfinished`;
 const built: string[] = [];
 rmSync(unfinished, { recursive: true, force: true });

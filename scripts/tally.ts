@@ -9,9 +9,9 @@ export interface TallyOptions {
   readonly root: string;
   /** How many files there are to run. */
   readonly files: number;
-  /** True means that a skipped test counts as failed. Use it where everything is installed. */
+  /** Whether a skipped test counts as failed. Use it where everything is installed. */
   readonly forbidSkips: boolean;
-  /** True means that it shows the tests' own messages, for instance what they have measured. */
+  /** Whether to show the tests' diagnostic messages, such as measurements. */
   readonly notes: boolean;
 }
 
@@ -24,7 +24,7 @@ interface FileTally {
 
 /** How much of a failing file's output is shown, from its end. */
 const outputShownChars = 8000;
-/** After this long without a line, the files that run are named. */
+/** After this long without output, the names of the running files are printed. */
 const silenceMaxMs = 30_000;
 
 export class Tally {
@@ -182,13 +182,13 @@ export class Tally {
 /** An assertion's stack contains the difference, so the values need not be shown again. */
 function formatError(error: unknown): string {
   if (error === undefined || typeof error === "string") return error ?? "";
-  // An error of the test hides behind an error of its clean-up.
+  // A cleanup error may wrap the test's own error.
   if (isSuppressing(error)) return `${formatError(error.suppressed)}\nand then: ${formatError(error.error)}`;
   if (!(error instanceof Error) || error.stack === undefined) return inspect(error, { depth: 4 });
   return error.cause === undefined ? error.stack : `${error.stack}\ncaused by: ${formatError(error.cause)}`;
 }
 
-/** Errors of another process have lost their class. */
+/** Recognizes a SuppressedError by its shape, because errors from another process lose their class. */
 function isSuppressing(error: unknown): error is SuppressedError {
   return error instanceof Error && "suppressed" in error;
 }

@@ -27,7 +27,7 @@ export function renderScreen({ cells }: TestTerminal): string {
   return `<main>${cells.map((row) => `<div>${row.map(renderCell).join("")}</div>`).join("")}</main>`;
 }
 
-/** `pictures` has the screens of each PNG file, by its path. */
+/** Saves screenshots. `pictures` maps each PNG path to its screens. */
 export async function savePictures(pictures: Readonly<Record<string, readonly string[]>>): Promise<void> {
   await using browser = await TestBrowser.launch();
   const page = await browser.open("about:blank");

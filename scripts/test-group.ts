@@ -22,7 +22,7 @@ export interface GroupOptions {
   readonly execArgv: readonly string[];
 }
 
-/** What a reporter is told of a test. `entryFile` is the test file; `file` may be a module that it imports. */
+/** The data of a test event. `entryFile` is the test file; `file` may be a module that it imports. */
 interface TestData {
   name: string;
   nesting: number;
@@ -46,7 +46,7 @@ export async function runGroup(
     serialization: "advanced",
   });
   const durations = new Map<string, number>();
-  /** Files whose end the summary of the run knows. */
+  /** The files already reported as finished. */
   const closed = new Set<string>();
   let current = files[0] ?? "";
   let isComplete = false;
@@ -68,7 +68,7 @@ export async function runGroup(
       if (durations.has(current)) close(current);
       current = data.file;
     }
-    // A failed suite is not reported itself, so its tests must show that the file has some.
+    // A failed suite is not reported, so its tests must mark the file as non-empty.
     durations.set(current, (durations.get(current) ?? 0) + (data.nesting === 0 ? data.details.duration_ms : 0));
     // Node reports a file that throws as a test with the file's path.
     const hasThrown = current.endsWith(data.name);

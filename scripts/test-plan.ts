@@ -9,12 +9,12 @@ const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 export interface Selection {
   /**
    * `quick` and `gate` are tiers. `long` is the rest of what needs only Node, and `full` is all but the tier `release`.
-   * With `kinds` or `filters`, `quick` reaches every tier.
+   * With `kinds` or `filters`, `quick` selects from every tier.
    */
   readonly set: "quick" | "long" | "gate" | "full" | "all";
   /** Kinds, separated by commas. Default: those of the set. */
   readonly kinds?: string | undefined;
-  /** A file's path must contain one of these. One that begins with `test/` reaches every kind. */
+  /** A file's path must contain one of these. One that begins with `test/` selects from every kind. */
   readonly filters: readonly string[];
 }
 
@@ -58,7 +58,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
  * A process costs about a second, which is more than most quick files need.
  */
 export function getJobName(file: string): string {
-  // One test of user-code does not end in a process with those of the other modules.
+  // One user-code test hangs when it shares a process with other modules' tests.
   const shared = ["test/unit/storm/user-code/", "test/unit/storm/", "test/unit/", "test/sim/storm/", "test/sim/"];
   const folders = getTier(file) === "quick" ? shared : ["test/tidy/"];
   return folders.find((folder) => file.startsWith(folder)) ?? file;

@@ -1,7 +1,4 @@
-/**
- * The file in which a long run keeps what has ended, one JSON object a line.
- * A later run reads it and goes on from there.
- */
+/** Stores a long run's completed results as JSON Lines, so that a later run can resume. */
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 
 export interface TestResult {
@@ -9,10 +6,7 @@ export interface TestResult {
   readonly name: string;
   readonly passed: number;
   readonly failed: number;
-  /**
-   * How long a test file took by the clock, while others ran beside it. Files that share a process share its time.
-   * Absent for a step.
-   */
+  /** A test file's wall-clock time in a parallel run. Files that share a process share its time. Absent for a step. */
   readonly durationMs?: number;
 }
 

@@ -1,6 +1,5 @@
 /**
- * Runs the tests and says how it went. scripts/test-plan.ts chooses the files.
- * It also says which of them share a process.
+ * Runs the tests and prints a summary. scripts/test-plan.ts chooses the files, and which of them share a process.
  *
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --long                         the other files that need nothing but Node
@@ -8,15 +7,15 @@
  *   npm test -- --full --within 20             the files of ci:full; those in rotation must end within 20 minutes
  *   npm test -- --full --require FILE …        runs FILE to its end, although it is in rotation
  *   npm test -- --all --shard 2/6              every file; here only the second of six parts
- *   npm test -- --isolate …                    each file in a process of its own, which shows whose leak it is
+ *   npm test -- --isolate …                    each file in a process of its own, to find the source of a leak
  *   npm test -- --record …                     writes the times of what passes into test/durations.json
  *   npm test -- zookeeper/client               the files whose path contains these words
  *   npm test -- --kinds unit,sim               some kinds only
  *   npm test -- --kinds sim --seed 7           one seed of the simulations
- *   npm test -- --kinds scenarios --rewrite    golden texts get what came; look at the difference before you commit it
+ *   npm test -- --kinds scenarios --rewrite    updates the golden files; review the diff before you commit it
  *   npm test -- --extra-minutes 60 …           minutes that a test may take longer than usual
  *   npm test -- --cores 3 …                    as many files at once as this many cores would take
- *   npm test -- --notes …                      with what tests say of themselves
+ *   npm test -- --notes …                      also prints the tests' diagnostic messages
  *   npm test -- --results FILE …               adds each file's counts and duration to FILE, and leaves out the files
  *                                              that it names
  *
@@ -71,7 +70,7 @@ const write = (text: string) => void process.stdout.write(text);
 
 // Each file is a process of its own. This saves them from compiling the same sources again.
 process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compiled");
-// Maven runs for seconds, which is too short for Java's second compiler to pay.
+// Maven runs too briefly for the optimizing JIT compiler to pay off.
 process.env.MAVEN_OPTS = `-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${process.env.MAVEN_OPTS ?? ""}`;
 // The tests expect English texts, also on a Chinese system.
 if (detectLanguage(undefined, process.env) !== "en") {
@@ -83,7 +82,7 @@ if (values.rewrite) process.env.STORM_LAB_REWRITE = "1";
 if (values.minutes !== undefined) process.env.STORM_LAB_MINUTES = values.minutes;
 if (values.gate || values.full || values.all) process.env.STORM_LAB_INSTALL = "1";
 process.env.STORM_LAB_TIMEOUT_FACTOR ||= String(measureTimeoutFactor());
-// The table reads the factor when it is loaded.
+// Imported late, because the timeout table reads the factor on load.
 const { timeoutFactor, timeouts } = await import("../test/kit/timeouts.ts");
 const { runJob } = await import("./testing/run-job.ts");
 write(
@@ -110,7 +109,7 @@ if (files.length === 0 && plan.files.length > 0) {
   process.exit(0);
 }
 for (const kind of plan.enabledKinds) process.env[`STORM_LAB_${kind.toUpperCase()}`] = "1";
-// The hosts and Apache Storm get the executable.
+// Tests on hosts and on Apache Storm also need the single executable.
 if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop", "windows"].includes(kind))) {
   const env = { ...process.env, STORM_LAB_HOME: (await import("../test/kit/conda.ts")).sharedLabHome };
   execFileSync(process.execPath, [join(root, "scripts", "binary.ts")], { stdio: "inherit", env });
@@ -133,7 +132,7 @@ await runInParallel(appendRotation(required, optional), runAndReport, {
 });
 if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm test -- --long\n`);
 if (unfinished.size > 0) write(`\nThere was no time for ${unfinished.size} files of the rotation.\n`);
-// A run that goes on after its time is up may have nothing left to do.
+// A run that resumes after its deadline may have nothing left to do.
 const isIdle = done.size > 0 && jobs.length > 0 && unfinished.size === jobs.length;
 process.exitCode = isIdle || tally.finish() ? 0 : 1;
 
@@ -154,7 +153,7 @@ async function runAndReport(job: Job, signal?: AbortSignal): Promise<void> {
 
 function record({ name, files: own }: Job, { outcome, measurement }: JobResult): void {
   const wholeJobs = Map.groupBy(allFiles, getJobName);
-  // The time of a failure, or of some files of a shared process, says nothing about the next run.
+  // The duration of a failed or partial job does not predict the next run.
   if (outcome === "failed" || own.length !== wholeJobs.get(name)?.length) return;
   const duration =
     outcome === "passed"

@@ -1,4 +1,4 @@
-/** `npm run translated -- PAGE.zh.md…` records that these translations say what their originals say now. */
+/** `npm run translated -- PAGE.zh.md…` records that these translations are up to date with their originals. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { getOriginalPath, recordDigest } from "./translations.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Knows which pages need a Chinese translation, and whether a translation is older than its original. A hand-written
- * translation begins with a comment that has the digest of the original which it translates. See
+ * Determines which pages need a Chinese translation, and whether a translation is older than its original. A
+ * hand-written translation begins with a comment that has the digest of the original which it translates. See
  * docs/design/teaching.md.
  */
 import { createHash } from "node:crypto";
@@ -54,7 +54,7 @@ export function findTranslationProblems(pages: ReadonlyMap<string, string>): str
   });
 }
 
-/** Other line breaks and other spaces say the same, so they do not count. */
+/** Computes a digest that ignores differences in whitespace. */
 function computeDigest(original: string): string {
   const written = original.replaceAll("\r\n", "\n").replaceAll(generatedPart, "$1");
   return createHash("sha256").update(written.replaceAll(/\s+/g, " ").trim()).digest("hex").slice(0, digestLength);

@@ -1,9 +1,8 @@
 /**
- * `npm run bench -- check` measures `check`, `grade` and `local` beside an earlier commit.
- * The two builds take turns, and each time is that of a whole command. `--only PATTERN` selects rows by their names,
- * `--rounds N` sets the turns, `--submissions N` the size of the class, and `--before COMMIT` the commit.
- * The row java-mysql needs `--before 34fcf12c` and MariaDB.
- * The rows for Java need a JDK and Maven. It runs only on Linux.
+ * `npm run bench -- check` measures `check`, `grade` and `local` against an earlier commit. The two builds alternate,
+ * and whole commands are timed. `--only PATTERN` selects rows by their names, `--rounds N` sets the turns,
+ * `--submissions N` the size of the class, and `--before COMMIT` the commit. The row java-mysql needs `--before
+ * 34fcf12c` and MariaDB. The rows for Java need a JDK and Maven. It runs only on Linux.
  */
 import { readFileSync } from "node:fs";
 import { cp, mkdir, readdir } from "node:fs/promises";
@@ -19,7 +18,7 @@ import { listRows, type Row, type Times } from "./rows.ts";
 const { values } = parseArgs({
   allowPositionals: true,
   options: {
-    // This commit starts a new Java for each worker of a check, and the daemons for `local`.
+    // The default commit starts a new JVM for each worker of a check, and starts daemons for `local`.
     before: { type: "string", default: "dbb5b7a2" },
     only: { type: "string", default: "" },
     rounds: { type: "string", default: "3" },
@@ -40,7 +39,7 @@ type Build = keyof typeof checkouts;
 const builds = ["before", "now"] as const;
 if (rows.some(({ name }) => name.startsWith("java"))) {
   await linkStorm(directory.join("linked"));
-  // The sandbox of `grade` sees nothing behind a link.
+  // The sandbox of `grade` cannot see the targets of symbolic links.
   for (const build of builds)
     await cp(directory.join("linked"), directory.join(build), { recursive: true, dereference: true });
 }
@@ -73,14 +72,14 @@ async function measure(row: Row): Promise<void> {
   }
 }
 
-/** A first run compiles, and leaves a list from which Java makes an archive of classes in the background. */
+/** Runs the command once, so that the sources are compiled and Java builds its class archive. */
 async function warmUp(build: Build, folder: string, args: readonly string[]): Promise<void> {
   await run(build, folder, args);
-  // A check in TypeScript leaves nothing there.
+  // A TypeScript check does not create this directory.
   await mkdir(directory.join(build), { recursive: true });
   const isDone = async () => {
     const paths = await readdir(directory.join(build), { recursive: true });
-    // Earlier commits have a file `.list` while Java works.
+    // Earlier commits keep a `.list` file while Java writes the archive.
     const isDumping = (path: string) =>
       path.endsWith(".jsa.list") || (path.endsWith(".work/list") && !paths.includes(path.replace(/list$/, "dump")));
     return paths.some(isDumping) ? undefined : true;
@@ -102,7 +101,7 @@ async function run(build: Build, cwd: string, args: readonly string[]): Promise<
   };
 }
 
-/** Returns the processor time of all ended children and theirs. Source: cutime and cstime in proc_pid_stat(5). */
+/** Returns the CPU time of all exited descendants. Source: cutime and cstime in proc_pid_stat(5). */
 function readChildSeconds(): number {
   const fields = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)?.split(" ") ?? [];
   return (Number(fields[13]) + Number(fields[14])) / ticksPerSecond;

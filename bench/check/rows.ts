@@ -7,7 +7,7 @@ import { createRealRuntime, getSelfCommand, Scope } from "../../src/runtime/inde
 import { loadSql, readSqlFiles, startPrivateServer } from "../../src/services/servers.ts";
 import { repositoryRoot } from "../../test/kit/index.ts";
 
-/** In seconds. */
+/** The times of one command, in seconds. */
 export interface Times {
   readonly processor: number;
   readonly clock: number;
@@ -18,11 +18,11 @@ export interface Row {
   readonly args: readonly string[];
   /** A shorter command that fills the same caches. Default: `args`. */
   readonly warmUp?: readonly string[];
-  /** The row is measured only beside this commit. Default: beside any. */
+  /** The only baseline commit for which this row is measured. Default: any commit. */
   readonly before?: string;
   /** The build that runs the commands of `prepare`. Default: "now". */
   readonly preparedBy?: "before" | "now";
-  /** The greatest ratios that count as good. */
+  /** The maximum acceptable ratios to the baseline. */
   readonly goals: Partial<Times>;
   prepare(
     folder: string,
@@ -31,7 +31,7 @@ export interface Row {
   ): Promise<unknown>;
   /** Called before each measured command. */
   change?(folder: string): Promise<void>;
-  /** Returns a text that each run of both builds must have. */
+  /** Extracts the result, which must be identical in every run of both builds. */
   readResult(stdout: string, folder: string, build: "before" | "now"): string | Promise<string>;
 }
 
@@ -83,7 +83,7 @@ export function listRows(submissions: number): Row[] {
   ];
 }
 
-/** The earlier commit writes to the server that the program names, whose time does not count. It has no verdict. */
+/** The earlier commit gives no verdict. It writes to an external server, whose CPU time is not counted. */
 function createMysqlRow(): Row {
   const args = [...check, "--yes", "--topic", "meals=meals.csv", ".", "batch"];
   return {
@@ -119,7 +119,7 @@ async function writeWordCount(folder: string): Promise<void> {
   await writeFile(join(folder, "text.txt"), `${lines.slice(0, textLines).join("\n")}\n`);
 }
 
-/** Each is a right solution with a comment of its own, so that no cache serves two of them. */
+/** Writes correct submissions. Each has a unique comment, so that no two share a cache entry. */
 async function writeSubmissions(folder: string, count: number): Promise<void> {
   // Grading this folder runs only the lab's solution.
   await mkdir(join(folder, "unreadable", "empty"), { recursive: true });

@@ -78,10 +78,7 @@ async function measure(): Promise<Figures> {
   return figures;
 }
 
-/**
- * The files of the recorded word count show when something was acked.
- * The worker that gets the tuples of spout task 0 is known.
- */
+/** Measures failover times. The recorded word count's files show when tuples are acked, and by which worker. */
 async function measureFailovers(lab: BenchCluster, figures: Figures): Promise<void> {
   const folder = join(lab.home, "records");
   const acks = join(folder, "acks-0");

@@ -42,8 +42,8 @@ export class BenchCluster implements AsyncDisposable {
   }
 
   /**
-   * `root` is the folder of the storm-lab that runs it. Of a given `home`, only the clusters are removed at the end.
-   * An interrupted benchmark ends its cluster, unless it listens to signals itself.
+   * Creates a cluster for the checkout at `root`. If `home` is given, cleanup removes only the clusters in it. An
+   * interrupt stops the cluster, unless the benchmark handles signals itself.
    */
   static async make(root = checkout, home?: string): Promise<BenchCluster> {
     const cluster = new BenchCluster(
@@ -69,7 +69,7 @@ export class BenchCluster implements AsyncDisposable {
     return this.#run(args, [exitCodes.done]);
   }
 
-  /** Like `run`, but the command may also answer that something is not yet as it should be. */
+  /** Like `run`, but tolerates a command that reports a failed check. */
   runCheck(...args: string[]): Promise<string> {
     return this.#run(args, [exitCodes.done, exitCodes.labNotMet]);
   }
@@ -109,9 +109,8 @@ export class BenchCluster implements AsyncDisposable {
 }
 
 /**
- * Returns the mean of the workers' last reports about a topology, which come at different moments.
- * Null before all have reported.
- * `folders`: that of the cluster on each of its machines.
+ * Averages the workers' latest reports on a topology, which are written at different times. Returns null until all
+ * workers have reported. `folders` lists the cluster's folder on each machine.
  */
 export async function readSnapshot(
   folders: readonly string[],

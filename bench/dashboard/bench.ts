@@ -1,8 +1,8 @@
 /**
- * `npm run bench -- dashboard [--topologies N] [--rounds N] [--quick]` measures how fast the dashboard answers
- * a key while the word count runs at 20,000 sentences a second, and what the dashboard costs while it follows
- * a cluster with fifty topologies. It runs in a pseudo-terminal with the shell's Node, as a user starts it;
- * that Node may first start a newer one.
+ * `npm run bench -- dashboard [--topologies N] [--rounds N] [--quick]` measures how fast the dashboard responds to a
+ * key while the word count runs at 20,000 sentences a second, and what the dashboard costs while it follows a cluster
+ * with fifty topologies. It runs in a pseudo-terminal with the shell's Node, as a user starts it; that Node may first
+ * start a newer one.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -89,7 +89,7 @@ async function openDashboard(): Promise<TestTerminal> {
   return terminal;
 }
 
-/** npm scripts put another Node first in the path than a shell finds. */
+/** Finds the Node that a shell would run, because npm scripts prepend a different one to PATH. */
 function findShellNode(): string {
   const folders = (process.env.PATH ?? "").split(":").filter((folder) => !folder.includes("node_modules"));
   return folders.map((folder) => join(folder, "node")).find((path) => existsSync(path)) ?? process.execPath;

@@ -1,7 +1,7 @@
-/** Measures how soon a key has its effect on a terminal. */
+/** Measures the time from a key press to the terminal's update. */
 import type { TestTerminal } from "../../test/tui/terminal.ts";
 
-/** `shown` must be written in one style. */
+/** Times a key press until `shown` appears. That text must have no style change in it. */
 export async function measureResponseMs(terminal: TestTerminal, key: string, shown: string): Promise<number> {
   const { promise, resolve } = Promise.withResolvers<number>();
   const startMs = performance.now();

@@ -22,7 +22,7 @@ const { values } = parseArgs({
   options: { rounds: { type: "string", default: "3" }, quick: { type: "boolean", default: false } },
 });
 const scale = values.quick ? 0.1 : 1;
-/** The number of clients, and of the calls of all of them together. */
+/** The loads to measure: the number of clients, and the total number of calls. */
 const loads: ReadonlyArray<readonly [clients: number, calls: number]> = [
   [1, 20_000 * scale],
   [32, 200_000 * scale],

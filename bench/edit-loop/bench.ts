@@ -19,7 +19,7 @@ interface Case {
   readonly goal: number;
   readonly file: string;
   readonly write: (text: string) => string;
-  /** Each is a command line. The last one shows the result. */
+  /** The command lines to run without `dev`. The last command shows the result. */
   readonly typed: readonly string[];
   readonly dev: string;
   /** The time that an edit takes. */

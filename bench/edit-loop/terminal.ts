@@ -25,7 +25,7 @@ export class Terminal implements AsyncDisposable {
     this.exited = new Promise((resolve) => this.#child.onExit(({ exitCode }) => resolve(exitCode)));
   }
 
-  /** Rejects with the last output if the text does not come. */
+  /** Waits for `text` to appear. Rejects with the latest output otherwise. */
   waitFor(text: string): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const fail = () => reject(new Error(`${text} did not appear:\n${this.#text}`));

@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- felt [--baseline COMMIT] [--rounds N] [--only commands,start,idle,install]` measures what a
- * student waits for, beside an earlier commit: commands, `up` and `submit`, and the first installation in turns;
- * nearly idle clusters at the same time.
+ * `npm run bench -- felt [--baseline COMMIT] [--rounds N] [--only commands,start,idle,install]` measures a student's
+ * waiting times against an earlier commit. The builds alternate for commands, `up`, `submit` and the first
+ * installation, and run concurrently for nearly idle clusters.
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

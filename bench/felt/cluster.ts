@@ -8,7 +8,7 @@ import { readChildrenCpuSeconds } from "../processes.ts";
 
 /** Linux counts processor time in steps of 10 ms. */
 const commandRuns = 10;
-/** V8 gives back what loading has left after about half a minute. */
+/** V8 releases the memory used during startup after about 30 seconds. */
 const idleAfterMs = 45_000;
 const idleMs = 60_000;
 
@@ -16,10 +16,7 @@ const recorded = join(import.meta.dirname, "../../test/kit/recorded-word-count/t
 /** Two workers count 20 sentences a second. */
 const nearlyIdle = join(import.meta.dirname, "../../labs/01-five-minutes/starter/topology.ts");
 
-/**
- * Returns the processor time of commands, as multiples of that of a Node that does nothing.
- * Both start on this process's Node.
- */
+/** Measures the CPU time of commands relative to an empty Node process. Both use this process's Node binary. */
 export async function measureCommands(root: string): Promise<Figures> {
   await using cluster = await BenchCluster.make(root);
   await cluster.run("up", "--ports", "free");

@@ -7,7 +7,7 @@ import { readPssMb } from "./memory.ts";
 import { measureScheduling } from "./scheduling.ts";
 
 export interface Part {
-  /** What grows. */
+  /** The name of the quantity that is increased. */
   readonly grows: string;
   readonly steps: readonly number[];
   /** The unit of each figure. */
@@ -87,7 +87,7 @@ async function measureLine(workers: number, options: Readonly<Record<string, num
 async function measureTopologies(count: number) {
   const small = fileURLToPath(new URL("../dashboard/small-topology.ts", import.meta.url));
   await using lab = await BenchCluster.make();
-  // A hundred workers on a few cores are sometimes late. Storm's timeouts allow that; those of a classroom do not.
+  // A hundred workers on a few cores sometimes lag, which only Storm's longer timeouts tolerate.
   const size = ["--supervisors", "2", "--slots", String(Math.ceil(count / 2)), "--ports", "free", "--pace", "storm"];
   await lab.run("init", "--yes", ...size, "--file", `${lab.home}/cluster.yaml`, "--up");
   let submit = 0;

@@ -17,7 +17,7 @@ const margin = { left: 44, right: 16, top: 30, bottom: 40 };
 const fieldWidth = panelWidth - margin.left - margin.right;
 const fieldHeight = height - margin.top - margin.bottom;
 
-/** The colours are readable on white and on black; the browser says which one is used. */
+/** Colours for light and dark backgrounds, selected by the browser's colour scheme. */
 const style = `text { font: 11px system-ui, sans-serif; fill: #444 } .title { font-weight: 600 } .grid { stroke: #8884 }
 .line { fill: none; stroke: #0969da; stroke-width: 2 } .dot { fill: #0969da }
 @media (prefers-color-scheme: dark) { text { fill: #ccc } .line { stroke: #58a6ff } .dot { fill: #58a6ff } }`;

@@ -47,7 +47,7 @@ async function measureNimbusRound(count: number): Promise<number> {
   };
   const submitted = Promise.all(Array.from({ length: submitters }, submitAll));
   await world.finish(submitted, { what: "all but one are submitted", deadlineMs });
-  // Lets the round end that the last submission has started; it finds no supervisor.
+  // Let the scheduling round triggered by the last submission finish. It finds no supervisor.
   await world.run({ forMs: 10_000 });
   for (const host of cluster.supervisorHosts) cluster.start(host);
   for (let present = 0; present < count; ) {

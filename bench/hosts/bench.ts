@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- hosts [--baseline COMMIT] [--rounds N]` runs a word count with two workers on SSH hosts,
- * in turns with an earlier commit, and with two workers on one machine, with and without the proxy before ZeroMQ.
- * It needs what `npm test -- --kinds hosts` needs.
+ * `npm run bench -- hosts [--baseline COMMIT] [--rounds N]` runs a word count with two workers on SSH hosts, in turns
+ * with an earlier commit, and with two workers on one machine, with and without the proxy in front of ZeroMQ. It needs
+ * what `npm test -- --kinds hosts` needs.
  */
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -82,7 +82,7 @@ function startCluster(each: Case, ports: number): void {
   run(each, "up", "--yes", "--file", file);
 }
 
-/** Returns sentences a second. */
+/** Returns the throughput in sentences per second. */
 async function measure(each: Case): Promise<number> {
   const { name } = each;
   const homes = each.hosts.length === 0 ? [lab.localHome] : listHosts(each).map(({ disk }) => join(disk, hostsHome));

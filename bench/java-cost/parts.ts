@@ -21,10 +21,10 @@ import {
 type Words = Awaited<ReturnType<typeof submitWords>>;
 
 const withServices = ["up", "--with", "kafka,redis,mysql", "--ports", "free", "--yes"];
-/** Java's compilers go on for some seconds after a start. */
+/** Java's JIT compilers stay busy for a few seconds after startup. */
 const settleMs = 6000;
 const windowMs = 8000;
-/** At full speed they need this long on two cores. */
+/** The JIT warm-up time at full load on two cores. */
 const fullSpeedAfterMs = 40_000;
 const lateAfterMs = 300_000;
 
@@ -60,7 +60,7 @@ export async function measureFullSpeed({ root, home }: Side): Promise<Figures> {
   return { "one worker at full speed, lines/s": linesPerSecond, "one worker at full speed, PSS in MB": pssMb };
 }
 
-/** The rounds are consecutive readings of the same workers. `ready` is called when the cluster has taken its ports. */
+/** Measures the same workers in consecutive rounds. Calls `ready` once the cluster has bound its ports. */
 export async function measureLate({ root, home }: Side, rounds: number, ready = () => {}): Promise<Figures[]> {
   await using cluster = await BenchCluster.make(root, home);
   await cluster.run("up", "--ports", "free");
@@ -81,7 +81,7 @@ async function measureSlow(cluster: BenchCluster, words: Words): Promise<number>
   return corePercent;
 }
 
-/** The rounds are saves in one session. Each comes when `dev` is at rest, since a student thinks in between. */
+/** Measures one save per round in a single `dev` session, waiting until `dev` is idle before each save. */
 export async function measureDev({ root, home }: Side, rounds: number): Promise<Figures[]> {
   const cwd = join(home, "brief");
   const source = await readFile(join(import.meta.dirname, "brief.java"), "utf8");

@@ -13,7 +13,10 @@ const solution = `orders.groupBy(new Fields("city"))
 const ordersPerSecond = 2;
 const leadMs = 2000;
 
-/** Submits it as `exact`, and returns its worker's share of a core in percent. Throws if the totals are wrong. */
+/**
+ * Submits the solution as `exact`, and returns its worker's CPU usage in percent of a core. Throws if the totals are
+ * wrong.
+ */
 export async function measurePipelineLab(cluster: BenchCluster, forMs: number): Promise<number> {
   const project = join(cluster.folder, "lab-24");
   const source = join(project, "src/main/java/org/example/Exact.java");

@@ -1,4 +1,4 @@
-/** One of the two builds that are compared, with a cluster and what it costs. */
+/** Runs a cluster of one of the two compared builds, and measures its resource usage. */
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { readdir, readFile, readlink } from "node:fs/promises";
@@ -11,7 +11,7 @@ import { readChildrenCpuSeconds, readCpuSeconds } from "../processes.ts";
 export interface Side {
   /** The folder of the built storm-lab. */
   readonly root: string;
-  /** Its STORM_LAB_HOME, which keeps jars and class archives from one run to the next. */
+  /** The build's STORM_LAB_HOME, which caches jars and class archives between runs. */
   readonly home: string;
 }
 
@@ -34,7 +34,7 @@ export async function measureCpuSeconds(home: string, work: () => Promise<unknow
   return (await readAll()) - before;
 }
 
-/** Returns the processes that work in this home, and have `word` in their command. `ps` would cost processor time. */
+/** Finds the processes of `home` whose command contains `word`. Avoids `ps`, which would add CPU time. */
 export async function findProcesses(home: string, word = ""): Promise<number[]> {
   const pids = (await readdir("/proc")).map(Number).filter(Number.isInteger);
   const matches = async (pid: number) => {
@@ -67,7 +67,7 @@ export async function countLoggedErrors({ folder }: BenchCluster, name: string):
   return errors.length;
 }
 
-/** Returns when its workers have ended. */
+/** Kills the topology, and waits for its workers to exit. */
 export async function killTopology(cluster: BenchCluster, name: string): Promise<void> {
   await cluster.run("kill", name, "-w", "0");
   await waitUntil("the workers to end", async () => (await findWorkers(cluster)).length === 0);

@@ -1,7 +1,4 @@
-/**
- * The cases of large keyed states. The sides of a case take turns, and the first is the one that the
- * others are compared with.
- */
+/** The benchmark cases for large keyed states. A case's sides run alternately, and the first is the baseline. */
 import { wordsPerSentence } from "../word-count/sentences.ts";
 import { batchSentences, type Workload, windowSlide } from "./options.ts";
 
@@ -9,13 +6,13 @@ export interface Side {
   readonly label: string;
   readonly build: "earlier" | "present";
   readonly workload: Workload;
-  /** The work before the first turn. It makes all keys. */
+  /** The units of work before the first turn, which create all keys. */
   readonly warmUpUnits: number;
   /** The work of one turn, for each of the case's figures. */
   readonly turnUnits: readonly number[];
   /** Limits the rounds of a side that takes long. */
   readonly roundsMax?: number;
-  /** The highest ratio to the first side that is asked. */
+  /** The maximum acceptable ratio to the first side. */
   readonly ratioMax?: number;
   /** True: the workers are killed after the last turn, and the counts are checked when the state has loaded again. */
   readonly reloads?: true;
@@ -43,7 +40,7 @@ export function listCases(scale: number): Case[] {
   ];
 }
 
-/** Returns the sentences of the fewest batches that have this many words. */
+/** Converts a number of words to sentences, rounded up to whole batches. */
 function toSentences(words: number): number {
   return Math.ceil(words / wordsPerSentence / batchSentences) * batchSentences;
 }

@@ -1,6 +1,6 @@
 /**
- * Runs a measured topology with `storm-lab local` of one build.
- * It works only when it is asked to, so several can take turns.
+ * Runs a measured topology with `storm-lab local` of one build. The topology works only on request, so that several
+ * builds can alternate.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -21,7 +21,7 @@ export class LocalProcess implements Disposable {
   readonly #checkout: string;
   readonly #workload: Workload;
   readonly #folder = mkdtempSync(join(tmpdir(), "storm-lab-keyed-state-"));
-  /** Also the number of the tasks that have a state. */
+  /** The number of workers, which equals the number of stateful tasks. */
   readonly #workers: number;
   readonly #requests = new Map<string, number>();
   #child: ChildProcess;

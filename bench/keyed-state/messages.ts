@@ -1,7 +1,4 @@
-/**
- * The benchmark asks a topology with a file in its folder, and tasks answer with files.
- * Requests of one name are numbered from 0.
- */
+/** File-based requests and responses between the benchmark and a topology. Each request type is numbered from 0. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TopologyContext } from "storm-lab";
@@ -10,7 +7,7 @@ import type { Answers, Requests } from "./options.ts";
 
 const pollMs = 20;
 
-/** Calls `handle` for each request. The benchmark sends the next one only when it has all answers. */
+/** Calls `handle` for each request. The benchmark sends the next one only when it has all responses. */
 export function onRequest<Name extends keyof Requests>(
   folder: string,
   context: TopologyContext,
@@ -28,7 +25,7 @@ export function onRequest<Name extends keyof Requests>(
   }, pollMs).unref();
 }
 
-/** Tells the benchmark that this process is one whose cost it measures. */
+/** Registers this process, so that the benchmark includes it in the measured cost. */
 export function registerProcess(folder: string): void {
   writeWhole(join(folder, `pid-${process.pid}`), String(process.pid));
 }

@@ -24,7 +24,7 @@ export const batchSentences = 20_000;
 /** A window slides by this many tuples. The work of a window comes in multiples of it. */
 export const windowSlide = 100;
 
-/** The topology answers `work` once, and each task of a state the others. */
+/** The request types. `work` gets one response; the others get one from each stateful task. */
 export interface Requests {
   readonly work: { readonly units: number };
   readonly load: null;
@@ -33,17 +33,14 @@ export interface Requests {
 }
 
 export interface Answers {
-  /** `cpuMs`: the processor time of the work, if only the topology can tell it. */
+  /** `cpuMs`: the processor time of the work, if only the topology can measure it. */
   readonly work: { readonly cpuMs?: number };
   /** The time from the opening of the state to its first value. */
   readonly load: { readonly ms: number };
   readonly check: Tally;
 }
 
-/**
- * What one task has found. `numbers` adds up the numbers of its right keys, so that a double key
- * cannot hide a missing one.
- */
+/** One task's check result. `numbers` sums the correct keys, so that a duplicate cannot hide a missing key. */
 export interface Tally {
   right: number;
   numbers: number;

@@ -1,6 +1,6 @@
 /**
- * Rolls back the state of a bolt. One tuple makes all changes. The bolt prepares them, and then the bolt behind it
- * refuses the checkpoint. The time runs from the bolt's `preRollback` until the spout learns that the tuple has failed.
+ * Rolls back the state of a bolt. One tuple makes all changes. The bolt prepares them, and then the downstream bolt
+ * fails the checkpoint. The time runs from the bolt's `preRollback` until the spout learns that the tuple has failed.
  */
 
 import {
@@ -23,13 +23,13 @@ import { tallyState } from "./stateful-count.ts";
 
 type Numbers = KeyValueState<string, number>;
 
-/** A prime, so that the changed keys differ, and lie far apart. */
+/** A prime, so that the changed keys are distinct and far apart. */
 const keyStride = 7_368_787;
 
-/** All tasks are in one thread. */
+/** A module variable is enough, because all tasks run in one thread. */
 let rollbackStart: NodeJS.CpuUsage | undefined;
 
-/** The first work fills the state, and is committed. All later work is rolled back. */
+/** Builds the topology. The first request fills the state and commits. Later requests are rolled back. */
 export function buildRollback(folder: string, keys: number): StormTopology {
   const builder = new TopologyBuilder();
   builder.setSpout("requests", () => new RequestSpout(folder));

@@ -1,7 +1,7 @@
-/** Compares what a topology has counted with the truth. Keys are numbered from 0. */
+/** Compares what a topology has counted with the expected counts. Keys are numbered from 0. */
 import type { Tally } from "./options.ts";
 
-/** Notes one key that a task has. */
+/** Records one of a task's keys in the tally. */
 export function addToTally(tally: Tally, key: number, found: number | undefined, expected: number): void {
   if (found !== expected) {
     tally.wrong ??= `key ${key} has ${found} instead of ${expected}`;
@@ -11,7 +11,7 @@ export function addToTally(tally: Tally, key: number, found: number | undefined,
   tally.numbers += key;
 }
 
-/** Describes what is wrong, unless the tasks together have each of `keys` keys once, with its right value. */
+/** Returns an error description unless each of the `keys` keys occurs exactly once, with the correct value. */
 export function findWrongTally(tallies: readonly Tally[], keys: number): string | undefined {
   const wrong = tallies.find((tally) => tally.wrong !== undefined)?.wrong;
   if (wrong !== undefined) return wrong;

@@ -84,7 +84,7 @@ function createCheckedFactory({ folder, keys, state: kind }: Options<"trident">)
   };
 }
 
-/** `words`: how many were emitted. */
+/** Checks the counts. `words` is the number of emitted words. */
 async function tallyCounts(
   state: MapState<number>,
   keys: number,
@@ -100,7 +100,7 @@ async function tallyCounts(
       const expected = Math.floor(words / keys) + (key < words % keys ? 1 : 0);
       if (found[index] !== undefined) addToTally(tally, key, found[index], expected);
     }
-    // The worker sends its heartbeats in between.
+    // Yield, so that the worker can send heartbeats.
     await setImmediate();
   }
   return tally;

@@ -1,6 +1,6 @@
 /**
- * Runs one case in its own process, since what V8 has learnt from one case would slow
- * the next: `node bench/micro/case.ts NAME`.
+ * Runs one case in its own process, since V8's type feedback from one case would slow the next: `node
+ * bench/micro/case.ts NAME`.
  */
 import { cases } from "./cases.ts";
 import { timeCase } from "./harness.ts";

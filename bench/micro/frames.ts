@@ -51,7 +51,7 @@ function createWriter(all: Rows): () => Uint8Array {
   };
 }
 
-/** Counts the values. */
+/** Returns a function that decodes a frame and counts its values. */
 function createReader(): (frame: Uint8Array) => number {
   const reader = new FrameReader();
   let count = 0;

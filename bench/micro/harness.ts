@@ -1,17 +1,17 @@
 /**
- * Times a small piece of work in turns with a plain version of the same.
- * It measures processor time, so other programs on the machine do not matter.
+ * Times a small operation alternately with a plain reference implementation. It measures CPU time, so that other
+ * programs on the machine do not affect the result.
  */
 import { median, readCpuMs } from "../kit.ts";
 
 export interface MicroCase {
-  /** How many operations one call of `run` makes. A call for each operation would be measured, too. */
+  /** The operations per call of `run`. Batching them keeps call overhead out of the measurement. */
   readonly operations: number;
   /** The result must depend on everything that was done, so that V8 cannot leave out any of it. */
   readonly run: () => number | Promise<number>;
-  /** Does the same number of operations by plain means. */
+  /** A plain reference implementation that performs the same number of operations. */
   readonly bare?: readonly [name: string, run: () => number];
-  /** The bytes that an operation receives from another process. Such a case is timed by the clock. */
+  /** The bytes that an operation receives from another process. Such a case is timed by the wall clock. */
   readonly bytes?: number;
   readonly close?: () => Promise<void>;
 }
@@ -25,11 +25,11 @@ export interface Timing {
   readonly bareName: string | null;
   /** The speed relative to the plain version; the median of the rounds. */
   readonly ratio: number | null;
-  /** Uses the results, so that V8 computes them. */
+  /** A value derived from the results, so that V8 cannot optimize the work away. */
   readonly kept: number;
 }
 
-/** After this long V8 has compiled the loops as well as it can. */
+/** The time that V8 needs to optimize the loops fully. */
 const warmUpMs = 150;
 const roundMs = 20;
 const rounds = 9;

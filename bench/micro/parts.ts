@@ -16,7 +16,7 @@ export const words: readonly string[] = Array.from({ length: batch }, (_, index)
 export const rows: ReadonlyArray<readonly unknown[]> = words.map((word) => [word]);
 
 const noTimer = { cancel: () => {} };
-/** It is never idle, so nothing has to wake it. */
+/** The loop needs no timers, because it is never idle. */
 export const loop = new Loop({ after: () => noTimer, every: () => noTimer, soon: () => {} }, () => false);
 
 export function createIds(): EdgeIds {

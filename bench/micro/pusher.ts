@@ -1,4 +1,4 @@
-/** The other process of `zeromq.ts`: pushes as many frames as it is told to, until the first process ends. */
+/** The child process of `zeromq.ts`: pushes the requested number of frames, until its parent exits. */
 import { createZeromqLinks } from "../../src/storm/transport/index.ts";
 
 const [address = "", bytes] = process.argv.slice(2);

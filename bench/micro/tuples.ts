@@ -1,4 +1,4 @@
-/** Measures a tuple's way within a worker: creation, delivery, queueing, sampling, and its ids. */
+/** Measures a tuple's path within a worker: creation, delivery, queueing, sampling, and its ids. */
 
 import { RotatingMap } from "../../src/platform/base/index.ts";
 import { LongMap } from "../../src/platform/base/long-map.ts";

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- part-labs` does labs 15 and 16 in a pseudo-terminal. It measures the time from `lab start` to the
- * first failing run, and from a save to its answer. The saves are the lab's typical mistakes, each in its own world.
+ * first failing run, and from a save to its result. The saves are the lab's typical mistakes, each in its own world.
  */
 import { globSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
@@ -42,7 +42,7 @@ for (const { lab, file, worlds, mistakes } of partTable.slice(0, 2)) {
       await measureUntil(/not yet/, () => terminal.type("\r"));
     }
     for (const text of [...Array.from({ length: rounds }, () => texts).flat(), solution]) {
-      // A save comes at any moment between two looks at the folder.
+      // Save at a random point in the folder's polling interval.
       await sleep(500 + Math.random() * 300);
       times.push(
         await measureUntil(/not yet|no promise was broken/, () => writeFile(path, `${text}// ${times.length}\n`)),

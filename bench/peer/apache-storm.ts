@@ -32,7 +32,7 @@ const runtime = createRealRuntime({ name: "bench", self: { command: [process.exe
 const stormLab = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const topology = fileURLToPath(new URL("topology.ts", import.meta.url));
 const host = "127.0.0.1";
-/** A log writer starts each worker, and its command line contains the worker's. */
+/** Identifies processes by command line. A log writer's command line contains that of the worker it starts. */
 const roles = [
   ["org.apache.storm.LogWriter", "log writer"],
   ["org.apache.storm.daemon.worker.Worker", "worker"],
@@ -143,7 +143,7 @@ export class ApacheStorm implements ComparedCluster {
   }
 
   async stop(): Promise<void> {
-    // The supervisor ends first; otherwise it would replace its workers.
+    // Stop the supervisor first, because it would restart its workers.
     for (const rolePart of ["supervisor", ""]) {
       const chosen = (await this.processes()).filter(({ role }) => role.includes(rolePart));
       signalProcesses(chosen, "SIGKILL");

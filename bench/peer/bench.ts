@@ -101,7 +101,7 @@ async function compare(): Promise<void> {
   print(title);
   print(`${topologies.length + others.length} cases, ${rounds} rounds: about ${Math.ceil(seconds / 60)} minutes`);
   print(`each measurement goes to ${file}, from which --resume goes on\n`);
-  // storm-lab gets Storm's timeouts, since its workers stand still between their turns.
+  // storm-lab gets Storm's timeouts, since its workers are suspended between their turns.
   const clusters = { ours: await prepare("storm-lab", true), theirs: await prepare(peerColumn) };
   const getCluster = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
   const selected = suites.filter(hasSelectedCase);
@@ -182,7 +182,7 @@ function formatResults(suite: Suite): string {
   return `${[title, ...tables.filter((table) => table !== ""), ...notes].join("\n\n")}\n`;
 }
 
-/** The cluster ends with all others. */
+/** Prepares a cluster, which is stopped together with all the others. */
 async function prepare(column: Column, stormsPace = false): Promise<ComparedCluster> {
   const side = column === "storm-lab" ? await StormLab.prepare(stormsPace) : await peer.prepare();
   sides.push(side);

@@ -1,4 +1,6 @@
-/** A histogram whose buckets grow by 2^(1/32), or 2.2 %, from a microsecond on. java/meter.java has the same. */
+/**
+ * A histogram whose buckets grow by 2^(1/32), or 2.2 %, starting at a microsecond. java/meter.java is the Java version.
+ */
 
 export type Buckets = Readonly<Record<string, number>>;
 
@@ -11,7 +13,7 @@ export function toBucket(milliseconds: number): number {
   return index > 0 ? Math.min(index, bucketCount - 1) : 0;
 }
 
-/** Returns the quantile `share` of what came between two readings, accurate to half a bucket. NaN when nothing came. */
+/** Returns the quantile `share` of the samples between two readings, to within half a bucket. NaN without samples. */
 export function computeQuantileMs(readings: readonly { before: Buckets; after: Buckets }[], share: number): number {
   const counts = new Array<number>(bucketCount).fill(0);
   for (const { before, after } of readings)

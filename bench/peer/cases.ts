@@ -16,7 +16,7 @@ import type { Column, Measurement, ReportRow } from "./report.ts";
 interface Case {
   readonly name: string;
   readonly lines: readonly Omit<ReportRow, "name">[];
-  /** What storm-lab and the peer promise in this case. */
+  /** The processing guarantees of storm-lab and the peer in this case. */
   readonly guarantees?: readonly [ours: string, theirs: string];
 }
 
@@ -25,15 +25,15 @@ export interface TopologyCase extends Case {
   readonly topology: Topology;
   /** How many tuples arrive at the last bolts for one tuple of the spout. */
   readonly perTuple: number;
-  /** True: storm-lab's cluster has the pace of a classroom, not that of Storm. */
+  /** Whether storm-lab's cluster uses classroom timeouts instead of Storm's. */
   readonly hasClassroomPace?: true;
-  /** What the peer runs instead, tuned or not. */
+  /** A different topology and configuration for the peer, in both its default and tuned runs. */
   readonly peer?: { readonly topology: Topology; readonly conf: Arena["conf"] };
   /** The peer's best settings for this case. Without them its third column stays empty. */
   readonly tuned?: Arena["conf"];
 }
 
-/** Measures something else, one side after the other. */
+/** A case with a custom measurement, which runs on each side in sequence. */
 export interface OtherCase extends Case {
   /** Default: both sides with their defaults. */
   readonly sides?: readonly Column[];
@@ -70,7 +70,7 @@ export const topologyCases: readonly TopologyCase[] = [
   throughputCase("deep: 10 bolts in a row", "deep", 3),
   throughputCase("fat: tuples of 10 KB", "fat", 3),
   throughputCase("many: 100 streams", "streams", 3),
-  // The word count with other data and other bolts. Faster code must be faster here, too.
+  // Variants of the word count with other data and bolts, to check that optimizations generalize.
   throughputCase("a million distinct words", "distinct", 7),
   throughputCase("tuples of six mixed fields", "mixed", 7),
   throughputCase("bolts that answer later", "async", 7),
@@ -140,7 +140,7 @@ function wordCountCase(workers: number, acked: boolean, times: number): Topology
   };
 }
 
-/** Acked, on one worker. With one executor both sides have one core, and run the same loop. */
+/** Creates an acked, CPU-bound case on one worker. With one executor, both sides use one core. */
 function compute(executors: number): TopologyCase {
   return {
     name: `compute, 1 worker, ${executors} executor${executors === 1 ? "" : "s"}`,
@@ -171,7 +171,7 @@ function fixedRateCase(rate: number): TopologyCase {
   };
 }
 
-/** Acked, on two workers. */
+/** Creates a throughput case with acking on two workers. */
 function throughputCase(name: string, shape: Topology["shape"], times: number): TopologyCase {
   return {
     name,
@@ -181,7 +181,7 @@ function throughputCase(name: string, shape: Topology["shape"], times: number): 
   };
 }
 
-/** Acked, on one worker. The splitters take most of the time. */
+/** Creates a case with acking on one worker, in which the splitters take most of the time. */
 function splitterCase(name: string, shape: Topology["shape"], goal: ReturnType<typeof atLeast> | null): TopologyCase {
   return {
     name,
@@ -203,7 +203,7 @@ function drpcCase(workers: number): OtherCase {
   };
 }
 
-/** storm-lab has Storm's timeouts here. The shorter ones for a classroom are its default. */
+/** Measures recovery with Storm's timeouts instead of storm-lab's shorter classroom defaults. */
 async function runRecoveryCase(arena: Arena): Promise<Measurement> {
   const equal = await measureRecovery(arena, arena.side);
   if (arena.column !== "storm-lab")

@@ -12,16 +12,16 @@ export interface ClusterProcess {
 }
 
 export interface ComparedCluster {
-  /** The path of its storm.yaml. Flink has none. */
+  /** The path of the cluster's storm.yaml. Flink has none. */
   readonly config?: string;
-  /** Starts all processes. Resolves when nimbus takes topologies. */
+  /** Starts all processes. Resolves when nimbus accepts topologies. */
   start(): Promise<void>;
-  /** Resolves when nimbus has taken the topology. */
+  /** Submits a topology, and resolves when nimbus has accepted it. */
   submit(options: TopologyOptions): Promise<void>;
-  /** Kills without a delay. Resolves when the workers have ended. */
+  /** Kills a topology immediately, and resolves when its workers have exited. */
   kill(name: string): Promise<void>;
   processes(): Promise<readonly ClusterProcess[]>;
-  /** Returns a command that runs the topology in itself, without a daemon, until it is ended. */
+  /** Returns a command that runs the topology in local mode, without daemons, until it is terminated. */
   getLocalCommand(options: TopologyOptions): readonly string[];
   /** Ends every process and removes all files. */
   stop(): Promise<void>;

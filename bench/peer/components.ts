@@ -1,4 +1,4 @@
-/** The spouts and bolts of the measured topologies. java/components.java has the same for Apache Storm. */
+/** The spouts and bolts of the measured topologies. java/components.java is the equivalent for Apache Storm. */
 import {
   BaseBasicBolt,
   BaseRichBolt,
@@ -152,7 +152,7 @@ export class PassBolt extends PlainBolt {
   }
 }
 
-/** Takes the steps of a generator of random numbers. Each needs the one before it, so no compiler can leave one out. */
+/** Iterates a random number generator. Each step depends on the previous one, so none can be optimized away. */
 export class ComputeBolt extends PassBolt {
   override execute(tuple: Tuple): void {
     let state = tuple.getString(0).length;

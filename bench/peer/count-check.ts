@@ -53,7 +53,7 @@ export function findWrongCount(
   for (const line of reports.flatMap((text) => text.split("\n").filter(Boolean))) {
     const [word = "", count] = line.split(" ");
     if (Number(count) !== expected.get(word)) return `"${word}" ${count} times instead of ${expected.get(word) ?? 0}`;
-    // A word that two tasks have counted is wrong, too.
+    // Deleting the entry also detects a word that two tasks have counted.
     expected.delete(word);
   }
   const [missing] = expected;

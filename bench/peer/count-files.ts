@@ -1,15 +1,12 @@
 /**
- * The tasks' side of count-check.ts. The benchmark asks with an empty file in the topology's folder,
- * and each task answers with a file. flink/source.java and flink/counters.java write the same answers.
+ * The tasks' side of count-check.ts. A request is an empty file in the topology's folder, and each task responds with a
+ * file. flink/source.java and flink/counters.java write the same responses.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { writeWhole } from "./meter.ts";
 
-/**
- * `stop`: the sources emit no more, and say what they have emitted.
- * `report`: the counting tasks say what they have counted.
- */
+/** `stop`: the sources stop and report what they emitted. `report`: the counting tasks report their counts. */
 export type CheckRequest = "stop" | "report";
 
 /** The rows that one task of a source has emitted. */
@@ -20,7 +17,7 @@ export interface RowRange {
 
 const pollMs = 500;
 
-/** Calls `answer` once, when the benchmark asks. */
+/** Calls `answer` once, when the request arrives. */
 export function onRequest(folder: string, request: CheckRequest, answer: () => unknown): void {
   const timer = setInterval(() => {
     if (!existsSync(join(folder, request))) return;

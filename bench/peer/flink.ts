@@ -16,7 +16,7 @@ import type { TopologyOptions } from "./options.ts";
 
 export const flinkVersion = "2.3.0";
 
-/** The newest connector, whose name has the Flink that it was built for. */
+/** The latest Kafka connector. Its version includes the Flink version that it was built for. */
 const kafkaConnector = { group: "org.apache.flink", artifact: "flink-connector-kafka", version: "5.0.0-2.2" };
 
 /**
@@ -26,7 +26,7 @@ const kafkaConnector = { group: "org.apache.flink", artifact: "flink-connector-k
 export const flinkJvmOptions = ["-XX:+UseParallelGC", "-Xmx1g"];
 /** The settings of the queries with windows. A generic type would make Flink fall back to a slow serializer. */
 export const flinkQueryConf = { "execution.checkpointing.interval": "1 s", "pipeline.generic-types": false };
-/** The time of a compiler thread that has ended could not be told from that of the job. */
+/** Keeps compiler threads alive, because an exited thread's CPU time cannot be separated from the job's. */
 const keepsCompilers = "-XX:-UseDynamicNumberOfCompilerThreads";
 
 const host = "127.0.0.1";
@@ -117,7 +117,7 @@ export class Flink implements ComparedCluster {
     });
     child.once("close", (code) => {
       if (code !== null) print(`Flink ended with ${code}:\n${errors}`);
-      // Flink leaves this to a service manager.
+      // Restart the worker here, because Flink relies on a service manager for that.
       else if (options.restartsWorker && role === "worker" && this.#jobs.has(options.name))
         void this.#launch(role, options);
     });
@@ -161,9 +161,9 @@ function createSettings({ name, folder, shape, conf }: TopologyOptions): Record<
     "execution.checkpointing.mode": "EXACTLY_ONCE",
     "execution.checkpointing.storage": "filesystem",
     "execution.checkpointing.dir": pathToFileURL(join(folder, "checkpoints")).href,
-    // A restart would spoil the figures without a word.
+    // A restart would silently distort the figures.
     "restart-strategy.type": "none",
-    // The JVM stands still between its turns.
+    // The JVM is suspended between its turns.
     "heartbeat.timeout": `${timeoutMs} ms`,
     "pekko.ask.timeout": `${timeoutMs} ms`,
     "jobmanager.bind-host": host,

@@ -1,6 +1,6 @@
 /**
- * Runs one topology on several sides, one side at a time in short turns, while the others are stopped. So all have the
- * same machine, whatever else it does, and a JVM gets the half minute of work after which its code is compiled.
+ * Runs one topology on several sides in short turns, while the other sides are suspended. All sides thus see the same
+ * background load, and a JVM gets the 30 seconds of work that its JIT compiler needs.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
@@ -22,20 +22,20 @@ export interface Contestant {
   readonly conf: TopologyOptions["conf"];
   /** How many tuples arrive at the last bolts for one tuple of the spout. */
   readonly perTuple: number;
-  /** How long it runs in total before it is measured. */
+  /** The contestant's total running time before measurement begins. */
   readonly warmUpMs: number;
 }
 
 export interface MeasureOptions {
-  /** The folder for files. */
+  /** The working directory. */
   readonly work: string;
   readonly rounds: number;
   readonly measureMs: number;
 }
 
-/** Warming up happens in turns, too. No worker may be stopped longer than its supervisor waits. */
+/** Warm-up is split into turns, so that no worker is suspended for longer than its supervisor's timeout. */
 const warmUpTurns = 7;
-/** After a stop, queued work needs this long to finish, and the meters to write new files. */
+/** The time after resuming for queues to drain and meters to write new files. */
 const settleMs = 1200;
 
 type Measurements = ReadonlyMap<Column, readonly Measurement[]>;
@@ -56,7 +56,7 @@ export async function measureInterleaved(
       await startMissing(runners, contestants, options.work);
       measured.push(await measureRounds(runners, options));
       const finished = [...runners].filter((runner) => !cases[index + 1]?.some((next) => runner.runs(next)));
-      // All go on at once, since a check may take longer than a supervisor waits for a paused worker.
+      // Resume all runners together, because a check may outlast the supervisor's timeout for a paused worker.
       await Promise.all(finished.map((runner) => runner.check()));
       for (const runner of runners) runner.assertAlive();
       for (const runner of finished) runners.delete(runner);
@@ -64,7 +64,7 @@ export async function measureInterleaved(
     }
     return measured;
   } catch (error) {
-    // A worker's end also shows as a file that is missing in /proc.
+    // The error may be a missing /proc file, caused by a worker that has exited.
     for (const runner of runners) runner.assertAlive();
     throw error;
   } finally {

@@ -10,7 +10,7 @@ import { readMeters } from "./readings.ts";
 import type { Measurement } from "./report.ts";
 import { signalProcesses } from "./worker-processes.ts";
 
-/** With a million words, the states have all their keys by then. */
+/** Enough words for the states to contain all of a million keys before the kill. */
 const wordsBeforeKill = 2_000_000;
 const wordsAfterKill = 1_000_000;
 

@@ -12,29 +12,26 @@ import { findFirstAfter, readMeters } from "./readings.ts";
 import type { Column, Measurement } from "./report.ts";
 import { signalProcesses } from "./worker-processes.ts";
 
-/** Where to measure, and for how long. */
+/** The environment and durations of a measurement. */
 export interface Arena {
   readonly column: Column;
   /** A cluster without a topology. It runs, unless the suite is local. */
   readonly side: ComparedCluster;
   /** The peer's cluster, whichever side is measured. */
   readonly peer: ComparedCluster;
-  /** Is disposed of when the suite ends, also by a signal. */
+  /** Resources to dispose of when the suite finishes or is interrupted by a signal. */
   readonly resources: AsyncDisposableStack;
   /** The value of `--before`: a built checkout of the earlier commit that a case compares with. */
   readonly before: string | undefined;
-  /**
-   * Returns another cluster of the same kind that does not run yet.
-   * `stormsPace`: with Storm's timeouts where its own are shorter.
-   */
+  /** Creates another cluster of the same kind without starting it. `stormsPace` selects Storm's timeouts. */
   createCluster(stormsPace?: boolean): Promise<ComparedCluster>;
-  /** The folder for files. */
+  /** The working directory. */
   readonly work: string;
   /** Overrides each topology's conf. */
   readonly conf: TopologyOptions["conf"];
   readonly warmUpMs: number;
   readonly measureMs: number;
-  /** The share of its usual work that a case does: 1, or less with `--quick`. */
+  /** The workload's scale factor: 1, or less with `--quick`. */
   readonly scale: number;
 }
 
@@ -61,7 +58,7 @@ export async function measureCosts({ side, measureMs }: Arena): Promise<Measurem
   return { figures: { "all, MB": sumMemoryMb(processes) }, processes };
 }
 
-/** Measures from no process at all to the first tuple that is acked, or without acks to the first that arrives. */
+/** Measures from a cold start to the first acked tuple, or to the first received tuple if acking is off. */
 export async function measureColdStart(arena: Arena, topology = slowWords): Promise<Measurement> {
   const options = await createOptions(arena, topology);
   const side = await arena.createCluster();
@@ -82,7 +79,7 @@ export async function measureRecovery(arena: Arena, side: ComparedCluster): Prom
   return killWorkers(side, options);
 }
 
-/** Measures the life of a jar on a cluster: its start, the memory of all processes, and its return after kill -9. */
+/** Measures a jar's startup time, the memory of all processes, and the recovery time after kill -9. */
 export async function measureJar(arena: Arena): Promise<Measurement> {
   const { side, warmUpMs } = arena;
   const topology: Topology = { ...slowWords, isJar: true };
@@ -112,7 +109,7 @@ async function killWorkers(side: ComparedCluster, options: TopologyOptions): Pro
   return seconds;
 }
 
-/** Returns when a process that began to count after `sinceMs` had its first tuple, in seconds since then. */
+/** Returns the seconds from `sinceMs` to the first tuple of a process that began counting after that time. */
 export async function measureFirstTuple({ folder, acked }: TopologyOptions, sinceMs: number): Promise<number> {
   let first: number | undefined;
   await waitUntil("the first tuples", async () => {
@@ -134,7 +131,7 @@ export function sumMemoryMb(processes: Measurement["processes"]): number {
   return processes.reduce((sum, { pssMb }) => sum + pssMb, 0);
 }
 
-/** Resolves with a function that returns what each process has cost since. */
+/** Starts measuring, and returns a function that reports each process's resource usage so far. */
 export async function watchCosts(
   processes: readonly ClusterProcess[],
 ): Promise<() => Promise<Measurement["processes"]>> {

@@ -47,7 +47,7 @@ export class Meter {
   }
 }
 
-/** The file is written under another name first, so that a reader never sees half of it. */
+/** Writes a file atomically, through a temporary file. */
 export function writeWhole(file: string, text: string): void {
   writeFileSync(`${file}.new`, text);
   renameSync(`${file}.new`, file);

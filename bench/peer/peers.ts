@@ -16,9 +16,9 @@ export interface Suite {
   /** The value of `--suite`. */
   readonly name: string;
   readonly title: string;
-  /** True: its cases start their own programs, and need no daemons. */
+  /** Whether the cases start their own programs and need no daemons. */
   readonly isLocal?: true;
-  /** For the estimate: the time of one round of each of its other cases. */
+  /** The estimated duration of one round of each `OtherCase`. */
   readonly roundSeconds: number;
   readonly topologyCases: readonly TopologyCase[];
   readonly otherCases: readonly OtherCase[];
@@ -30,11 +30,11 @@ export interface Peer {
   readonly columns: Columns;
   readonly version: string;
   readonly suites: readonly Suite[];
-  /** How long its JVM works before it is measured. */
+  /** The warm-up time of the peer's JVM. */
   readonly warmUpMs: number;
   /** The length of a measured turn. */
   readonly measureMs: number;
-  /** For the estimate: the time of a topology besides warming up, with submission and kill. */
+  /** The estimated time per topology, including submission and kill but not warm-up. */
   readonly topologySeconds: number;
   /** Prepares everything, but starts no process. */
   prepare(): Promise<ComparedCluster>;

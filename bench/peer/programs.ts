@@ -1,6 +1,4 @@
-/**
- * Measures programs besides the clusters: a local run from its start, and DRPC calls by the same client for both sides.
- */
+/** Measures the startup of a local run, and DRPC calls with the same client for both sides. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -16,7 +14,7 @@ const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url
 const answerPollMs = 100;
 const manyClients = 1000;
 
-/** Measures from the start of a program that runs the topology in itself to the first counted word. */
+/** Measures from the start of a local-mode program to the first counted word. */
 export async function measureLocal(arena: Arena): Promise<Measurement> {
   const options = await createOptions(arena, { ...plainWords, acked: false });
   const [command = "", ...args] = arena.side.getLocalCommand(options);

@@ -1,4 +1,4 @@
-/** Reads the meters' files: when the first tuples came, how many come in a second, and how long they take. */
+/** Reads the meters' files to compute time to first tuple, throughput and latency. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { computeQuantileMs } from "./buckets.ts";
@@ -20,7 +20,7 @@ export async function readTaskFiles(folder: string, prefix: string): Promise<Rea
   );
 }
 
-/** Returns when a process that counts now has first counted something after `sinceMs`. Undefined: none has. */
+/** Returns the time of the first count of a process that began counting after `sinceMs`, if there is one. */
 export function findFirstAfter(readings: Readings, sinceMs: number): number | undefined {
   const all = [...readings.values()].map(({ firstMs }) => firstMs).filter((ms) => ms > sinceMs);
   return all.length === 0 ? undefined : Math.min(...all);
@@ -44,7 +44,7 @@ export function computeLatencies(before: Readings, after: Readings): Record<stri
   return Object.fromEntries(latencies.filter(([, ms]) => !Number.isNaN(ms)));
 }
 
-/** `at` gives the milliseconds that this share of all latencies stays below. */
+/** Computes latency percentiles. `at` returns a quantile in milliseconds. */
 export function computePercentiles(at: (share: number) => number): Record<string, number> {
   return { "p50 ms": at(0.5), "p99 ms": at(0.99), "p99.9 ms": at(0.999) };
 }

@@ -1,11 +1,11 @@
-/** The values that the measured spouts emit, by shape. java/rows.java has the same. */
+/** The values that the measured spouts emit, by shape. java/rows.java is the Java version. */
 import { sentences } from "../word-count/sentences.ts";
 import type { Shape } from "./options.ts";
 
 export type Rows = (index: number) => unknown[];
 
 const distinctWords = 1_000_000;
-/** One order would not do: a state that stores its keys as they first come would then be read in sequence. */
+/** Several orders are needed, because a state that stores keys in insertion order would be read sequentially. */
 const scatteredOrders = 4;
 const fatBytes = 10_240;
 const longText = "x".repeat(200);

@@ -37,7 +37,7 @@ export class StormLab implements ComparedCluster {
     return new StormLab(lab, file);
   }
 
-  /** Prepares a cluster at a classroom's pace, on which a worker may yet stand still for as long as on Storm. */
+  /** Prepares a cluster with classroom timing, except that workers may be suspended for as long as on Storm. */
   static async prepareClassroomForTurns(): Promise<StormLab> {
     const cluster = await StormLab.prepare();
     const text = await readFile(cluster.#file, "utf8");

@@ -1,7 +1,4 @@
-/**
- * Signals the measured processes, and deals with one that has ended.
- * A supervisor ends a worker that was paused for too long.
- */
+/** Signals the measured processes, and handles their exit. A supervisor kills a worker that is paused for too long. */
 import { readFileSync } from "node:fs";
 import type { ClusterProcess } from "./compared-cluster.ts";
 
@@ -9,7 +6,7 @@ const attemptsMax = 3;
 
 export class WorkerEndedError extends Error {}
 
-/** Leaves out the processes that have ended. */
+/** Sends a signal to the processes, skipping those that have exited. */
 export function signalProcesses(processes: readonly ClusterProcess[], signal: NodeJS.Signals): void {
   for (const { pid } of processes) {
     try {
@@ -45,7 +42,7 @@ export async function repeatIfWorkerEnds<T>(
   return undefined;
 }
 
-/** A zombie still takes signals, so this reads the state. Source: proc_pid_stat(5), field 3. */
+/** Reads the process state, because signalling a zombie succeeds. Source: proc_pid_stat(5), field 3. */
 function isAlive(pid: number): boolean {
   try {
     return !/\) [ZX] [^)]*$/.test(readFileSync(`/proc/${pid}/stat`, "latin1"));

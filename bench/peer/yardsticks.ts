@@ -1,4 +1,4 @@
-/** Measures what no runtime on this machine can surpass: the counting alone, the codec alone, the wire alone. */
+/** Measures upper bounds for this machine: counting, the codec and the network, each in isolation. */
 import { median, runForFigures } from "../kit.ts";
 import type { Timing } from "../micro/harness.ts";
 import { runBareAckedLoop, runBareLoop } from "../word-count/bare.ts";

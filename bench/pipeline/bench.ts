@@ -1,4 +1,4 @@
-/** Works off one backlog from Kafka to Redis with the present build and with an earlier commit, in turns. */
+/** Processes one backlog from Kafka to Redis with the present build and with an earlier commit, in turns. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -14,7 +14,7 @@ import { Rival } from "./rival.ts";
 interface Case {
   /** The arguments of `endless.ts`. */
   readonly args: readonly string[];
-  /** The turns are short, so that both sides have the same machine. Default: 200. */
+  /** The turns are short, so that both sides see the same background load. Default: 200. */
   readonly turnMs?: number;
 }
 
@@ -75,7 +75,7 @@ for (const name of names) {
 print(`${names.length - failed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
 
-/** Starts both builds anew, and returns the median of the present speed divided by the baseline's. */
+/** Starts both builds afresh, and returns the median of the present speed divided by the baseline's. */
 async function measurePair({ args, turnMs = 200 }: Case, baselineScript: URL): Promise<number> {
   using present = await Rival.start(new URL("endless.ts", import.meta.url), args, warmUpMs);
   using baseline = await Rival.start(baselineScript, args, warmUpMs);

@@ -1,11 +1,8 @@
 /** Decides whether a case has become slower than the baseline. */
 
-/**
- * A pair of processes is slow below this part of the baseline's speed.
- * Two processes of one build differ by less; see bench/RESULTS.md.
- */
+/** The fraction of the baseline's speed below which a pair counts as slow. Noise is smaller; see bench/RESULTS.md. */
 const ratioMin = 0.9;
-/** No two processes compile to the same code. So the majority of five pairs decides. */
+/** The majority of five pairs decides, because JIT output varies between processes. */
 const majority = 3;
 
 export interface Verdict {

@@ -1,6 +1,5 @@
 /**
- * Runs a process in short turns and stops it in between.
- * Two processes that are compared this way have the same machine, whatever else it does.
+ * Runs a process in short turns and suspends it in between, so that compared processes see the same background load.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -12,7 +11,7 @@ interface Progress {
   readonly atMs: number;
 }
 
-/** After a stop, the processes need this long to talk to each other again. */
+/** The time that the processes need to resume communicating after being suspended. */
 const settleMs = 50;
 const answerLimitMs = 30_000;
 
@@ -36,7 +35,7 @@ export class Rival implements Disposable {
     return rival;
   }
 
-  /** Returns what the process does in a second, measured for `ms`. */
+  /** Runs the process for `ms`, and returns its units of work per second. */
   async run(ms: number): Promise<number> {
     this.#signal("SIGCONT");
     await sleep(settleMs);

@@ -20,7 +20,7 @@ const { values } = parseArgs({
   },
 });
 const shareMin = 0.95;
-/** The page asks this often. */
+/** The page's polling interval. */
 const everyMs = 1000;
 const keysAtOnce = 10_000;
 const looksMax = 60;
@@ -31,7 +31,7 @@ await lab.run("up", "--zookeeper", "1", "--supervisors", "1", "--ports", "free",
 const { databases } = createRealRuntime({ name: "bench", self: { command: [] }, level: "error" });
 await using stack = new AsyncDisposableStack();
 const redis = stack.adopt(await databases.open("redis://127.0.0.1:6379"), (own) => own.close());
-// A rewrite of the log would fall into some periods only.
+// A rewrite of Redis's log would affect only some periods, and skew the comparison.
 await redis.run([
   ["CONFIG", "SET", "auto-aof-rewrite-percentage", 0],
   ["CONFIG", "SET", "save", ""],
@@ -41,7 +41,7 @@ for (let first = 0; first < Number(values.keys); first += keysAtOnce)
 const submitted = await lab.run("submit", fileURLToPath(new URL("topology.ts", import.meta.url)));
 const path = `topology/${/as (totals-[\d-]+)/.exec(submitted)?.[1]}`;
 const api = `${(await lab.run("open", "--print")).trim()}api/v1/`;
-/** What the page asks for besides the results, and after how many seconds it asks again. */
+/** The page's other requests, with their polling intervals in seconds. */
 const otherRequests = [
   [path, 1],
   [`storm-lab/${path}/streams?sys=true`, 1],

@@ -62,7 +62,7 @@ async function measure(): Promise<{ times: number[]; polled: number; alone: numb
   return { times: times.sort((a, b) => a - b), polled, alone };
 }
 
-/** Each client begins at another moment of the second. */
+/** Polls the URL. Clients are staggered across the second. */
 async function poll(url: string, number: number, endMs: number, times: number[]): Promise<void> {
   await sleep((number / pollers) * everyMs);
   for (let dueMs = performance.now(); dueMs < endMs; dueMs += everyMs) {

@@ -19,12 +19,9 @@ import { countSentences } from "../word-count/cases.ts";
 
 const { values } = parseArgs({ allowPositionals: true, options: { rounds: { type: "string", default: "8" } } });
 const wordCount = fileURLToPath(new URL("../word-count/topology.ts", import.meta.url));
-/**
- * The compiler needs a certain amount of work, however long that takes.
- * Only one sentence in a thousand warms up the code of traces.
- */
+/** Warm-up is counted in work, not time. It is long because only one sentence in a thousand runs tracing code. */
 const warmUpSentences = 4_000_000;
-/** Prometheus asks once in this time. */
+/** The measurement period, which includes one Prometheus scrape. */
 const measureMs = 10_000;
 const lookMs = 10;
 const warmUpLookMs = 500;

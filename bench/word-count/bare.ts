@@ -1,7 +1,7 @@
 /** The same word count as one hand-written loop without a runtime. Other cases are compared with it. */
 import { sentences } from "./sentences.ts";
 
-/** Returns sentences a second. */
+/** Runs the loop, and returns sentences per second. */
 export function runBareLoop(measureMs: number): number {
   const counts = new Map<string, number>();
   return measureRate(measureMs, (sentence) => {

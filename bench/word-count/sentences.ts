@@ -8,8 +8,8 @@ const literals = [
 ];
 
 /**
- * Made from bytes, like lines from a file or a socket.
- * V8 remembers how it has split literals, which would save the very work that is measured.
+ * Made from bytes, like lines from a file or a socket. V8 caches the splitting of literals, which would skip the work
+ * that is measured.
  */
 export const sentences: readonly string[] = literals.map((text) => Buffer.from(text).toString("latin1"));
 

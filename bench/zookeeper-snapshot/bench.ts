@@ -51,7 +51,7 @@ async function writeAll(client: ZooKeeperClient, op: "create" | "setData"): Prom
     await client.multi(Array.from({ length: nodesInMulti }, (_, index) => ({ op, path: `/${batch}-${index}`, data })));
 }
 
-/** Returns the longest read in ms. */
+/** Reads repeatedly until `end` resolves, and returns the maximum latency in ms. */
 async function readUntil(client: ZooKeeperClient, end: Promise<void>): Promise<number> {
   let isOver = false;
   let longestMs = 0;

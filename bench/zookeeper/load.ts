@@ -66,7 +66,7 @@ async function openCallers(count: number): Promise<Caller[]> {
   return Promise.all(Array.from({ length: count }, (_, index) => Caller.open(ports[index % ports.length] ?? 0)));
 }
 
-/** Each caller sends one request after the other. Returns answered requests a second. */
+/** Runs callers that each send requests sequentially, and returns completed requests per second. */
 async function measureClosedLoop(
   count: number,
   request: (path: string) => ClientRequest,
@@ -106,8 +106,7 @@ async function measureClosedLoop(
 }
 
 /**
- * Returns the milliseconds from a change until the last of a thousand watchers, each with its own
- * session, has heard of it.
+ * Returns the milliseconds from a change until the last of a thousand watchers, each with its own session, is notified.
  */
 async function measureFanOut(): Promise<Record<string, number>> {
   const watchers = await openCallers(1000);
@@ -135,7 +134,7 @@ async function measureFanOut(): Promise<Record<string, number>> {
   return { lastToldMs: quantile(tookMs, 0.5) };
 }
 
-/** Measures from no connection to the first answer in a new session. */
+/** Measures the time to connect, open a session and receive the first response. */
 async function measureConnect(): Promise<Record<string, number>> {
   const tookMs: number[] = [];
   for (let count = 0; count < 50; count++) {

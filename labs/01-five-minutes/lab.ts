@@ -156,7 +156,7 @@ async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<E
   const now = await listWorkerSlots(cluster);
   const fresh = now.filter((worker) => !before.map(formatWorker).includes(formatWorker(worker)));
   const haveProcesses = fresh.length > 0 && now.length >= expectedWorkers;
-  // A worker has a process long before it works.
+  // A worker's process exists long before it processes tuples.
   const met = haveProcesses && (await cluster.readPublished(now[0]?.topologyId ?? "")).length >= expectedWorkers;
   const isWhereItWas = fresh.every(({ place }) => before.some((worker) => worker.place === place));
   const addresses = now.map(formatWorker).join(", ");

@@ -1,6 +1,4 @@
-/**
- * What differs when lab 2 is done in Java. Each repair builds on the one before, since Java workers are slow to start.
- */
+/** The Java variant of lab 2. Each fix builds on the previous one, because Java workers are slow to start. */
 import { type Action, addJavaLines, type JavaParts, javaEdit } from "storm-lab/lab";
 import { boltLines, createFirstCheck, places } from "./first-topology.ts";
 

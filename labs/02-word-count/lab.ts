@@ -22,7 +22,7 @@ const kill: Action = ["kill", topology, "-w", "0"];
 const repaired: readonly Action[] = [kill, "solution", submit];
 const again: readonly Action[] = [kill, "starter", submit];
 const whereToLook = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
-/** Java workers log their settings in braces, too, but not all of those are numbers. */
+/** Matches a printed map of counts, but not a Java worker's logged settings, which have non-numeric values. */
 const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/m;
 const notRunningText = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
 const lateAcks = {
@@ -101,7 +101,7 @@ export const wordCountTraps: ClusterLab = {
   ],
 };
 
-/** Returns what the checks need of the running topology. Null: none runs. */
+/** Reads the state of the running topology for the checks. Returns null if none is running. */
 async function readRunning({ cluster }: CheckContext): Promise<(WordCounts & { readonly page: UiTopology }) | null> {
   const running = await cluster.findTopology(topology);
   return running === null ? null : { page: running, ...(await readCounts(cluster, running)) };
@@ -182,8 +182,8 @@ async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
       ? { en: `; but its ${lines} lines were read ${read} times`, zh: `；但 ${lines} 行文本一共读了 ${read} 次` }
       : { en: "", zh: "" };
   return {
-    // A count that will be twice as large passes the right number on its way, and stays near it while one of two
-    // workers is still starting.
+    // A count that ends up doubled passes through the correct value, and stays near it while one of two workers is
+    // still starting.
     met: total === words && read === lines && running.isComplete,
     expected,
     seen: {
@@ -247,7 +247,7 @@ async function checkAllAcked(context: CheckContext): Promise<Evidence> {
   // Lines are acked also when no word is anchored to them, or when the ack comes before the words.
   const bolts = acked + failed > 0 ? await readBoltAcks(context.cluster, running.page) : [];
   const untracked = bolts.find(({ acksEarly, tracked }) => acksEarly || (areLinesAcked && tracked === 0));
-  // Each worker reports at its own time.
+  // Workers report at different times.
   const isUnreported = untracked?.executed === 0;
   const wasLate =
     failed > 0 && untracked === undefined && bolts.every((bolt) => bolt.executed > 0 && bolt.acked === bolt.executed);
@@ -283,7 +283,7 @@ function describeUntracked(bolt: BoltAcks | undefined): Evidence["seen"] {
   };
 }
 
-/** Counts the text in another way than the topology. */
+/** Computes the expected counts independently of the topology. */
 async function countText({
   cluster,
   folder,

@@ -4,20 +4,20 @@ import { type LabCluster, parsePrintedCounts } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
 
 export interface WordCounts {
-  /** The map of each task that counts. */
+  /** The word counts of each counting task. */
   readonly counts: readonly Readonly<Record<string, number>>[];
   readonly spouts: readonly Readonly<Record<"emitted" | "acked" | "failed" | "pending", number>>[];
-  /** False: a spout task has not told its numbers yet. */
+  /** Whether all spout tasks have reported their counters. */
   readonly isComplete: boolean;
 }
 
-/** What the tasks of a bolt have acked. `tracked` counts the tuples that belonged to a tuple tree. */
+/** The ack counts of a bolt's tasks. `tracked` counts the tuples that belonged to a tuple tree. */
 export interface BoltAcks {
   readonly id: string;
   readonly executed: number;
   readonly acked: number;
   readonly tracked: number;
-  /** True: it anchors to tuples that it has acked before. Storm's own worker does not tell that. */
+  /** Whether the bolt anchors to tuples that it has already acked. Apache Storm's worker does not report this. */
   readonly acksEarly: boolean;
 }
 
@@ -48,7 +48,7 @@ export async function readBoltAcks(cluster: LabCluster, { id, bolts }: UiTopolog
   });
 }
 
-/** A bolt tells the acker of each tuple that belongs to a tree. */
+/** Reads a Java bolt's ack counts. A bolt sends the acker a message for each tuple in a tuple tree. */
 async function readJavaAcks(cluster: LabCluster, topologyId: string, id: string): Promise<BoltAcks> {
   const { inputStats = [], outputStats } = await cluster.ui.getComponent(topologyId, id, { query: { sys: "true" } });
   const { executed = 0, acked = 0 } = inputStats.find(({ stream }) => stream === "default") ?? {};
@@ -71,7 +71,7 @@ async function readJavaCounts(cluster: LabCluster, running: UiTopology): Promise
     spouts: pages.map(({ outputStats }) => {
       const findStream = (name: string) => outputStats.find(({ stream }) => stream === name);
       const { emitted = 0, acked = 0, failed = 0 } = findStream("default") ?? {};
-      // A spout tells the acker of each tuple that has a message id.
+      // A spout sends the acker a message for each tuple that has a message id.
       return {
         emitted,
         acked,

@@ -1,4 +1,4 @@
-/** Finds out how many tuples each task has got, from the cluster's graph and the tasks' own counters. */
+/** Finds out how many tuples each task has received, from the cluster's graph and the tasks' own counters. */
 
 import type { Evidence, LabCluster } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
@@ -31,8 +31,8 @@ interface ReaderTask {
 }
 
 /**
- * Returns null when no such topology runs. It also waits until every worker has reported, since the tasks of the
- * others would look idle.
+ * Reads the tuple counts. Returns null if the topology is not running. Requires a report from every worker, because
+ * unreported tasks would look idle.
  */
 export async function readFlow(cluster: LabCluster, name: string): Promise<Flow | null> {
   const running = await cluster.findTopology(name);
@@ -116,7 +116,7 @@ function formatReader({ bolt, tasks }: Reader, what: (task: ReaderTask) => strin
   return `${bolt}: ${tasks.map((task) => `task ${task.taskId} → ${what(task)}`).join(", ")}`;
 }
 
-/** Names and numbers are the same in every language. */
+/** Wraps text that needs no translation, such as names and numbers. */
 function toText(text: string): Evidence["seen"] {
   return { en: text, zh: text };
 }

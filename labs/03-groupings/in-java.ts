@@ -1,4 +1,4 @@
-/** What differs when lab 3 is done in Java. */
+/** The Java variant of lab 3. */
 import { type Action, addJavaLines, type JavaParts, javaEdit } from "storm-lab/lab";
 
 const again: Action = ["submit", ".", "--replace"];

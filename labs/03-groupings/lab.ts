@@ -218,7 +218,7 @@ function advise(seen: Evidence["seen"], applies: boolean, { en, zh }: Evidence["
   return applies ? { en: `${seen.en}. ${en}`, zh: `${seen.zh}。${zh}` } : seen;
 }
 
-/** Returns the reader of the stream without a name. */
+/** Finds the bolt that reads the default stream with this grouping. */
 function findReader(readers: readonly Reader[], grouping: string): Reader | undefined {
   return readers.find((reader) => reader.grouping === grouping && reader.stream === "default");
 }
@@ -227,7 +227,7 @@ function describeNoReader(grouping: string): Evidence["seen"] {
   return { en: `no bolt reads by ${grouping} grouping`, zh: `没有 bolt 使用 ${grouping} grouping` };
 }
 
-/** Nothing flows while no topology runs, or while its workers start. */
+/** Creates a check of the tuple flow. No flow exists until the topology's workers have started. */
 function createFlowCheck(
   expected: Evidence["expected"],
   judge: (flow: Flow, cluster: LabCluster) => Verdict | Promise<Verdict>,

@@ -1,4 +1,4 @@
-/** What differs when lab 4 is done in Java. */
+/** The Java variant of lab 4. */
 import { type Action, type JavaParts, javaEdit } from "storm-lab/lab";
 
 const submit = ["submit", ".", "WorkTopology"];

@@ -77,7 +77,7 @@ export const workersExecutorsTasks: Lab = {
       id: "tasks",
       kind: "do",
       check: createTopologyCheck({ en: "work runs in 8 executors", zh: "work 在 8 个 executor 里运行" }, (running) => {
-        // Just after a submit, nimbus names the executors that were asked for, even if there are fewer tasks.
+        // Just after a submit, nimbus reports the requested executors, even if there are fewer tasks.
         const { executors, tasks } = getWorkBolt(running);
         return { met: executors === expectedTasks && tasks >= expectedTasks, seen: describeTasks(running) };
       }),
@@ -144,7 +144,7 @@ export const workersExecutorsTasks: Lab = {
   ],
 };
 
-/** ZooKeeper has the requested number, nimbus the real one. */
+/** ZooKeeper stores the requested number of executors, while nimbus reports the actual number. */
 async function checkEightRequested(context: CheckContext): Promise<Evidence> {
   const expected = { en: "8 executors were asked for", zh: "要求过 8 个 executor" };
   const running = await context.cluster.findTopology(topology);
@@ -169,7 +169,7 @@ async function checkEightRequested(context: CheckContext): Promise<Evidence> {
 
 interface WorkSnapshot {
   readonly pids: readonly string[];
-  /** What all tasks of `work` together have done. */
+  /** The total number of tuples processed by the tasks of `work`. */
   readonly done: number;
 }
 
@@ -180,10 +180,7 @@ async function takeSnapshot({ cluster }: CheckContext): Promise<WorkSnapshot> {
   return { pids, done };
 }
 
-/**
- * A Java bolt prints its count. Storm's own numbers do not serve:
- * after a rebalance they stay those of the old workers for a while.
- */
+/** Counts processed tuples. For Java, reads the printed counts, because Storm's metrics are stale after a rebalance. */
 async function countDone(cluster: LabCluster, { id, workers }: RunningTopology): Promise<number> {
   if (!(await cluster.isJava(id))) return cluster.sumPublished("done", id);
   const logs = await cluster.readWorkerLogs({ id, workers });
@@ -192,7 +189,7 @@ async function countDone(cluster: LabCluster, { id, workers }: RunningTopology):
     const printed = [...sinceStart.matchAll(/task (\d+) (?:of work begins|has done (\d+))$/gm)];
     return new Map(printed.map(([, task, done = "0"]) => [task, Number(done)]));
   });
-  // Until all workers have started, one names no task, or an old one names a task that has moved.
+  // Until all workers have started, a new worker may report no task, and an old one a task that has moved.
   const counts = byWorker.flatMap((tasks) => [...tasks]);
   if (byWorker.some(({ size }) => size === 0) || new Map(counts).size < counts.length) return 0;
   return counts.reduce((sum, [, done]) => sum + done, 0);
@@ -244,7 +241,7 @@ async function checkBothRun({ cluster }: CheckContext): Promise<Evidence> {
   };
 }
 
-/** The number of threads depends on the machine, so the check only tells it. */
+/** The number of threads depends on the machine, so the check only reports it. */
 async function checkThreads({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: "work of primes runs in several executors", zh: "primes 的 work 在多个 executor 里运行" };
   const running = await cluster.findTopology(primes);

@@ -121,7 +121,7 @@ export const atLeastOnce: Lab = {
     {
       id: "stuck",
       kind: "break",
-      // True only when the first order has timed out and still no later one has left.
+      // Passes only if the first order has timed out and no later order has been emitted.
       check: createOrderCheck(
         { en: "one order waits, and none behind it is sent", zh: "一个订单在等待，后面的都没有发出" },
         (stats) => {
@@ -169,7 +169,7 @@ export const atLeastOnce: Lab = {
 /** What has happened to the orders, as the tasks report it. */
 interface OrderStats extends OrderEvents {
   readonly timeoutSecs: number;
-  /** Null: the spout may emit as many as it likes. */
+  /** The spout's limit on pending tuples, or null for no limit. */
   readonly maxPending: unknown;
 }
 
@@ -178,7 +178,7 @@ function isClean({ bookings, mails, acked, waiting }: OrderStats): boolean {
   return isOnce && countOrders(mails) === orders && acked === orders && waiting === 0;
 }
 
-/** An order that the student's code has made up does not count. */
+/** Counts the orders, ignoring any that the student's code invented. */
 function countOrders(byOrder: Readonly<Record<string, number>>): number {
   return Object.keys(byOrder).filter((order) => Number(order) >= 1 && Number(order) <= orders).length;
 }

@@ -1,4 +1,4 @@
-/** What differs when lab 6 is done in Java. */
+/** The Java variant of lab 6. */
 import { type JavaParts, javaEdit } from "storm-lab/lab";
 import { checkOutlivesWorkers, createHelloCheck } from "./lab.ts";
 import { callReach, mistakes } from "./mistakes.ts";

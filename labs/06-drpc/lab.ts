@@ -19,9 +19,9 @@ const reach = "reach-drpc";
 const url = "http://baidu.com";
 /** LinearDRPCTopologyBuilder gives this name to the bolt that counts followers. */
 const uniquer = "bolt2";
-/** The bolt before it, which emits the followers. */
+/** The upstream bolt, which emits the followers. */
 const emitter = "bolt1";
-/** Each task of the previous bolts also sends a report for every call; these are at most this many tuples. */
+/** An upper bound on the coordination tuples that upstream tasks send for calls. */
 const fewTuples = 100;
 const bench = ["drpc", "bench", "--function", "reach", "--arguments", url, "--clients", "4", "--seconds", "20"];
 
@@ -96,7 +96,7 @@ export const functionCalls: ClusterLab = {
   ],
 };
 
-/** The arguments are those of `storm-lab local`. */
+/** Creates a check that runs `storm-lab local` with `args`. */
 export function createHelloCheck(...args: readonly string[]): Check {
   const expected = "Results for 'hello': hello!";
   return createLocalCheck(args, { en: expected, zh: expected }, (lines) => {
@@ -109,7 +109,7 @@ export function createHelloCheck(...args: readonly string[]): Check {
   });
 }
 
-/** A call without an answer does not show whether the function is right. */
+/** Reports a call that got no response, which does not show whether the function is correct. */
 function reportNoAnswer(fn: string, expected: Evidence["expected"], where: string): Evidence {
   const seen = { en: `${fn} was called, and no answer has come yet`, zh: `调用了 ${fn}，但还没有得到结果` };
   return { met: false, isUnfinished: true, expected, seen, where };
@@ -150,7 +150,7 @@ async function checkExclamation({ cluster }: CheckContext): Promise<Evidence> {
   return { met: false, expected, seen: fixed, where };
 }
 
-/** Returns how many tuples each task of the counting bolt has got. Null: the topology does not run. */
+/** Returns how many tuples each task of the counting bolt has received. Null: the topology does not run. */
 async function countFollowersByTask({ cluster }: CheckContext): Promise<readonly number[] | null> {
   const running = await cluster.findTopology(reach);
   if (running === null) return null;
@@ -227,7 +227,7 @@ async function readKillBaseline({ cluster }: CheckContext): Promise<KillBaseline
   return { pids: workers.map(formatProcess), late, failed, lost: executed - answered - waiting };
 }
 
-/** The server does not give the calls of a Java spout to another one, so they are lost with it. */
+/** The DRPC server does not reassign a Java spout's calls, so they are lost when that spout dies. */
 export async function checkOutlivesWorkers(
   context: CheckContext,
   bad: "failed" | "lost" = "failed",
@@ -257,7 +257,7 @@ export async function checkOutlivesWorkers(
     );
     return { ...unmet, seen };
   }
-  // An earlier call of the check would count as one of the student's.
+  // If the check made its call any earlier, it would be counted as one of the student's calls.
   if (now.pids.length === 0 || (await context.cluster.call("reach", url)) === null)
     return {
       ...unmet,

@@ -1,4 +1,4 @@
-/** What the student of lab 7 types, for its solutions and its mistakes. */
+/** The student's actions in lab 7, shared by its solutions and its mistakes. */
 import type { Action, LabStep } from "storm-lab/lab";
 
 /** These lines of zoo_sample.cfg matter here. */
@@ -10,12 +10,12 @@ export function startServer(id: number): Action {
   return { start: ["zookeeper", "--config", `800${id}/zoo.cfg`], name: `800${id}`, ready: /looks for its ensemble/ };
 }
 
-/** `program`: the word after `storm-lab run`. */
+/** Starts an election candidate. `program` is the argument of `storm-lab run`. */
 export function startCandidate(name: string, ready: RegExp, program = "leader.ts"): Action {
   return { start: ["run", program, name], name, ready };
 }
 
-/** The election is proved in the same way in both languages. */
+/** Creates the election step's proof, which is the same for both languages. */
 export function createElectionProof(program: string): NonNullable<LabStep["proof"]> {
   return {
     starter: ["starter", startCandidate("anna", /^anna leads/, program)],

@@ -1,4 +1,4 @@
-/** Looks at the election of the student's own program, in the nodes that it creates. */
+/** Checks the student's leader election by inspecting the znodes that it creates. */
 
 import type { Evidence, FolderCheckContext, Text } from "storm-lab/lab";
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
@@ -39,8 +39,8 @@ async function inspectElection(
   const text = (first.data ?? "").toString();
   if (!text.endsWith(" leads"))
     return fail({ en: `${text} is first, but does not lead`, zh: `${text} 排在第一，却没有当 leader` });
-  // The first candidate has led since the last change among the candidates, and had come before it:
-  // so another one has left.
+  // If the first candidate joined before the last membership change and became leader after it, another candidate has
+  // left.
   const { czxid, mzxid } = first.stat;
   const met = czxid < election.stat.pzxid && election.stat.pzxid < mzxid;
   return {

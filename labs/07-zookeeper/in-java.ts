@@ -1,4 +1,4 @@
-/** What differs when lab 7 is done in Java. Only its last step has a program. */
+/** The Java variant of lab 7. Only the last step involves a program. */
 import { type JavaParts, javaEdit } from "storm-lab/lab";
 import { createElectionProof } from "./actions.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then fewer and fewer,
- * and at last a program of one's own.
+ * Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then server failures, and finally the student's
+ * own program.
  */
 import type { FolderLab } from "storm-lab/lab";
 import { all, alone, createElectionProof, sample, startServer } from "./actions.ts";
@@ -54,7 +54,7 @@ export const zooKeeperLab: FolderLab = {
       check: checkStandalone,
       reveals: "guess-refused",
       proof: {
-        // A server without zoo.cfg ends at once. The student begins with that.
+        // The student begins with a server that exits immediately, because it has no zoo.cfg.
         starter: [{ start: ["zookeeper"], name: "one" }],
         fails: /^zoo.cfg does not exist/,
         solution: [{ write: "zoo.cfg", text: sample }, alone],

@@ -5,7 +5,7 @@ import { fetchMode, type Mode, queryServer, readNode } from "./servers.ts";
 
 const node = "/lab";
 
-/** Returns the port for clients from zoo.cfg, or from the sample before there is one. */
+/** Returns the client port from zoo.cfg, or from the sample if zoo.cfg does not exist yet. */
 async function readClientPort(
   context: FolderCheckContext,
 ): Promise<{ readonly port: number; readonly mistake: Evidence["seen"] | null }> {

@@ -6,9 +6,9 @@ import { loadZooKeeperServer } from "../../src/zookeeper/index.ts";
 
 type Config = Awaited<ReturnType<Awaited<ReturnType<typeof loadZooKeeperServer>>["readZooConfig"]>>;
 
-/** The server of one zoo.cfg. */
+/** The server configuration parsed from one zoo.cfg. */
 export interface ServerConfig {
-  /** The path from the lab's folder. */
+  /** The path, relative to the lab's folder. */
   readonly file: string;
   readonly clientPort: number;
   /** The id in myid; 0: the server belongs to no ensemble. */
@@ -16,7 +16,7 @@ export interface ServerConfig {
   readonly config: Config;
 }
 
-/** A mistake, in the words with which the server itself refuses it. */
+/** A configuration error, with the message that the server itself would print. */
 export interface ConfigMistake {
   readonly file: string;
   readonly mistake: Evidence["seen"];
@@ -57,7 +57,7 @@ export async function readValidConfigs(context: FolderCheckContext): Promise<Ser
   return servers.sort((a, b) => a.id - b.id);
 }
 
-/** Returns the first mistake that keeps them from being one ensemble. Null: none. */
+/** Returns the first mistake that prevents the servers from forming an ensemble, or null. */
 export function findMistake(found: readonly (ServerConfig | ConfigMistake)[]): ConfigMistake | null {
   const servers: ServerConfig[] = [];
   for (const server of found) {

@@ -1,4 +1,4 @@
-/** Asks the student's servers like any client: with four-letter words, and through the client protocol. */
+/** Queries the student's servers like any client: with four-letter words, and through the client protocol. */
 
 import type { FolderCheckContext } from "storm-lab/lab";
 import { openZooKeeper, sendFourLetterWord } from "../../src/zookeeper/index.ts";
@@ -6,10 +6,10 @@ import type { ServerConfig } from "./server-configs.ts";
 
 type Runtime = FolderCheckContext["runtime"];
 
-/** `waits`: the server runs, but serves nobody without a majority. `silent`: nothing answers. */
+/** `waits`: the server is running, but has no quorum. `silent`: the server does not respond. */
 export type Mode = "leader" | "follower" | "standalone" | "waits" | "silent";
 
-/** A printed command names this port while no server serves. */
+/** The port used in printed commands while no server is serving. */
 export const usualPort = 2181;
 
 export interface ServerStatus {
@@ -20,10 +20,10 @@ export interface ServerStatus {
 
 const responseTimeoutMs = 2000;
 
-/** Returns null when nothing listens. Rejects if a server takes the connection and is slow, since it is not dead. */
+/** Sends a four-letter word. Returns null if nothing listens, and rejects if the server is merely slow. */
 export async function queryServer(runtime: Runtime, port: number, word: string): Promise<string | null> {
   return sendFourLetterWord(runtime, { host: "127.0.0.1", port }, word, responseTimeoutMs).catch((error: Error) => {
-    // An error of the connection has a cause.
+    // Connection errors carry a `cause`.
     if ("code" in error && error.code === "SL-ZK-UNREACHABLE" && error.cause === undefined) throw error;
     return null;
   });

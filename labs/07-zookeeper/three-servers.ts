@@ -46,7 +46,7 @@ export function checkMajorityLost(context: FolderCheckContext): Promise<Evidence
   return checkAlone(context, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
 }
 
-/** One server runs, and serves nobody. */
+/** Checks that one server is running, but is not serving clients. */
 async function checkAlone(context: FolderCheckContext, expected: Evidence["expected"]): Promise<Evidence> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const running = statuses.filter(({ mode }) => mode !== "silent");
@@ -65,7 +65,7 @@ export async function checkLeader(context: FolderCheckContext): Promise<Evidence
   };
 }
 
-/** The last server must not take over the lead, although its number is the highest. */
+/** Checks that the last server joins as a follower, although its id is the highest. */
 export async function checkFollower(context: FolderCheckContext): Promise<Evidence> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const met = statuses.length === expectedServers && statuses.every(isServing);

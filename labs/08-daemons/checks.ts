@@ -31,7 +31,7 @@ export async function listWorkerAddresses(cluster: LabCluster): Promise<string[]
   return filterWorkers(await cluster.listProcesses()).map(({ node }) => node);
 }
 
-/** Returns how many words were counted during this call; 0: the topology stands still. */
+/** Returns how many words were counted during this call; 0: the topology is stalled. */
 async function measureGrowth(cluster: LabCluster, [worker]: readonly Row[]): Promise<number> {
   if (worker === undefined) return 0;
   const { clock, timers } = cluster.context.runtime;
@@ -71,7 +71,7 @@ export async function checkRunsWithoutNimbus(context: CheckContext): Promise<Evi
   return { ...(await checkStillCounting(context, "kill-nimbus", rows, isDead, life)), expected };
 }
 
-/** Nimbus has noticed, too: the supervisor is no longer on its list. */
+/** Also requires that nimbus no longer lists the supervisor. */
 export async function checkRunsWithoutSupervisor(context: CheckContext): Promise<Evidence> {
   const rows = await context.cluster.listProcesses();
   const dead = listDeadSupervisors(rows).map(({ id }) => id);
@@ -99,7 +99,7 @@ export async function checkRunsWithoutSupervisor(context: CheckContext): Promise
   return { ...(await checkStillCounting(context, "kill-supervisor", rows, isNoticed, life)), expected };
 }
 
-/** The same worker processes as before must go on counting. */
+/** Checks that the same worker processes as before are still counting. */
 async function checkStillCounting(
   { cluster, baselines }: CheckContext,
   step: string,
@@ -148,7 +148,7 @@ export async function checkKnownAgain({ cluster, baselines }: CheckContext): Pro
   };
 }
 
-/** Nothing may be left where no supervisor runs, and everything must run elsewhere. */
+/** Checks that all workers have moved to nodes with a running supervisor. */
 export async function checkWorkersMoved({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const rows = await cluster.listProcesses();
   const orphaned = listDeadSupervisors(rows).map(({ node }) => node);
@@ -158,7 +158,7 @@ export async function checkWorkersMoved({ cluster, baselines }: CheckContext): P
   const addresses = workers.map(({ id }) => id.replace("worker ", "")).join(", ");
   const isElsewhere = workers.every(({ node }) => !orphaned.includes(node));
   const haveMoved = left.length > 0 && isElsewhere && workers.length >= before.length;
-  // A worker has a process long before it works.
+  // A worker's process exists long before it processes tuples.
   const met = haveMoved && (await cluster.readPublished(workers[0]?.topology ?? "")).length >= before.length;
   const advice =
     orphaned.length === 0

@@ -1,6 +1,6 @@
 /**
- * Lab 8: Storm's daemons keep their state in ZooKeeper.
- * Each is killed while a topology runs on, and continues where it was.
+ * Lab 8: Storm's daemons keep their state in ZooKeeper. Each is killed while a topology keeps running, and resumes
+ * where it left off.
  */
 import type { Action, ClusterLab } from "storm-lab/lab";
 import {

@@ -1,11 +1,11 @@
-/** The checks of the other patterns, of the ways between programs, and of workers that push to each other. */
+/** The checks of the other patterns, of transports, and of workers that push to each other. */
 
 import { pause } from "storm-lab/lab";
 import { parseNumbers, pullTasks } from "./pipeline-checks.ts";
 import { createSocketCheck, describeSilence, next, type Observation, withSocket } from "./socket-check.ts";
 import { otherTransport } from "./transport.ts";
 
-/** How long to wait for something that comes at once, or never. */
+/** The timeout for a message that arrives either immediately or never. */
 const timeoutMs = 700;
 /** How long the check leaves an answer unread. */
 const unreadMs = 300;
@@ -45,7 +45,7 @@ export const checkRequestReply = createSocketCheck({
         () => {
           isSecondSent = true;
         },
-        // The socket was closed before the message could leave.
+        // The socket was closed before the message was sent.
         () => {},
       );
       await pause(runtime.timers, unreadMs);
@@ -98,7 +98,7 @@ export const checkWordRouting = createSocketCheck({
       const { clock } = runtime;
       const endMs = clock.monotonicMs() + wordsTimeoutMs;
       const sent = new Map<string, string[]>();
-      // Each worker sends eight words in turn. If it deals them out, all of them arrive somewhere.
+      // Each worker cycles through eight words. With round-robin distribution, all of them arrive somewhere.
       while (sent.size < 2 || [...sent.values()].some((words) => words.length < wordsTotal)) {
         const message = await next(socket, Math.max(1, endMs - clock.monotonicMs()));
         if (message === null) return describeTooFew(sent);
@@ -120,7 +120,7 @@ function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): Observati
   };
 }
 
-/** If the word alone decides, each worker sends the same few words, again and again in the same order. */
+/** If routing depends only on the word, each worker repeats the same few words in the same order. */
 function judgeWords(bySender: readonly (readonly string[])[]): Observation {
   const words = new Set(bySender.flat());
   const met = words.size < wordsTotal;

@@ -14,9 +14,9 @@ import {
 const firstMs = 700;
 /** How long to wait for later tasks: five a second, shared by a few pullers. */
 const nextMs = 2000;
-/** How long the check takes no task. */
+/** How long the check stops pulling tasks. */
 const idleMs = 500;
-/** The sockets hold some megabytes of tasks from before that; this is more than they can hold. */
+/** More tasks than the sockets' buffers (a few megabytes) can hold. */
 const heldMax = 1000;
 /** Other pullers may take a few tasks meanwhile. */
 const strayTasks = 3;
@@ -95,7 +95,7 @@ function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly n
   return { met: true, seen, reality: "2" };
 }
 
-/** Returns the numbers of the next tasks; fewer when they do not come. */
+/** Returns the numbers of the next `count` tasks, or fewer after a timeout. */
 export function pullTasks(zeromq: Library, address: string, count: number): Promise<number[]> {
   return withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
     socket.connect(address);

@@ -54,7 +54,7 @@ export function describeSilence(address: string): Observation {
   return { met: false, seen: { en: `nothing came from ${address}`, zh: `从 ${address} 没有收到任何东西` } };
 }
 
-/** When there are several addresses, the last one is left free for the check. */
+/** Reads an address from `places.ts`. In a list of addresses, the last is reserved for the check. */
 async function readAddress({ runtime, folder }: FolderCheckContext, addressName: string): Promise<string | null> {
   const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/places.ts`));
   const line = new RegExp(`^export const ${addressName} = (.*)$`, "m").exec(text)?.[1] ?? "";

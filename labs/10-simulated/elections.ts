@@ -13,7 +13,7 @@ export function checkUpset(context: FolderCheckContext): Promise<Evidence> {
   return checkLeader(context, "upset.steps", majority, "zk1");
 }
 
-/** This many servers must answer clients, and one of them must lead; `leader`, if given. */
+/** Checks that the given number of servers serve clients, and that one leads (`leader`, if given). */
 async function checkLeader(
   context: FolderCheckContext,
   file: string,

@@ -1,4 +1,4 @@
-/** Lab 10: an election and an ack, step by step, and simulated clusters that repeat from their seeds. */
+/** Lab 10: an election and an ack, step by step, and simulated clusters that are reproducible from their seeds. */
 import type { Action, FolderLab } from "storm-lab/lab";
 import { checkAcked, checkCountedTwice } from "./acks.ts";
 import { checkElected, checkUpset } from "./elections.ts";
@@ -65,7 +65,7 @@ export const simulated: FolderLab = {
   ],
 };
 
-/** Begins a walk without taking a step. */
+/** Starts a step-by-step simulation without advancing it. */
 function beginWalk(scene: "election" | "ack", file: string): Action {
   return { write: file, text: `storm-lab simulate --step ${scene} --seed 3\n` };
 }

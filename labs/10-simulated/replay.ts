@@ -1,11 +1,9 @@
-/**
- * Repeats on the simulated world what the student has saved. Checks look at the result, not at the text of the file.
- */
+/** Replays the student's saved steps in the simulator, so that checks judge the result instead of the file's text. */
 
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import type { Walk } from "../../src/teaching/simulation/index.ts";
 
-/** The results by file. Checks come every two seconds, and the same text always gives the same result. */
+/** Caches results by file, because checks run every two seconds and replays are deterministic. */
 const last = new Map<string, { readonly text: string; readonly answer: Promise<unknown> }>();
 
 /** Returns null when there is no such file. */
@@ -24,11 +22,11 @@ export function memoize<Answer>(name: string, text: string, ask: () => Promise<A
 
 export interface WalkResult {
   readonly scene: Walk["scene"];
-  /** The news of all steps together. */
+  /** The events of all steps. */
   readonly news: readonly Walk["scene"]["news"][number][];
 }
 
-/** Repeats the steps in a file. Returns null when it has none yet. */
+/** Replays the steps saved in a file. Returns null if there are none yet. */
 export async function walkIn(
   context: FolderCheckContext,
   name: string,
@@ -44,7 +42,7 @@ export async function walkIn(
   });
 }
 
-/** Nothing was saved yet. */
+/** Reports that the student has not saved the file yet. */
 export function createMissingFileEvidence(name: string, expected: Evidence["expected"], where: string): Evidence {
   const seen = { en: `there is no ${name} in the lab's folder`, zh: `实验文件夹里还没有 ${name}` };
   return { met: false, expected, seen, where };

@@ -1,4 +1,4 @@
-/** Checks that saved runs are what their seeds give, and what happened in them. */
+/** Checks that saved runs match their seeds, and inspects their events. */
 
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { textPrograms } from "storm-lab/lab";

@@ -1,6 +1,4 @@
-/**
- * Checks what runs on the three machines, whoever has started it, through the web page's address and the workers' logs.
- */
+/** Checks the cluster on the three machines through its web UI and worker logs, however it was started. */
 
 import { describeError, type Evidence, type FolderCheckContext, getSpoutError, pluralize } from "storm-lab/lab";
 import { UiClient, type UiTopology } from "../../src/storm/client/index.ts";
@@ -11,7 +9,7 @@ type Text = Evidence["seen"];
 
 export const topology = "wordcount2";
 export const textFile = "/tmp/wordcount.txt";
-/** The folder of the daemons' logs, from the home folder. */
+/** The folder of the daemons' logs, relative to the home folder. */
 export const byHand = "by-hand";
 const cluster = `${home}/clusters/three`;
 export const byUp = `${cluster}/node*`;
@@ -79,7 +77,7 @@ export function checkUpCluster({ runtime }: FolderCheckContext): Promise<Evidenc
   return checkCounting(runtime, byUp);
 }
 
-/** On each machine, the newest line about the workers' work must be a count, not the reason of their end. */
+/** Checks that the latest worker log line on each machine is a count, not a fatal error. */
 async function checkCounting(runtime: Runtime, folder: string): Promise<Evidence> {
   const running = await fetchTopology(runtime);
   const hosts = [...new Set(running?.workers.map(({ host }) => host))].sort();
@@ -87,7 +85,7 @@ async function checkCounting(runtime: Runtime, folder: string): Promise<Evidence
   const outputs = await Promise.all(
     hosts.map((host) => runRemote(runtime, host, `grep -hE '\\{[^ ]+=[0-9]|Worker died' ${log}`)),
   );
-  // The student finds out which machine it is.
+  // The machine is not named, because finding it is the student's task.
   const counting = outputs.filter(({ stdout }) => /\{\S+=\d/.test(getLastLine(stdout))).length;
   return {
     met: hosts.length === expectedWorkers && counting === expectedWorkers,
@@ -103,13 +101,13 @@ async function checkCounting(runtime: Runtime, folder: string): Promise<Evidence
   };
 }
 
-/** The work has moved to the other machine. */
+/** Checks that the workers have moved to the other machine. */
 export async function checkFailover({ runtime }: FolderCheckContext): Promise<Evidence> {
   const { trouble } = await runRemote(runtime, "node3", "true");
   const workers = (await fetchTopology(runtime))?.workers ?? [];
   const hosts = workers.map(({ host }) => host).sort();
   const isReassigned = trouble !== null && hosts.length === expectedWorkers && !hosts.includes("node3");
-  // A worker has its slot long before it runs.
+  // A worker is assigned a slot long before it starts.
   const met = isReassigned && workers.every(({ uptimeSeconds }) => uptimeSeconds > 0);
   const life = trouble === null ? { en: "node3 is on", zh: "node3 开着" } : { en: "node3 is off", zh: "node3 已关机" };
   return {

@@ -1,4 +1,4 @@
-/** Asks the student's three machines with the same `ssh` that the student types. */
+/** Runs commands on the student's three machines with the same `ssh` that the student types. */
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 
 type Runtime = FolderCheckContext["runtime"];
@@ -10,7 +10,7 @@ export const home = "/opt/storm-lab";
 
 export interface SshResult {
   readonly name: string;
-  /** Null: the script has run there. */
+  /** The SSH failure, or null if the script ran. */
   readonly trouble: SshProblem | null;
   readonly code: number | null;
   readonly stdout: string;
@@ -20,7 +20,7 @@ export interface SshResult {
 type SshProblem = "unnamed" | "refused" | "silent" | "changed" | "unseen" | "password" | "other";
 
 const connectSeconds = 3;
-/** ssh ends with code 255 when it cannot log in, and prints one of these. */
+/** The exit code of ssh when it cannot log in. */
 const sshFailed = 255;
 const troubles: readonly (readonly [RegExp, SshProblem])[] = [
   [/Could not resolve hostname/, "unnamed"],
@@ -31,8 +31,8 @@ const troubles: readonly (readonly [RegExp, SshProblem])[] = [
   [/Permission denied/, "password"],
 ];
 /**
- * A machine locks out clients that fail to log in every few seconds, even the student:
- * 5 s for each failure (PerSourcePenalties of sshd_config). So failed machines are asked less often.
+ * The retry delay after a failed login. Frequent failures would lock out the student too, because sshd adds a 5 s
+ * penalty for each (PerSourcePenalties in sshd_config).
  */
 const failedLoginMs = 10_000;
 const failedLogins = new Map<string, { readonly atMs: number; readonly result: SshResult }>();
@@ -58,7 +58,7 @@ export function runOnAll(runtime: Runtime, script: string): Promise<SshResult[]>
   return Promise.all(machines.map((name) => runRemote(runtime, name, script)));
 }
 
-/** Says why the first unreachable machine cannot be asked. Null: all can. */
+/** Describes the SSH problem of the first unreachable machine, or returns null if all are reachable. */
 export function findSshProblem(answers: readonly SshResult[]): Text | null {
   for (const answer of answers) {
     const { name, trouble } = answer;

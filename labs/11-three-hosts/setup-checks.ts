@@ -23,7 +23,7 @@ export function checkLogins({ runtime }: FolderCheckContext): Promise<Evidence> 
   return checkEachMachine(runtime, "true", expected, "ssh node1", () => null);
 }
 
-/** The other machines cannot reach a loopback address. */
+/** Checks the host names. A loopback address is wrong, because the other machines cannot reach it. */
 export function checkHostNames({ runtime }: FolderCheckContext): Promise<Evidence> {
   const expected = { en: "each machine knows the three names", zh: "每台机器都认识这三个名字" };
   const script = `uname -n; getent hosts ${machines.join(" ")}`;
@@ -76,7 +76,7 @@ export function checkConfigured({ runtime }: FolderCheckContext): Promise<Eviden
   );
 }
 
-/** Returns the first machine with a mistake, in the words of `findMistake`. */
+/** Reports the first machine on which `findMistake` finds a mistake. */
 async function checkEachMachine(
   runtime: FolderCheckContext["runtime"],
   script: string,

@@ -1,4 +1,4 @@
-/** What differs when lab 12 is done in Java. The program in Python is the same. */
+/** The Java variant of lab 12. The Python program is the same. */
 import { type JavaParts, javaEdit, pythonProgram } from "storm-lab/lab";
 
 const splitWords = {

@@ -1,7 +1,4 @@
-/**
- * Lab 12: a bolt in Python. It is a process beside the worker:
- * what it says, and what happens to its tuples when it dies.
- */
+/** Lab 12: a Python bolt as a worker's subprocess: its protocol, and what happens to its tuples when it dies. */
 import {
   type Action,
   type CheckContext,
@@ -87,7 +84,7 @@ async function readCounts(cluster: LabCluster): Promise<Readonly<Record<string, 
   const running = await cluster.findTopology(topology);
   if (running === null) return null;
   if (await cluster.isJava(running.id)) {
-    // A Java bolt publishes nothing, but prints its counts. Those before the newest splitter are of an earlier worker.
+    // A Java bolt only prints its counts. Counts before the latest splitter started belong to an earlier worker.
     const printed = (await cluster.readTopologyLog(running)).split(new RegExp(ofSplitter)).at(-1) ?? "";
     return Object.fromEntries(
       [...printed.matchAll(/"(.*)" (\d+) times$/gm)].map(([, word, count]) => [word, Number(count)]),

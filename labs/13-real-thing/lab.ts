@@ -1,7 +1,4 @@
-/**
- * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back.
- * It shows what is the same and what differs.
- */
+/** Lab 13: the cluster and its running topologies switch to Apache Storm and back, to compare the two engines. */
 import {
   type CheckContext,
   type ClusterLab,

@@ -1,4 +1,4 @@
-/** What the student of lab 14 writes in TypeScript. */
+/** The student's TypeScript edits in lab 14. */
 import type { EditAction } from "storm-lab/lab";
 
 export const writeStream = editWordCount(

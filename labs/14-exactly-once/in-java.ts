@@ -1,4 +1,4 @@
-/** What differs when lab 14 is done in Java. */
+/** The Java variant of lab 14. */
 import { addJavaLines, type JavaParts, javaEdit } from "storm-lab/lab";
 
 const writeCount = [

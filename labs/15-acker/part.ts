@@ -1,4 +1,4 @@
-/** The acker as a part: its worlds, its promises, and the mistakes that students make. */
+/** Defines the acker exercise: its simulated worlds, required properties and typical mistakes. */
 import { mistake, type Part } from "../../src/teaching/checker/index.ts";
 import { type Acker, AckerRun } from "./run.ts";
 import { createScenario, type Scenario, shrink } from "./word-count.ts";

@@ -1,4 +1,4 @@
-/** Runs a word count past the student's acker, and holds each answer against what has really happened. */
+/** Feeds a word count's messages to the student's acker, and checks each result against the actual state. */
 import { inspect } from "node:util";
 import type { Text } from "storm-lab/lab";
 import type { Label, RunEvent, Violation } from "../../src/teaching/checker/index.ts";
@@ -10,16 +10,16 @@ export type Acker = (ledger: Map<string, unknown>, message: Message) => Answer |
 /** Storm's acker has three buckets, so it forgets a tree at the third tick. */
 const ticksMax = 3;
 
-/** What has really happened to a sentence. */
+/** The actual state of a sentence's tuple tree. */
 interface TreeState {
   readonly sentence: Sentence;
   /** The ids that bolts have acked. */
   readonly done: Set<number>;
   readonly received: Exclude<Message, { kind: "tick" }>[];
   hasFailed: boolean;
-  /** Since the acker first heard of it. */
+  /** The ticks since the acker received its first message about this tree. */
   ticks: number;
-  /** The tick at which its entry has left the ledger. */
+  /** The tick at which the tree's entry was removed from the ledger. */
   droppedAt: number | null;
   outcome: string | null;
 }
@@ -163,7 +163,7 @@ export class AckerRun {
   }
 }
 
-/** The acker must answer as soon as it can know, unless the sentence has taken too long. */
+/** Checks that the acker reports an outcome as soon as it is determined, unless the sentence has timed out. */
 function checkMissingAnswer({
   sentence: { root, tuples },
   received,

@@ -1,6 +1,6 @@
 /**
- * A model of a word count: which messages its sentences cause, and in which order they may arrive.
- * The acker's answers change nothing.
+ * A model of a word count: which messages its sentences cause, and in which order they may arrive. The acker's results
+ * do not affect the model.
  */
 
 import { type SeededRandom, shrinkList } from "../../src/teaching/checker/index.ts";
@@ -8,10 +8,7 @@ import type { Message } from "./solution/acker.ts";
 
 export interface Scenario {
   readonly sentences: readonly Sentence[];
-  /**
-   * What happens first. A step whose message is not on its way is left out.
-   * Then all other messages arrive, the oldest first.
-   */
+  /** The initial steps, skipping any whose message is not in flight. The remaining messages then arrive in order. */
   readonly steps: readonly ("tick" | { readonly name: string; readonly isLost: boolean })[];
   readonly hasTicks: boolean;
 }
@@ -29,20 +26,20 @@ export interface Tuple {
   readonly fails: boolean;
 }
 
-/** A message on its way: a tuple for a bolt, or news for the acker. */
+/** A message in flight: a tuple for a bolt, or an update for the acker. */
 export interface Envelope {
   readonly name: string;
   readonly from: string;
   readonly to: string;
   readonly sentence: Sentence;
   readonly carries: Tuple | Exclude<Message, { kind: "tick" }>;
-  /** What the receiver sends then. */
+  /** The messages that the receiver sends in response. */
   readonly causes: readonly Envelope[];
 }
 
 const texts = ["storm counts words", "bolts ack tuples", "spouts emit lines"];
 
-/** Each world has the troubles of those before it. */
+/** Generates a scenario. Each world includes the faults of the previous worlds. */
 export function createScenario(random: SeededRandom, world: string): Scenario {
   const level = ["calm", "fails", "overtaking", "losses"].indexOf(world);
   const sentences = texts.slice(random.below(texts.length)).map((text, index) => {
@@ -78,7 +75,7 @@ export function* shrink(scenario: Scenario): Iterable<Scenario> {
   }
 }
 
-/** What the spout sends for a sentence. */
+/** Creates the messages that the spout sends for a sentence. */
 export function createEnvelopes(sentence: Sentence): Envelope[] {
   const { root, spout } = sentence;
   const [sentenceTuple, ...words] = sentence.tuples as [Tuple, ...Tuple[]];
@@ -109,10 +106,7 @@ export function createEnvelopes(sentence: Sentence): Envelope[] {
   ];
 }
 
-/**
- * Storm's ids have 64 bits, so that some of them hardly ever cancel out by chance.
- * These are short, and chosen so that none do.
- */
+/** Generates short ids of which no subset XORs to zero. Storm relies on 64 random bits to make that unlikely. */
 function generateIds(random: SeededRandom, count: number): number[] {
   const ids: number[] = [];
   for (let sums = [0]; ids.length < count; ) {

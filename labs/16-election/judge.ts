@@ -1,18 +1,15 @@
-/**
- * Says in one sentence why an election has gone wrong, from the votes that the servers have really got.
- * This code is pure.
- */
+/** Explains in one sentence why an election failed, based on the votes that the servers received. This code is pure. */
 
 import type { Text } from "storm-lab/lab";
 import type { Violation } from "../../src/teaching/checker/index.ts";
 import type { Candidate, Server, Vote } from "./solution/election.ts";
 
 export interface Member extends Candidate {
-  /** What the student's function reads and changes. */
+  /** The server state that the student's function reads and updates. */
   readonly me: Server;
   isUp: boolean;
   readonly received: Vote[];
-  /** How often its vote has changed in this epoch. */
+  /** How often the server's vote has changed in this epoch. */
   changes: number;
 }
 
@@ -35,7 +32,7 @@ export function findBest(members: readonly Member[]): Member {
   return members.reduce((best, each) => (each.zxid >= best.zxid ? each : best));
 }
 
-/** Returns the words for a server that has changed to a worse choice within an epoch, and null for any other change. */
+/** Describes a server's switch to a worse candidate within an epoch. Returns null for any other change. */
 export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote): Text | null {
   const old = before.choice;
   if (epoch !== before.epoch || choice.zxid > old.zxid || (choice.zxid === old.zxid && choice.id >= old.id))
@@ -47,8 +44,8 @@ export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote)
 }
 
 /**
- * Two servers lead in one epoch. `worseChoice` is the run's first one, which is an earlier mistake than
- * any about final votes.
+ * Explains two leaders in one epoch. `worseChoice`, the run's first switch to a worse candidate, takes precedence over
+ * mistakes about final votes.
  */
 export function explainTwoLeaders(
   first: Leadership,
@@ -82,7 +79,7 @@ export function explainTwoLeaders(
   });
 }
 
-/** A write that a majority has was confirmed to its client. Null: the leader has all such writes. */
+/** Reports a leader that lacks a committed write (one stored by a majority). Returns null otherwise. */
 export function checkStaleLeader(reign: Leadership, zxids: readonly number[]): Violation | null {
   const { leader } = reign;
   const confirmed = zxids.toSorted((a, b) => a - b)[(zxids.length - 1) / 2] ?? 0;
@@ -97,7 +94,7 @@ export function checkStaleLeader(reign: Leadership, zxids: readonly number[]): V
   });
 }
 
-/** These servers are a majority and can talk. All their votes have arrived. */
+/** Explains why a connected majority has no leader although all its votes were delivered. */
 export function explainNoLeader(members: readonly Member[], servers: number): Violation {
   const best = findBest(members);
   const createNoLeader = ({ id }: Member, { en, zh }: Text) =>
@@ -146,7 +143,7 @@ export function explainNoLeader(members: readonly Member[], servers: number): Vi
   });
 }
 
-/** Null: a majority has voted for the leader in its epoch. */
+/** Reports a leader that a majority did not vote for in its epoch. Returns null otherwise. */
 function checkQuorum(reign: Leadership, servers: number): Text | null {
   const { leader, vote } = reign;
   const name = `zk${leader}`;

@@ -1,4 +1,4 @@
-/** The election as a part: its worlds, its promises, and the mistakes that students make. */
+/** Defines the election exercise: its simulated worlds, required properties and typical mistakes. */
 import { mistake, type Part } from "../../src/teaching/checker/index.ts";
 import { ElectionRun, type OnVote } from "./run.ts";
 import { createScenario, type Scenario, shrink } from "./scenario.ts";

@@ -21,7 +21,7 @@ import type { Server, Vote } from "./solution/election.ts";
 
 export type OnVote = (me: Server, vote: Vote) => unknown;
 
-/** A right server changes its vote at most five times in an epoch. */
+/** A correct server changes its vote at most five times in an epoch. */
 const changesMax = 12;
 
 export class ElectionRun {
@@ -78,7 +78,7 @@ export class ElectionRun {
     if (!hasEpochs && steps.length > 0 && majority.length > 3) return null;
     const getNewestEpoch = () => Math.max(...majority.map(({ me }) => me.epoch));
     const isLed = () => majority.some(({ id }) => this.#reigns.get(getNewestEpoch())?.leader === id);
-    // Servers try again until they are lucky. This is the luckiest case: the best one begins, and nothing is late.
+    // Real servers retry until they succeed. Model the ideal retry: the best server starts, and no vote is late.
     if (hasEpochs && !isLed()) {
       this.#handleTimeout(findBest(majority), getNewestEpoch() + 1);
       this.#drain();
@@ -92,7 +92,7 @@ export class ElectionRun {
       const index = this.#inFlight.findIndex(({ vote, to }) => vote.from === step[1] && to === step[2]);
       if (index >= 0) this.#deliver(index, step[0]);
     } else if (member?.isUp === false && step[0] === "start") {
-      // The epoch is on the disk, so a server never votes in one epoch in two lives.
+      // The epoch is persistent, so a restarted server never votes again in the same epoch.
       const epoch = member.me.epoch + 1;
       member.isUp = true;
       this.#addNote("start", member.id, { en: `starts again, in epoch ${epoch}`, zh: `重新启动，进入 epoch ${epoch}` });
@@ -134,7 +134,7 @@ export class ElectionRun {
     if (kind === "message") this.#handle(this.#members[to - 1] as Member, vote, false);
   }
 
-  /** A server gets its own vote at once. The others get it when it no longer changes. */
+  /** Handles a vote. A server receives its own vote immediately, and broadcasts it once it is stable. */
   #handle(member: Member, first: Vote, isNew: boolean): void {
     const { id, me } = member;
     let hasChanged = false;

@@ -1,17 +1,17 @@
-/** What happens to the servers of an election: who runs, who reaches whom, and which vote arrives next. */
+/** Election scenarios: which servers run, which can communicate, and the order in which votes arrive. */
 import { type SeededRandom, shrinkList } from "../../src/teaching/checker/index.ts";
 
 export interface Scenario {
   /** The last write of each server, from zk1 on. */
   readonly zxids: readonly number[];
-  /** These servers do not run at first. Null: in this world all do. */
+  /** The servers that are initially down, or null in a world where all servers run. */
   readonly down: readonly number[] | null;
   /** These servers reach only each other. */
   readonly isolated: readonly number[];
-  /** What happens first. A step that is not possible is left out. Then all other votes arrive, the oldest first. */
+  /** The initial steps, skipping impossible ones. The remaining votes then arrive, oldest first. */
   readonly steps: readonly Step[];
   readonly hasEpochs: boolean;
-  /** True: the run ends after the steps. Shortening then keeps only the steps that matter. */
+  /** Whether the run stops after the steps, so that shrinking keeps only the relevant ones. */
   readonly isCut?: boolean;
 }
 
@@ -29,7 +29,7 @@ export function createScenario(random: SeededRandom, world: string): Scenario {
   if (world === "majority") return { ...calm, down: pickSome(0.15), isolated: pickSome(0.3) };
   const hasEpochs = world === "epochs";
   const steps: Step[] = [];
-  // Each while, only some of the servers talk. The votes of the others are late.
+  // In each period, only some servers communicate. The others' votes are delayed.
   for (let whiles = 2 + random.below(8); whiles > 0; whiles--) {
     const talking = ids.map((id) => [random.float(), id] as const).sort(([a], [b]) => a - b);
     const size = random.chance(0.8) ? (count + 1) / 2 : count;

@@ -1,4 +1,4 @@
-/** The scheduler as a part: its worlds, its promises, and the mistakes that students make. */
+/** Defines the scheduler exercise: its simulated worlds, required properties and typical mistakes. */
 import { mistake, type Part, type SeededRandom, shrinkList } from "../../src/teaching/checker/index.ts";
 import { type Change, getNodeName, runRounds, type Scenario, type Schedule } from "./rounds.ts";
 

@@ -10,15 +10,15 @@ export type Schedule = (
 ) => unknown;
 
 /**
- * `number`: the workers of a new topology; else it chooses a topology or a node.
- * A second `power` or `supervisor` undoes the first.
+ * A cluster change. `number` is a new topology's worker count, or selects a topology or node. `power` and `supervisor`
+ * are toggles.
  */
 export type Change = readonly [kind: "submit" | "kill" | "power" | "supervisor", number: number];
 
 export interface Scenario {
   /** How many slots each node has. */
   readonly nodes: readonly number[];
-  /** The scheduler is called after each list. */
+  /** Batches of changes. The scheduler is called after each batch. */
   readonly rounds: readonly (readonly Change[])[];
 }
 

@@ -12,7 +12,7 @@ export interface Scenario {
   readonly tasks: number;
   /** The words that come more than once in the text, and how often. The most frequent is first. */
   readonly frequent: readonly (readonly [word: string, count: number])[];
-  /** What is sent before the text. Null: the sender is restarted. */
+  /** The words sent before the text. A null word restarts the sender. */
   readonly first: readonly (readonly [sender: number, word: string | null])[];
 }
 
@@ -25,9 +25,9 @@ const syllables = "ba ka lo mi nu re sa sha shi so sta su ti".split(" ");
 const madeUp = Array.from({ length: textLength - 3 }, (_, number) =>
   [1, 13, 169].map((divisor) => syllables[Math.floor(number / divisor) % 13]).join(""),
 );
-/** The last ones are those that diagrams show. */
+/** The rare words. Diagrams show the last few. */
 export const rareWords = [...madeUp, "cat", "dog", "owl"];
-/** This prime mixes the text. */
+/** A prime stride that shuffles the text. */
 const stride = 797;
 
 interface Sent {

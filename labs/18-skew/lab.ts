@@ -1,4 +1,4 @@
-/** Lab 18: the student writes a grouping for a text in which a few words are half of all. */
+/** Lab 18: the student writes a grouping for a text in which a few words make up half of all occurrences. */
 
 import type { Action, Check, ClusterLab, Evidence, Text } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
@@ -71,7 +71,7 @@ function summarizeCounts({ bolt, tasks }: Reader) {
   };
 }
 
-/** Judges the bolts with these names when each has got the whole text. */
+/** Creates a check of the named bolts, which applies once each has received the whole text. */
 function createBoltsCheck(
   names: readonly string[],
   expected: Evidence["expected"],

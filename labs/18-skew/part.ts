@@ -1,4 +1,4 @@
-/** The grouping as a part: its worlds, its promises, and the mistakes that students make. */
+/** Defines the grouping exercise: its simulated worlds, required properties and typical mistakes. */
 import { mistake, type Part, type SeededRandom, shrinkList } from "../../src/teaching/checker/index.ts";
 import { type Grouping, GroupingRun, rareWords, type Scenario, textLength } from "./grouping-run.ts";
 
@@ -59,7 +59,7 @@ export const groupingPart: Part<Scenario, Grouping> = {
   run: (grouping, scenario, onEvent) => new GroupingRun(grouping, scenario, onEvent).run(),
 };
 
-/** No word is more than one task's fair share, so an answer exists. */
+/** Generates a solvable scenario: no word exceeds one task's fair share. */
 function createScenario(random: SeededRandom, name: string): Scenario {
   const tasks = 3 + random.below(3);
   const frequent: [string, number][] = [];

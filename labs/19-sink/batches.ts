@@ -1,6 +1,6 @@
 /**
- * Sends batches to the student's sink, lets its worker die between any two operations, and compares the
- * counts with the truth.
+ * Sends batches to the student's sink, lets its worker die between any two operations, and compares the counts with the
+ * expected ones.
  */
 
 import type { Text } from "storm-lab/lab";
@@ -15,26 +15,25 @@ export type Sink = (batch: { txid: number; words: string[] }, store: Store, ack:
 
 export interface Batch {
   readonly words: readonly string[];
-  /** What goes wrong in each try but the last. */
+  /** The fault of each attempt except the last. */
   readonly mishaps: readonly Fault[];
 }
 
 export interface Fault {
-  /** The worker dies after this many operations, if it does more. An ack is one, too. Null: the ack gets lost. */
+  /** The number of operations (including the ack) after which the worker dies. Null means that the ack is lost. */
   readonly after: number | null;
-  /** The batch then comes again with these further words. */
+  /** The additional words in the replayed batch. */
   readonly more: readonly string[];
 }
 
 type RunListener = (event: RunEvent) => void;
 
-/** What has happened to one batch. */
 interface BatchHistory {
   tries: number;
   hasDied: boolean;
   hasGrown: boolean;
   diedAfterAck: boolean;
-  /** The sink has written a key that is no word. */
+  /** Whether the sink has written a key that is not a word. */
   hasMark: boolean;
 }
 
@@ -78,7 +77,7 @@ export function runBatches(
   return null;
 }
 
-/** A dead worker's code goes on with a copy of the store, so that it can neither notice nor catch its death. */
+/** Runs one attempt. After a simulated crash, the sink continues on a copy of the store, so it cannot notice. */
 function runAttempt(
   sink: Sink,
   { txid, words }: { readonly txid: number; readonly words: readonly string[] },
@@ -136,7 +135,7 @@ interface Mismatch {
   readonly count: unknown;
   readonly right: number;
   readonly txid: number;
-  /** The word comes more than once in this batch. */
+  /** Whether the word occurs more than once in this batch. */
   readonly isTwice: boolean;
 }
 

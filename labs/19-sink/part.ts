@@ -1,4 +1,4 @@
-/** The sink as a part: its worlds, its promises, and the mistakes that students make. */
+/** Defines the sink exercise: its simulated worlds, required properties and typical mistakes. */
 import { mistake, type Part, type SeededRandom, shrinkList } from "../../src/teaching/checker/index.ts";
 import { type Batch, runBatches, type Sink } from "./batches.ts";
 

@@ -1,10 +1,10 @@
-/** What the student of lab 23 types and writes, for its solutions and its mistakes. */
+/** The student's commands and edits in lab 23, shared by its solutions and its mistakes. */
 import type { Action, EditAction } from "storm-lab/lab";
 
 export const server = "127.0.0.1:2181";
 export const names = ["anna", "ben", "carla"];
 
-/** `program`: the words after `storm-lab run`. */
+/** Starts the lock holders. `program` contains the arguments of `storm-lab run`. */
 export function startHolders(...program: readonly string[]): Action[] {
   return names.map((name) => ({ start: ["run", ...program, name], name, ready: /asks for the lock/ }));
 }

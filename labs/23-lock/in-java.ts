@@ -1,4 +1,4 @@
-/** What differs when lab 23 is done in Java. */
+/** The Java variant of lab 23. */
 import { type Action, type JavaParts, javaEdit } from "storm-lab/lab";
 import { startHolders } from "./actions.ts";
 

@@ -4,14 +4,14 @@ import type { LockState, Place, Turn } from "./lock-state.ts";
 
 export type Verdict = Pick<Evidence, "met" | "seen" | "reality">;
 
-/** Whose locks the sellers use. It is the shop's argument. */
+/** The lock implementation that the sellers use, passed as the shop's argument. */
 export type LockKind = "hand" | "curator" | "mixed";
 
-/** The shop has so many. */
+/** The number of tickets that the shop sells. */
 const tickets = 20;
-/** The sessions last ten seconds. A lock that moves in half of that time has not waited for one to expire. */
+/** Half the session timeout. A faster handover of the lock cannot be due to session expiry. */
 const expiryMinMs = 5000;
-/** A holder that lives touches its turn at least so often. */
+/** The maximum interval at which a live holder updates its turn's znode. */
 const signOfLifeMs = 1000;
 const contenders = 3;
 
@@ -45,10 +45,7 @@ export function judgeQueue(state: LockState): Verdict {
   return fault === null ? { met: true, seen: describeQueue(state) } : fail(fault);
 }
 
-/**
- * A number is missing between the first two nodes, and the last change came after both:
- * so the one between them has left.
- */
+/** Detects that a waiter left: the first two znodes have a sequence gap, and the queue changed after both joined. */
 export function judgeWaiterGone(state: LockState): Verdict {
   const [first, second] = state.queue;
   if (first === undefined || second === undefined)
@@ -88,7 +85,7 @@ export function judgeTakeover({ queue, turns }: LockState): Verdict {
   return fail({ en: `${seen.en}, so no session has expired`, zh: `${seen.zh}，可见不是因为会话过期` });
 }
 
-/** Finds what keeps a queue from ever moving on. */
+/** Describes why the queue is permanently stuck, or returns null. */
 function describeStuck(queue: readonly Place[]): Text | null {
   for (const [index, { name, owner, watches }] of queue.entries()) {
     if (owner === 0n)
@@ -141,7 +138,7 @@ function describeStock({ stock }: LockState): Text {
   };
 }
 
-/** If the lock goes by the order of arrival, each turn begins with a new node at the head of the queue. */
+/** Describes a violation of FIFO order: each turn must begin with a new znode at the head of the queue. */
 function describeDisorder(turns: readonly Turn[]): Text | null {
   let previous = -1;
   for (const turn of turns) {

@@ -1,11 +1,11 @@
-/** Reads from the student's ZooKeeper who waits for the lock, who watches whom, and who has had it. */
+/** Reads the lock's waiters, watches and past holders from the student's ZooKeeper. */
 import type { FolderCheckContext } from "storm-lab/lab";
 import { openZooKeeper, sendFourLetterWord, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
 
 /** A node below /lock. */
 export interface Place {
   readonly name: string;
-  /** Its session. 0 means that the node is persistent. */
+  /** The owning session. 0 means that the node is persistent. */
   readonly owner: bigint;
   readonly createdZxid: number;
   readonly createdMs: number;
@@ -17,17 +17,17 @@ export interface Place {
 export interface Turn {
   readonly seller: string;
   readonly session: bigint;
-  /** The names below /lock at its beginning. */
+  /** The children of /lock when the turn began. */
   readonly queue: readonly string[];
   readonly firstZxid: number;
-  /** That of the seller's last sign of life in this turn. */
+  /** The zxid of the seller's last heartbeat in this turn. */
   readonly lastZxid: number;
   readonly firstMs: number;
   readonly lastMs: number;
 }
 
 export interface LockState {
-  /** The oldest node comes first. */
+  /** The lock's znodes, oldest first. */
   readonly queue: readonly Place[];
   /** The zxid at which a node last joined or left the queue. */
   readonly changedZxid: number;
@@ -47,7 +47,7 @@ export async function readPort({ runtime, folder }: FolderCheckContext): Promise
   return Number(/^clientPort=(\d+)/m.exec(text)?.[1]);
 }
 
-/** Returns null if no server answers, or one that does not tell its watches. */
+/** Reads the lock's state. Returns null if no server responds, or the server does not report its watches. */
 export async function readLockState(
   { runtime }: FolderCheckContext,
   port: number,

@@ -1,4 +1,4 @@
-/** What the student of lab 24 types and writes, for its solutions and its mistakes. */
+/** The student's commands and edits in lab 24, shared by its solutions and its mistakes. */
 import type { Action, EditAction } from "storm-lab/lab";
 
 export const sendMonday: Action = ["kafka", "send", "orders", "monday.txt"];
@@ -6,7 +6,7 @@ export const sendTuesday: Action = ["kafka", "send", "orders", "tuesday.txt"];
 export const killWorker: Action = ["fault", "kill", "worker"];
 export const killSales: Action = ["kill", "sales", "-w", "0"];
 
-/** `program`: the words after `storm-lab submit`. */
+/** Submits a topology. `program` contains the arguments of `storm-lab submit`. */
 export function submit(...program: readonly string[]): Action {
   return ["submit", "--replace", ...program];
 }

@@ -1,4 +1,4 @@
-/** The checks of lab 24. The right totals are always those of the records that Kafka has now. */
+/** The checks of lab 24. The expected totals are always computed from the records currently in Kafka. */
 import { type Check, type CheckContext, describeResubmit, type Evidence, type Text } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
 import { listSilentServices, readOrders, readStored, topic } from "./services.ts";
@@ -10,7 +10,7 @@ interface Pipeline extends Stored {
   readonly running: UiTopology;
   readonly lines: readonly string[];
   readonly right: Totals;
-  /** How Redis differs from the right totals. Null means that it does not. */
+  /** How Redis differs from the expected totals, or null if they match. */
   readonly difference: Text | null;
 }
 
@@ -158,10 +158,7 @@ function judgeTotals({ difference, right }: Pipeline): Verdict {
   return { met: true, seen: { en: `all totals are right: ${cups} cups`, zh: `所有总数都正确，共 ${cups} 杯` } };
 }
 
-/**
- * Another state is wrong only if its worker dies just after a write.
- * No student can time that, so the state's form is judged.
- */
+/** Checks the state's format, because an unsuitable state fails only on a crash that no student could time. */
 function judgeState(pipeline: Pipeline): Verdict {
   if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
   return fail({
@@ -171,7 +168,8 @@ function judgeState(pipeline: Pipeline): Verdict {
 }
 
 /**
- * Each worker prints when it gets its first order. The one that ran at the beginning of the step had done so before.
+ * Detects a new worker by the line that each worker prints for its first order. The old worker printed its line before
+ * the step began.
  */
 async function describeNoNewWorker(
   { cluster, baselines }: CheckContext,
@@ -188,7 +186,7 @@ async function describeNoNewWorker(
   };
 }
 
-/** Returns a line for each worker that has got an order. Its time only tells it apart: a host has its own clock. */
+/** Returns each worker's first-order log line. Its timestamp is only an identifier, because host clocks differ. */
 async function readFirstOrders(cluster: CheckContext["cluster"], running: UiTopology): Promise<string[]> {
   return (await cluster.readTopologyLog(running)).match(/first order of this worker at \d+/g) ?? [];
 }

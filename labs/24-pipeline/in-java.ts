@@ -1,4 +1,4 @@
-/** What differs when lab 24 is done in Java. */
+/** The Java variant of lab 24. */
 import { type JavaParts, javaEdit } from "storm-lab/lab";
 import { killSales, submit } from "./actions.ts";
 import { sendsWithoutKill } from "./mistakes.ts";

@@ -1,6 +1,6 @@
 /**
- * Lab 24: orders go from Kafka through a count to Redis.
- * A killed worker spoils the totals, and Trident makes them exact.
+ * Lab 24: orders go from Kafka through a count to Redis. A killed worker corrupts the totals, and Trident makes them
+ * exact.
  */
 import type { ClusterLab } from "storm-lab/lab";
 import { killSales, killWorker, sendMonday, sendTuesday, submit, writeExact, writeSales } from "./actions.ts";

@@ -1,7 +1,7 @@
 /** Compares the totals in Redis with the orders in Kafka. This code is pure. */
 import type { Text } from "storm-lab/lab";
 
-/** Cups by city. */
+/** The number of cups ordered in each city. */
 export type Totals = ReadonlyMap<string, number>;
 
 export interface Stored {
@@ -10,7 +10,7 @@ export interface Stored {
   readonly isOpaque: boolean;
 }
 
-/** Leaves out the lines that are no orders, as the student's programs do. */
+/** Sums the orders, skipping malformed lines as the student's programs do. */
 export function sumOrders(lines: readonly string[]): Totals {
   const totals = new Map<string, number>();
   for (const line of lines) {
@@ -31,9 +31,8 @@ export function describeDifference(found: Totals, right: Totals, place: Text): T
 }
 
 /**
- * Returns how many lines at the beginning are missing in the totals, if these have all later ones.
- * Null means that they are something else, such as a count on its way.
- * The later lines must name every city, since a count on its way may match a few by chance.
+ * Returns N if the totals cover exactly the lines after the first N, and null otherwise (for example, while counting is
+ * in progress). The later lines must include every city, because partial totals may match a few cities by chance.
  */
 export function countForgotten(found: Totals, lines: readonly string[]): number | null {
   const later = new Map<string, number>();
@@ -58,8 +57,8 @@ export function parseHash(fields: Readonly<Record<string, string>>): Stored {
 }
 
 /**
- * A state in TypeScript has keys such as `exact-1:["Wuhan"]`, and notes of its batches.
- * Trident refuses a transactional state behind Kafka's spout, so a state with notes is opaque.
+ * Parses a TypeScript state: keys such as `exact-1:["Wuhan"]`, and batch records. A state with batch records is opaque,
+ * because Trident rejects a transactional state downstream of the Kafka spout.
  */
 export function parseState(key: string, texts: ReadonlyMap<string, string>): Stored {
   const totals = new Map<string, number>();

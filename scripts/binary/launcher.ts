@@ -97,8 +97,8 @@ unpack() (
 }
 
 /**
- * A running process loads some libraries late, so its folder stays. The cache is not cleaned, since it serves several
- * files.
+ * Returns shell code that removes unused folders. Folders in use are kept, because libraries load lazily. The cache is
+ * not cleaned, because several executables share it.
  */
 function formatRemoveUnused(digest: string): string {
   return `remove_unused() {

@@ -12,7 +12,7 @@ import { formatLicence } from "./licences.ts";
 import type { Architecture } from "./native-files.ts";
 
 export interface Libraries {
-  /** By their paths in the executable. */
+  /** The libraries, keyed by their paths in the executable. */
   readonly files: ReadonlyMap<string, Uint8Array>;
   readonly licences: string;
 }
@@ -28,8 +28,8 @@ const libraries = [
 ];
 
 /**
- * Downloads them once, into STORM_LAB_HOME. If that fails, it warns and returns no files.
- * `printsBytes`: it writes the progress as numbers, from which `up` draws its bar.
+ * Downloads the libraries into STORM_LAB_HOME once. On failure, warns and returns no files. `printsBytes` prints
+ * numeric progress for the progress bar of `up`.
  */
 export async function readLibraries(arch: Architecture, printsBytes: boolean): Promise<Libraries> {
   const set = must(findPackageSet("libraries", `linux-${arch}`), `the libraries for ${arch}`);
@@ -64,7 +64,7 @@ export async function readLibraries(arch: Architecture, printsBytes: boolean): P
   return { files, licences: await readLicences(set, read) };
 }
 
-/** GCC's packages have only the exception to their licence, so its text is kept here. */
+/** GCC's packages contain only the licence exception, so the licence itself is kept in this repository. */
 async function readLicences({ packages }: PackageSet, read: (path: string) => Promise<Buffer>): Promise<string> {
   const origin = "They are unchanged files of these conda-forge packages, whose info/recipe names their sources:";
   const texts = [
@@ -76,7 +76,7 @@ async function readLicences({ packages }: PackageSet, read: (path: string) => Pr
   return texts.join("");
 }
 
-/** `up` shows the lines that begin with this mark. */
+/** Prints a line with the prefix that makes `up` display it. */
 function report(text: Text): void {
   process.stderr.write(`· ${localize(detectLanguage(undefined, process.env), text)}\n`);
 }

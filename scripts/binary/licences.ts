@@ -1,4 +1,4 @@
-/** Collects the licences of bundled packages and of Node, which must travel with the executable. */
+/** Collects the licences of bundled packages and of Node, which must be distributed with the executable. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { standardLicences } from "./standard-licences.ts";
@@ -58,7 +58,7 @@ function findFontLicences(folder: string): string[] {
   return basename(folder) === "blessed" ? ["usr/fonts/LICENSE"] : [];
 }
 
-/** Returns the folders of the packages among esbuild's inputs, from the root. */
+/** Returns the folders of the packages among esbuild's inputs, relative to the root. */
 export function listPackageFolders(inputs: Readonly<Record<string, unknown>>): string[] {
   const folders = Object.keys(inputs).map((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0]);
   return [...new Set(folders.filter((folder) => folder !== undefined))].sort();

@@ -1,7 +1,4 @@
-/**
- * Runs in the executable before a student's file:
- * it lets `import … from "storm-lab"` mean the code inside the executable.
- */
+/** Makes `import … from "storm-lab"` in a student's file resolve to the code embedded in the executable. */
 import { resolvePackageToThisProgram } from "../../src/storm/user-code/index.ts";
 
 resolvePackageToThisProgram();

@@ -16,7 +16,7 @@ const common: BuildOptions = {
   bundle: true,
   platform: "node",
   target: "node24",
-  // esbuild's own translation of `using` in a loop throws the error of an earlier turn again.
+  // esbuild's transpiled `using` in a loop rethrows the error of an earlier iteration.
   supported: { using: true },
   charset: "ascii",
   minifyWhitespace: true,
@@ -26,7 +26,7 @@ const common: BuildOptions = {
 
 export interface ProgramFiles {
   readonly files: ReadonlyMap<string, Uint8Array>;
-  /** The folders of the bundled packages, from the root. */
+  /** The folders of the bundled packages, relative to the root. */
   readonly packages: readonly string[];
 }
 
@@ -68,7 +68,7 @@ export async function startScript(root: string): Promise<Uint8Array> {
     absWorkingDir: root,
     entryPoints: ["scripts/binary/start.ts"],
     format: "cjs",
-    // Code that needs `import.meta` is never called there.
+    // The start script never calls code that needs `import.meta`.
     logOverride: { "empty-import-meta": "silent" },
   });
   const [{ contents } = { contents: new Uint8Array() }] = outputFiles;

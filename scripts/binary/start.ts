@@ -1,6 +1,6 @@
 /**
- * The executable runs this first. The program's chunks lie inside the executable, under names below its own path,
- * where no file can exist. They are loaded from there when needed, as from a disk.
+ * The executable's entry point. It loads embedded chunks on demand, using virtual paths below the executable's own
+ * path, where no real file can exist.
  */
 import { isAscii } from "node:buffer";
 import { statSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** The state on disk from which a stopped `ci:full` or `ci:release` goes on, and the result in docs/soak.md. */
+/** Stores the state for resuming an interrupted `ci:full` or `ci:release`, and writes the result to docs/soak.md. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { appendResults, readResults } from "../test-results.ts";
@@ -8,7 +8,7 @@ export interface FullRunState {
   readonly commits: readonly string[];
   /** The time of all parts so far. */
   readonly elapsedMs: number;
-  /** The test files and steps that failed, and ran again when the run went on. */
+  /** The test files and steps that failed, and ran again when the run resumed. */
   readonly repeated: readonly string[];
 }
 
@@ -19,8 +19,8 @@ export class FullRun {
   readonly #startMs = performance.now();
 
   /**
-   * Goes on with the run in `folder` if it was stopped on the same commit without changes, or if `resume` says so.
-   * Then only what has passed is kept. Otherwise a new run begins.
+   * Resumes the run in `folder`, keeping only passed results, if the sources are unchanged or `resume` is set.
+   * Otherwise starts a new run.
    */
   constructor(folder: string, commit: string, resume: boolean) {
     this.#folder = folder;
@@ -53,7 +53,7 @@ export class FullRun {
     return state;
   }
 
-  /** The next run begins anew. */
+  /** Deletes the state, so that the next run starts from scratch. */
   remove(): void {
     rmSync(this.#folder, { recursive: true, force: true });
   }

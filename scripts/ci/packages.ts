@@ -28,7 +28,7 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   zsh: ["zsh"],
 };
 
-/** Installs the missing ones with apt-get, as root or with sudo. If that fails, the tests say what is missing. */
+/** Installs missing programs with apt-get, as root or with sudo. If that fails, the tests say what is missing. */
 export function installMissing(): void {
   const packages = Object.entries(programs).flatMap(([program, names]) => (isInstalled(program) ? [] : names));
   if (packages.length === 0) return;

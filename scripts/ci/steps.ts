@@ -16,7 +16,7 @@ export interface Step {
 
 export interface StepOptions {
   readonly cwd: string;
-  /** See scripts/test-results.ts. What this file names is not run again. */
+  /** The results file (see scripts/test-results.ts). Anything recorded in it is not run again. */
   readonly resultsFile: string;
   readonly write: (text: string) => void;
 }

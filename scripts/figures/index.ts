@@ -5,7 +5,7 @@ import { addDarkColours } from "./shapes.ts";
 import { stormFigures } from "./storm.ts";
 import { zooKeeperFigures } from "./zookeeper.ts";
 
-/** Returns each file as it should be, by its path in the repository. */
+/** Returns the generated content of each figure, keyed by repository path. */
 export async function renderBookFigures(): Promise<Map<string, string>> {
   const files = new Map<string, string>();
   const figures: typeof runFigures = { ...stormFigures, ...zooKeeperFigures, ...runFigures };

@@ -1,7 +1,4 @@
-/**
- * The figures of the book's runs. Each follows from a seed:
- * the walks are played here, and the others are read from their golden texts.
- */
+/** Draws the book's figures of seeded runs. Step-by-step runs are replayed here; others are read from golden files. */
 import { must } from "../../src/platform/base/index.ts";
 import { createTranslator, type Language } from "../../src/platform/i18n/index.ts";
 import { type Row, renderSvg } from "../../src/teaching/checker/index.ts";
@@ -9,7 +6,7 @@ import { findXorIds, steppingMessages, Walk } from "../../src/teaching/simulatio
 import { readRun } from "../book-pages.ts";
 import { arrow, box, figure, line, type Say, text } from "./shapes.ts";
 
-/** No walk of a figure has more steps. */
+/** The maximum number of simulation steps in a figure. */
 const stepsMax = 50;
 const servers = ["zk1", "zk2", "zk3"];
 
@@ -45,7 +42,7 @@ async function drawAcking(say: Say, language: Language): Promise<string> {
   return renderSvg({ processes: ["spout", "split", "count", "acker"], rows }, "", language);
 }
 
-/** Votes that change nothing are left out. */
+/** Draws an election, omitting votes that change nothing. */
 async function drawElection(say: Say, language: Language): Promise<string> {
   const t = createTranslator(steppingMessages, language);
   const walk = await Walk.begin("election", 3);
@@ -118,7 +115,7 @@ function drawWorkers(say: Say): string {
   const slots = [...Map.groupBy(turns, ({ slot }) => slot)].sort(([one], [other]) => one.localeCompare(other));
   const bars = slots.flatMap(([slot, own], row) => [
     text(15, 64 + row * 38, slot, "start"),
-    // The starts and the ends of a slot take turns.
+    // A slot's start and exit events alternate.
     ...own.flatMap(({ second }, n) =>
       n % 2 === 1
         ? []

@@ -20,7 +20,7 @@ const colours = {
 } as const;
 const lineHeight = 18;
 
-/** A figure is as wide as a column of text. */
+/** Creates a figure as wide as the text column. */
 export function figure(height: number, ...shapes: readonly (string | readonly string[])[]): string {
   const heads = (["ink", "link", "red"] as const).map(
     (colour) =>

@@ -38,7 +38,7 @@ export async function prepareApacheStorm(options: ApacheStormOptions): Promise<A
   const conf = join(options.folder, "conf");
   const log4j = join(options.folder, "log4j2");
   for (const folder of [conf, log4j, join(options.folder, "logs")]) await mkdir(folder, { recursive: true });
-  // A supervisor finds the jars of its workers there.
+  // A supervisor looks for its workers' jars in lib-worker.
   await symlink(jars, join(options.folder, "lib-worker"));
   await writeFile(join(log4j, "worker.xml"), workerLogging);
   await writeFile(join(conf, "storm.yaml"), formatStormYaml(options, log4j));
@@ -74,19 +74,13 @@ export async function prepareApacheStorm(options: ApacheStormOptions): Promise<A
 
 const smallJvm = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
 
-/**
- * Starting Log4j is most of what Storm's LogWriter does.
- * With this, it passes what the worker prints on to the supervisor's log.
- */
+/** Avoids starting Log4j, the main cost of Storm's LogWriter. Worker output then goes to the supervisor's log. */
 const plainLogger = [
   "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
   "-Dlog4j2.simplelogLevel=INFO",
 ];
 
-/**
- * Lines of storm.yaml for workers that leave the cores to the other processes.
- * Storm wakes each idle executor every millisecond.
- */
+/** Settings that reduce idle workers' CPU usage. By default, Storm wakes each idle executor every millisecond. */
 export const smallWorkers = {
   "worker.childopts": smallJvm.join(" "),
   "topology.worker.logwriter.childopts": [...smallJvm, ...plainLogger].join(" "),

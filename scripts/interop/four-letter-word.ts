@@ -1,7 +1,7 @@
 /** Sends a four-letter word to a ZooKeeper server, storm-lab's or Apache's, without using storm-lab's own client. */
 import { connect } from "node:net";
 
-/** Returns the whole answer, or null when none comes within `deadlineMs`. */
+/** Returns the whole response, or null when none comes within `deadlineMs`. */
 export function sendFourLetterWord(
   port: number,
   word: string,

@@ -22,7 +22,7 @@ export function fetchMavenJars(name: string, artifacts: readonly Artifact[]): Pr
   });
 }
 
-/** Fetches artifacts without their dependencies, for artifacts whose descriptions name parents that no registry has. */
+/** Fetches artifacts without their dependencies, for artifacts whose POMs name parents that no registry has. */
 export function fetchBareMavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
   return fetchOnce(name, artifacts, async (work) => {
     for (const { group, artifact, version } of artifacts)

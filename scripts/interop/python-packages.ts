@@ -33,8 +33,8 @@ export async function installPythonPackages(
     const args = [...pip, "--disable-pip-version-check", `${name}==${version}`, ...further];
     await run("python3", args, { timeout: timeouts.job });
     await writeFile(join(work, "installed"), "");
-    // The environment's commands contain the path of their folder, so the folder must not move.
-    // Two runs may install at the same time; the first to finish wins. A cleanup may have left a link to nothing.
+    // The environment's commands contain the path of their folder, so the folder must not move. Two runs may install at
+    // the same time; the first to finish wins. A cleanup may have left a dangling link.
     if (!(await isPresent())) await rm(folder, { force: true });
     await symlink(work, folder);
   } catch (error) {

@@ -15,10 +15,7 @@ const operators: Readonly<Record<string, string>> = {
   ...{ "&&": "||", "||": "&&", "+": "-", "-": "+", "+=": "-=", "-=": "+=" },
 };
 
-/**
- * Returns every change of an operator or a boolean, every `if` that never holds, and every call whose
- * statement is left out.
- */
+/** Returns all mutants: changed operators and booleans, conditions forced to false, and removed calls. */
 export function findMutants(source: string): Mutant[] {
   const tree = ts.createSourceFile("source.ts", source, ts.ScriptTarget.Latest, true);
   const mutants: Mutant[] = [];

@@ -15,7 +15,7 @@ const heapMbMax = 2048;
 export class Workspace implements Disposable {
   readonly #parent = mkdtempSync(join(tmpdir(), "storm-lab-mutate-"));
   readonly folder = join(this.#parent, "checkout");
-  /** It lies outside the checkout, or the tests' temporary projects would find the checkout's packages. */
+  /** The temporary folder is outside the checkout, so that test projects cannot resolve the checkout's packages. */
   readonly #home = join(this.#parent, "tmp");
 
   constructor(root: string) {
@@ -41,7 +41,7 @@ export class Workspace implements Disposable {
       try {
         process.kill(-(child.pid as number), "SIGKILL");
       } catch {
-        // The whole group has ended.
+        // The process group has already exited.
       }
     };
     const stopAtExit = () => stop("failed");

@@ -16,7 +16,7 @@ export async function buildPlayground(root: string) {
       entryPoints: ["scripts/playground/world.ts"],
       inject: ["scripts/playground/globals.ts"],
       plugins: [browserShimsPlugin(root)],
-      // The code that loads a user's files is never called, but it looks at this when it is loaded.
+      // The user code loader is never called, but reads `import.meta` on import.
       define: { "import.meta": JSON.stringify({ url: "file:///playground.js" }) },
     }),
   ]);
@@ -48,9 +48,7 @@ async function bundle(root: string, options: BuildOptions) {
   return { code: (outputFiles[0]?.text ?? "").replaceAll("<!--", "\\x3c!--"), inputs: metafile?.inputs ?? {} };
 }
 
-/**
- * Puts a browser's means in the place of Node's modules. The simulated world imports the others, but never calls them.
- */
+/** Replaces Node's modules with browser shims. The simulator imports the remaining modules, but never calls them. */
 function browserShimsPlugin(root: string): Plugin {
   const resolveShim = (name: string) => join(root, "scripts", "playground", name);
   const packages: Readonly<Record<string, string>> = { "node:buffer": "buffer", "node:path": "path-browserify" };

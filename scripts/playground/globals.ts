@@ -1,4 +1,4 @@
-/** The playground's build gives these to every module that uses Node's globals. */
+/** Shims for Node's globals, which the playground's build injects into the modules that use them. */
 export { Buffer } from "node:buffer";
 
 export const process = { platform: "browser", arch: "", version: "", versions: {}, env: {}, argv: [], cwd: () => "/" };

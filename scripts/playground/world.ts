@@ -1,4 +1,4 @@
-/** The playground's web worker runs this. Each order of the page comes with a port for its answer. */
+/** The entry point of the playground's web worker. Each request from the page includes a port for the response. */
 import { getErrorMessage, isStormLabError } from "../../src/platform/base/index.ts";
 import { Playground } from "../../src/teaching/simulation/index.ts";
 import type { ClusterRequest, WalkRequest } from "../../src/teaching/simulation/playground/messages.ts";

@@ -1,7 +1,7 @@
 /**
- * Bundles the program and the package. They share chunks, so that a topology and the program that runs it meet in
- * the same classes. Most packages stay outside; a role that is imported lazily stays a chunk of its own.
- * An entry point is an ES module that loads its chunk.
+ * Bundles the program and the package. They share chunks, so that a topology and the program that runs it use the same
+ * classes. Most packages stay outside; a role that is imported lazily stays a chunk of its own. An entry point is an ES
+ * module that loads its chunk.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -30,7 +30,7 @@ const common = {
   format: "esm",
   platform: "node",
   target: "node24",
-  // esbuild's own translation of `using` in a loop throws the error of an earlier turn again.
+  // esbuild's transpiled `using` in a loop rethrows the error of an earlier iteration.
   supported: { using: true },
   write: false,
   logLevel: "warning",
@@ -47,7 +47,7 @@ export async function buildProgram(root: string): Promise<Program> {
       conditions: ["storm-lab-source"],
       external: packagesOutside,
       plugins: [wasmInside, lazyKafkaSchemas, withoutMavenSnapshots, withoutRattler, lazyBuiltins],
-      // The code cache knows a chunk by its name, so the hash in it must cover the conversion, too.
+      // The code cache is keyed by chunk name, so the name's hash must cover the conversion, too.
       banner: {
         js: `// ${createHash("sha256")
           .update(readFileSync(join(import.meta.dirname, "chunk-script.ts")))

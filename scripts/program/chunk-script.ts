@@ -9,11 +9,11 @@ import { type Export, type Import, init, parse } from "es-module-lexer";
 await init();
 
 export interface ChunkScript {
-  /** ASCII, which V8 stores in one byte a character. */
+  /** The script, in ASCII so that V8 stores one byte per character. */
   readonly text: string;
-  /** The chunks that it needs before it runs. */
+  /** The chunks that must be loaded before this one. */
   readonly importedChunks: readonly string[];
-  /** True means that it awaits at its top level, so only `import()` can load it. */
+  /** Whether the chunk uses top-level await, so that only `import()` can load it. */
   readonly isAsync: boolean;
   readonly exportedNames: readonly string[];
   /** The packages of its `export *`. */

@@ -9,7 +9,7 @@ const fs = process.getBuiltinModule("node:fs");
 const { basename, dirname, join } = process.getBuiltinModule("node:path");
 const vm = process.getBuiltinModule("node:vm");
 
-/** A daemon saves when it has been up for this long, since it may never exit in order. */
+/** The delay after which a daemon saves its cache, because it may never exit cleanly. */
 const saveAfterMs = 5000;
 /** The file begins with the length of its index, in four bytes. */
 const headerBytes = 4;
@@ -33,7 +33,9 @@ export class CodeCache {
     for (const event of ["exit", "storm-lab:v8-flag"]) process.once(event, close);
   }
 
-  /** Returns the value of a file of the form `module.exports = EXPRESSION;`. Another text needs another name. */
+  /**
+   * Returns the value of a file of the form `module.exports = EXPRESSION;`. Different contents need different names.
+   */
   require(file: string): unknown {
     const name = basename(file);
     const cachedData = this.#saved.get(name);
@@ -83,7 +85,7 @@ function writeCacheFile(file: string, entries: ReadonlyMap<string, Buffer>): voi
   try {
     try {
       fs.mkdirSync(dirname(file), { recursive: true });
-      // V8 trusts the bytes, so they are on the disk before the file has its name.
+      // V8 does not validate the bytes, so flush them to disk before the rename.
       fs.writeFileSync(aside, Buffer.concat([header, index, ...entries.values()]), { flush: true });
       fs.renameSync(aside, file);
     } finally {

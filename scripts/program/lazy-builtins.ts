@@ -1,7 +1,7 @@
 /**
- * Makes storm-lab's own code look into some of Node's modules at each use.
- * So a command does not load a module that it does not call, which saves up to 8 ms for each.
- * The code also sees the functions that `check` replaces in them, as the imports of an ES module would.
+ * Makes storm-lab's own code resolve some of Node's modules lazily, at each use. So a command does not load a module
+ * that it does not call, which saves up to 8 ms for each. The code also sees the functions that `check` replaces in
+ * them, as the imports of an ES module would.
  */
 import type { Plugin } from "esbuild";
 

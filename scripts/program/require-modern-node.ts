@@ -1,4 +1,4 @@
-/** The command hands over to a Node that is new enough. An import of the package cannot, so it says what to do. */
+/** Explains what to do if the package is imported on an old Node. Unlike the command, an import cannot switch Node. */
 import { isModern, oldestMajor, renderError } from "../../bin/modern-node.mjs";
 
 if (!isModern(process.versions.node)) {

@@ -26,7 +26,7 @@ export async function checkExecutable(file: string, folder: string, version: str
     "the libraries for older systems are missing",
   );
   for (const { path, bytes } of files) assert.equal(findSystem(Buffer.from(bytes)), `linux-${arch}`, path);
-  // It unpacks itself beside the file, which must not happen in the release's folder.
+  // Run a copy, because the executable unpacks next to itself and would pollute the release folder.
   const copy = join(folder, basename(file));
   copyFileSync(file, copy);
   return arch === process.arch ? checkCommand(copy, folder, version) : `it is for ${arch}, and was not run`;

@@ -38,7 +38,7 @@ export function createCgroup(): Cgroup | undefined {
       ...(existsSync("/proc/pressure/cpu") && { stalledSecs: readSeconds("cpu.pressure", /^full .*total=(\d+)/m) }),
     }),
     async [Symbol.asyncDispose]() {
-      // Before Linux 5.14, only the reaper ends them.
+      // Before Linux 5.14 there is no cgroup.kill, so the reaper kills leftover processes.
       if (existsSync(`${folder}/cgroup.kill`)) writeFileSync(`${folder}/cgroup.kill`, "1");
       await removeCgroup(name);
     },

@@ -3,22 +3,22 @@ import { readFileSync, renameSync, writeFileSync } from "node:fs";
 
 export interface Measurement {
   readonly clockSecs: number;
-  /** The processor time of all its processes, also of daemons and containers. Absent without a cgroup. */
+  /** The CPU time of all the job's processes, including daemons and containers. Absent without a cgroup. */
   readonly cpuSecs?: number;
-  /** At least this part of `clockSecs` it only waited for a free core. Absent if the kernel does not tell. */
+  /** A lower bound on the part of `clockSecs` spent waiting for a core. Absent if the kernel does not report it. */
   readonly stalledSecs?: number;
 }
 
 /** The last run in which a job has passed. It has no times if that run did not keep them. */
 export interface Duration extends Partial<Measurement> {
-  /** In ISO 8601. */
+  /** When the job passed, in ISO 8601 format. */
   readonly passedAt?: string;
   readonly commit?: string;
-  /** A later run was stopped at a deadline after this long. So the job needs longer. */
+  /** The time after which a deadline stopped a later run: a lower bound on the job's duration. */
   readonly stoppedAfterSecs?: number;
 }
 
-/** By the name of a job: a test file, or a folder whose files share a process. */
+/** Durations by job name: a test file, or a folder whose files share a process. */
 export type Durations = Readonly<Record<string, Duration>>;
 
 export function readDurations(file: string): Durations {

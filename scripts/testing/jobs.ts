@@ -6,9 +6,9 @@ import type { Duration, Durations } from "./durations.ts";
 export interface Job {
   readonly name: string;
   readonly files: readonly string[];
-  /** The expected time by the clock, on free cores. */
+  /** The expected wall-clock time on idle cores. */
   readonly seconds: number;
-  /** The share of the machine that is reserved for it, from 0.5 to 1 core. */
+  /** The cores reserved for the job, from 0.5 to 1. */
   readonly cores: number;
 }
 

@@ -1,10 +1,10 @@
-/** Decides whose turn it is among the test files that `npm run ci:full` runs only if there is time. */
+/** Prioritizes the test files that `npm run ci:full` runs only if there is time. */
 import type { Durations } from "./durations.ts";
 import type { Job } from "./jobs.ts";
 
 /**
  * A test belongs to each feature that its path names. A feature is a folder of the sources, such as `nimbus` or
- * `migrate`. These tests call their folders by other words.
+ * `migrate`. This table covers tests whose names differ from their source folders.
  */
 const aliases: readonly (readonly [test: RegExp, folders: readonly string[]])[] = [
   [/\blab\b|labs/, ["labs", "lab-engine"]],

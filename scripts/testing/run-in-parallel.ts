@@ -1,7 +1,7 @@
 /** Runs jobs side by side, so that tests that wait for a cluster run beside tests that compute. */
 import type { Job } from "./jobs.ts";
 
-/** Beside others, a job takes up to this many times as long as on free cores. */
+/** The maximum factor by which parallel jobs slow each other down. */
 const slowdown = 1.25;
 
 export interface ParallelOptions {

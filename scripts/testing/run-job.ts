@@ -10,7 +10,7 @@ import type { Measurement } from "./durations.ts";
 export interface JobOptions {
   readonly root: string;
   readonly tally: Tally;
-  /** The limit of each test. */
+  /** The timeout of each test. */
   readonly timeoutMs: number;
   readonly measuresCpu: boolean;
   /** Stops a job of one file. The tests that it cuts off do not count. */
@@ -20,7 +20,7 @@ export interface JobOptions {
 export interface JobResult {
   /** `stopped`: the signal came before the end, and nothing had failed. */
   readonly outcome: "passed" | "failed" | "stopped";
-  /** One for each file. A stopped job has none. */
+  /** One result per file. A stopped job has none. */
   readonly results: readonly TestResult[];
   readonly measurement: Measurement;
 }

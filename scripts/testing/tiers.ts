@@ -1,6 +1,6 @@
 /**
- * Says how often each test file runs. A name is a path below test/ without `.test.ts`. A new file needs no entry: the
- * last rows go by its kind, and a file that no row matches rotates.
+ * Defines how often each test file runs. A name is a path below test/ without `.test.ts`. A new file needs no entry:
+ * the last rows go by its kind, and a file that no row matches rotates.
  */
 
 /**
@@ -48,7 +48,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["gate", inFolder("e2e", "local-windows log-cleaner multilang-resources new-project path-command reaper roles")],
   ["gate", inFolder("e2e", "simulate-step submit-jar submit-to-apache worker-processes zookeeper-admin-hostile")],
 
-  // Access, lost states and the wizard's whole path never rotate.
+  // Tests of access control, lost states and the full wizard run in every `ci:full`.
   ["full", [/^(e2e|hosts|interop)\/.*(access|allow-list|lost-state|state-loss)/]],
   ["full", ["e2e/cluster-identity", "e2e/state-identity", "hosts/two-users", "hosts/ssh-login", "hosts/ssh-services"]],
   ["full", ["hosts/own-servers", "interop/services/own-servers", "e2e/made-up-service"]],
@@ -74,7 +74,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
 
   // These begin on machines without Java, and take minutes to install everything.
   ["release", ["hosts/java-student", "hosts/missing-programs", "interop/tools/conda-packages"]],
-  // These repeat on another platform what the others have shown.
+  // These repeat other tests on a different platform.
   [
     "release",
     [/^(binary|windows)\//, "hosts/podman", "hosts/containers-earlier-version", "interop/engines/older-storm"],
@@ -84,7 +84,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["quick", [/^(unit|sim|scenarios|differential)\//]],
 ];
 
-/** The files that the table names one by one. A name must not outlive its file. */
+/** The files that the table lists explicitly. Each must exist. */
 export const namedFiles: readonly string[] = tiers.flatMap(([, patterns]) =>
   patterns.filter((pattern) => typeof pattern === "string").map((name) => `test/${name}.test.ts`),
 );

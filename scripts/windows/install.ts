@@ -102,7 +102,7 @@ function installCondaPackage(folder: string, spec: string, options: readonly str
   runTool("micromamba", ["create", "-y", "-p", join(folder, "conda"), ...options, "-c", "conda-forge", spec], folder);
 }
 
-/** Wine's programs know their own folder, so it cannot be filled under another name first. */
+/** Installs directly into the final folder, because Wine's programs record their own path. */
 function installOnce(name: string, fill: (folder: string) => void): string {
   const folder = join(tmpdir(), `storm-lab-${name}`);
   const stamp = join(folder, ".installed");

@@ -5,7 +5,7 @@ import { repositoryRoot } from "../kit/index.ts";
 
 export const executable = join(repositoryRoot, "dist", "storm-lab");
 
-/** False: these tests run. Otherwise the reason why they do not. */
+/** The reason for skipping these tests, or false to run them. */
 export const binarySkipped: string | false =
   process.env.STORM_LAB_BINARY === "1" ? false : "needs the executable: npm test -- --kinds binary";
 

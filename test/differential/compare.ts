@@ -25,7 +25,7 @@ export async function runOnStormLab(suite: AnySuite, description: unknown): Prom
   }
 }
 
-/** An observation in which the runs on Storm do not agree with each other is not compared. */
+/** Compares outcomes, skipping observations that vary between Storm's own runs. */
 export function compareOutcomes(
   suite: AnySuite,
   description: unknown,

@@ -63,9 +63,7 @@ export class Oracle implements AsyncDisposable {
     this.#closed = once(this.#java, "close");
   }
 
-  /**
-   * Returns Storm's outcome. Rejects if the run does not end, or if Java does. Calls beyond `runs` wait for their turn.
-   */
+  /** Returns Storm's outcome. Rejects if the run times out or the JVM exits. Calls beyond `runs` are queued. */
   async run(suite: Pick<AnySuite, "javaClass">, description: unknown): Promise<Outcome<unknown>> {
     const id = ++this.#lastId;
     const answered = new Promise<Response>((resolve) => this.#pending.set(id, resolve));

@@ -1,4 +1,4 @@
-/** Runs the hand-written descriptions on storm-lab, and compares with Apache Storm's recorded answers. */
+/** Runs the hand-written descriptions on storm-lab, and compares with Apache Storm's recorded outcomes. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { apacheStormVersion } from "../../scripts/interop/apache-storm-jars.ts";

@@ -1,4 +1,4 @@
-/** Keeps Storm's answers to the hand-written descriptions, so that `npm test` can compare with them without Java. */
+/** Stores Storm's outcomes for the hand-written descriptions, so that `npm test` can compare with them without Java. */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,9 +9,9 @@ import type { AnySuite, Outcome } from "./suite.ts";
 
 export interface RecordedAnswer {
   readonly title: string;
-  /** The version of Apache Storm that gave the answer. */
+  /** The version of Apache Storm that produced the outcome. */
   readonly version: string;
-  /** Shows that the description has not changed since. */
+  /** The description's digest, which detects changes since the recording. */
   readonly digest: string;
   readonly outcome: Outcome<unknown>;
 }
@@ -23,10 +23,7 @@ export function readRecording(suite: AnySuite): Map<string, RecordedAnswer> {
   return new Map(answers.map((answer) => [answer.title, answer]));
 }
 
-/**
- * Runs each example twice on Storm, and writes the answers.
- * Throws if Storm does not agree with itself, since that is no example.
- */
+/** Runs each example twice on Storm, and records the outcomes. Throws if the two runs differ. */
 export async function writeRecording(oracle: Oracle, suite: AnySuite): Promise<void> {
   const record = async ([title, description]: [string, unknown]) => {
     const [outcome, again] = await Promise.all([oracle.run(suite, description), oracle.run(suite, description)]);

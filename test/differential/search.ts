@@ -10,7 +10,7 @@ export interface SearchResult {
   readonly different: readonly number[];
   /** How many descriptions showed each allowed difference. */
   readonly allowed: Readonly<Record<string, number>>;
-  /** How many descriptions differed only where Storm did not agree with itself. */
+  /** How many descriptions differed only where Storm was nondeterministic. */
   readonly undetermined: number;
   /** How many descriptions Storm ended with an error. Only that fact is compared then. */
   readonly errors: number;
@@ -21,7 +21,7 @@ export interface Verdict extends Comparison {
   readonly isError: boolean;
 }
 
-/** After a mismatch Storm runs this often again, to show whether it agrees with itself. */
+/** The number of additional Storm runs after a mismatch, to detect nondeterminism. */
 const repeats = 2;
 /** Shrinking ends after this many rounds of `concurrentRuns` candidates, which take a few seconds each. */
 const shrinkRoundsMax = 25;

@@ -1,4 +1,4 @@
-/** What a suite of differential tests consists of. README.md in this folder explains the whole. */
+/** Defines the interface of a differential test suite. See README.md in this folder. */
 import type { Arbitrary } from "fast-check";
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
@@ -23,7 +23,7 @@ export interface Suite<Description, Result> {
   readonly arbitrary: Arbitrary<Description>;
   /** Runs a description on storm-lab. Rejects with a `StormLabError` if the topology is refused or fails. */
   run(description: Description): Promise<Result>;
-  /** Returns what Storm determines of either side's result. It leaves out what depends on a race or on chance. */
+  /** Extracts the deterministic part of either side's result, omitting anything that depends on races or chance. */
   observe(description: Description, result: Result): Observations;
   /**
    * Recognizes allowed differences. Each name is the id of a row in `differences/`.
@@ -45,7 +45,7 @@ export interface Mismatch<Description, Result> {
   readonly outcomes: { readonly storm: Outcome<Result>; readonly stormLab: Outcome<Result> };
 }
 
-/** A suite whose types only the suite itself knows. */
+/** A suite with opaque description and result types. */
 export type AnySuite = Suite<unknown, unknown>;
 
 export function defineSuite<Description, Result>(suite: Suite<Description, Result>): AnySuite {

@@ -30,7 +30,7 @@ export function decodeValue(value: EncodedValue): unknown {
   return new Map(map.map(([key, item]) => [decodeValue(key), decodeValue(item)]));
 }
 
-/** Sets and maps keep their order. `formatValue` removes it. */
+/** Encodes a value, preserving the order of sets and maps. `formatValue` normalizes that order. */
 export function encodeValue(value: unknown): EncodedValue {
   if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? Number(value) : { long: String(value) };
   if (typeof value === "number") return Number.isFinite(value) ? value : { double: String(value) };

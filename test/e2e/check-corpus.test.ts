@@ -8,7 +8,7 @@ import { repositoryRoot } from "../kit/index.ts";
 
 const folder = join(repositoryRoot, "test", "corpus", "typescript");
 const seeds = Number(process.env.STORM_LAB_SEEDS ?? 4);
-/** A wrong topology needs no more seeds than a user's default. */
+/** A faulty topology must be detected within the default number of seeds. */
 const wrongSeedsMax = 200;
 
 describe("check reports the real mistakes, and no others", { concurrency: 2 }, () => {

@@ -10,11 +10,11 @@ import { listMutants, listOriginals, type Program } from "../corpus/mutants.ts";
 import { createTemporaryDirectory } from "../kit/index.ts";
 
 const count = Number(process.env.STORM_LAB_MUTANTS ?? 6);
-/** About 110 places fit a mistake, so the full run takes each with up to three inputs. */
+/** There are about 110 mutation sites, so the full run tries each with up to three inputs. */
 const inputs = count > 100 ? [1, 2, 3] : [1];
 const all = inputs.flatMap(listOriginals).flatMap(listMutants);
 const sample = Array.from({ length: count }, (_, at) => all[Math.floor((at * all.length) / count)] as Program);
-/** The decisive faults miss this one, since only one kill at rest matters. */
+/** The default faults miss this mutant, because only one particular kill of an idle topology exposes it. */
 const rare = listOriginals(2)
   .flatMap(listMutants)
   .filter(({ title }) => /^fraud.* put a value only once/.test(title));

@@ -1,4 +1,4 @@
-/** Tests `storm-lab check` with code that reaches outside, hangs, or ends its process. */
+/** Tests `storm-lab check` with code that uses external resources, hangs, or exits its process. */
 
 import assert from "node:assert/strict";
 import { copyFile, mkdir, readdir, writeFile } from "node:fs/promises";
@@ -10,7 +10,7 @@ import { eventually, linuxOnly, repositoryRoot, timeouts } from "../kit/index.ts
 import { corpusFolder, createCheckFolder } from "./check-runs.ts";
 import { isAlive, listDescendants } from "./local-runs.ts";
 
-/** A program is outside of the simulator. The file that it makes shows that a real worker runs. */
+/** Starts a subprocess, which cannot be simulated. The file that it creates shows that a real worker is running. */
 const startProgram = 'globalThis.started ??= execSync("echo > started");';
 
 describe("storm-lab check on real workers", () => {

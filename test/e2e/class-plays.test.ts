@@ -51,13 +51,13 @@ class Player {
     return output;
   }
 
-  /** A command of a lab does not wait long for the teacher. So a message may come only with a later one. */
+  /** Lab commands wait only briefly for the teacher's server, so a message may arrive with a later command. */
   async waitForNote(pattern: RegExp): Promise<void> {
     const isShown = async () => pattern.test(await this.runOk("lab", "show")) || undefined;
     await eventually(isShown, timeouts.cluster, `${this.name} to hear ${pattern}`);
   }
 
-  /** Does what the lab's author says that a student does, like `lab verify`. */
+  /** Performs a student action from the lab's definition, like `lab verify`. */
   async perform(act: Action): Promise<void> {
     if (typeof act === "string")
       await installFiles(
@@ -139,7 +139,7 @@ describe("a class that works through a lab", () => {
     }
     for (const step of wordCount.steps) await playStep(players, step);
     await lab.run(["class", "broadcast", "Well", "done"]);
-    // Who hears the teacher has also told the teacher everything.
+    // A student who has received the teacher's message has also sent all progress.
     for (const player of players) await player.waitForNote(/Your teacher: Well done/);
     const board = JSON.parse(await lab.run(["class", "board", "--lab", "2", "-o", "json"])) as {
       readonly finished: number;

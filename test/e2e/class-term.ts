@@ -1,4 +1,4 @@
-/** A short term with real processes. The caller provides one of the computers, which may run Windows. */
+/** Plays through a short course term with real processes. The caller provides one computer, which may run Windows. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { watch } from "node:fs";
@@ -31,7 +31,7 @@ export async function runAt(
   return command.stdout + command.stderr;
 }
 
-/** Each call serves at a new address. */
+/** Starts the class server, at a new address each time. */
 export async function serveAt(teacher: TestComputer, ...args: string[]) {
   const process = teacher.start([
     "class",

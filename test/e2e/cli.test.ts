@@ -90,7 +90,7 @@ describe("a command that runs until it is stopped", () => {
       await using child = startStormLab(["zookeeper", "--config", dir.join("zoo.cfg")], { env: plain });
       await child.waitForLine(/serves clients on port \d+/, timeouts.process);
       child.signal(signal);
-      // npm and a launcher may send the same press again. This must not end the process at once.
+      // npm and a launcher may forward the same signal again. The duplicate must not force an immediate exit.
       child.signal(signal);
       await child.assertExit(code, timeouts.process);
     });

@@ -160,7 +160,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     await lab.up();
     assert.match(await readFile(file, "utf8"), /^ports: \d+$/m);
     await lab.run(["submit", join(repositoryRoot, "labs/02-word-count/solution/topology.ts"), "--inactive"]);
-    // The first one is restarted too. So the second one may be elected before it has the topology's code.
+    // The first nimbus restarts too, so the second may be elected before it has the topology's code.
     await lab.run(["scale", "nimbus=2"]);
     assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# One nimbus leads.*\n {2}count: 2$/m);
     assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);
@@ -172,7 +172,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     for (const command of [["up"], ["up", "--cluster", "classroom"]])
       assert.match(await lab.run([...command, "--dry-run"]), /rewrite .*node2\/conf\/storm\.yaml/);
     await assertNimbusFailover(lab);
-    // Without the person's file, its copy is used.
+    // If the user's file is missing, the stored copy is used.
     await rm(file);
     assert.match(await lab.run(["up", "--dry-run"]), /rewrite .*classroom\/cluster\.yaml\n/);
   });

@@ -40,7 +40,7 @@ export async function assertAcksUnderKills(
   context: TestContext,
   { lab, seconds, kinds, submit }: Kills,
 ): Promise<void> {
-  /** The time for which all ZooKeeper servers are away. */
+  /** How long all ZooKeeper servers are down. */
   const outageMs = seconds >= 300 ? 20_000 : 4000;
   const [seed = 1] = generateSeeds({ smoke: 1 });
   const random = new SeededRandom(seed);

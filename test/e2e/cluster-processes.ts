@@ -35,7 +35,7 @@ export interface ListedProcess {
 /** Use it as `await using lab = await clusterHome()`. All its clusters are removed at the end. */
 export class ClusterHome implements AsyncDisposable {
   readonly directory: TemporaryDirectory;
-  /** All processes that `listProcesses` has ever returned, with their starts. None may be left in the end. */
+  /** All processes that `listProcesses` has ever returned, with their start times. None may be left in the end. */
   readonly #seen = new Map<number, string>();
   readonly #blocks = new DisposableStack();
   #executable = process.env.STORM_LAB_EXECUTABLE;
@@ -54,7 +54,7 @@ export class ClusterHome implements AsyncDisposable {
 
   /** Lets `submit` send Apache Storm a script that starts this checkout. Packing the executable takes seconds. */
   useStartScript(): void {
-    // `submit` falls back on the script if this file is no Linux program.
+    // `submit` falls back on the script if this file is not a Linux binary.
     this.#executable = `${repositoryRoot}/bin/storm-lab.mjs`;
   }
 
@@ -94,7 +94,7 @@ export class ClusterHome implements AsyncDisposable {
     return startProcess(process.execPath, args, { cwd: this.directory.path, env: this.env });
   }
 
-  /** `script` of util-linux provides the terminal, so its end closes that. */
+  /** Runs the command in a terminal provided by util-linux's `script`. The terminal closes when `script` exits. */
   startOnTerminal(args: readonly string[], input?: string, variables: Record<string, string> = {}): RunningProcess {
     const command = [...getStormLabCommand(), ...args];
     const env = { ...this.env, TERM: "xterm-256color", CI: undefined, ...variables };
@@ -109,7 +109,7 @@ export class ClusterHome implements AsyncDisposable {
     return shell.stdout.replaceAll("\r", "");
   }
 
-  /** Types each command of `text` as it stands there. Returns what each one printed. */
+  /** Runs each command in `text` verbatim, and returns their outputs. */
   async runCommandsIn(text: string): Promise<string[]> {
     const printed: string[] = [];
     for (const [command] of text.matchAll(/storm-lab (?:(?! {3}).)+/g)) {
@@ -219,9 +219,7 @@ function openSockets(pid: number): readonly ListeningSocket[] {
   return findListeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
 }
 
-/**
- * The system gives the ids of ended processes to others, which have another start. Source: proc_pid_stat(5), field 22.
- */
+/** Reads a process's start time, to detect pid reuse. Source: proc_pid_stat(5), field 22. */
 function readStartTime(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "latin1");

@@ -1,15 +1,15 @@
-/** Two clusters stand side by side: commands ask which one is meant, and their hints lead to it. */
+/** Checks that with two clusters, commands require a cluster name, and their hints target that cluster. */
 import assert from "node:assert/strict";
 import type { ClusterHome } from "./cluster-processes.ts";
 import { solution } from "./local-runs.ts";
 
-/** One of them is called guest, and has a UI. */
+/** One of the clusters must be named guest, and have a UI. */
 export async function assertCommandsNeedClusterName(lab: ClusterHome): Promise<void> {
   for (const command of ["status", "list", "submit"])
     assert.match(await lab.run([command, ...(command === "submit" ? [solution] : [])], 2), /SL-CLUSTER-WHICH/);
   const submitted = await lab.run(["submit", solution, "--name", "on guest", "--cluster", "guest"]);
   assert.match(submitted, /^submitted on guest \(\d+ kB of code\) to guest as /);
-  // The last hint goes on until Ctrl-C, and the topology must still run for it.
+  // The last hinted command runs until Ctrl-C, and needs a running topology.
   const [before = "", hint = ""] = submitted.split(/(?=storm-lab results )/);
   const [results = ""] = await lab.runCommandsIn(hint.replace(" --watch", " -o json"));
   assert.match(results, /"name":"on guest"/);

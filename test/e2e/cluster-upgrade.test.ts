@@ -1,4 +1,4 @@
-/** Lets another start of the program take over a running cluster node by node, and checks that no tuple is lost. */
+/** Upgrades a running cluster node by node, and checks that no tuple is lost. */
 import assert from "node:assert/strict";
 import { chmod, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -19,7 +19,7 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
   const acked = new Acked(folder);
   await acked.reach(200, "the first sentences to be acked");
   const before = await lab.listProcesses();
-  // An upgrade also restricts a folder that somebody has opened.
+  // An upgrade also tightens a folder's permissions if they were loosened.
   const clusterFolder = (JSON.parse(await lab.run(["up", "-o", "json"])) as { folder: string }).folder;
   await chmod(clusterFolder, 0o755);
 

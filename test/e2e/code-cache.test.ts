@@ -26,7 +26,7 @@ async function copyProgram() {
   };
 }
 
-/** A file that is written again gets a new number, since it is renamed into its place. */
+/** Returns the inode number, which changes on each write because the file is replaced by a rename. */
 const readFileId = (file: string) => statSync(file, { bigint: true }).ino;
 
 describe("the code cache", () => {

@@ -168,7 +168,7 @@ describe("storm-lab component", () => {
     const command = [...getStormLabCommand(), "component", "my code/topology.ts#count"]
       .map((arg) => `'${arg}'`)
       .join(" ");
-    // Gives it a terminal.
+    // Run the command in a pseudo-terminal.
     await using shell = startProcess("script", ["-qec", command, "/dev/null"], { cwd: folder.path });
     await shell.assertExit(2, timeouts.process);
     assert.match(shell.stdout, /SL-COMPONENT-ALONE.*not by hand[\s\S]*storm-lab local 'my code\/topology\.ts'/);

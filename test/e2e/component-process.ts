@@ -84,7 +84,7 @@ export class ComponentUnderTest implements AsyncDisposable {
     return (await withDeadline(this.#ended, timeouts.process, `the end; ${this.stderr}`))[0];
   }
 
-  /** Closes the standard input, like a worker that has gone. */
+  /** Closes the standard input, like a worker that has exited. */
   async end(): Promise<unknown> {
     this.#child.stdin.end();
     return this.exitCode();

@@ -1,4 +1,4 @@
-/** Tests `storm-lab localconfvalue`: which value holds, and where it comes from. */
+/** Tests `storm-lab localconfvalue`: which value applies, and where it comes from. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Sends requests as a browser does for a foreign page. No HTTP port of storm-lab may answer them. */
+/** Sends cross-site browser requests, which every HTTP port of storm-lab must reject. */
 import assert from "node:assert/strict";
 import { get } from "node:http";
 import { timeouts, withDeadline } from "../kit/index.ts";

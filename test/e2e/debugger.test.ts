@@ -9,7 +9,7 @@ import { eventually, timeouts, withDeadline } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { components, wrapInModule } from "./topologies-page.ts";
 
-/** This is longer than a supervisor waits at classroom pace, and than the topology's own limits. */
+/** Longer than the supervisor's classroom timeout and the topology's own timeouts. */
 const holdMs = timeouts.reaction;
 const portLine = /debugger at 127\.0\.0\.1:(\d+)$/gm;
 const listeningLine = /^Debugger listening on ws:\/\/127\.0\.0\.1:(\d+)/;

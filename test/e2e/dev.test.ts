@@ -38,8 +38,8 @@ describe("storm-lab dev", () => {
     await dev.waitForLine(/^The run has failed/, timeouts.command);
     await writeFile(directory.join("part.yaml"), "bolts: 1\n");
     await eventually(() => /part\.yaml.*bolts/.test(dev.stderr) || undefined, timeouts.command, "the second error");
-    // dev starts its next process just now.
-    // Under Wine, a kill during that start leaves a process that has run no code of ours.
+    // dev is starting its next process. Under Wine, a kill now would orphan that process before any of our code runs in
+    // it.
     dev.signal(isWindows ? "SIGINT" : "SIGKILL");
     // The output is closed only when every process that shares it has ended.
     await dev.exit(timeouts.response);

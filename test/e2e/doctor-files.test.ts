@@ -1,4 +1,4 @@
-/** Gives the doctor configurations with typical mistakes of people, and the real servers that they start. */
+/** Runs the doctor on configurations with typical mistakes, and on real servers started from them. */
 
 import assert from "node:assert/strict";
 import { mkdir, readFile, rename, truncate, writeFile } from "node:fs/promises";

@@ -10,7 +10,7 @@ export interface ReportedFinding {
   readonly fix: string;
 }
 
-/** These tests ignore how full or slow the machine is that runs them. */
+/** Findings about the test machine itself, which these tests ignore. */
 const ofMachine = new Set(["MEMORY", "DISK", "OPEN-FILES", "HOST-NAME", "ZK-FSYNC"].map((name) => `SL-DOCTOR-${name}`));
 
 /** `exitCode` is the code for a run that finds no problem of the machine. */

@@ -1,4 +1,4 @@
-/** Measures how fast a side works off a full topic. */
+/** Measures how fast a side consumes the backlog of a prefilled topic. */
 import assert from "node:assert/strict";
 import type { Arena } from "../measure.ts";
 import type { Measurement } from "../report.ts";
@@ -32,7 +32,7 @@ let backlog: { readonly topic: Topic; readonly reference: Reference } | undefine
 export async function measureBacklog(arena: Arena): Promise<Measurement> {
   const lastEndMs = baseMs + Math.round((backlogEvents * arena.scale) / adRate) * 1000;
   backlog ??= {
-    // The events behind the last window close it.
+    // Extra events after the last window make it close.
     topic: await fillTopic(arena, countEvents(lastEndMs + lagMs)),
     reference: computeReference(adRate, lengthMs, lastEndMs),
   };
@@ -58,7 +58,7 @@ export async function measureBacklog(arena: Arena): Promise<Measurement> {
   return { figures, processes: [] };
 }
 
-/** The list grows by one sample for each commit or watermark that closes windows. */
+/** Returns a live list that gains a sample for each commit or watermark that closes windows. */
 function collectSamples(run: PipelineRun): readonly Sample[] {
   const samples: Sample[] = [];
   let previousMs = Number.NEGATIVE_INFINITY;

@@ -1,4 +1,4 @@
-/** The cases from Kafka to Redis beside Flink, and the notes that say what they measure. */
+/** The Kafka-to-Redis cases compared with Flink, and notes on what they measure. */
 import type { OtherCase } from "../cases.ts";
 import { backlogFigures, measureBacklog } from "./backlog.ts";
 import { earlierCommit, listUsageFigures, measureSlowAndIdle, measureWait, waitFigures } from "./live.ts";

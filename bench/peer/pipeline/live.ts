@@ -1,4 +1,4 @@
-/** Measures a side that keeps up with its topic: the wait for a result, and the cost of a slow or idle stream. */
+/** Measures a side that keeps up with its topic: result latency, and the cost of a slow or idle stream. */
 import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -14,24 +14,24 @@ import { type LiveTopic, startLiveTopic } from "./topics.ts";
 /** A commit whose Kafka sources begin a batch every 500 ms. */
 export const earlierCommit = "34fcf12c";
 export const waitFigures = { mean: "wait, ms", longest: "longest wait, ms" } as const;
-/** Events a second. */
+/** The rate of the slow stream, in events per second. */
 const slowRate = 1000;
 
-/** With this length, windows end at all places of a batch, and of Flink's watermark interval of 200 ms. */
+/** This length spreads window ends over all phases of a batch and of Flink's 200 ms watermark interval. */
 const lengthMs = 430;
 const timedWindows = 14;
-/** A side has caught up with what came during its start when its latest window is no older than this. */
+/** A side has cleared its startup backlog when its latest window is no older than this. */
 const caughtUpMs = 1000;
-/** A side that needs longer is measured all the same, and its waits show that it is behind. */
+/** The maximum wait for a side to catch up. A slower side is still measured, and shows high latency. */
 const catchUpMsMax = 20_000;
-/** A side then has this long to compile its code. */
+/** The JIT warm-up time after a side has caught up. */
 const warmUpMs = { ours: 3000, flink: 7000, slow: 8000, idle: 3000 };
 /** Linux counts processor time in steps of 10 ms, which is 0.1 % of this. */
 const usageMs = 10_000;
 
 let earlierCheckout: string | undefined;
 
-/** `rate`: events a second. */
+/** Measures result latency at `rate` events per second. */
 export async function measureWait(arena: Arena, rate: number): Promise<Measurement> {
   const topic = await startLiveTopic(arena, rate);
   await using _producer = topic.producer;

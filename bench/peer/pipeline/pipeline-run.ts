@@ -21,14 +21,14 @@ export interface Usage {
   readonly compilerSeconds: number;
 }
 
-/** What storm-lab's side needs where there is no peer. */
+/** The part of `Arena` needed to run storm-lab without a peer. */
 type OwnArena = Pick<Arena, "resources" | "work"> & { readonly column: "storm-lab" };
 
 /** Source: Redis, Keyspace notifications. */
 const channelPrefix = "__keyspace@0__:";
 
 export class PipelineRun implements AsyncDisposable {
-  /** For the end of each window: the keys of its rows, and the time of the wall clock at which the last one came. */
+  /** Maps each window's end to its row keys and the wall-clock time at which the last row arrived. */
   readonly windows = new Map<number, { readonly keys: Set<string>; readonly arrivedMs: number }>();
   /** The end of the latest window that has a row, or 0. */
   lastEndMs = 0;

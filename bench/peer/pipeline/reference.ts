@@ -2,7 +2,7 @@
 import { baseMs, campaignOfAd, createAdEvent, lagMs } from "../windows/events.ts";
 
 export interface Reference {
-  /** The views, by their key in Redis. */
+  /** The expected view counts, by Redis key. */
   readonly rows: ReadonlyMap<string, number>;
   /** For the end of each window: the index of the event with which both partitions have passed it by `lagMs`. */
   readonly closingEvents: ReadonlyMap<number, number>;

@@ -14,12 +14,12 @@ export interface Topic {
 }
 
 export interface LiveTopic extends Topic {
-  /** The time of the wall clock at which the first event was due. */
+  /** The wall-clock time at which the first event was due. */
   readonly startMs: number;
   readonly producer: RunningProcess;
 }
 
-/** Without its optimizing compiler, a JVM beside the measured side takes little from it while it warms up. */
+/** Disables the optimizing compiler, so that a helper JVM takes little CPU from the measured side. */
 const lightJvmOptions = ["-XX:TieredStopAtLevel=1"];
 /** A live topic ends after this time, which is far more than a case takes. */
 const liveSecondsMax = 600;
@@ -27,11 +27,11 @@ const liveSecondsMax = 600;
 /** All cases and rounds share one broker. */
 let sharedBroker: KafkaBroker | undefined;
 
-/** Resolves when a new topic has the events, and they are on the disk. */
+/** Fills a new topic with events, and flushes them to disk. */
 export async function fillTopic(arena: Arena, events: number): Promise<Topic> {
   const { producer, ...topic } = await startProducer(arena, { events, rate: adRate, isPaced: false });
   await producer.assertExit(0, timeoutMs);
-  // Redis would otherwise wait for the disk behind the topic's gigabytes.
+  // Otherwise Redis's disk writes would queue behind gigabytes of topic data.
   await using sync = startProcess("sync", ["--file-system", arena.work]);
   await sync.assertExit(0, timeoutMs);
   return topic;

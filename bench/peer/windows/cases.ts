@@ -1,4 +1,4 @@
-/** The cases with windows and joins beside Flink, and the notes that say how the two sides differ in them. */
+/** The window and join cases compared with Flink, and notes on how the two sides differ. */
 import assert from "node:assert/strict";
 import type { OtherCase } from "../cases.ts";
 import type { Arena } from "../measure.ts";
@@ -59,7 +59,7 @@ function createQueryCase(title: string, name: QueryName, events: number, goal: n
 
 async function measureWait(arena: Arena): Promise<Measurement> {
   const start = Date.now() + (arena.column === "storm-lab" ? startMs.ours : startMs.flink);
-  // With this length, windows end at all places of a batch, and of Flink's watermark interval of 200 ms.
+  // This length spreads window ends over all phases of a batch and of Flink's 200 ms watermark interval.
   const query = { ...defaults, name: "yahoo", events: 1.2e6, lengthMs: 430, startMs: start } as const;
   const { waitMs, timedRows } = await runQuery(arena, query);
   return toMeasurement({ "wait, ms": waitMs / timedRows });

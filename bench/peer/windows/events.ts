@@ -96,7 +96,7 @@ export function createAdEvent(index: number, rate = adRate): AdEvent {
   ];
 }
 
-/** A result is the number of its rows, and the sum of their checksums. So their order does not matter. */
+/** Computes a row's checksum. Results are compared by row count and checksum sum, so order does not matter. */
 export function computeChecksum(row: readonly unknown[]): number {
   let checksum = 17;
   for (const value of row) {
@@ -115,7 +115,7 @@ export function isLocalState(state: string): boolean {
 /** [price, auction, bidder], or [count, auction]. */
 export type Ranked = readonly [number, number, number?];
 
-/** Returns the one with the higher first value. Lower ids win a tie. */
+/** Returns the entry with the higher first value. Lower ids win a tie. */
 export function chooseBetter(a: Ranked, b: Ranked): Ranked {
   if (a[0] !== b[0]) return a[0] > b[0] ? a : b;
   if (a[1] !== b[1]) return a[1] < b[1] ? a : b;

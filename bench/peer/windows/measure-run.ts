@@ -10,10 +10,10 @@ import { timeoutMs } from "../compared-cluster.ts";
 import { halfFile } from "./query.ts";
 
 export interface MeasuredRun {
-  /** The last line of its output, which must be JSON. */
+  /** The last line of the program's output, which must be JSON. */
   readonly output: Readonly<Record<string, unknown>>;
   readonly cpuSeconds: number;
-  /** Since `halfFile` appeared in the folder. NaN means that it did not. */
+  /** The CPU time since `halfFile` appeared, or NaN if it never did. */
   readonly secondHalfCpuSeconds: number;
   /** The sum of each process's peak of resident memory. */
   readonly peakMb: number;

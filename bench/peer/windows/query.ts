@@ -13,14 +13,11 @@ export type QueryName = "yahoo" | "q3" | "q5" | "q7" | "q8" | "q11";
 
 export interface Query {
   readonly name: QueryName;
-  /** A multiple of 200,000. */
+  /** The number of events, a multiple of 200,000. */
   readonly events: number;
   readonly lengthMs: number;
   readonly slideMs: number;
-  /**
-   * Only for `yahoo`: the events come at their own pace, from this time of the wall clock on.
-   * Default: as fast as they are taken.
-   */
+  /** Only for `yahoo`: emits events in real time, starting at this wall-clock time. Default: at full speed. */
   readonly startMs?: number;
 }
 
@@ -38,10 +35,7 @@ export const halfFile = "half";
 /** An engine needs the first seconds to start, and the end of the input closes the last window. */
 const untimedMs = { first: 3000, last: 1000 };
 
-/**
- * Returns the time since the event was due that lets the watermark pass `endMs`.
- * Null means that this window is not timed.
- */
+/** Returns the time since the due time of the event that closes the window at `endMs`. Null for untimed windows. */
 export function measureWaitMs({ startMs, events }: Query, endMs: number, nowMs: number): number | null {
   const dueMs = endMs + lagMs - disorderMs - baseMs;
   if (startMs === undefined || dueMs < untimedMs.first || dueMs > (events * 1000) / adRate - untimedMs.last)

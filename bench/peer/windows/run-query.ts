@@ -16,7 +16,7 @@ export interface QueryRun extends QueryResult {
   readonly peakMb: number;
 }
 
-/** The plain loops take seconds, and each round has the same queries. */
+/** Caches the expected results, which take seconds to compute and are the same in every round. */
 const rightResults = new Map<string, ReturnType<typeof computeResult>>();
 
 /** Rejects if the rows differ from those of the plain loops. */

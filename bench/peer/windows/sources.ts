@@ -1,14 +1,14 @@
-/** The events of a query as a stream of Trident, in batches that size themselves. */
+/** Provides a query's events as a Trident stream with adaptive batch sizes. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { BatchCoordinator, ITridentSpout, Stream, TridentTopology } from "storm-lab/trident";
 import { adFields, adRate, blockSize, createAdEvent, createNexmarkEvent, nexmarkFields } from "./events.ts";
 import { halfFile, type Query } from "./query.ts";
 
-/** As many as Flink's parallelism. */
+/** Matches Flink's parallelism. */
 export const tasks = 2;
 
-/** The indexes of a batch's events, without `to`. */
+/** The index range of a batch's events. `to` is exclusive. */
 interface Range {
   readonly from: number;
   readonly to: number;
@@ -18,7 +18,7 @@ interface Range {
 /** A batch has the same number of blocks for each task. */
 const step = blockSize * tasks;
 
-/** The stream has the fields of the events. */
+/** Adds a stream of the query's events to the topology. */
 export function addEvents(topology: TridentTopology, query: Query, folder: string): Stream<string> {
   const createEvent = query.name === "yahoo" ? createAdEvent : createNexmarkEvent;
   const half = query.events / 2;
@@ -42,7 +42,7 @@ export function addEvents(topology: TridentTopology, query: Query, folder: strin
   return topology.newStream("events", spout).parallelismHint(tasks);
 }
 
-/** Each batch has the events that exist, up to the limit that Trident gives. */
+/** Creates a coordinator that puts all available events in each batch, up to Trident's limit. */
 function createCoordinator({ events, startMs }: Query): BatchCoordinator<Range> {
   const roundDown = (count: number) => Math.floor(count / step) * step;
   const countExisting = () =>

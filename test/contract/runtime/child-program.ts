@@ -50,7 +50,7 @@ function echo(runtime: Runtime): Promise<number> {
   });
 }
 
-/** Returns its standard input unchanged, but reads nothing at first. It ends with 5 after the end of the input. */
+/** Echoes standard input after an initial delay, and exits with code 5 at the end of the input. */
 function echoStdin(runtime: Runtime, deafMs: number): Promise<number> {
   const pipe = runtime.processes.openStdio();
   return new Promise((resolve) => {
@@ -71,7 +71,7 @@ function echoStdin(runtime: Runtime, deafMs: number): Promise<number> {
   });
 }
 
-/** Prints a word now and then, and ends with 0. */
+/** Prints a word periodically, and then exits with code 0. */
 function printPeriodically(runtime: Runtime): Promise<number> {
   return new Promise((resolve) => {
     let lineCount = 0;
@@ -97,7 +97,7 @@ async function keep(runtime: Runtime, address: string): Promise<number> {
   }
 }
 
-/** Ends with 7 on SIGTERM. */
+/** Exits with code 7 on SIGTERM. */
 function exitOnSigterm(runtime: Runtime): Promise<number> {
   return new Promise((resolve) => {
     runtime.timers.every(1000, () => {});

@@ -4,6 +4,6 @@ import { runChildProgram } from "./child-program.ts";
 
 const command = [process.execPath, ...process.execArgv, process.argv[1] ?? ""];
 const runtime = createRealRuntime({ name: "child", self: { command } });
-// A DRPCClient makes its own Runtime like this. The first one must not lose anything by it.
+// Create a second Runtime, as a DRPCClient does. This must not affect the first Runtime.
 createRealRuntime({ name: "client", self: { command: [] } });
 process.exit(await runChildProgram(runtime, process.argv.slice(2)));

@@ -60,10 +60,7 @@ export function createRealHarness(options: { readonly name?: string; readonly li
   };
 }
 
-/**
- * Makes the same side with gates in its network, through which a cluster on one machine gets its faults.
- * None of them is closed.
- */
+/** Wraps a harness's network in fault injection gates, all of them open. */
 export function withFaultGates(side: RuntimeHarness): RuntimeHarness {
   return {
     name: `${side.name}, gated`,
@@ -90,7 +87,7 @@ export function withFaultGates(side: RuntimeHarness): RuntimeHarness {
   };
 }
 
-/** A simulated runtime has getters for its parts. */
+/** Copies a runtime field by field, because a simulated runtime uses getters. */
 function copyRuntime({
   name,
   clock,
@@ -107,7 +104,10 @@ function copyRuntime({
   return { name, clock, timers, random, net, links, fs, databases, processes, threads, log };
 }
 
-/** Both sides. The simulated one has several seeds, because its network and disk behave differently with each. */
+/**
+ * The real and simulated harnesses. The simulated one has several seeds, because its network and disk behave
+ * differently with each.
+ */
 export const bothSides: readonly RuntimeHarness[] = [
   createSimulatedHarness(1),
   createSimulatedHarness(2),

@@ -17,7 +17,7 @@ export interface LinksSuiteOptions {
   readonly host?: string;
 }
 
-/** A puller that records what comes. */
+/** A puller that records the frames it receives. */
 class Inbox {
   readonly frames: string[] = [];
   readonly lengths: number[] = [];

@@ -214,7 +214,7 @@ for (const side of [...bothSides, withFaultGates(createSimulatedHarness(1)), wit
         }
         const overIpv6 = runtime.net.connect({ host: "::1", port: everywhere.port, timeoutMs });
         const outcome = await getErrorCode(overIpv6.then((socket) => new Conversation(socket).closed));
-        // A machine without IPv6 has no such address. With IPv6, somebody listens there.
+        // The connection succeeds if the machine has IPv6. Otherwise the address is unavailable.
         assert.ok(["no error", "EADDRNOTAVAIL", "EAFNOSUPPORT"].includes(outcome), outcome);
         await Promise.all([local.close(), everywhere.close()]);
         assert.equal(sockets.length, 0);

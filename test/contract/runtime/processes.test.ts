@@ -5,7 +5,7 @@ import { assertEvery, eventually, timeouts } from "../../kit/index.ts";
 import { getErrorCode, pause } from "./conversation.ts";
 import { bothSides } from "./harness.ts";
 
-/** The number of times, 10 ms apart, that the test looks for what another process does. */
+/** The maximum number of polls, 10 ms apart, when waiting for another process. */
 const looks = 1500;
 
 function spawn(runtime: Runtime, args: readonly string[], options: Partial<SpawnOptions> = {}): Promise<Child> {

@@ -1,4 +1,4 @@
-/** The contract of questions and answers over links. */
+/** The contract of requests and responses over links. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { RequestHandler } from "../../../src/runtime/index.ts";
@@ -7,7 +7,7 @@ import type { RuntimeHarness } from "./harness.ts";
 
 const maxBytes = 64 * 1024;
 const timeoutMs = 5_000;
-/** This is long enough for a peer that answers, and a short wait for one that does not. */
+/** A short timeout that is still long enough for a responsive peer. */
 const briefMs = 300;
 
 const echo: RequestHandler = async (question) => toBytes(`${toText(question)}!`);

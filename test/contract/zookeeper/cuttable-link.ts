@@ -9,14 +9,14 @@ export interface CuttableLink {
   readonly address: string;
   /** Closes open connections and refuses new ones. */
   cut(): void;
-  /** Closes a connection in the middle of the next answer. */
+  /** Closes a connection in the middle of the next response. */
   tear(): void;
   /** Keeps connections open, but nothing passes any more. New ones are accepted and stay silent. */
   stall(): void;
   restore(): void;
   /** Lets new connections through. Those that came while it was stalled stay silent. */
   resume(): void;
-  /** Resolves when the next connection has come. */
+  /** Resolves when the next connection arrives. */
   waitForConnection(): Promise<unknown>;
   close(): Promise<void>;
 }

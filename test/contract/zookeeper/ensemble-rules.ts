@@ -1,6 +1,6 @@
 /**
- * The rules for three servers: all show the same data, a majority goes on, sessions move,
- * and nothing acknowledged is lost.
+ * The rules for three servers: all show the same data, a majority keeps serving, sessions move, and nothing
+ * acknowledged is lost.
  */
 import assert from "node:assert/strict";
 import { sendFourLetterWord, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";

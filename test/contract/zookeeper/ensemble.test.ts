@@ -1,4 +1,4 @@
-/** Checks that three of storm-lab's servers keep the same contract as three of Apache's. */
+/** Checks that three of storm-lab's servers satisfy the same contract as three of Apache's. */
 import { ownSessionAdapter } from "../../../src/zookeeper/index.ts";
 import { describeContract } from "./contract.ts";
 import { ensembleRules } from "./ensemble-rules.ts";

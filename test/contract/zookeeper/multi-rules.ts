@@ -1,4 +1,4 @@
-/** The rules for multi and multiRead: all or nothing, one zxid, and an answer for every part. */
+/** The rules for multi and multiRead: all or nothing, one zxid, and a result for every operation. */
 import assert from "node:assert/strict";
 import type { Rule } from "./contract.ts";
 

@@ -1,4 +1,6 @@
-/** The rules for a client's sessions: timeouts, ends, ephemeral nodes, and the loop that opens the next session. */
+/**
+ * The rules for a client's sessions: timeouts, termination, ephemeral nodes, and the loop that opens the next session.
+ */
 import assert from "node:assert/strict";
 import type { ConnectionState } from "../../../src/zookeeper/client/client.ts";
 import { timeouts, withDeadline } from "../../kit/index.ts";

@@ -1,4 +1,4 @@
-/** Checks that a single server of storm-lab keeps the same contract as Apache ZooKeeper. */
+/** Checks that a single server of storm-lab satisfies the same contract as Apache ZooKeeper. */
 import { loadPackageSessionAdapter, ownSessionAdapter } from "../../../src/zookeeper/index.ts";
 import { accessRules } from "./access-rules.ts";
 import { describeContract } from "./contract.ts";

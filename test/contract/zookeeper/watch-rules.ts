@@ -1,4 +1,4 @@
-/** The rules for watches: which change fires which watch, how often, and in what order with answers. */
+/** The rules for watches: which change fires which watch, how often, and in what order relative to responses. */
 import assert from "node:assert/strict";
 import type { Rule } from "./contract.ts";
 import { Events } from "./world.ts";

@@ -19,7 +19,7 @@ export interface WireOptions {
 }
 
 export interface WireResponse<R extends ClientRequest> {
-  /** The server's error number, or −4 if the connection ended before the answer. */
+  /** The server's error number, or −4 if the connection ended before the response. */
   readonly error: number;
   readonly zxid: number;
   readonly reply: ClientReplies[R["op"]] | null;
@@ -81,7 +81,7 @@ export class WireClient {
     return withDeadline(answer, timeouts.response, `the answer to ${request.op}`);
   }
 
-  /** Answers (by their operation) and events, in the order in which they came. */
+  /** Responses (by operation name) and events, in order of arrival. */
   get order(): readonly (WatcherEvent | string)[] {
     return this.#log.order;
   }
@@ -95,7 +95,7 @@ export class WireClient {
     return this.#log.zxids;
   }
 
-  /** The reason, once the server has closed the connection. */
+  /** Resolves with the reason when the server closes the connection. */
   waitForClose(): Promise<string> {
     return withDeadline(this.#log.closed.promise, timeouts.response, "the end of a connection");
   }

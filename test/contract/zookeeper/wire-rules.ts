@@ -15,7 +15,7 @@ function create(path: string, flags = 0, acl = open) {
   return { op: "create", path, data: null, acl, flags } as const;
 }
 
-/** ZooKeeper keeps it from 3.9 on. */
+/** ZooKeeper satisfies this rule since version 3.9. */
 export const eventZxidRule: Rule = {
   name: "an event carries the zxid of its change, but not one that the client has missed",
   async run(world) {
@@ -347,8 +347,8 @@ export const wireRules: readonly Rule[] = [
 ];
 
 /**
- * Sends raw bytes to the first server. Returns its answer when `expectedBytes` bytes have come,
- * or when it has closed the connection.
+ * Sends raw bytes to the first server. Returns the response once `expectedBytes` bytes have arrived, or when it has
+ * closed the connection.
  */
 function exchange(world: World, bytes: Buffer, expectedBytes: number): Promise<Buffer> {
   const { promise, resolve } = Promise.withResolvers<Buffer>();

@@ -1,7 +1,4 @@
-/**
- * What a rule works with: clients, raw connections, a cuttable link, and paths of its own.
- * All are closed when the rule ends.
- */
+/** A rule's test environment: clients, raw connections, a cuttable link and unique paths. Closed when the rule ends. */
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import type { WatchEvent } from "../../../src/zookeeper/client/client.ts";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";

@@ -53,7 +53,7 @@ const script = fc.oneof(
   { arbitrary: fc.array(anchoredEmit, { maxLength: 1 }), weight: 1 },
 );
 
-/** Mostly there is none. The longer pause outlasts the time for which a subprocess leaves `next` unanswered. */
+/** An occasional pause. The longer one exceeds the time for which a subprocess delays its response to `next`. */
 const pause = fc.oneof({ arbitrary: fc.constant({}), weight: 7 }, fc.record({ pauseMs: fc.constantFrom(20, 600) }));
 const delay = fc.oneof({ arbitrary: fc.constant({}), weight: 4 }, fc.record({ delayMs: fc.constantFrom(2, 20) }));
 

@@ -20,7 +20,7 @@ export interface AcksDescription {
   /** Bolt number N is called `bN`. It reads only spouts and earlier bolts. */
   readonly bolts: readonly BoltDescription[];
   readonly ackers: 0 | 1;
-  /** Those of storm-lab. Java has one, and the bridge two. That must change nothing that is compared. */
+  /** The number of workers on storm-lab. Java uses one and the bridge two, which must not affect the comparison. */
   readonly workers: number;
 }
 
@@ -63,14 +63,14 @@ export type Grouping =
   | { readonly type: "shuffle" | "none" | "local-or-shuffle" | "all" | "global" | "direct" | "custom" }
   | { readonly type: "fields" | "partial-key"; readonly fields: readonly string[] };
 
-/** `previous` is the tuple that the task got before this one. An action leaves it out while there is none. */
+/** The tuple that an action applies to. `previous` is the task's preceding input, and is skipped if there is none. */
 export type Subject = "input" | "previous";
 
 export type Action =
   | { readonly type: "ack" | "fail" | "reset-timeout"; readonly subject: Subject }
   | ({ readonly type: "emit"; readonly anchors: readonly Subject[] } & Target);
 
-/** What a run returns when nothing moves any more. Tuples do not time out, so a tree that is open then stays open. */
+/** The result of a run once the topology is idle. Tuples do not time out, so a tree that is open then stays open. */
 export interface AcksResult {
   /** The calls of the spouts' `ack` and `fail`, with their message ids. */
   readonly callbacks: ReadonlyArray<{ readonly type: "ack" | "fail"; readonly row: string | null }>;
@@ -91,6 +91,6 @@ export interface Execution {
   readonly roots: number;
   /** What was done with the tuple, in order. `emit` is an emit that was anchored to it and reached a task. */
   readonly history: Array<"ack" | "fail" | "emit">;
-  /** True: a later execution did some of that. */
+  /** Whether a later `execute` call performed part of `history`. */
   isHeld: boolean;
 }

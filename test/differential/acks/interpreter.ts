@@ -5,7 +5,7 @@ import { wait } from "../wait.ts";
 import { createLog, type Environment, RowSpout, ScriptedBolt, subscribe } from "./components.ts";
 import type { AcksDescription, AcksResult } from "./description.ts";
 
-/** Virtual time. This long after the last pause, everything has been at rest for a while. */
+/** The virtual time to keep running after the last pause, long enough for the topology to become idle. */
 const runMs = 500;
 
 export async function runAcks(description: AcksDescription): Promise<AcksResult> {

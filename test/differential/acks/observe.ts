@@ -1,6 +1,4 @@
-/**
- * Says what Storm determines of a run: which tuples each bolt gets, at which task, and how each row ends at its spout.
- */
+/** Extracts the deterministic part of a run: the tuples that each bolt and task receives, and each row's outcome. */
 import type { Json, Observations } from "../suite.ts";
 import { formatValue } from "../values.ts";
 import type { AcksDescription, AcksResult, Execution } from "./description.ts";

@@ -1,7 +1,7 @@
 /**
- * Finds the trees whose end a race decides. The acker expects one ack or fail for each tuple of a tree.
- * It does not expect a second one, nor one for a tuple that was anchored after its anchor's ack.
- * Such a message keeps the tree from completing only if it overtakes an expected one.
+ * Finds the trees whose outcome depends on a race. The acker expects one ack or fail for each tuple of a tree. It does
+ * not expect a second one, nor one for a tuple that was anchored after its anchor's ack. Such a message keeps the tree
+ * from completing only if it overtakes an expected one.
  */
 import type { AcksDescription, BoltDescription, Execution, Input } from "./description.ts";
 
@@ -20,10 +20,10 @@ interface Emit extends Step {
 /** A tuple at a task. */
 interface Delivery {
   readonly rows: readonly string[];
-  /** Null: the task, or the order of its tuples, differs from run to run. */
+  /** The receiving task, or null if the task or its tuple order varies between runs. */
   readonly task: string | null;
   readonly order: number;
-  /** The emits that may have made it, since the copies of a tuple have one id. Empty: a spout has. */
+  /** The emits that may have produced the tuple (copies share an id). Empty for a spout's tuple. */
   readonly sources: readonly Emit[];
   readonly answers: Array<Step & { readonly type: "ack" | "fail" }>;
 }
@@ -55,7 +55,7 @@ export function createRaceTest(
 /** True: the tuples of this input reach the same tasks in each run. */
 export function choosesSameTasks({ from, grouping }: Input): boolean {
   if (grouping.type === "shuffle" || grouping.type === "none" || grouping.type === "local-or-shuffle") return false;
-  // It counts what its source has sent, and only a spout sends in a fixed order.
+  // Partial key grouping depends on earlier tuples, and only a spout emits in a fixed order.
   return grouping.type !== "partial-key" || from.startsWith("s");
 }
 

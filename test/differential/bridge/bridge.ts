@@ -18,11 +18,11 @@ interface BridgeResult {
   readonly reports: readonly string[];
   /** How many tuples Storm's ShellBolts hold at the end. */
   readonly heldTuples: number;
-  /** How many workers had a task of the topology's own. */
+  /** The number of workers that ran a non-system task. */
   readonly workers: number;
 }
 
-/** A module of this folder exports it as `createTopology`. The argument is plain JSON. */
+/** The type of the `createTopology` export of this folder's modules. The argument is plain JSON. */
 type CreateTopology = (argument: unknown) => { readonly topology: StormTopology; readonly conf: Conf };
 
 /**
@@ -32,7 +32,7 @@ export const bridgeRuns = 4;
 
 const bridgeConf: Conf = {
   "topology.workers": 2,
-  // Kryo sees each tuple, wherever the scheduler has put its tasks.
+  // Serialize every tuple with Kryo, regardless of task placement.
   "topology.testing.always.try.serialize": true,
   // Each call of an idle spout is a message to its process and one back.
   "topology.spout.wait.park.microsec": 50_000,

@@ -1,4 +1,6 @@
-/** The hand-written descriptions for the bridge. Each uses a tuple after its ack, which Storm's protocol cannot say. */
+/**
+ * The hand-written descriptions for the bridge. Each uses a tuple after its ack, which Storm's protocol cannot express.
+ */
 import type { AcksDescription, Action, BoltDescription, Row } from "../acks/description.ts";
 
 const ack: Action = { type: "ack", subject: "input" };
@@ -7,7 +9,7 @@ const emit: Action = { type: "emit", anchors: ["input"], stream: "default" };
 const row: Row = { key: "a", messageId: "given", stream: "default" };
 const base = { spouts: [{ rows: [row, row, row] }], ackers: 1, workers: 2 } as const;
 
-/** The second bolt is slow, so the acker hears both answers of the first one before it hears of the child. */
+/** The second bolt is slow, so the acker receives both of the first bolt's messages before the child's. */
 export const secondAnswers: AcksDescription = {
   ...base,
   bolts: [

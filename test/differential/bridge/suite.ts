@@ -1,4 +1,4 @@
-/** The third side: the descriptions of `acks` in TypeScript on Apache Storm, beside the same code on storm-lab. */
+/** Compares the TypeScript `acks` topologies on Apache Storm with the same code on storm-lab. */
 import type { AcksDescription, AcksResult } from "../acks/description.ts";
 import { observeAcks } from "../acks/observe.ts";
 import { acksSuite } from "../acks/suite.ts";
@@ -19,7 +19,7 @@ export const bridgeSuite = defineSuite<AcksDescription, AcksResult>({
   allowed: { "subprocess-after-ack": (mismatch) => isLateFail(mismatch) || isLateAnchor(mismatch) },
 });
 
-/** `bridge` must have acks-topology.ts. */
+/** Creates the Storm side of the comparison. `bridge` must have been opened with acks-topology.ts. */
 export function createBridgeSide(bridge: Bridge): StormSide {
   return {
     run: async (_suite, description) => {
@@ -49,7 +49,7 @@ function isLateAnchor(mismatch: AcksMismatch): boolean {
   return String(mismatch.storm) === "ack" && mismatch.stormLab === undefined && hasHistory(mismatch, /ack.*emit/);
 }
 
-/** Returns whether the mismatch is in the callbacks of a tree, in which a bolt has done this to a tuple. */
+/** Returns whether the mismatch is in the callbacks of a tree with a tuple whose history matches `pattern`. */
 function hasHistory({ name, outcomes }: AcksMismatch, pattern: RegExp): boolean {
   if (!("result" in outcomes.storm)) return false;
   return outcomes.storm.result.executions.some(

@@ -1,4 +1,4 @@
-/** Where the same TypeScript does something else on Apache Storm, because each task is a subprocess there. */
+/** Lists how TypeScript components behave differently on Apache Storm, where each task is a subprocess. */
 import type { DifferenceGroup } from "./difference.ts";
 
 export const bridgeDifferences: DifferenceGroup = {

@@ -4,7 +4,7 @@ import type { Language } from "../../../src/platform/i18n/index.ts";
 type Sentences = Readonly<Record<Language, string>>;
 
 export interface Difference {
-  /** A suite names it in `allowed`. A row that no suite names was seen by hand, and no description can show it. */
+  /** The id used in a suite's `allowed`. Rows that no suite uses were observed manually, and cannot be generated. */
   readonly id: string;
   /** What the program does. */
   readonly when: Sentences;

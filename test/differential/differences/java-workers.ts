@@ -1,4 +1,4 @@
-/** How Storm's own worker differs when storm-lab starts it. No result of a topology shows these rows. */
+/** How Storm's own worker differs when storm-lab starts it. These differences do not affect results. */
 import type { DifferenceGroup } from "./difference.ts";
 
 const polling = { en: "Polling keeps a laptop's processor busy.", zh: "轮询会让笔记本的处理器一直忙碌。" };

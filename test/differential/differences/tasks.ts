@@ -1,4 +1,4 @@
-/** Where the life of tasks, their counters and their hooks differ from Apache Storm's. */
+/** Where the lifecycle of tasks, their counters and their hooks differ from Apache Storm's. */
 import type { DifferenceGroup } from "./difference.ts";
 
 export const taskDifferences: DifferenceGroup = {

@@ -62,7 +62,7 @@ export const tridentArbitrary: fc.Arbitrary<TridentDescription> = fc
     const operations = commitWhereStreamsMeet(builder.operations);
     return {
       workers,
-      // After a failure, Storm may keep the earlier attempts of later batches pending until their time is over.
+      // After a failure, Storm may keep the earlier attempts of later batches pending until they time out.
       pending: operations.some(({ type }) => type === "failure") ? 1 : pending,
       batches: Math.max(...spouts.map(({ batches }) => batches.length)),
       operations,
@@ -74,7 +74,7 @@ export function hasWindowReplay({ operations }: TridentDescription): boolean {
   return mayFailInCommit(operations) && operations.some(({ type }) => type === "window");
 }
 
-/** Puts a state behind each merge and join of a graph with states, so that every run on Storm ends. */
+/** Adds a state after each merge and join of a stateful graph, so that every run on Storm terminates. */
 function commitWhereStreamsMeet(operations: readonly Operation[]): readonly Operation[] {
   const meetings = [...operations.keys()].filter((index) => ["merge", "join"].includes(operations[index]?.type ?? ""));
   const upstream = meetings.flatMap((index) => listUpstream(operations, index));

@@ -19,12 +19,12 @@ export type Operation = (Spout | TupleOperation | Repartition | BatchOperation |
   readonly hint?: number;
 };
 
-/** The tasks take the rows of a batch in turn. */
+/** A spout whose tasks divide the rows of each batch round-robin. */
 export interface Spout {
   readonly type: "spout";
   readonly fields: readonly string[];
   readonly batches: readonly (readonly Row[])[];
-  /** What a replay has instead of `batches`. It makes the spout opaque. */
+  /** The rows emitted instead of `batches` on a replay. Setting this makes the spout opaque. */
   readonly replays?: readonly (readonly Row[])[];
   /** True: the spout sets `topology.max.task.parallelism` to 1. */
   readonly isSingle?: boolean;
@@ -32,7 +32,7 @@ export interface Spout {
   readonly isFixed?: boolean;
 }
 
-/** These operations decide by the weight of a value; see `weigh`. */
+/** Per-tuple operations, whose behaviour depends on a value's weight; see `weigh`. */
 export type TupleOperation = { readonly input: number } & (
   | { readonly type: "filter"; readonly field: string; readonly keeps: "odd" | "not-null" }
   /** Emits the numbers from 0 to below (weight + 1) % 3. */
@@ -149,7 +149,7 @@ export function listUpstream(operations: readonly Operation[], index: number): r
   return [...found];
 }
 
-/** Returns the operation whose tuples a stream has, behind any repartitionings. */
+/** Returns the operation that produces a stream's tuples, skipping repartitionings. */
 export function findOrigin(operations: readonly Operation[], index: number): number {
   const operation = operations[index] as Operation;
   return operation.type === "repartition" ? findOrigin(operations, operation.input) : index;

@@ -1,6 +1,4 @@
-/**
- * The hand-written descriptions of Trident topologies. An operation names its input by that one's index in the list.
- */
+/** The hand-written descriptions of Trident topologies. An operation refers to its input by list index. */
 import { awkwardValues } from "../arbitrary-values.ts";
 import type { EncodedValue } from "../values.ts";
 import type { Aggregation, Operation, Row, Spout, TridentDescription } from "./description.ts";

@@ -1,4 +1,4 @@
-/** The functions, aggregators and spouts that descriptions name. TridentFunctions.java has the same for Storm. */
+/** The functions, aggregators and spouts that descriptions name. TridentFunctions.java is the equivalent for Storm. */
 import {
   type Aggregator,
   type CombinerAggregator,

@@ -1,4 +1,4 @@
-/** Makes valid operations of drawn numbers. It knows the fields of each stream, and what their values can be. */
+/** Builds valid operations from random numbers, tracking each stream's fields and value types. */
 import { type Aggregation, findOrigin, type JoinSide, listUpstream, type Operation, type Row } from "./description.ts";
 
 /** How often each type of operation is drawn. */
@@ -58,7 +58,7 @@ export class GraphBuilder {
     this.#numbers = numbers;
     this.#used = 0;
     const streams = [...this.operations.keys()];
-    // Half of the operations go on with the newest stream.
+    // Half of the operations extend the newest stream.
     const input = this.#pick([true, false]) ? streams.length - 1 : this.#pick(streams);
     this.#push(this.#make(type, input, this.#getFields(input)), hint);
   }

@@ -1,4 +1,4 @@
-/** Finds out how much Storm determines of each stream, and returns that much of a result. */
+/** Works out how deterministic each stream is on Storm, and extracts only that part of a result. */
 import type { Json, Observations } from "../suite.ts";
 import { formatValue } from "../values.ts";
 import {
@@ -110,7 +110,7 @@ class Analysis {
     }
   }
 
-  /** A failure during the commit races with the other tasks' commits. That shows in whatever does not undo a replay. */
+  /** A failure during the commit races with other tasks' commits, which affects operations that are not replay-safe. */
   #dependsOnFailure(operation: Operation, index: number, partitions: number): boolean {
     if (!mayFailInCommit(this.#operations)) return false;
     if (operation.type === "stateQuery") return true;
@@ -121,10 +121,12 @@ class Analysis {
     return countsReplays && !(isRightBefore && partitions === 1);
   }
 
-  /** Returns a stream as so many partitions get it. `by`: a repartitioning that the reading operation adds. */
+  /**
+   * Returns a stream as received by `partitions` partitions. `by`: a repartitioning that the reading operation adds.
+   */
   #read(index: number, partitions: number, by?: Repartition["by"]): Source {
     const operation = this.#operations[index] as Operation;
-    // One task lies between two repartitionings.
+    // A single task sits between two consecutive repartitionings.
     if (by !== undefined) return repartition(this.#read(index, 1), by, partitions);
     return operation.type === "repartition"
       ? this.#read(operation.input, partitions, operation.by)

@@ -64,7 +64,7 @@ function hasAggregator(mismatch: TridentMismatch, kind: Aggregation["kind"]): bo
   });
 }
 
-/** True: the rows differ at such an operation, or at one behind it. */
+/** Returns whether the rows differ at a matching operation or downstream of one. */
 function isBehind(
   { description: { operations }, name }: TridentMismatch,
   matches: (operation: Operation) => boolean,

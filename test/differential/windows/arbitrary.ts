@@ -1,6 +1,6 @@
 /**
- * Generates descriptions of windows and joins.
- * Times are small numbers, so that rows often meet each other and the edges of windows.
+ * Generates descriptions of windows and joins. Times are small numbers, so that rows often coincide with each other and
+ * with window boundaries.
  */
 import fc from "fast-check";
 import { awkwardValue } from "../arbitrary-values.ts";
@@ -38,7 +38,7 @@ const shape: fc.Arbitrary<Shape> = fc.oneof(
 
 /** How the time moves from one row to the next: onward only, with equal times and gaps, or also backward. */
 const timeSteps = fc.constantFrom([1, 2, 3, 4], [0, 0, 1, 2, 5, 5, 10, 35], [0, 1, 2, 3, 5, 8, 10, 25, -1, -3, -12]);
-/** The first time: after 1970, at its very start, before it, and in our days. */
+/** The first timestamp: just after the Unix epoch, at it, before it, or recent. */
 const firstTime = fc.constantFrom(1, 1, 100, 0, -8, 1_700_000_000_000);
 
 export const windowsArbitrary: fc.Arbitrary<WindowsDescription> = fc

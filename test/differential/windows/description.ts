@@ -1,11 +1,10 @@
-/** Describes a topology with one windowed bolt or one JoinBolt, and what comes of it. */
+/** Describes a topology with one windowed bolt or one JoinBolt, and its result. */
 import type { EncodedValue } from "../values.ts";
 
 export type InputName = "a" | "b" | "c";
 
 /**
- * A window's length or slide. Only windows by event time have milliseconds, since the time of arrival
- * is not the same twice.
+ * A window's length or slide. Only windows by event time have milliseconds, since processing time is not reproducible.
  */
 export type Extent = { readonly count: number } | { readonly ms: number };
 
@@ -47,12 +46,12 @@ export interface WindowsDescription {
   /** SOURCE: each input is a spout. STREAM: each is a stream of one spout. */
   readonly selector: "SOURCE" | "STREAM";
   readonly length: Extent;
-  /** Null: Storm's default. */
+  /** The window's slide, or null for Storm's default. */
   readonly slide: Extent | null;
   readonly eventTime: EventTime | null;
   /** Null: the bolt emits the names of each window's rows as one list. */
   readonly join: Join | null;
-  /** The bolt gets them in this order. Each is named by its input and its index, such as `b3`. */
+  /** The input rows, in order of arrival. Each is named by its input and its index, such as `b3`. */
   readonly rows: readonly Row[];
   /** The last bolt fails each result that holds the name of the row with this index. */
   readonly failedRow: number | null;

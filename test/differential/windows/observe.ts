@@ -1,4 +1,4 @@
-/** Splits a result into what is compared. */
+/** Splits a result into the observations to compare. */
 import type { Json, Observations } from "../suite.ts";
 import { formatValue } from "../values.ts";
 import { getRowName, type WindowsDescription, type WindowsResult } from "./description.ts";

@@ -34,7 +34,7 @@ export const windowsSuite = defineSuite<WindowsDescription, WindowsResult>({
 
 const predictions = new WeakMap<WindowsDescription, readonly Observations[]>();
 
-/** Undefined: one of the sides is not exactly what the model predicts for it. */
+/** Finds the difference that explains a mismatch. Returns undefined if either side deviates from the model. */
 function findCause({ description, name, storm, stormLab }: WindowsMismatch): string | undefined {
   const steps = predictInSteps(description).map((observations) => observations[name]);
   if (!isDeepStrictEqual([steps[0], steps.at(-1)], [stormLab, storm])) return undefined;
@@ -51,7 +51,7 @@ function predictInSteps(description: WindowsDescription): readonly Observations[
   return steps;
 }
 
-/** Says whether a join names an input or a field that is not there. The generator makes no such join. */
+/** Returns whether a join refers to a nonexistent input or field. The generator creates no such join. */
 function hasWrongName({ join, inputs }: WindowsDescription): boolean {
   if (join === null) return false;
   const known = inputs.flatMap((input) => listFields(input).flatMap((field) => [field, `${input}:${field}`]));

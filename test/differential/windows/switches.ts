@@ -1,6 +1,6 @@
 /** Names the allowed differences that model.ts can switch on. */
 
-/** The ids of rows in the table. A mismatch is put down to the first one that changes its prediction. */
+/** The ids of rows in the table. A mismatch is attributed to the first one that changes its prediction. */
 export const modelledDifferences = [
   "left-join-null-key",
   "join-select-blank",

@@ -94,7 +94,7 @@ export class WindowModel {
         this.#end += slideMs;
         continue;
       }
-      // An empty window is followed by that of the next row.
+      // After an empty window, skip to the window of the next row.
       const times = this.#kept.map(({ time }) => time).filter((time) => time > end && this.#isPassed(time));
       if (times.length === 0) return;
       this.#end = roundUp(Math.min(...times), slideMs);
@@ -133,7 +133,7 @@ export class WindowModel {
     return true;
   }
 
-  /** Storm does not see what came after a row that is further beyond the window's end than the lag. */
+  /** Storm stops scanning at the first row that exceeds the window's end by more than the lag. */
   #listVisible(end: number): readonly NamedRow[] {
     const { length, eventTime } = this.#description;
     if (!this.#switches.has("slower-input") || "count" in length) return this.#kept;

@@ -9,7 +9,7 @@ import { posixOnly } from "../../../kit/index.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { basicBolt } from "../../../kit/scripted-components.ts";
 
-/** Splits sentences, and obeys some of them. */
+/** A bolt that splits sentences, and treats some of them as commands. */
 const splitter = `
   const kept = [];
   const say = (message) => process.stdout.write(JSON.stringify(message) + "\\nend\\n");

@@ -1,4 +1,4 @@
-/** Opens workers on a stage, connects them and closes them. */
+/** Opens workers in a test harness, connects them and closes them. */
 import assert from "node:assert/strict";
 import type { Endpoint } from "../../../../src/storm/transport/index.ts";
 import { Recorder, type TransportHarness, type WorkerOptions } from "./harness.ts";
@@ -20,7 +20,7 @@ export async function open(harness: TransportHarness, worker: number, options?: 
   return { endpoint, seen };
 }
 
-/** Two workers that know each other. */
+/** Opens two workers that have each other's addresses. */
 export async function openPair(harness: TransportHarness, options?: WorkerOptions): Promise<[Worker, Worker]> {
   const one = await open(harness, 1, options);
   const two = await open(harness, 2, options);

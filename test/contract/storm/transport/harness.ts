@@ -1,4 +1,4 @@
-/** Defines where the contract runs: in each world with a transport there is a way to open workers and a way to wait. */
+/** The harnesses for the transport contract. Each provides a way to open workers and a way to wait. */
 
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
@@ -18,7 +18,7 @@ import {
 import { createAddressedTuple, toTupleRow } from "../../../kit/addressed-tuple.ts";
 
 export interface WorkerOptions {
-  /** True: the worker uses another address than its first one. */
+  /** Whether the worker uses its alternative address. */
   readonly elsewhere?: boolean;
   readonly marks?: WaterMarks;
 }
@@ -102,7 +102,7 @@ export function createInprocessHarness(): TransportHarness {
   };
 }
 
-/** Makes a stage with a host for every worker. */
+/** Creates a simulated harness with a host for every worker. */
 export function createSimulatedHarness(): TransportHarness {
   const world = new SimulatedWorld({ seed: 1 });
   const getAddress = (worker: number, options?: WorkerOptions) =>
@@ -119,7 +119,7 @@ export function createSimulatedHarness(): TransportHarness {
   };
 }
 
-/** Makes a stage with a slot for each of the two addresses of three workers. */
+/** Creates a harness with a slot for each of the two addresses of three workers. */
 export function createRingHarness(
   getRuntime: () => Runtime,
   capacityBytes?: number,

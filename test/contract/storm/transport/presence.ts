@@ -1,4 +1,4 @@
-/** Tests what a worker waits for before its spouts begin: that the other workers are there. */
+/** Tests that a worker waits for its peers before its spouts start. */
 import assert from "node:assert/strict";
 import { closeAll, open, openPair, type Play } from "./endpoints.ts";
 

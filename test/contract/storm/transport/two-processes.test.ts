@@ -51,7 +51,7 @@ function sendNumbers(endpoint: Endpoint, from: number, atMost: number): number {
   return next;
 }
 
-/** Keeps pouring until the peer takes no more. */
+/** Sends until the peer accepts no more. */
 async function sendUntilCongested(endpoint: Endpoint, from: number): Promise<number> {
   let next = from;
   await eventually(

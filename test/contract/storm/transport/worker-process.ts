@@ -1,7 +1,7 @@
 /**
  * Runs one worker in a process of its own, for the tests with real processes.
  *
- *     receive ADDRESS          counts what comes; says `ready`, `first …`, and a line of JSON at the tuple "end"
+ *     receive ADDRESS          counts tuples; prints `ready`, `first …`, and a line of JSON at the tuple "end"
  *     send ADDRESS COUNT       sends 0 … COUNT−1 and "end" to ADDRESS, and ends
  */
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
@@ -16,7 +16,7 @@ import { createAddressedTuple } from "../../../kit/addressed-tuple.ts";
 const runtime = createRealRuntime({ name: "worker", self: { command: [] }, links: createZeromqLinks() });
 const print = (text: string) => process.stdout.write(`${text}\n`);
 
-/** The number of tuples in a turn, as with an executor. */
+/** The number of tuples sent per event loop turn, like an executor. */
 const burst = 500;
 const lingerMs = 10_000;
 

@@ -1,6 +1,6 @@
 /**
- * Tests ZeroMQ's ports that other machines can reach. A client that sends too much is disconnected and named,
- * and the others go on.
+ * Tests ZeroMQ's ports that other machines can reach. A client that sends too much is disconnected and reported,
+ * without affecting other clients.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

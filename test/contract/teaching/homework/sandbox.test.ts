@@ -60,7 +60,7 @@ const hasNamespaces = () =>
   spawnSync("unshare", ["--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "true"]).status === 0;
 const skip = linuxOnly("namespaces") || (!hasNamespaces() && "it needs user namespaces");
 
-/** Returns what a submission can do. Each attempt is an ordinary call. */
+/** Probes what a submission can access, using ordinary API calls. */
 async function tryAccess(isSandboxed: boolean): Promise<Record<string, boolean>> {
   await using teacher = await createTemporaryDirectory();
   for (const name of ["run/submission", "run/input"]) await mkdir(teacher.join(name), { recursive: true });
