@@ -47,7 +47,10 @@ describe("a shared computer", () => {
     "another class is served": (room) => room.serve({ name: "b" }),
     "the teacher ends the lesson": async (room) => (await room.openClass()).store.postNote({ kind: "dismiss" }),
     "the student joins elsewhere": (room) => joinAt(room, "other"),
-    "hours pass without a server": (room) => Promise.all([room.stop(), room.pass(5 * 3_600_000)]),
+    "hours pass without a server": (room) => {
+      room.stop();
+      return room.pass(5 * 3_600_000);
+    },
   };
   for (const [when, end] of Object.entries(endings))
     it(`ends a forgotten session when ${when}`, () =>
