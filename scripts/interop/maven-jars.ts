@@ -1,6 +1,6 @@
 /**
- * Fetches jars with the ordinary `runMaven` client into a folder below the system's temporary directory,
- * never into the repository. Tests and benchmarks use them to run other people's programs.
+ * Fetches jars with the ordinary `mvn` client into a folder below the system's temporary directory, never into the
+ * repository. Tests and benchmarks use them to run third-party programs.
  */
 
 import { execFile } from "node:child_process";
@@ -12,8 +12,8 @@ import { type Artifact, buildPom, formatXml } from "../../src/tools/index.ts";
 import { timeouts } from "../../test/kit/timeouts.ts";
 
 /**
- * Returns the folder `name` with the artifacts and everything they need at run time.
- * The first call on a machine fetches them. Rejects with the last lines of `runMaven` when it is missing or fails.
+ * Returns the folder `name` with the artifacts and everything they need at run time. The first call on a machine
+ * fetches them. Rejects with the last lines of `mvn` when it is missing or fails.
  */
 export function fetchMavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
   return fetchOnce(name, artifacts, async (work) => {

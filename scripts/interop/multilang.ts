@@ -1,6 +1,5 @@
 /**
- * Installs other people's multilang adapters: Storm's own for Python, Ruby and JavaScript,
- * and streamparse with pystorm.
+ * Installs third-party multilang adapters: Storm's own for Python, Ruby and JavaScript, and streamparse with pystorm.
  */
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";

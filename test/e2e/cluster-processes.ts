@@ -32,7 +32,7 @@ export interface ListedProcess {
   readonly isJava?: true;
 }
 
-/** Use it as `await using lab = await clusterHome()`. All its clusters are removed at the end. */
+/** Use it as `await using lab = await createClusterHome()`. All its clusters are removed at the end. */
 export class ClusterHome implements AsyncDisposable {
   readonly directory: TemporaryDirectory;
   /** All processes that `listProcesses` has ever returned, with their start times. None may be left in the end. */

@@ -1,10 +1,10 @@
-/** Gives the doctor components in other languages with typical mistakes of people. */
+/** Runs the doctor on multilang components with typical mistakes. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
-/** A whole adapter in a few lines. `execute` is what its author adds. */
+/** Builds a bolt script with a minimal multilang adapter. `execute` is the bolt's own code. */
 const buildBoltScript = (execute: string) => `#!${process.execPath}
 const fs = require("node:fs");
 const say = (message) => process.stdout.write(JSON.stringify(message) + "\\nend\\n");

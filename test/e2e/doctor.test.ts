@@ -52,7 +52,7 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
   await lab.run(["stop", "supervisor1"]);
   await lab.run(["stop", "drpc1"]);
   await lab.run(["fault", "pause", "ui1"]);
-  // A pid file of a daemon that the cluster had before.
+  // A stale pid file of a daemon that is no longer in the cluster.
   await writeFile(`${lab.getFolder()}/run/ui9.pid`, "99999999\n");
   const [drpcPort = 0, , httpPort = 0] = (await lab.listProcesses()).find(({ id }) => id === "drpc1")?.ports ?? [];
   {
@@ -96,7 +96,7 @@ async function loseMajority(lab: ClusterHome): Promise<void> {
   await waitForFinding(lab, "");
 }
 
-/** Gives nimbus a name that only nimbus itself knows. Nobody would look for it in the network. */
+/** Gives nimbus a host name that no other process can resolve. */
 async function misnameNimbus(lab: ClusterHome): Promise<void> {
   const name = "n".repeat(70);
   await lab.run(["stop", "nimbus1"]);

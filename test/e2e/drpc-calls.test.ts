@@ -1,7 +1,7 @@
 /**
- * Makes many calls at two real servers.
- * One is killed with kill -9 again and again, and connections to topologies break. Every call must get its own answer.
- * STORM_LAB_DRPC_CALLS sets the number of calls, and `npm run soak -- drpc-calls` makes a million.
+ * Makes many calls at two real servers. One is killed with kill -9 again and again, and connections to topologies
+ * break. Every call must get its own response. STORM_LAB_DRPC_CALLS sets the number of calls, and `npm run soak --
+ * drpc-calls` makes a million.
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -21,18 +21,18 @@ import { runtime } from "./zookeeper-process.ts";
 const callCount = Number(process.env.STORM_LAB_DRPC_CALLS ?? 20_000);
 const clientCount = 64;
 const functionName = "digest";
-/** The clients together make this many calls between two kills. The server answers again long before the next kill. */
+/** The total number of calls between kills, enough for the server to recover well before the next one. */
 const callsBetweenKills = 20_000;
 const callsBetweenBreaks = 3000;
 const endMs = timeouts.command + callCount * 3;
 const longBytes = 1_000_000;
 
-/** A value that only this call can have. It shows when a call gets another call's answer. */
+/** Computes a value unique to the call, to detect responses delivered to the wrong caller. */
 function computeDigest(args: string): string {
   return createHash("sha1").update(args).digest("hex");
 }
 
-/** Among a million calls, some are long, some are empty, and some have other scripts. */
+/** Builds a call's arguments. Some are long, some empty, and some non-ASCII. */
 function buildArgs(number: number): string {
   if (number % 20_011 === 7) return `${number}${"x".repeat(longBytes - 20)}`;
   if (number % 997 === 0) return "";
@@ -133,7 +133,7 @@ async function createServer(folder: TemporaryDirectory) {
   };
 }
 
-/** Two topologies for each server. */
+/** Starts two responders for each server. */
 function startResponders(ports: readonly number[]) {
   const all = [...ports, ...ports].map((port) => startResponder(port, functionName, computeDigest));
   return {

@@ -1,6 +1,6 @@
 /**
- * Tests the DRPC labs: here without a server, and on a cluster over Thrift and HTTP, while workers and
- * the server are killed.
+ * Tests the DRPC labs: locally without a server, and on a cluster over Thrift and HTTP, while workers and the server
+ * are killed.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";
@@ -54,7 +54,7 @@ describe("the DRPC labs on a cluster", () => {
       const ends = await Promise.all(under);
       assertEvery(ends, (end) => ["right", "FAILED_REQUEST", "SL-RPC-LOST", "SL-DRPC-NO-SERVER"].includes(end), id);
       await lab.run(["start"]);
-      // Calls fail as long as the killed worker is away, and nothing above waits for it.
+      // Calls fail until the killed worker is back, and nothing above waits for that.
       await eventually(
         async () => (await call("back")) === "right" || undefined,
         timeouts.command,

@@ -9,7 +9,7 @@ interface Ports {
 
 interface DRPCProcess extends AsyncDisposable {
   readonly process: RunningProcess;
-  /** Resolves when the server serves. */
+  /** Resolves with the ports once the server is ready. */
   readonly ports: Promise<Ports>;
 }
 

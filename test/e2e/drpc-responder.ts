@@ -1,10 +1,10 @@
-/** Answers calls at a DRPC server like a topology of storm-lab, and finds the server again after it was away. */
+/** Answers calls at a DRPC server like a topology of storm-lab, and reconnects after an outage. */
 import { connectThrift } from "../../src/network/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../src/platform/wire/thrift/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 export interface Responder extends AsyncDisposable {
-  /** Breaks the connection together with its calls. The next one is made at once. */
+  /** Drops the connection and its pending calls, and reconnects immediately. */
   disconnect(): Promise<void>;
 }
 

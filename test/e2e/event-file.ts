@@ -13,10 +13,10 @@ const topology = join(repositoryRoot, "test", "kit", "event-time", "topology.ts"
 const startMs = 1_700_000_000_000;
 const stepMs = 10;
 const keys = 12;
-/** When so many events are read, each query has a watermark. */
+/** The number of events after which every query has a watermark. */
 const firstEvents = 100;
 
-/** Nobody knows where the batches end. So each event is in time however the file is cut, or late however it is cut. */
+/** An input file in which an event's lateness does not depend on batch boundaries, which are unpredictable. */
 export class EventFile {
   readonly #path: string;
   readonly #database: string;
@@ -32,7 +32,7 @@ export class EventFile {
     this.#random = new SeededRandom(seed, "events");
   }
 
-  /** Returns what follows `submit`. */
+  /** Returns the arguments for `submit`. */
   listArguments(tasks: number): string[] {
     return [topology, this.#path, this.#database, String(tasks)];
   }
@@ -50,7 +50,7 @@ export class EventFile {
     await this.#append(events);
   }
 
-  /** Waits until a batch with the lines that are there now has begun its commit. */
+  /** Waits until all current lines are in batches that have started committing. */
   async waitUntilRead(): Promise<void> {
     const lines = this.#lines;
     const isRead = async () => sumCounts(await fetchCounts(this.#database, "read")) >= lines || undefined;
@@ -58,7 +58,7 @@ export class EventFile {
     this.#read = lines;
   }
 
-  /** Closes all windows by much later events. Returns a sentence on what was compared. */
+  /** Closes all windows with much later events, checks the rows, and returns a summary of the comparison. */
   async assertRows(): Promise<string> {
     // When the second of these batches is read, the first is committed everywhere.
     for (const round of [0, 1]) {

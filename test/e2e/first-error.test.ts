@@ -1,7 +1,4 @@
-/**
- * The user's bolt throws beside those of storm-lab's own spouts and bolts that hold something open.
- * That error must be the only one.
- */
+/** Checks that a user bolt's error is the only one reported, even when built-in components hold open resources. */
 import { describe, it } from "node:test";
 import { assertFirstError } from "./first-error.ts";
 

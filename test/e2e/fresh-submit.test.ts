@@ -1,7 +1,4 @@
-/**
- * Submits topologies again under their names, on a cluster of real processes:
- * they go on and say so, or start anew with --fresh.
- */
+/** Resubmits topologies on a real cluster: they resume and report that, or start from scratch with --fresh. */
 import assert from "node:assert/strict";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -19,7 +16,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
   });
   after(() => engine.lab[Symbol.asyncDispose]());
 
-  /** Returns what `submit` has said beside its result. */
+  /** Submits the topology, and returns the notes that `submit` prints besides its result. */
   async function submit(kind: string, run: string, ...more: string[]): Promise<string> {
     await using child = engine.lab.start(["submit", "--no-wait", topology, kind, engine.getPath(""), run, ...more]);
     await child.assertExit(0, timeouts.largeCluster);

@@ -1,4 +1,4 @@
-/** Checks that a user's call that never returns is named, in a local run and on a cluster. */
+/** Checks that a user's call that never returns is reported, in a local run and on a cluster. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
@@ -35,7 +35,7 @@ describe("an infinite loop in a bolt", () => {
   it("is reported as its component's error on a cluster, and restarts its worker after the hang timeout", async () => {
     await using lab = await createClusterHome();
     await lab.up();
-    // A busy machine may leave the loop so little time that the supervisor takes its worker for dead.
+    // A busy machine may starve the loop until the supervisor considers the worker dead.
     const conf = '{ "topology.worker.timeout.secs": 120 }';
     await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf })]);
     await using log = lab.start(["logs", "-f", "-n", "1000"]);

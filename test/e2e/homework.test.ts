@@ -15,7 +15,7 @@ function startAs(who: string, ...args: string[]) {
     STORM_LAB_LANG: "en",
     STORM_LAB_CLUSTER: undefined,
   };
-  // A grade that is killed leaves its temporary folder.
+  // A killed `grade` leaves its temporary folder behind.
   return startStormLab(args, { cwd: folder.path, env: { ...env, TMPDIR: folder.path, TEMP: folder.path } });
 }
 
@@ -126,7 +126,7 @@ describe("homework", () => {
     for (const [name, code] of Object.entries(submissions))
       await writeFile(folder.join(`submissions/${name}.ts`), code);
     await writeFile(folder.join("submissions/f-damaged.zip"), "text");
-    // test/contract has the sandbox, which not every system allows.
+    // Not every system allows the sandbox, which test/contract covers.
     const grade = [
       "grade",
       "orders",

@@ -1,7 +1,7 @@
 /**
- * Attacks every port of a running cluster, while a tracked word count and function calls go on.
- * Nothing may be lost, no process may end, memory may not grow, and other clients are served as before.
- * STORM_LAB_HOSTILE_SECONDS sets the length, and `npm run soak -- hostile` takes ten minutes.
+ * Attacks every port of a running cluster, while a tracked word count and function calls are running. Nothing may be
+ * lost, no process may end, memory may not grow, and other clients are served as before. STORM_LAB_HOSTILE_SECONDS sets
+ * the length, and `npm run soak -- hostile` takes ten minutes.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -19,7 +19,7 @@ import { runtime } from "./zookeeper-process.ts";
 const seconds = Number(process.env.STORM_LAB_HOSTILE_SECONDS ?? 8);
 const isSoak = seconds >= 60;
 const quietSeconds = Math.min(30, seconds * 0.4);
-/** The text continues for this time after the attacks. */
+/** How long the input continues after the attacks. */
 const textMarginSeconds = 5;
 const perSecond = 100;
 const strangers = 12;
@@ -28,8 +28,8 @@ const callEveryMs = 20;
 /** The maximum growth of a process's memory during all attacks. */
 const grownMiBMax = 60;
 /**
- * The slowest calls may take three times as long as without attacks.
- * In a short run on a busy machine one slow turn decides, so the limit there is higher.
+ * The slowest calls may take three times as long as without attacks. In a short run on a busy machine a single stall
+ * dominates, so the limit there is higher.
  */
 const slowerMax = 3;
 const shortRunMs = 500;
@@ -40,7 +40,7 @@ function readResidentMiB({ pid }: ListedProcess): number {
   return Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
 }
 
-/** Free slots have ports on which nobody listens yet. */
+/** Filters out ports without a listener, such as those of free slots. */
 async function openPorts(ports: readonly number[]): Promise<number[]> {
   const open: number[] = [];
   for (const port of ports) {
@@ -54,7 +54,7 @@ async function openPorts(ports: readonly number[]): Promise<number[]> {
   return open;
 }
 
-/** Makes calls for this time, one after the other. Returns how many milliseconds the slowest percent took. */
+/** Makes sequential calls for `forMs`, and returns the 99th percentile latency in milliseconds. */
 async function callFor(client: DRPCClient, forMs: number): Promise<number> {
   const tookMs: number[] = [];
   const endMs = runtime.clock.monotonicMs() + forMs;

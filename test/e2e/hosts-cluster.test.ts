@@ -1,7 +1,4 @@
-/**
- * Tests a cluster whose nodes have machines of their own.
- * The machine that manages the cluster tells each host its part.
- */
+/** Tests a cluster with one host per node, configured from a separate control machine. */
 import assert from "node:assert/strict";
 import { chmod, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";

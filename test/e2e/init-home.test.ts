@@ -1,4 +1,4 @@
-/** `init` without questions chooses the folder on the hosts by their users. */
+/** Checks that non-interactive `init` chooses the installation folder according to the hosts' login users. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createClusterHome } from "./cluster-processes.ts";

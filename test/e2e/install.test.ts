@@ -27,7 +27,7 @@ describe("a fresh clone", { skip }, () => {
     const tools = ["@biomejs/biome", "oxlint", "playwright-core", "typescript"];
     const listTools = () => tools.filter((name) => existsSync(dir.join("clone/node_modules", name)));
     const readInode = () => statSync(dir.join("clone/node_modules/zeromq/package.json")).ino;
-    // The compiler does not fail if a package's types are missing. It writes other declarations.
+    // Missing package types do not fail the compiler, but change the declarations that it emits.
     const readTypes = () => readFileSync(dir.join("clone/dist/types.json.gz"));
     await run("run", "build");
     assert.deepEqual(listTools(), []);
@@ -87,7 +87,7 @@ function startNpm(dir: TemporaryDirectory, args: readonly string[]): RunningProc
   return startProcess("npm", args, { cwd: dir.join("clone"), env: buildOldNodeEnv() });
 }
 
-/** Leaves out the folders that npm has put before PATH for this run, and npm's other settings for this checkout. */
+/** Leaves out the folders that npm has prepended to PATH for this run, and npm's other settings for this checkout. */
 function buildOldNodeEnv(): Record<string, string | undefined> {
   const own = Object.keys(process.env).filter((name) => name.startsWith("npm_"));
   const path = (process.env.PATH ?? "").split(delimiter).filter((folder) => !folder.includes("node_modules"));

@@ -31,7 +31,7 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
     it(`verifies ${name}, which is a lab.yaml`, async () => {
       await using lab = await createClusterHome();
       await using run = lab.start(["lab", "verify", String(Number.parseInt(name, 10)), "--in", "typescript"]);
-      // It checks several topologies with all their faults, which takes minutes of processor time.
+      // The command checks several topologies against all faults, which takes minutes of CPU time.
       await run.assertExit(0, timeouts.test);
       assertEveryStageHolds(run.stdout);
     });

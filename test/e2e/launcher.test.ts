@@ -1,6 +1,6 @@
 /**
- * Starts the command in bin/ directly, by a symlink, from any folder, and with an older Node.
- * These are all older ones on PATH, and always the current one that claims to be Node 20.
+ * Starts the command in bin/ directly, by a symlink, from any folder, and with an older Node. It tries every older Node
+ * on PATH, and the current Node posing as Node 20.
  */
 import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
@@ -121,7 +121,7 @@ describe("a program started by the launcher", { skip: posixOnly("POSIX signals")
     await using dir = await createTemporaryDirectory();
     await using child = startRelayed(dir, "");
     await child.waitForLine(/ready (\d+)/, timeouts.process);
-    // `kill` resolves when the output is closed. For this, the program that shares the output must have ended.
+    // `kill` resolves when the output closes, so the child that shares the output must have exited too.
     assert.deepEqual(await child.kill(), { code: null, signal: "SIGKILL" });
   });
 

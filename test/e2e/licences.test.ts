@@ -1,4 +1,4 @@
-/** Tests that the licence of each bundled package travels with the program. */
+/** Tests that the licence of each bundled package is distributed with the program. */
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -30,7 +30,7 @@ async function writeEndlessTopology(directory: Awaited<ReturnType<typeof createT
   return writeTopologyFile(directory, { bolt, wire, conf: '{ "topology.max.spout.pending": 500 }' });
 }
 
-/** The minimum that a bolt in a process must do. It also reports signals that it should not get. */
+/** A minimal subprocess bolt, which also reports signals that it should not receive. */
 const ackingChild = `process.on("SIGINT", () => console.error("interrupted"));
 const say = (message) => process.stdout.write(JSON.stringify(message) + "\\nend\\n");
 let text = "";
@@ -56,7 +56,7 @@ export default () => {
 };
 `;
 
-/** Returns all processes of the run, with its own, once it counts. */
+/** Waits until the run is counting, and returns the pids of its main process and descendants. */
 async function waitForWorkerPids(run: RunningProcess, workers: number): Promise<number[]> {
   await run.waitForLine(/^ +\d+ s {2}/, timeouts.command);
   const children = listDescendants(run.pid);
@@ -84,7 +84,7 @@ describe("a run of two workers", () => {
     await using directory = await createTemporaryDirectory();
     await using run = startLocal([await writeEndlessTopology(directory), "--workers", "2"]);
     const pids = await waitForWorkerPids(run, 2);
-    // The run comes last, since it ends its workers.
+    // Kill the main process last, because it stops its workers.
     for (const pid of pids.filter(isAlive).toReversed()) process.kill(pid, "SIGINT");
     await run.assertExit(130, timeouts.command);
     assert.equal(run.stderr, "");
@@ -206,7 +206,7 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
     await Promise.all([mkdir(directory.join("resources")), mkdir(temporary)]);
     await writeFile(directory.join("resources", "ack.mjs"), ackingChild);
     await writeFile(directory.join("topology.mjs"), shellTopology);
-    // A shell does the same, so the program is the first of its own process group.
+    // Make the program a process group leader, as a shell does.
     await using run = startProcess("setsid", [...getStormLabCommand(), "local", directory.join("topology.mjs")], {
       env: { ...plain, TMPDIR: temporary },
     });

@@ -8,7 +8,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "../../src/platform/base/paths.ts";
 import { type RunningProcess, repositoryRoot, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
-/** No colours and no stacks, whatever the environment of the tests says. */
+/** Disables colours and stack traces, regardless of the test environment. */
 export const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
 export const solution = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 export const starter = join(repositoryRoot, "labs", "02-word-count", "starter", "topology.ts");
@@ -24,7 +24,7 @@ export function startLocal(args: readonly string[], env: Readonly<Record<string,
   return startStormLab(["local", ...args], { env: { ...plain, ...env } });
 }
 
-/** Runs to a successful end. Returns the result from the last line. */
+/** Runs the topology to successful completion, and parses the last output line. */
 export async function runLocalJson(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
@@ -109,7 +109,7 @@ export function listDescendants(pid: number): number[] {
   return found;
 }
 
-/** Returns the most memory, in MiB, that a process has had so far. Undefined: it has ended. */
+/** Returns a process's peak memory in MiB, or undefined if it has exited. */
 export function readPeakMemoryMib(pid: number): number | undefined {
   try {
     const [, kib] = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
@@ -123,7 +123,7 @@ export function isAlive(pid: number): boolean {
   return processTable().some((each) => each.pid === pid);
 }
 
-/** Leaves out zombies. */
+/** Lists all processes except zombies. */
 function processTable(): Array<{ readonly pid: number; readonly parent: number }> {
   return readdirSync("/proc").flatMap((name) => {
     if (!/^\d+$/.test(name)) return [];

@@ -15,7 +15,7 @@ const solution = "labs/02-word-count/solution/topology.ts";
 const program = [...getStormLabCommand(), "local"];
 const wide = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/;
 
-/** Returns what the terminal gets while the command runs in it. */
+/** Runs the command in a terminal, and returns the raw output. */
 async function recordTerminal(args: readonly string[]): Promise<string> {
   const command = [...program, ...args].map((arg) => `'${arg}'`).join(" ");
   const inside = `stty cols ${columns} rows ${rows}; ${command}; echo "exit=$?"`;

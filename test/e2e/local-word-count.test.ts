@@ -93,8 +93,8 @@ describe("the repaired word count equals the independent count", () => {
     };
     await eventually(measure, timeouts.command, "the end of the run");
     await run.assertExit(0, timeouts.command);
-    // The line of 100 MB is in memory some three times: as bytes, as text, and in the last block that was read.
-    // The rest is the program's.
+    // The 100 MB line is in memory about three times: as bytes, as text, and in the last block read. The rest is the
+    // program's baseline.
     assert.ok(peakMib > 200 && peakMib < 1000, `${peakMib} MiB`);
     const result = JSON.parse(run.stdout) as JsonResult;
     assert.equal(Object.keys(result.counts).length, 11);

@@ -36,7 +36,7 @@ it("the ui daemon deletes the logs of dead workers, and the oldest logs of worke
     await putFile(`${artifacts}/${slot}/worker.log`, "a line\n");
     await backdate(`${artifacts}/${slot}`);
   }
-  // This process plays the living worker.
+  // This process stands in for a live worker.
   const identity = runtime.processes.getIdentity(process.pid) ?? "";
   await putFile(`storm-local/workers/w1/pids/${process.pid}`, identity);
   await putFile("storm-local/workers/w1/port", "6700\n");

@@ -1,7 +1,4 @@
-/**
- * Takes the disk of nimbus away while a word count runs, and repairs the cluster as its hints say.
- * Both engines must pass.
- */
+/** Wipes nimbus's disk during a word count, and repairs the cluster by following the hints. Used for both engines. */
 
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";

@@ -1,4 +1,4 @@
-/** A service needs nothing but its definition. */
+/** Checks that a definition is all that is needed to add a service. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { it } from "node:test";

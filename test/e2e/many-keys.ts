@@ -68,7 +68,7 @@ async function countRecords(database: Database): Promise<number> {
   return (JSON.parse(head) as { readonly end?: number }).end ?? 0;
 }
 
-/** No count may ever be higher than `expected`. */
+/** Waits until the counts reach `expected`, and fails if one exceeds it. */
 async function waitForCounts(database: Database, expected: number): Promise<void> {
   const look = async () => {
     const counts = await readChangelogCounts(database, "counts");

@@ -1,4 +1,6 @@
-/** Tests what `storm-lab migrate` says before it changes anything. A real migration needs Java, and lab 13 tests it. */
+/**
+ * Tests what `storm-lab migrate` prints before it changes anything. A real migration needs Java, and lab 13 tests it.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -31,14 +33,14 @@ describe("storm-lab migrate", () => {
     assert.match(refusal, /SL-MIGRATE-LACKS Apache Storm cannot run shout; nothing was changed/);
     assert.match(refusal, /why {2}shout: .*customGrouping/);
     const listDaemons = async () => (await lab.listProcesses()).filter(({ role }) => role !== "worker");
-    // A key that the daemons would refuse stops none of them.
+    // A configuration key that the daemons would reject must not cause any of them to be stopped.
     await writeFile(file, `${small}storm: { storm.meta.serialization.delegate: other }\n`);
     assert.match(await lab.run(["up", "--ports", "free"], 10), /SL-CONF-REFUSED below storm: in cluster\.yaml/);
     assert.deepEqual(
       await listDaemons(),
       before.filter(({ role }) => role !== "worker"),
     );
-    // `up` names the command that can do it.
+    // `up` points to the command that can change the engine.
     await writeFile(file, `engine: apache-storm\n${small}`);
     assert.match(await lab.run(["up", "--ports", "free"], 5), /SL-CLUSTER-MOVED[\s\S]*storm-lab migrate apache-storm/);
   });

@@ -65,7 +65,7 @@ export class NimbusProcess {
     return startStormLab(["nimbus", "--config", this.config], { env: { NO_COLOR: "1" }, cwd: this.folder.path });
   }
 
-  /** Starts it, and waits until it leads. */
+  /** Starts nimbus, and waits until it is the leader. */
   async waitUntilLeader(): Promise<RunningProcess> {
     const child = this.start();
     await child.waitForLine(/Accepting leadership/, timeouts.process);

@@ -120,7 +120,7 @@ test("nimbus logs that it waits for ZooKeeper, reports a port in use, and reject
   await sendHostileRequests(nimbus, waiting);
 });
 
-/** Sends bad requests to its port. They may only be refused. */
+/** Sends malformed requests to nimbus, which must reject them without any other effect. */
 async function sendHostileRequests(nimbus: NimbusProcess, child: RunningProcess): Promise<void> {
   for (const bytes of [
     Buffer.alloc(100_000, 0xff),

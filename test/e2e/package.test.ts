@@ -46,7 +46,7 @@ describe("the npm package in an empty project", { skip, timeout: timeouts.test }
     await writeFile(project.join("tsconfig.json"), JSON.stringify({ compilerOptions }));
     await writeFile(project.join("right.ts"), program);
     await writeFile(project.join("wrong.ts"), program.replace("index: number", "index: string"));
-    // The runner has built it, and other tests use that build meanwhile.
+    // The runner has already built the package, and other tests use that build concurrently.
     tarball = project.join((await run("npm", "pack", "--silent", "--ignore-scripts", repositoryRoot)).trim());
     await run("npm", "install", "--ignore-scripts", "--omit=optional", "--no-audit", "--no-fund", tarball, ...tools);
   });

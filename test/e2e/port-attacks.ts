@@ -6,11 +6,11 @@ import { pause, type SeededRandom, type Socket } from "../../src/runtime/index.t
 import { runtime } from "./zookeeper-process.ts";
 
 const connectMs = 5000;
-/** The time for which a client stays that sends nothing, or only a byte now and then. */
+/** How long an idle or trickling client stays connected. */
 const lingerMs = 3000;
 const garbageBytesMax = 20_000;
 
-/** The first bytes of clients in each protocol. A server then expects more. */
+/** Valid prefixes of each protocol, after which a server expects more data. */
 const beginnings = [
   "GET /api/v1/cluster/summary HTTP/1.1\r\nHost: 127.0.0.1\r\n",
   "POST /drpc/exclamation HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 100000\r\n\r\n",
@@ -28,7 +28,7 @@ export const attacks = [
 ] as const;
 type Attack = (typeof attacks)[number];
 
-/** Makes one visit. Resolves when the client has gone. */
+/** Makes one hostile connection, and resolves when it is closed. */
 export async function visit(port: number, random: SeededRandom): Promise<Attack> {
   const attack = attacks[random.below(attacks.length)] ?? "silence";
   const beginning = beginnings[random.below(beginnings.length)] ?? Buffer.alloc(0);

@@ -13,7 +13,7 @@ export const kinds = [
 ] as const;
 export type Kind = (typeof kinds)[number];
 
-/** Returns the processes that a strike kills. */
+/** Chooses the processes to kill for a fault of this kind. */
 export async function chooseVictims(lab: ClusterHome, kind: Kind, random: Random): Promise<ListedProcess[]> {
   const rows = (await lab.listProcesses()).filter(({ state }) => state === "running");
   const filterByRole = (role: string) => rows.filter((row) => row.role === role);
@@ -38,7 +38,7 @@ export async function chooseVictims(lab: ClusterHome, kind: Kind, random: Random
   }
 }
 
-/** Returns the names of the processes. */
+/** Kills the processes, and returns their names. */
 export function killProcesses(rows: readonly ListedProcess[]): string[] {
   return rows.flatMap(({ id, pid }) => {
     try {

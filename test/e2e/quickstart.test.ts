@@ -67,7 +67,7 @@ describe("storm-lab quickstart", () => {
   });
 });
 
-/** The bolt blocks the event loop for twice the time that a worker may be silent in a classroom. */
+/** The bolt blocks the event loop for twice the classroom heartbeat timeout. */
 function buildBusyTopology(done: string): string {
   return `
 import { writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** Types the README's example as it is printed, without a pause and without a second try. */
+/** Runs the README's example verbatim, without delays or retries. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { it } from "node:test";

@@ -7,7 +7,7 @@ import { createCgroup } from "../../scripts/testing/cgroup.ts";
 import { type JobResult, runJob } from "../../scripts/testing/run-job.ts";
 import { createTemporaryDirectory, timeouts } from "../kit/index.ts";
 
-// A test file cannot start tests of its own while this variable says that it is a test itself.
+// A test file cannot start a nested test run while this variable is set.
 delete process.env.NODE_TEST_CONTEXT;
 const cgroup = createCgroup();
 await cgroup?.[Symbol.asyncDispose]();

@@ -10,9 +10,9 @@ import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { CountedText, name, save, savedCounts } from "./savepoints.ts";
 
 const keys = Number(process.env.STORM_LAB_KEYS ?? 3000);
-/** With such keys, a command that held a million of them would need twice the allowance. */
+/** Makes keys so long that holding a million in memory would need twice the allowance. */
 const prefix = "k".repeat(120);
-/** V8 frees the buffers that a command has passed on only when many have gathered. */
+/** The allowed memory growth. V8 frees used buffers only after many have accumulated. */
 const allowanceMib = 56;
 const mib = 1024 * 1024;
 
@@ -20,7 +20,7 @@ const peakRecorder = `import { appendFileSync } from "node:fs";
 process.on("exit", () => appendFileSync(new URL("peaks.txt", import.meta.url), process.resourceUsage().maxRSS + "\\n"));
 `;
 
-/** Returns each version of the line that the command redraws, and the most memory that the command has had. */
+/** Runs the command, and returns each version of its progress line and its peak memory. */
 async function measure(lab: ClusterHome, args: readonly string[]): Promise<{ lines: string[]; peakMib: number }> {
   const peaks = lab.directory.join("peaks.txt");
   await rm(peaks, { force: true });
@@ -32,7 +32,7 @@ async function measure(lab: ClusterHome, args: readonly string[]): Promise<{ lin
   return { lines: terminal.stdout.split("\r\u001b[K"), peakMib: Math.round(peakKib / 1024) };
 }
 
-/** Checks that the step was shown. With many keys, its number must have moved. */
+/** Checks that the step was shown. With many keys, its counter must have advanced. */
 function assertProgress(lines: readonly string[], step: RegExp, isLarge: boolean): void {
   const shown = new Set(lines.filter((line) => step.test(line)));
   assert.ok(shown.size > (isLarge ? 1 : 0), `${step} in ${[...new Set(lines)].join(" | ")}`);

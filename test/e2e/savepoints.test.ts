@@ -12,7 +12,7 @@ import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { assertNoBlobsLeft, CountedText, name, save, savedCounts } from "./savepoints.ts";
 
 const words = Number(process.env.STORM_LAB_KEYS ?? 3000);
-/** A stateful bolt counts a line twice if it times out, as among a million words on a busy machine. */
+/** Prevents timeouts on a busy machine, because a stateful bolt would count a replayed line twice. */
 const noReplays = ["-c", "topology.message.timeout.secs=600"];
 
 const neverAcks = `import { BaseRichBolt, FileSpout, TopologyBuilder } from "storm-lab";
@@ -50,7 +50,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await lab.run(["submit", savedCounts, text.path, "memory"]);
     await text.assertCounted();
     await text.addRound();
-    // The topology is at work, so it must come to rest first.
+    // The topology is busy, so it must drain first.
     assert.equal(await save(lab, "memory.savepoint", "--kill"), words);
     await lab.run(["submit", "--from", "memory.savepoint", savedCounts, text.path, "rows", toAddress("rows.db"), "3"]);
     await text.addRound();
@@ -167,7 +167,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await lab.run(["submit", "--replace", "--fresh", ...topology]);
     await text.assertCounted();
     await save(lab, "file-spout.savepoint", "--kill");
-    // A spout that began anew would count three rounds in its first batch.
+    // A spout that restarted from the beginning would count three rounds in its first batch.
     await text.addRound();
     await lab.run(["submit", "--from", "file-spout.savepoint", ...topology]);
     await text.assertCounted();

@@ -11,7 +11,7 @@ export const name = "saved-counts";
 /** A file that gets the same words again and again, so that all have the same count. */
 export class CountedText {
   readonly path: string;
-  /** How often the file has each word. */
+  /** How many times each word occurs in the file. */
   rounds = 0;
   readonly #lab: ClusterHome;
   readonly #words: number;
@@ -23,7 +23,7 @@ export class CountedText {
     this.#words = words;
   }
 
-  /** `prefix`: the beginning of each word. */
+  /** Appends each word once, with the given prefix. */
   async addRound(prefix = "word"): Promise<void> {
     const listWords = (line: number) => Array.from({ length: 10 }, (_, index) => `${prefix}${10 * line + index}`);
     const lines = Array.from({ length: this.#words / 10 }, (_, line) => `${listWords(line).join(" ")}\n`);

@@ -1,6 +1,4 @@
-/**
- * Gives a cluster one secret wherever it takes one, and looks for it in everything that the cluster sends or writes.
- */
+/** Puts a secret in every setting that accepts one, and searches for it in all that the cluster sends or writes. */
 import assert from "node:assert/strict";
 import { glob, readFile, stat, writeFile } from "node:fs/promises";
 import { unzipSync } from "fflate";

@@ -1,14 +1,11 @@
-/**
- * The bounded form of the soak `sequences`, as far as it needs only Node.
- * test/interop/engines/sequences.test.ts has the rest.
- */
+/** A short form of the `sequences` soak that needs only Node. test/interop/engines/sequences.test.ts has the rest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSequence, type Sequence, selectSequences } from "../kit/sequences/sequence.ts";
 import { createLocalSite } from "./sequences/site.ts";
 import { testSequences } from "./sequences/test-sequences.ts";
 
-/** Each of these once ended with a wrong total, or with a command that failed. */
+/** Regression cases: sequences that once produced a wrong total or a failed command. */
 const known = [
   "processes bolt memory rows 1 submit:replace stop",
   "processes trident memory rows 1 submit:replace rebalance",

@@ -1,4 +1,4 @@
-/** Commands in a row keep a total exact, or are refused and change nothing, on a cluster of real processes. */
+/** Checks on a real cluster that successive commands keep a total exact, or are rejected without changing anything. */
 import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Plans on a cluster of real processes name what they would lose, and refuse to lose a state with --yes alone. */
+/** Checks on a real cluster that plans list the states they would lose, and that --yes alone does not permit that. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Tests what `storm-lab submit APP.jar` says before any Java runs. */
+/** Tests what `storm-lab submit APP.jar` prints before any Java runs. */
 import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

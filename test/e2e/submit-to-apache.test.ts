@@ -97,7 +97,7 @@ describe("a submit to Apache Storm", () => {
     blobs.reservedKeys.clear();
   });
 
-  /** Its program prints its arguments. */
+  /** Writes a fake executable that prints its arguments. */
   async function writeExecutable(processor = machine()): Promise<string> {
     const files = new Map([["storm-lab", Buffer.from('#!/bin/sh\necho "$@"\n')]]);
     await writeFile(directory.join("executable"), await wrapExecutable(processor, files));
@@ -176,7 +176,7 @@ describe("a submit to Apache Storm", () => {
     assert.match(stderr, /warning workers on other machines need storm-lab on their PATH: /);
     await using spout = await startSpout({ PATH: "/usr/bin:/bin" });
     await spout.exit(timeouts.process);
-    // The folder has no topology, so storm-lab can only say that.
+    // The folder has no topology, so storm-lab reports that error.
     assert.match(spout.stderr, /SL-[A-Z-]+ .*topology\.ts/);
   });
 

@@ -93,7 +93,7 @@ Split().run()`;
       ${getExample("Windows")}
       builder.setBolt("print", new Print()).shuffleGrouping("average");`);
     await using lab = await createHome({ "topology.ts": module });
-    // A slide may end between two of the tuples. One window has them all, even then.
+    // A slide boundary may fall between two tuples, but one window still contains them all.
     assert.ok((await runLocal(lab, "topology.ts")).printed.includes("got 50"));
   });
 

@@ -1,5 +1,6 @@
 /**
- * Reads the examples of docs/topologies.md and of its tasks, and has the code that their fragments take for granted.
+ * Reads the examples of docs/topologies.md and of its tasks, and provides the surrounding code that their fragments
+ * assume.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
@@ -8,7 +9,7 @@ import * as trident from "../../src/extensions/trident/index.ts";
 import * as stormLab from "../../src/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
 
-/** The name of each code block that a test runs: its section's heading, and its number there from the second on. */
+/** The code blocks that tests run, named by section heading, with a number for all but a section's first block. */
 export const testedExamples = [
   "Writing a topology",
   "The same in Java",

@@ -1,6 +1,6 @@
 /**
- * Extends a text while every process of its cluster is killed.
- * In the end, each word is counted as often as the text contains it.
+ * Appends to an input file while every process of its cluster is killed. In the end, each word is counted as often as
+ * the text contains it.
  */
 import assert from "node:assert/strict";
 import { appendFile, mkdir } from "node:fs/promises";
@@ -28,7 +28,7 @@ const states = [...files, "logged"] as const;
 const words = ["storm", "nimbus", "bolt", "spout", "zookeeper", "tuple", "stream", "worker", "topology", "acker"];
 const writeMs = 50;
 const linesAtOnce = 20;
-/** A double count shows within this time. */
+/** The time to wait for a duplicate count to appear. */
 const settleMs = 5000;
 
 /** Both files get the same lines. */

@@ -29,7 +29,7 @@ interface Ui {
 
 async function connectUi(lab: ClusterHome): Promise<Ui> {
   const url = (await lab.run(["open", "--print"])).trim().replace(/\/$/, "");
-  /** Writes ids as `encodedId` has them. */
+  /** Sends an API request. Ids in `path` are in the form of `encodedId`. */
   const fetchApi = (path: string, init?: RequestInit) => fetch(`${url}${apiRoot}${path.replaceAll(" ", "+")}`, init);
   return {
     lab,
@@ -140,7 +140,7 @@ describe("the ui daemon", () => {
       eventNames.indexOf("topology-submitted") < eventNames.indexOf("topology-scheduled"),
       eventNames.join(" "),
     );
-    // A start is known only to the second. Two starts within the same second look equal.
+    // Start times have one-second resolution, so two starts in the same second look equal.
     await eventually(
       async () => {
         const { workers } = (await get(`topology/${String(data.id)}`)) as { workers: { uptimeSeconds: number }[] };
@@ -222,7 +222,7 @@ interface TracedTuples {
   }[];
 }
 
-/** Asks with the client that storm-lab's own commands use. */
+/** Queries the UI with the client that storm-lab's commands use. */
 async function checkClient(client: UiClient, id: string): Promise<void> {
   const { topologies } = await client.get("topology/summary");
   assert.deepEqual(
@@ -234,7 +234,7 @@ async function checkClient(client: UiClient, id: string): Promise<void> {
     graph.count?.[":inputs"].map((input) => input[":grouping"]),
     ["fields"],
   );
-  // A worker that has just started again has told nothing yet.
+  // A worker that has just restarted has not reported yet.
   await eventually(
     async () => {
       const { executors, executorStats } = await client.getComponent(id, "split");
@@ -255,7 +255,7 @@ async function checkClient(client: UiClient, id: string): Promise<void> {
   await client.post(`topology/${id}/activate`);
 }
 
-/** Checks every link to a log in the API's answers, on the port for logs and on this one. */
+/** Checks every log link in the API's responses, on both the logviewer port and the UI port. */
 async function checkLogs({ url, get }: Ui, id: string): Promise<void> {
   const { workers } = (await get(`topology/${id}`)) as { workers: { workerLogLink: string }[] };
   const { nimbuses } = (await get("nimbus/summary")) as { nimbuses: { nimbusLogLink: string }[] };
@@ -365,7 +365,7 @@ async function checkRefusals({ url, post }: Ui, id: string): Promise<void> {
   );
 }
 
-/** The API says that there is no leader, and works again when there is one. */
+/** Checks that the API reports a missing leader, and recovers when there is one again. */
 async function checkWithoutNimbus({ lab, url, get }: Ui): Promise<void> {
   await lab.run(["stop", "nimbus1"]);
   const response = await fetch(`${url}${apiRoot}cluster/summary`);
@@ -380,7 +380,7 @@ async function checkWithoutNimbus({ lab, url, get }: Ui): Promise<void> {
   assert.equal((await get("cluster/summary")).supervisors, 2);
 }
 
-/** Returns the first line of the answer. */
+/** Sends a raw HTTP request, and returns the status line. */
 function sendRaw(url: string, request: string): Promise<string> {
   const { hostname, port } = new URL(url);
   const answer = new Promise<string>((resolve, reject) => {

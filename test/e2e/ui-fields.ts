@@ -1,6 +1,6 @@
 /**
- * The fields in the answers of Storm's UI. Source: Storm's documentation of the REST API and UIHelpers, 2.8.
- * `[]` marks a list, and `/` a field inside another.
+ * The fields in the responses of Storm's UI. Source: Storm's documentation of the REST API and UIHelpers, 2.8. `[]`
+ * marks a list, and `/` a field inside another.
  */
 import assert from "node:assert/strict";
 import type { UiComponent, UiResponses, UiTopology } from "../../src/storm/client/index.ts";
@@ -100,8 +100,8 @@ availGenerics totalGenerics bugtracker-url central-log-url".split(" "),
 };
 
 /**
- * Checks what a real UI of Storm 2.8.3 answers, where its documentation says something else or nothing.
- * One topology must run.
+ * Checks behaviour observed in Storm 2.8.3's UI that its documentation omits or contradicts. Needs one running
+ * topology.
  */
 export async function assertLikeStormUi(url: string): Promise<void> {
   const get = async <T>(path: string) => (await (await fetch(`${url}/api/v1/${path}`)).json()) as T;

@@ -1,4 +1,4 @@
-/** Runs a cluster as macOS must: without /proc and 127.0.0.2. Linux's `ps` takes the same options as the one there. */
+/** Runs a cluster as macOS must: without /proc and 127.0.0.2. Linux's `ps` takes the same options as that of macOS. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { describe, it } from "node:test";

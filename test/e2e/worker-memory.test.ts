@@ -9,8 +9,8 @@ import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts
 const values = { buffers: "new Uint8Array(100_000).fill(1)", objects: "new Array(12_500).fill(0.5)" };
 
 /**
- * The first task of "b" adds 20 MB a second to the state "seen", until it has `keysMax` keys.
- * It never acks, so a local run goes on.
+ * The first task of "b" adds 20 MB a second to the state "seen", until it has `keysMax` keys. It never acks, so a local
+ * run does not finish.
  */
 function writeGrowing(directory: TemporaryDirectory, value: string, keysMax: number, conf = "{}"): Promise<string> {
   const bolt = `
@@ -67,7 +67,7 @@ describe("a local run", () => {
   });
 });
 
-/** About 300 MB in one call. */
+/** Allocates about 300 MB in one call. */
 const fillAtOnce = `execute() { this.all = Array.from({ length: 3000 }, () => ${values.objects}); }`;
 
 describe("on a cluster", () => {

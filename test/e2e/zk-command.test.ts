@@ -47,7 +47,7 @@ describe("storm-lab zk", () => {
   async function runJson(...args: string[]): Promise<Record<string, unknown>> {
     return JSON.parse(await runText(...args, "-o", "json"));
   }
-  /** The code in the first of exactly three lines. */
+  /** Runs a failing command, and returns the code from its three-line error. */
   async function runForError(exitCode: number, ...args: string[]): Promise<string | undefined> {
     await using child = start(...args);
     await child.assertExit(exitCode, timeouts.process);

@@ -8,7 +8,7 @@ import { SeededRandom } from "../../src/runtime/index.ts";
 import { createTemporaryDirectory, findFreePort, timeouts, withDeadline } from "../kit/index.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
-/** Sends the bytes and closes its side. Resolves with the whole answer when the server has closed too. */
+/** Sends the bytes and half-closes the socket. Resolves with the full response when the server closes. */
 function exchange(port: number, bytes: Uint8Array): Promise<string> {
   const answer = new Promise<string>((resolve) => {
     const socket = connect({ host: "127.0.0.1", port });

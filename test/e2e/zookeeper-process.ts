@@ -38,7 +38,7 @@ export class ZooKeeperProcess {
     return startStormLab(["zookeeper", "--config", this.config], { env: { NO_COLOR: "1" } });
   }
 
-  /** Starts it, and waits until it serves. */
+  /** Starts the server, and waits until it serves clients. */
   async waitUntilServing(): Promise<RunningProcess> {
     const child = this.start();
     await child.waitForLine(/^zookeeper serves clients/, timeouts.process);

@@ -1,6 +1,6 @@
 /**
- * Tests one server as a real process: it works, it ends in an orderly way, and it keeps acknowledged
- * writes through kill -9.
+ * Tests one server as a real process: it works, it shuts down cleanly, and it keeps acknowledged writes through kill
+ * -9.
  */
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";

@@ -12,7 +12,7 @@ import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, withD
 import { TestTerminal } from "../tui/terminal.ts";
 
 export interface BareLaptop extends AsyncDisposable {
-  /** Returns the path at which the test finds a path of the laptop. */
+  /** Maps a path on the laptop to the path that the test can access. */
   locate(path: string): string;
   /** Opens a new terminal in the home folder, and runs the line. The terminal is so large that no line wraps. */
   open(line: string): TestTerminal;
@@ -21,7 +21,7 @@ export interface BareLaptop extends AsyncDisposable {
 const home = "/mnt/student";
 const nobody = 65534;
 const proxyPort = 3128;
-/** The libraries among them must come along with a server that is installed without root. */
+/** The packages that the laptop lacks. A server installed without root must bring these libraries itself. */
 const absentPackages =
   "redis-server redis-tools libjemalloc2 liblzf1 mariadb-server-core mariadb-client-core liburing2 maven";
 

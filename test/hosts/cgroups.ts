@@ -1,4 +1,4 @@
-/** Finds the groups of processes that a test's machine has made in this machine's kernel. */
+/** Locates and removes the cgroups that test machines create. */
 import { existsSync } from "node:fs";
 import { readdir, rmdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import { eventually } from "../kit/index.ts";
 const cgroups = "/sys/fs/cgroup";
 const burialMs = 2000;
 
-/** Returns the path for a new group. It lies in the one with which the runner measures this test, if there is one. */
+/** Returns the path for a new cgroup, nested in the runner's cgroup for this test if there is one. */
 export function getCgroupPath(name: string): string {
   return join(process.env.STORM_LAB_TEST_CGROUP ?? "", `storm-lab-test-${process.pid}-${name}`);
 }
@@ -22,7 +22,7 @@ export async function removeCgroup(name: string): Promise<void> {
     for (const folder of folders) await removeEmpty(folder);
     return folders.some((folder) => existsSync(folder)) ? undefined : true;
   };
-  // Another Podman of this machine may use the same group. Then it stays.
+  // The group stays if another Podman on this machine is using it.
   await eventually(remove, burialMs, `the end of the cgroup ${name}`).catch(() => {});
 }
 

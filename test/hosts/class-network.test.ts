@@ -1,4 +1,4 @@
-/** Serves a class on a machine whose network comes later. The machine is a network namespace. */
+/** Serves a class on a machine whose network comes up late. The machine is a network namespace. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { parseClassAddress } from "../../src/teaching/classroom/index.ts";

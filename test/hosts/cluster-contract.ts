@@ -1,14 +1,11 @@
-/**
- * The contract of a cluster, whatever its nodes are.
- * The commands are the same, typed on the machine that manages the cluster.
- */
+/** The contract for clusters on any kind of node. The same commands run on the control machine. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { buildWordCountJar } from "../interop/word-count-jar.ts";
 import { createTemporaryDirectory, eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
 
 export interface Steering {
-  /** Runs the executable. Nobody is there to answer questions. */
+  /** Runs the executable non-interactively. */
   stormLab(...args: string[]): RunningProcess;
   /** The topology to submit. */
   readonly topology: string;

@@ -17,15 +17,15 @@ import { getCgroupPath, removeCgroup } from "./cgroups.ts";
 export interface ContainerEngine extends AsyncDisposable {
   /** The environment for a process that uses the engine. */
   readonly environment: { readonly DOCKER_HOST: string; readonly PATH: string };
-  /** The words that run the command behind them on the engine's network. */
+  /** A command prefix that runs a command in the engine's network. */
   readonly commandPrefix: readonly string[];
   /** Runs a program on the engine's network, where published ports are. */
   startInside(program: string, args: readonly string[]): RunningProcess;
-  /** Ends the engine in good order, as `systemctl restart docker` does. Resolves when it answers again. */
+  /** Restarts the engine gracefully, like `systemctl restart docker`. Resolves when it responds again. */
   restart(): Promise<void>;
   /** Returns the names of all processes in the engine's namespace. */
   listProcesses(): Promise<string[]>;
-  /** Shows this folder of the machine in the volume of Docker's later containers, under this name. */
+  /** Makes a host folder visible as `name` in the volume, for Docker containers created afterwards. */
   share(folder: string, volume: string, name: string): Promise<void>;
 }
 

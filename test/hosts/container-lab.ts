@@ -16,9 +16,9 @@ import { type ContainerEngine, startContainerEngine } from "./container-engine.t
 export interface ContainerLab extends AsyncDisposable {
   readonly engine: ContainerEngine;
   readonly folder: TemporaryDirectory;
-  /** Runs a program there, in the folder. */
+  /** Runs a program on the control machine, in the lab's folder. */
   start(argv: readonly string[]): RunningProcess;
-  /** Runs the executable there. Nobody is there to answer questions. */
+  /** Runs the executable non-interactively on the control machine. */
   stormLab(...args: readonly string[]): RunningProcess;
   /** Returns the lines that the command `docker` prints. */
   docker(...args: readonly string[]): Promise<string[]>;
@@ -30,7 +30,7 @@ const program = "/export/server/storm-lab/bin/storm-lab";
 // A running program's file cannot be overwritten.
 const changeScript = `cp ${program} ${program}.other && echo >>${program}.other && mv -fT ${program}.other ${program}`;
 
-/** The cluster's name is `three`, and it does not run yet. */
+/** Prepares a cluster named `three`, without starting it. */
 export async function startContainerLab(): Promise<ContainerLab> {
   const engine = await startContainerEngine();
   const folder = await createTemporaryDirectory();

@@ -1,4 +1,4 @@
-/** Containers as a Mac has them: all their ports are published at 127.0.0.1. */
+/** Tests containers as on macOS, where all ports are published at 127.0.0.1. */
 import assert from "node:assert/strict";
 import { appendFile } from "node:fs/promises";
 import { describe, it } from "node:test";

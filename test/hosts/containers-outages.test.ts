@@ -24,7 +24,7 @@ describe("a word count in containers with outages", { skip: hostsSkipped }, () =
     await command.assertExit(0, timeouts.largeCluster);
   }
 
-  /** Changes the end of the node's cable that is on the engine's side. */
+  /** Sets the engine's end of the node's network link up or down. */
   async function setPort(node: string, state: "up" | "down"): Promise<void> {
     const [number] = await lab.docker("exec", getContainerName(node), "cat", "/sys/class/net/eth0/iflink");
     const find = `ip -o link | sed -n 's/^${must(number, node)}: \\([^@:]*\\).*/\\1/p'`;

@@ -1,4 +1,4 @@
-/** Checks which daemons a container starts again, what its health says, and the keys for an image and for mounts. */
+/** Checks which daemons a container restarts, its health status, and the keys for an image and for mounts. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** No plan deletes a volume with a state unasked, whichever part of the cluster is stopped. */
+/** Checks that no plan deletes a volume with a state without consent, whichever part of the cluster is stopped. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

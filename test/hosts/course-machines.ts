@@ -1,6 +1,6 @@
 /**
  * The three virtual machines of a course: like CentOS 7, without internet, and with the student's own JDK 8 and
- * ZooKeeper. She has no root, and types inside node1.
+ * ZooKeeper. The student has no root access, and works on node1.
  */
 import assert from "node:assert/strict";
 import { copyFile, readFile, writeFile } from "node:fs/promises";
@@ -20,11 +20,11 @@ import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 import { type StudentMachine, terminalSize } from "./student-machine.ts";
 
 export interface CourseMachines extends StudentMachine {
-  /** Asserts that her JDK, her profile and her ZooKeeper are on each host as they were before storm-lab came. */
+  /** Asserts that the student's JDK, profile and ZooKeeper are unchanged on each host. */
   assertUntouched(): Promise<void>;
 }
 
-/** The JDK and the profile belong to her, so storm-lab could change them. */
+/** The JDK and the profile belong to the student, so storm-lab could change them. */
 const setUpScript = `cp -r ${oldJavaHome} jdk8
 echo 'export JAVA_HOME=$HOME/jdk8 PATH=$HOME/jdk8/bin:$PATH' >.bashrc
 echo '. ~/.bashrc' >.bash_profile
@@ -36,7 +36,7 @@ setsid jdk8/bin/java -Xint -XX:+UseSerialGC -Dzookeeper.jmx.log4j.disable=true -
 const describeScript = `java -version 2>&1; echo "$JAVA_HOME $PATH"; cat .bashrc .bash_profile
 find jdk8 -printf '%p %s %T@\\n' | sort | cksum; find zookeeper; pgrep -f 'ZooKeeperServer[M]ain'`;
 
-/** `brings`: what she has copied to node1. Either way, the program is then `~/storm-lab`. */
+/** `brings`: what the student has copied to node1. Either way, the program is then `~/storm-lab`. */
 export async function startCourseMachines(brings: "executable" | "bundle"): Promise<CourseMachines> {
   await using stack = new AsyncDisposableStack();
   const lab = stack.use(await startNamedHosts({ system: "centos7" }));
@@ -73,7 +73,7 @@ export async function startCourseMachines(brings: "executable" | "bundle"): Prom
   };
 }
 
-/** Shares her SSH key, and Apache ZooKeeper 3.4.6, which is part of an old Storm's jar. */
+/** Shares the student's SSH key, and Apache ZooKeeper 3.4.6, which is part of an old Storm's jar. */
 async function shareFiles({ localHome, shared }: SshHosts): Promise<void> {
   const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   const libraries = await getLibrarySet(runtime, sharedLabHome, librarySets.curator, () => {});

@@ -10,7 +10,7 @@ export interface CpuQuota extends AsyncDisposable {
   countThrottles(): number;
 }
 
-/** This process and all that it starts share `cores` until the disposal. It needs root. */
+/** Limits this process and its descendants to `cores` until disposed of. Requires root. */
 export function limitCpu(cores: number): CpuQuota {
   const isVersion1 = existsSync("/sys/fs/cgroup/cpu/cpu.cfs_quota_us");
   const mount = isVersion1 ? "/sys/fs/cgroup/cpu" : "/sys/fs/cgroup";

@@ -1,4 +1,4 @@
-/** Does a lab in the dashboard. It edits files, and runs only the commands that the screen marks. */
+/** Completes a lab in the dashboard, by editing files and running only the highlighted commands. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { labTable } from "../../labs/lab-table.ts";
@@ -31,7 +31,7 @@ export interface Student {
 const enter = "\r";
 const down = "\u001b[B";
 
-/** By the lab's number and the step. The proofs in Java have such edits themselves. */
+/** File edits by lab number and step. The Java proofs include their own edits. */
 const typeScriptEdits: Readonly<Record<string, readonly Edit[]>> = {
   "2 first": firstTopology,
   "2 once": readOnce,
@@ -58,7 +58,7 @@ const expectedScreens: Readonly<Record<string, RegExp>> = {
   "24 chart": /(Wuhan|Chengdu) .*\d/,
 };
 
-/** These commands go on beside the next one, as soon as the screen shows this. */
+/** Long-running commands, each with the output after which the next command may start. */
 const lastingCommands: readonly (readonly [string, RegExp])[] = [
   ["drpc call exclamation", /\$ storm-lab drpc call exclamation hello/],
   ["drpc bench", /│ reach /],
@@ -66,7 +66,7 @@ const lastingCommands: readonly (readonly [string, RegExp])[] = [
   ["results exact --watch", /--watch {2}running/],
 ];
 
-/** Begins in the list of labs, and ends there. */
+/** Completes a lab, starting and finishing in the list of labs. */
 export async function doLab(student: Student, number: number): Promise<void> {
   const { terminal, home, target, language, reads = "en", onScreen } = student;
   const t = createTranslator(dashboardMessages, reads);
@@ -122,7 +122,7 @@ export function listEdits({ proof }: LabStep): Edit[] {
   );
 }
 
-/** The dashboard must mark each command of the text in its turn. */
+/** Runs the commands in `text`. The dashboard must highlight each in turn. */
 async function runCommands(student: Student, text: string): Promise<void> {
   const { terminal } = student;
   for (const [, command = ""] of text.matchAll(/^ {4}storm-lab (.*)$/gm)) {

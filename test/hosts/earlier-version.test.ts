@@ -27,7 +27,7 @@ it("a cluster of eb3eacc05 upgrades with its topology, its state and its znodes"
   const conf = ["-c", "storm-lab.topology.host=node3", "-c", "topology.workers=1"];
   await run(earlier, "submit", "--name", "words", ...conf, statefulTopology, ...paths);
   await waitForTotals();
-  // A topology that began anew would reach the same totals, but in new files.
+  // A topology that restarted from scratch would reach the same totals, but in new files.
   const listStates = () =>
     lab.hosts
       .flatMap(({ disk }) => globSync(join(disk, hostsHome, "**/*.{db,sqlite}")))

@@ -11,7 +11,7 @@ import { preinstallProgram, startStormLab, writeClusterFile } from "./control-ma
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
-/** sshd looks its clients up. Nothing answers at 192.0.2.53, and at first no name server is asked at all. */
+/** Makes sshd do reverse DNS lookups. 192.0.2.53 never responds, and initially no name server is queried. */
 const setUp = `sed -i 's/UseDNS no/UseDNS yes/' /run/sshd_config
 : >/run/resolv.conf && mount --bind /run/resolv.conf /etc/resolv.conf
 ip link add void arp off type veth peer name void2 && ip addr add 192.0.2.1/24 dev void

@@ -3,10 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type RunningProcess, startProcess } from "../kit/index.ts";
 
-/**
- * Only this program and those that it starts see the other list of users.
- * Only they see their changes to the list of hosts.
- */
+/** Bind-mounts private copies of /etc/passwd and /etc/hosts for the program and its children. */
 const script = 'mount --bind "$1" /etc/passwd; mount --bind "$2" /etc/hosts; shift 2; exec "$@"';
 
 export function startAtHome(home: string, args: readonly string[]): RunningProcess {
@@ -15,7 +12,7 @@ export function startAtHome(home: string, args: readonly string[]): RunningProce
   return startProcess(program, [...prefix, ...args], { cwd: home, env });
 }
 
-/** Returns the words that run the command behind them with this home folder. */
+/** Returns a command prefix that runs a command with this home folder. */
 export function prepareHome(home: string): string[] {
   const users = join(home, "passwd");
   const hosts = join(home, "hosts");

@@ -11,7 +11,7 @@ const fileBytes = 24 * 1024 * 1024;
 /** The minimum number of bytes that are sent before a transfer is interrupted. */
 const cutAfterBytes = 4 * 1024 * 1024;
 
-/** Defines the tests where it is called. `open` runs before the first of them. */
+/** Registers the host contract tests. `open` runs before the first of them. */
 export function describeHostContract(open: () => Promise<Host>): void {
   let host: Host;
   let local: TemporaryDirectory;

@@ -7,7 +7,7 @@ import { provideMirror, sharedLabHome } from "../kit/conda.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 import { describeHostContract } from "./host-contract.ts";
 
-/** Runs the contract of all hosts with one in a container. */
+/** Runs the host contract against a container. */
 export function describeHostInContainer(kind: EngineKind): void {
   let engine: ContainerEngine;
   before(async () => {

@@ -1,6 +1,6 @@
 /** Skips tests on several hosts unless the user is root, because only root may make such hosts on this machine. */
 
-/** False: these tests run. Otherwise the reason why they do not. */
+/** The reason for skipping these tests, or false to run them. */
 export const hostsSkipped: string | false =
   process.env.STORM_LAB_HOSTS === "1"
     ? false

@@ -1,6 +1,6 @@
 /**
- * A student without root, who has only Node and JDK 8, follows README.zh.md through labs 1, 2 and 24 in Java.
- * Each command must stand in the README, or have been on the screen. The edits are those of the labs' solutions.
+ * A student without root, who has only Node and JDK 8, follows README.zh.md through labs 1, 2 and 24 in Java. Each
+ * command must appear in the README, or have been on the screen. The edits are those of the labs' solutions.
  */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** A topology whose state or input lies on one host's disk. */
+/** Tests topologies whose state or input is on one host's local disk. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
@@ -125,7 +125,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await submit("--accept-state-loss");
     await waitForStatus(/host is node3, and no supervisor runs there/);
     await run("start", "supervisor2");
-    // The state in memory begins anew, so it must hold exactly the new lines.
+    // The state in memory starts empty, so it must hold exactly the new lines.
     file = new CountedFile(join(findHost("node3").disk, "opt", "input.txt"), totals);
     await countMore();
     assert.equal(file.compare().surplus, 0);

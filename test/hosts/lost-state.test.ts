@@ -48,7 +48,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     assert.equal(file.compare().surplus, 0);
   }
 
-  /** Returns the arguments of the printed command, with the user's files in place of the capitals. */
+  /** Returns the arguments of the printed command, with the user's files in place of the placeholders. */
   function findHint(output: string, name: Name, option: string): string[] {
     const pattern = new RegExp(
       `storm-lab (submit TOPOLOGY\\.ts --name ${name} (?:\\S+ )*?${option} (?:\\S+ )*?--conf \\S+)`,

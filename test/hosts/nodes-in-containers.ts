@@ -22,7 +22,6 @@ const server =
 const buildFetchScript = (address: string) =>
   `fetch("http://${address}/").then((answer) => answer.text()).then(console.log)`;
 
-/** Defines the tests where it is called. */
 export function describeNodesInContainers(kind: EngineKind): void {
   let engine: ContainerEngine;
   before(async () => {
@@ -90,7 +89,7 @@ export function describeNodesInContainers(kind: EngineKind): void {
     await using folder = await createTemporaryDirectory();
     await mkdir(folder.join(".ssh"));
     await writeFile(folder.join(".ssh", "known_hosts"), server.known);
-    // The server runs Docker's own client here, which then speaks for the engine.
+    // The server runs Docker's own client, which relays to the engine.
     process.env.DOCKER_HOST = engine.environment.DOCKER_HOST;
     try {
       const there = { DOCKER_HOST: `ssh://me@127.0.0.1:${server.port}` };

@@ -15,7 +15,7 @@ import { Acked } from "../kit/recorded-word-count/acked.ts";
 /** A running cluster of three machines, with the pace of a classroom. */
 export interface UnsteadyMachines {
   stormLab(...args: string[]): RunningProcess;
-  /** A folder that all of them share, as with NFS: its path there, and on the machine of the test. */
+  /** A folder shared by all machines, as with NFS: its path on them, and on the test machine. */
   readonly shared: { readonly there: string; readonly here: string };
   /** Pulls the node's network cable. */
   unplug(node: string): Promise<void>;
@@ -36,7 +36,7 @@ export function describeOutagesContract(machines: () => UnsteadyMachines): void 
   const run = (...args: string[]): Promise<string> =>
     waitForOutput(machines().stormLab(...args), timeouts.largeCluster);
 
-  /** Causes the outage in the middle of the text. */
+  /** Causes the outage halfway through a word count. */
   async function runDuringWordCount(name: string, seconds: number, outage: () => Promise<unknown>): Promise<string> {
     const { there, here } = machines().shared;
     const folder = join(here, name);

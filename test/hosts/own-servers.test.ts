@@ -11,7 +11,7 @@ import { preinstallProgram, program, startKnownHosts, startStormLab, writeCluste
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 
-/** Each half stays the same in a URL, so a search finds the password in any form. */
+/** Neither half is changed by URL encoding, so a search also finds the encoded password. */
 const password = "tulip4711&@/orchid0815";
 const passwordHalves = /tulip4711|orchid0815/;
 
@@ -23,7 +23,7 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
     waitForOutput(getNode1().startInside(name, args), timeouts.command);
   const askRedis = (...command: string[]) => runOnNode1("redis-cli", "--no-auth-warning", "-a", password, ...command);
 
-  /** Returns both outputs, which must not have the password. */
+  /** Runs a command, and returns stdout and stderr, which must not contain the password. */
   const attempt = async (...args: readonly string[]) => {
     await using child = startStormLab(lab, ...args);
     const { code } = await child.exit(timeouts.largeCluster);

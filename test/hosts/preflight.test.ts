@@ -47,7 +47,7 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
     const listener = new AbortController();
     await runAsRoot(2, async (host) => {
       const began = Promise.withResolvers<void>();
-      // It uses a port of ZooKeeper, as another server would.
+      // Occupy one of ZooKeeper's ports, as another server would.
       const script = "exec /usr/sbin/sshd -D -e -f /run/sshd_config -p 2181 2>&1";
       const holding = host.run(["sh", "-c", script], { signal: listener.signal, onLine: () => began.resolve() });
       holding.catch(() => {});

@@ -1,4 +1,4 @@
-/** The second day of three containers. Only an empty node1 needs commands. */
+/** Tests recovery from outages on three containers. Only a wiped node1 needs manual repair. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe } from "node:test";
 import type { ProcessRow } from "../../provision/index.ts";

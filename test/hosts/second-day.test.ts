@@ -1,4 +1,4 @@
-/** The second day of three hosts. STORM_LAB_PAUSE_SECONDS sets the length of a pause. */
+/** Tests recovery from outages on three hosts. STORM_LAB_PAUSE_SECONDS sets the length of a pause. */
 import { describe } from "node:test";
 import { quickJava } from "../interop/engines/engine.ts";
 import { startNamedHosts } from "./control-machine.ts";

@@ -11,9 +11,9 @@ import { program } from "./control-machine.ts";
 export interface ServicesMachine {
   /** The user's home folder, with the cluster.yaml of the cluster `three`. */
   readonly home: string;
-  /** Runs a program in that folder. */
+  /** Runs a program in `home`. */
   start(argv: readonly string[]): RunningProcess;
-  /** Gives node2 and node3 the servers' clients, after `up`. Absent means that they have them. */
+  /** Installs the services' clients on node2 and node3 after `up`. Omitted if they are already installed. */
   installClients?(): Promise<void>;
 }
 
@@ -25,7 +25,7 @@ export async function shareKafka(home: string): Promise<void> {
   await cp(await fetchKafka(), resolveKafka(join(home, ".storm-lab")).home, { recursive: true });
 }
 
-/** The cluster runs afterwards, with all three services. */
+/** Registers the contract tests, which leave the cluster running with all three services. */
 export function describeServicesContract(getMachine: () => ServicesMachine): void {
   const start = (...argv: string[]) => waitForOutput(getMachine().start(argv), timeouts.largeCluster);
   const run = (...args: string[]) => start(program, ...args);

@@ -1,7 +1,7 @@
 /**
- * Machines for logins, each with a network, processes, users and a disk of its own, connected by a switch.
- * They are kernel namespaces that live as long as the test.
- * If the test is killed, the kernel removes them with their cables and processes.
+ * SSH test hosts, each with a network, processes, users and a disk of its own, connected by a switch. They are kernel
+ * namespaces that live as long as the test. If the test is killed, the kernel removes them with their cables and
+ * processes.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -16,7 +16,7 @@ export interface SshHosts extends AsyncDisposable {
   readonly hosts: readonly SshHostMachine[];
   /** The home folder of the person who logs in. All hosts know the key in its `.ssh/id_ed25519`. */
   readonly localHome: string;
-  /** A folder that all of them have at the same path as this machine, as with NFS. */
+  /** A folder shared with all hosts at the same path, as with NFS. */
   readonly shared: string;
   /** This machine's address in the network of the hosts. */
   readonly ownAddress: string;
@@ -39,14 +39,14 @@ export interface SshHostMachine {
   plug(): void;
   /** Switches the machine off. All its processes end at once, but its disk stays. */
   powerOff(): Promise<void>;
-  /** Resolves when somebody can log in. */
+  /** Boots the machine, and resolves when it accepts logins. */
   powerOn(): Promise<void>;
   /**
-   * Gives the machine an address that none has had, as DHCP does, also while it is off. The name stays.
-   * The /etc/hosts of all hosts follow, and so does the one of this machine in `startNamedHosts`.
+   * Assigns a previously unused address, as DHCP would, even while the machine is off. Updates /etc/hosts on all hosts,
+   * and the local copy made by `startNamedHosts`.
    */
   changeAddress(): void;
-  /** Gives the running machine a second address, from which its connections leave. */
+  /** Adds a second address, which becomes the source of outgoing connections. */
   sendFrom(address: string): void;
   /** Runs a program of this machine in the network of the running host. */
   startInside(program: string, args: readonly string[]): RunningProcess;
@@ -70,9 +70,9 @@ RekeyLimit 1M
 `;
 
 export interface HostsOptions {
-  /** True: each host's /etc/hosts has the names of all. This is the default. */
+  /** Whether each host's /etc/hosts lists all hosts. Default: true. */
   readonly knowEachOther?: boolean;
-  /** What starts the host's processes. The default is sshd alone. */
+  /** The host's init process. Default: sshd. */
   readonly init?: "sshd" | "systemd";
   /** Lines of shell that each host runs before it starts. `$1` is its name. */
   readonly setUp?: string;
@@ -140,7 +140,7 @@ export async function startSshHosts(
         powerOff: async () => {
           await machines.get(number)?.[Symbol.asyncDispose]();
           machines.delete(number);
-          // The kernel removes the cable with the machine, but only after some time.
+          // The kernel removes the machine's network link only after a delay.
           runInside(wall.pid, `ip link del port${number} 2>/dev/null || true`);
         },
         powerOn: async () => {
@@ -223,7 +223,7 @@ function connectThisMachine(net: string, wall: number): void {
 }
 
 function connectHost(address: string, number: number, host: number, wall: number): void {
-  // The network card keeps its address, because other hosts remember it when the machine is switched off and on.
+  // Use a fixed MAC address, because other hosts cache it across a reboot.
   const card = `02:00:00:00:00:${number.toString(16).padStart(2, "0")}`;
   runInside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
   runInside(wall, `ip link set port${number} master switch up`);
@@ -236,7 +236,7 @@ function toIpv6(address: string): string {
   return `fd98:${second}:1${third}::${last}`;
 }
 
-/** Only the tests of IPv6 fail on a kernel without it. */
+/** Returns a command that adds the IPv6 address. On a kernel without IPv6, only the IPv6 tests fail. */
 function formatIpv6Command(address: string, device: string): string {
   return `ip -6 addr add ${toIpv6(address)}/64 dev ${device} nodad || :`;
 }
@@ -280,7 +280,7 @@ function findFreeNetwork(): string {
   throw new Error("no network is free in 198.18.0.0/15");
 }
 
-/** Returns the host's key. */
+/** Creates the host's files, and returns its host key. */
 function makeDisk(folder: string, localHome: string, names: string, sftp: boolean): string {
   const { name, id } = hostUser;
   const disk = join(folder, "disk");

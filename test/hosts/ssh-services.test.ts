@@ -39,7 +39,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     assert.match(await run("clusters"), /^no clusters/);
     assert.deepEqual(await readdir(join(getHost(2).disk, hostsHome)), []);
   };
-  /** Returns what Kafka, Redis and MySQL at one host answer another. */
+  /** Returns the responses of Kafka, Redis and MySQL on host `to` to requests from host `from`. */
   const ask = async (from: number, to: number): Promise<string[]> => {
     const targets = [9092, 6379, 3306].map((port) => `${getHost(to).address} ${port}`);
     const args = [join(import.meta.dirname, "stranger.ts"), getHost(from).address, ...targets];

@@ -29,7 +29,7 @@ const electionHello = Buffer.concat([
 
 /** ApiVersions, version 0, from a client without a name. Source: Kafka's protocol guide. */
 const apiVersions = Buffer.from("0000000a00120000000000010000", "hex");
-/** Kafka, Redis and MySQL keep a connection open, so their first answer is enough. */
+/** Kafka, Redis and MySQL keep a connection open, so their first response is enough. */
 const servicePorts = [9092, 6379, 3306];
 
 /** A framed call without arguments, in Thrift's binary protocol. */
@@ -46,7 +46,7 @@ function getRequest(port: number, isJava: boolean): Buffer {
   if (port === 2181) return Buffer.from("ruok");
   if (port === 9092) return apiVersions;
   if (port === 6379) return Buffer.from("PING\r\n");
-  // MySQL speaks first.
+  // In MySQL's protocol, the server sends the first packet.
   if (port === 3306) return Buffer.alloc(0);
   if (port === 6627) return encodeCall("getLeader");
   if (port === 6628) return encodeCall("getLocalAssignmentForStorm");

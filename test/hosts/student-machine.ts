@@ -1,5 +1,5 @@
 /**
- * A student's machine with the executable, and with room for a cluster: here, in containers, or on three bare hosts.
+ * A student's machine with the executable, and a target for a cluster: local, in containers, or on three bare hosts.
  * Hosts and containers cannot see its home folder.
  */
 import { rm, symlink, writeFile } from "node:fs/promises";
@@ -17,7 +17,7 @@ export type Target = "processes" | "containers" | "ssh";
 export interface StudentMachine extends AsyncDisposable {
   /** The home folder, as the test sees it. */
   readonly home: string;
-  /** The executable, as `start` needs it. */
+  /** The executable's path, for use with `start`. */
   readonly program: string;
   /** Runs a command in the home folder, without a terminal. */
   start(...argv: readonly string[]): RunningProcess;

@@ -1,7 +1,7 @@
 /**
- * Tests the whole path of a student, with the executable in one terminal and with default settings: the wizard starts
- * a cluster, the dashboard leads through labs 1, 2 and 6, and the one-key scripts stop and start the cluster.
- * Over SSH, she types inside the first of her course's old machines. In Java, she has a bundle there, and does lab 24.
+ * Tests the whole path of a student, with the executable in one terminal and with default settings: the wizard starts a
+ * cluster, the dashboard leads through labs 1, 2 and 6, and the one-key scripts stop and start the cluster. Over SSH,
+ * the student works on the first of the course's old machines. In Java, she has a bundle there, and does lab 24.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";

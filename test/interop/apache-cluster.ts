@@ -118,8 +118,8 @@ export class ApacheCluster implements AsyncDisposable {
 }
 
 /**
- * Starts a daemon again when it ends, as Storm's manual demands.
- * Apache's supervisor ends itself when a topology is killed while it downloads the code.
+ * Restarts a daemon when it exits, as Storm's manual requires. Apache's supervisor exits if a topology is killed while
+ * its code is being downloaded.
  */
 function supervise(start: () => RunningProcess): AsyncDisposable {
   let daemon = start();

@@ -25,7 +25,7 @@ export function killWorkersOnDispose(home: string): AsyncDisposable {
         try {
           process.kill(pid, "SIGKILL");
         } catch {
-          // A component ends by itself when its worker has ended.
+          // A component exits by itself after its worker exits.
         }
         await eventually(
           async () => !(await belongsToHome(home, pid)) || undefined,

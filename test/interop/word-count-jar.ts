@@ -26,7 +26,7 @@ export async function buildWordCountJars(folder: string): Promise<{ readonly jar
   };
 }
 
-/** The artifact that the word count in capitals needs, but that its jar does not contain. */
+/** The artifact that the upper-case word count needs, but that its jar does not contain. */
 export const capitalsNeed = { group: "org.apache.commons", artifact: "commons-text", version: "1.12.0" };
 
 export async function buildCapitalsJar(folder: string): Promise<string> {

@@ -1,4 +1,4 @@
-/** Plays Adoptium's API, its downloads and a mirror, with the archives of a folder. */
+/** Fakes Adoptium's API, its downloads and a mirror, with the archives of a folder. */
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 
-/** The API gives the checksums that the files have now. The mirror is `/Adoptium`. */
+/** Creates a handler whose API serves the files' current checksums. The mirror is at `/Adoptium`. */
 function createAdoptiumHandler(folder: string): RequestListener {
   const assets = readdirSync(folder).map((name) => {
     const bytes = readFileSync(join(folder, name));
@@ -30,7 +30,7 @@ function createAdoptiumHandler(folder: string): RequestListener {
   };
 }
 
-/** Serves on loopback. `paths` lists what was asked for. */
+/** Starts the fake server on loopback. `paths` records the requested paths. */
 export async function serveAdoptium(folder: string) {
   const paths: string[] = [];
   const server = createServer(createAdoptiumHandler(folder)).on("request", ({ url = "" }) => paths.push(url));

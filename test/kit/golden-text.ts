@@ -22,7 +22,7 @@ export interface GoldenBlock extends Block {
   readonly output: string;
 }
 
-/** Returns the output. */
+/** Executes a block, and returns its output. */
 export type Verb<S> = (fixture: S, block: Block) => Promise<string> | string;
 
 const divider = "----";
@@ -66,7 +66,7 @@ export function parseParts(text: string): Array<string | GoldenBlock> {
   return parts;
 }
 
-/** Prose has no divider before its paragraph ends. */
+/** Finds the end of a block. A paragraph without a divider is prose. */
 function findBlockEnd(lines: readonly string[], start: number): number | null {
   if (!/^[a-z]/.test(lines[start] as string)) return null;
   const empty = lines.indexOf("", start);

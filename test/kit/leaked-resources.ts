@@ -1,6 +1,6 @@
 /** Finds the resources that a test has left open, among those that Node itself holds in a test process. */
 
-/** The pipes and files behind the standard streams, and the writes that are under way to them. */
+/** The pipes and files behind the standard streams, and pending writes to them. */
 const ownStreams = new Set(["PipeWrap", "TTYWrap", "FSReqCallback", "FSReqPromise", "CloseReq", "SimpleWriteWrap"]);
 const standardStreams = 3;
 

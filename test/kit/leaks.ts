@@ -10,7 +10,7 @@ import { after } from "node:test";
 import { findLeaks } from "./leaked-resources.ts";
 import { timeouts } from "./timeouts.ts";
 
-/** The number of turns for handles that the last test has closed in its final turn. */
+/** The event loop turns to wait for the last test's handles to finish closing. */
 const graceTurns = 20;
 /** Time for the report to reach the runner. */
 const reportMs = 500;
@@ -40,7 +40,7 @@ async function checkLeaks(): Promise<void> {
   throw new Error(`left alive after the last test: ${leaks.join(", ")}`);
 }
 
-/** Fires only if something else keeps the process alive. */
+/** Forces an exit after `afterMs`, if something else still keeps the process alive. */
 function endUnlessEnded(afterMs: number, reason: string): void {
   const timer = setTimeout(() => {
     process.stderr.write(`${reason}\n`);

@@ -20,14 +20,14 @@ export function findListeningSockets(pid: number): ListeningSocket[] {
 }
 
 const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
-/** 127.x.x.x, the same as IPv6 writes it, and ::1. */
+/** Matches 127.x.x.x, its IPv4-mapped IPv6 form, and ::1. */
 const loopback = /^(?:0{16}FFFF0000)?[0-9A-F]{6}7F$|^0{24}01000000$/;
 
 function listDirectory(path: string): string[] {
   return tryOr(() => readdirSync(path), []);
 }
 
-/** Reads a file of /proc. Empty: it is gone. */
+/** Reads a /proc file, or returns an empty string if it no longer exists. */
 export function readTextOrEmpty(path: string): string {
   return tryOr(() => readFileSync(path, "latin1"), "");
 }
@@ -36,7 +36,7 @@ function readLinkOrEmpty(path: string): string {
   return tryOr(() => readlinkSync(path), "");
 }
 
-/** Processes end and close files while they are being examined. */
+/** Returns `otherwise` on an error, because processes may exit or close files while being examined. */
 function tryOr<T>(look: () => T, otherwise: T): T {
   try {
     return look();

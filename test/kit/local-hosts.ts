@@ -28,7 +28,7 @@ export class LocalHost implements Host {
     this.#folder = join(folder, this.name);
   }
 
-  /** Null: this machine can make such hosts. Otherwise the reason why not. */
+  /** Returns why this machine cannot create such hosts, or null if it can. */
   static findSkipReason(): string | null {
     const { status } = spawnSync("unshare", [...namespace, "true"]);
     return status === 0 ? null : "no mount namespace can be made here";

@@ -3,7 +3,7 @@ import { startProcess } from "./process.ts";
 import { timeouts } from "./timeouts.ts";
 
 export interface NetworkNamespace extends AsyncDisposable {
-  /** A command after these words runs in the namespace. */
+  /** A command prefix that runs a command in the namespace. */
   readonly enter: readonly [program: string, ...args: string[]];
 }
 

@@ -4,7 +4,7 @@
  */
 import { createServer, type Server } from "node:net";
 
-/** Systems take the ports of outgoing connections from 16000 or from 32768 on. These ports are below. */
+/** The start of the test port range, below the ephemeral ranges that begin at 16000 or 32768. */
 const firstPort = 10_000;
 /** `up --ports free` has the same blocks, and claims them in the same way. So neither takes a block of the other. */
 const blockPorts = 200;
@@ -42,9 +42,7 @@ export function findFreeBlock(): Promise<number> {
   });
 }
 
-/**
- * Keeps others from the block of a running cluster's port. Otherwise they could take it while the cluster is stopped.
- */
+/** Reserves the block of a running cluster's port, so that other tests cannot take it while the cluster is stopped. */
 export async function reserveBlock(port: number): Promise<Disposable> {
   const claim = port < firstPort ? null : await listen(port - (port % blockPorts));
   claim?.unref();

@@ -32,7 +32,7 @@ export interface Ended {
 /** The maximum output of one process. More is an error. */
 const outputLimit = 64 * 1024 * 1024;
 
-/** Only signals on Windows need the Runtime, which has a hundred files. */
+/** Loaded only on Windows, where signals need it, because the Runtime has a hundred files. */
 const windowsRuntime = isWindows ? await import("../../src/runtime/index.ts") : undefined;
 
 export const repositoryRoot = join(import.meta.dirname, "..", "..");
@@ -46,8 +46,8 @@ export function startProcess(program: string, args: readonly string[], options: 
 }
 
 /**
- * Returns the words that start the command: this checkout's launcher with the Node of the tests,
- * or the file that STORM_LAB_PROGRAM names.
+ * Returns the command line for storm-lab: this checkout's launcher with the Node of the tests, or the file that
+ * STORM_LAB_PROGRAM names.
  */
 export function getStormLabCommand(): [string, ...string[]] {
   const { STORM_LAB_PROGRAM: program = "" } = process.env;
@@ -61,7 +61,7 @@ export function startStormLab(args: readonly string[], options: ProcessOptions =
 
 export class RunningProcess implements AsyncDisposable {
   readonly pid: number;
-  /** Resolves when it has ended and all its output has arrived. */
+  /** Resolves when the process has exited and all its output has been read. */
   readonly ended: Promise<Ended>;
   readonly #child: ChildProcess;
   readonly #title: string;
@@ -122,7 +122,7 @@ export class RunningProcess implements AsyncDisposable {
     }
   }
 
-  /** Returns how the process has ended. The test fails if it does not end in time. */
+  /** Waits for the process to exit, and returns its exit status. Rejects on timeout. */
   async exit(timeoutMs: number): Promise<Ended> {
     return withDeadline(this.ended, timeoutMs, `the end of ${this.#title}\n${this.#formatTranscript()}`);
   }
@@ -132,7 +132,7 @@ export class RunningProcess implements AsyncDisposable {
     assert.deepEqual(ended, { code, signal: null }, `${this.#title}\n${this.#formatTranscript()}`);
   }
 
-  /** Sends the signal only to this process, by its id. On Windows it takes the way of storm-lab's own signals. */
+  /** Sends a signal to this process only. On Windows, it uses storm-lab's signal emulation. */
   signal(signal: NodeJS.Signals): void {
     const isRunning = this.#child.exitCode === null && this.#child.signalCode === null;
     if (windowsRuntime === undefined) this.#child.kill(signal);

@@ -59,7 +59,7 @@ export function parsePrometheus(text: string): ReadonlyMap<string, ScrapedFamily
   return families;
 }
 
-/** Returns the answer of `GET /metrics`. It has no time limit, so the caller needs one. */
+/** Returns the response to `GET /metrics`. It has no time limit, so the caller needs one. */
 export async function scrapeMetrics(
   { net }: Pick<Runtime, "net">,
   host: string,

@@ -9,19 +9,19 @@ export interface SshServer extends AsyncDisposable {
   readonly port: number;
   /** A line of known_hosts. */
   readonly known: string;
-  /** Each `host:port` that it was asked to connect to. */
+  /** Each `host:port` to which forwarding was requested. */
   readonly forwarded: readonly string[];
   /** Breaks the server's connections. */
   cut(): void;
 }
 
-/** Only these servers know this name. It means this machine. */
+/** A host name that only these test servers resolve, to this machine. */
 export const nameBehind = "inner.invalid";
 
 export interface SshServerOptions {
-  /** `silently`: it never answers the request, as if the other machine were off. */
+  /** `silently`: the server never responds to the request, as if the other machine were off. */
   readonly forwards?: "all" | "nothing" | "silently";
-  /** Called before it accepts the user, and again before its first answer after that. */
+  /** Called before the server accepts the user, and again before its next response. */
   readonly onLoginStep?: () => void;
 }
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type Loss, MemoryLossStore, type SystemContext } from "../../src/storm/topology/index.ts";
 
 export class SummingLossStore extends MemoryLossStore {
-  /** True means that the next write arrives, and rejects. */
+  /** Whether the next write is applied but still rejects, as if its response were lost. */
   losesNextAnswer = false;
 
   get total(): number {
@@ -20,7 +20,7 @@ export class SummingLossStore extends MemoryLossStore {
 
 const ignore = (): void => {};
 
-/** A task on a cluster. It must report no error, since an error heals. */
+/** Creates a cluster task. It must not report losses as ordinary errors, because those clear by themselves. */
 export function createClusterTask() {
   const losses = new SummingLossStore();
   const context = {

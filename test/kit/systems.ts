@@ -2,20 +2,20 @@
 import { spawnSync } from "node:child_process";
 
 export const isWindows = process.platform === "win32";
-/** With STORM_LAB_PLATFORM, Linux takes the ways of macOS. */
+/** False when STORM_LAB_PLATFORM makes Linux use the macOS code paths. */
 const isLinux = process.platform === "linux" && process.env.STORM_LAB_PLATFORM !== "darwin";
 
-/** `need`: what Windows lacks, such as "symbolic links". */
+/** Skips on Windows. `need` names the missing feature, such as "symbolic links". */
 export function posixOnly(need: string): string | false {
   return isWindows && `it needs ${need}, which Windows lacks`;
 }
 
-/** `program`: one that most systems have, and that knows `--version`. */
+/** Skips unless `program`, which must support `--version`, is installed. */
 export function onlyWithProgram(program: string): string | false {
   return spawnSync(program, ["--version"]).error !== undefined && `it needs ${program}, which is not on the PATH`;
 }
 
-/** `need`: what only Linux has, such as "/proc". */
+/** Skips outside Linux. `need` names the required feature, such as "/proc". */
 export function linuxOnly(need: string): string | false {
   return !isLinux && `it needs ${need}, which only Linux has`;
 }

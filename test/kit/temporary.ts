@@ -5,12 +5,13 @@ import { join, toSlashes } from "../../src/platform/base/paths.ts";
 
 export interface TemporaryDirectory extends AsyncDisposable {
   readonly path: string;
-  /** A path inside. */
+  /** Returns a path inside the directory. */
   join(...parts: string[]): string;
 }
 
 /**
- * Use it as `await using dir = await temporaryDirectory()`. The folder is removed with its contents when the test ends.
+ * Use it as `await using dir = await createTemporaryDirectory()`. The folder is removed with its contents when the test
+ * ends.
  */
 export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
   const path = toSlashes(await mkdtemp(join(tmpdir(), "storm-lab-test-")));

@@ -55,7 +55,7 @@ export class VirtualCluster {
   }
 }
 
-/** Accepts an error of storm-lab with this code. It is for `assert.rejects`. */
+/** Returns a predicate for `assert.rejects` that matches a storm-lab error with this code. */
 export function withCode(code: string): (error: unknown) => boolean {
   return (error) => error instanceof StormLabError && error.code === code;
 }

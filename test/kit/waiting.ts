@@ -17,9 +17,8 @@ export async function withDeadline<T>(promise: Promise<T>, timeoutMs: number, wh
 const betweenLooksMs = { min: 20, cheap: 100, max: 2000 } as const;
 
 /**
- * Looks again and again until there is a value. It is for things without an event:
- * another process's file, port or state. A look that starts a command is expensive, and would keep a whole core busy.
- * So the pause grows with the wait, and with the time that a look takes.
+ * Polls until there is a value. Use it where no event exists, such as for another process's file, port or state. The
+ * interval grows with the elapsed time and with each poll's duration, so that costly polls do not saturate a core.
  */
 export async function eventually<T>(
   look: () => Promise<T | undefined> | T | undefined,
@@ -43,7 +42,7 @@ export interface Counted<A extends unknown[], R> {
   (...args: A): R;
   /** Resolves at the expected call; use it with `withDeadline`. */
   readonly reached: Promise<void>;
-  /** Throws unless it was called exactly the expected number of times. */
+  /** Throws unless the function was called exactly the expected number of times. */
   verify(): void;
 }
 

@@ -16,7 +16,7 @@ export const sampleTextUrl = new URL("../../labs/02-word-count/text/sample.txt",
 export const bundledTextUrl = new URL("../../labs/02-word-count/text/text.txt.br", import.meta.url);
 
 /**
- * What the bundled text must give. Computed without any of this project's code, on the unpacked text:
+ * The expected totals of the bundled text. Computed without any of this project's code, on the unpacked text:
  *
  *     tr ' ' '\n' <text.txt | grep -v '^$' | sort | uniq -c |
  *       sed -E 's/^ *([0-9]+) (.*)$/\2\t\1/' >rows    # with LC_ALL=C

@@ -1,4 +1,4 @@
-/** Turns a command of the model into the words that the user types. */
+/** Converts a model command to command-line arguments. */
 import { must } from "../../../src/platform/base/index.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 import { applyCommand, type Command, editProgram, getTarget, type Model } from "../../kit/sequences/model.ts";
@@ -8,7 +8,7 @@ import { getGroupId, type SequenceSite } from "./site.ts";
 export const topologyName = "rounds";
 
 const flags = ["replace", "fresh", "inactive", "no-wait", "dry-run", "kill", "keep-data"];
-/** Nothing listens there. */
+/** An address on which nothing listens. */
 const deadRedis = "redis://127.0.0.1:1/0";
 
 /** `workers`: the ids of the topology's workers, for `rebalance` and `kill -9`. */
@@ -62,7 +62,7 @@ function buildSubmitArgs(site: SequenceSite, model: Model, command: Command): st
   conf.push(`topology.workers=${program.workers}`);
   if (model.isFileDeleted && command.variants.some((variant) => ["from", "fresh"].includes(variant)))
     conf.push("storm-lab.topology.host=node2");
-  // The first file lies in the container that `scale` removes.
+  // The first file is in the container that `scale` removes.
   if (model.part === "containers" && model.topology === "new" && program.store === "sqlite")
     conf.push("storm-lab.topology.host=node3");
   return [

@@ -6,7 +6,7 @@ import { type Counted, keys } from "../../kit/sequences/oracle.ts";
 import type { Report } from "../../kit/sequences/topology.ts";
 import { getGroupId, type SequenceSite, type SequenceTopic } from "./site.ts";
 
-/** After this many looks, about three seconds, a wait appends another round. Each further one takes twice as many. */
+/** The number of polls (about three seconds) before another round is appended. It doubles each time. */
 const looksPerRound = 32;
 
 export class Input {
@@ -33,9 +33,9 @@ export class Input {
   }
 
   /**
-   * Appends a round, and returns the state once no line is pending.
-   * Trident commits in order, so the last round proves that. A bolt needs the spout's position as well.
-   * An ending worker may take the round with it, so further ones follow.
+   * Appends a round, and returns the state once no line is pending. Trident commits in order, so the last round proves
+   * that. A bolt needs the spout's position as well. A round may be lost with an exiting worker, so more are appended
+   * while waiting.
    */
   async readState(model: Model, timeoutMs: number): Promise<Counted> {
     await this.appendRound();

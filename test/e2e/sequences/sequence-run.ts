@@ -1,4 +1,7 @@
-/** Types the commands of one sequence, follows the advice of each refusal, and checks the state after each command. */
+/**
+ * Runs the commands of one sequence, follows the hint of each rejected command, and checks the state after each
+ * command.
+ */
 import assert from "node:assert/strict";
 import type { ErrorCode } from "../../../src/platform/base/index.ts";
 import { repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
@@ -19,7 +22,7 @@ import { buildArgs, topologyName } from "./command-line.ts";
 import { Input } from "./input.ts";
 import type { SequenceSite } from "./site.ts";
 
-/** What a run has seen. A soak adds these up, so that one shows which has checked little. */
+/** A run's counters. A soak sums them, to reveal when it has checked too little. */
 export interface Outcome {
   readonly group: "done" | "refused" | "totals";
   readonly name: string;
@@ -70,7 +73,7 @@ export class SequenceRun {
     const allowed = listAllowedRefusals(model, command);
     const needsWorkers = command.name === "rebalance" || command.variants.includes("worker");
     const before = allowed.length > 0 || needsWorkers ? await this.#listProcesses() : [];
-    // These lines are under way while the command works.
+    // These lines are in flight while the command runs.
     await this.#input.appendRound();
     const startMs = runtime.clock.nowMs();
     const refusal = await this.#type(buildArgs(this.#site, model, command, listNewestWorkers(before)));
@@ -106,7 +109,7 @@ export class SequenceRun {
     await this.#check();
   }
 
-  /** Nothing counts without a topology, or without ZooKeeper. The next check then covers this command, too. */
+  /** Checks the state. Without a topology or ZooKeeper nothing is counted, so the next check covers this command. */
   async #check(): Promise<void> {
     const model = this.#model;
     if (model.topology !== "running" || model.isFileDeleted || isStopped(model, "zookeeper")) return;
@@ -119,7 +122,7 @@ export class SequenceRun {
     this.#model = { ...model, isInterrupted: false, expected: expectExact(counted, rounds) };
   }
 
-  /** Returns null if the command has succeeded. */
+  /** Runs a command, and returns its refusal, or null on success. */
   async #type(args: readonly string[]): Promise<Refusal | null> {
     this.#note(`storm-lab ${args.join(" ")}`);
     await using child = this.#start(args);
@@ -155,7 +158,7 @@ function listNewestWorkers(rows: readonly ListedProcess[]): string[] {
   return rows.filter((row) => getTime(row) === newest).map(({ id }) => id);
 }
 
-/** Workers of an earlier topology may still be ending. That those of the present one work is shown by the total. */
+/** Workers of an earlier topology may still be exiting. The total already shows that the current workers run. */
 function assertSameProcesses(before: readonly ListedProcess[], after: readonly ListedProcess[]): void {
   const subtract = (rows: readonly ListedProcess[], others: readonly ListedProcess[]) =>
     rows.filter((row) => !others.some(({ id, pid }) => id === row.id && pid === row.pid));

@@ -1,4 +1,4 @@
-/** Where a sequence runs: a folder with a cluster.yaml, the databases, and a way to type commands. */
+/** The environment of a sequence: a folder with a cluster.yaml, the databases, and a command runner. */
 import { writeFile } from "node:fs/promises";
 import { stringify } from "yaml";
 import { findFreeBlock, type RunningProcess, timeouts } from "../../kit/index.ts";
@@ -6,14 +6,14 @@ import type { Model } from "../../kit/sequences/model.ts";
 import { createClusterHome } from "../cluster-processes.ts";
 
 export interface SequenceSite extends AsyncDisposable {
-  /** The workers see it under the same path. */
+  /** The working folder, which has the same path for the workers. */
   readonly folder: string;
   readonly cluster: string;
   /** storm-lab's folder, as the workers see it. */
   readonly home: string;
   /** An address without the database's number. Null: there is no Redis. */
   readonly redis: string | null;
-  /** Default: the input is a file. */
+  /** The input topic. By default, the input is a file. */
   readonly topic?: SequenceTopic;
   start(args: readonly string[]): RunningProcess;
 }
@@ -33,13 +33,10 @@ export function getGroupId({ name }: SequenceTopic, { removals }: Model): string
 
 type Settings = Readonly<Record<string, unknown>>;
 
-/**
- * Many clusters share the machine. A timeout that ran out for that reason alone would replay lines,
- * or end a state in memory.
- */
+/** Generous, because a timeout caused only by machine load would replay lines or lose an in-memory state. */
 const messageTimeoutSecs = Math.ceil(timeouts.reaction / 1000);
 
-/** A block stays with this process, so the next sequence takes it again. */
+/** Port blocks stay reserved by this process, so later sequences reuse them. */
 const idleBlocks: number[] = [];
 
 /** `storm`: further keys of storm.yaml. */
@@ -69,7 +66,7 @@ export async function writeClusterFile(folder: string, settings: Settings, storm
     ...settings,
     storm: {
       "topology.message.timeout.secs": messageTimeoutSecs,
-      // The daemons stretch these two by the timeout factor.
+      // The daemons multiply these two timeouts by the timeout factor.
       "nimbus.task.timeout.secs": 10,
       "supervisor.worker.timeout.secs": 10,
       // Idle clusters would otherwise take half of the processor time.

@@ -1,6 +1,4 @@
-/**
- * Runs sequences side by side, each as a test. One that fails is shrunk, and the others go on (docs/design/code.md).
- */
+/** Runs sequences concurrently as tests. A failing one is shrunk while the others continue (docs/design/code.md). */
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import type { TestContext } from "node:test";
 import { timeouts } from "../../kit/index.ts";
@@ -12,19 +10,19 @@ import type { SequenceSite } from "./site.ts";
 type CreateSite = () => Promise<SequenceSite>;
 
 interface Result {
-  /** Without the steps behind a failure. */
+  /** The sequence, truncated after the failing step. */
   readonly sequence: Sequence;
   readonly outcomes: readonly Outcome[];
   /** The commands, and what went wrong. Null: the sequence has passed. */
   readonly failure: string | null;
 }
 
-/** No further candidate begins after this time. With 0, nothing is shrunk. */
+/** The time limit for starting new shrink candidates. 0 disables shrinking. */
 const shrinkMs = Number(process.env.STORM_LAB_SHRINK_SECONDS ?? 120) * 1000;
 /** A folder that gets the logs and the reports of each sequence that fails. */
 const logsFolder = process.env.STORM_LAB_KEEP_LOGS;
 
-/** The `concurrency` of the context's test says how many run at once. Returns the outcomes of all. */
+/** Runs the sequences with the parent test's `concurrency`, and returns their outcomes. */
 export async function testSequences(
   context: TestContext,
   sequences: readonly Sequence[],

@@ -11,7 +11,7 @@ export class CountedFile {
   readonly #truth = new Map<string, number>();
   #lines = 0;
 
-  /** `input`: the file's path on this machine. `folder`: it is made for the totals. */
+  /** `input` is the file's local path. `folder` is created to hold the totals. */
   constructor(input: string, folder: string) {
     this.#input = input;
     this.#folder = folder;
@@ -26,12 +26,12 @@ export class CountedFile {
     appendFileSync(this.#input, sentences.map((words) => `${words.join(" ")}\n`).join(""));
   }
 
-  /** The next totals come from a checkpoint after this call. */
+  /** Discards the totals, so that the next ones come from a later checkpoint. */
   forgetTotals(): void {
     for (const path of this.#paths) rmSync(path, { force: true });
   }
 
-  /** Returns how many words the totals lack, and how many they have too often. */
+  /** Returns the numbers of undercounted and overcounted words. */
   compare(): { readonly missing: number; readonly surplus: number } {
     const read = (path: string): [string, number][] => (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : []);
     const totals = new Map(this.#paths.flatMap(read));

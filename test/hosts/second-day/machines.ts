@@ -1,17 +1,14 @@
-/** What the machines of a second day have in common, whether they are hosts or containers. */
+/** The interface shared by hosts and containers in the outage recovery tests. */
 import assert from "node:assert/strict";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { type RunningProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 
 export interface Machines<Name extends string> extends AsyncDisposable {
-  /** A folder that all of them have at the same path as this machine. */
+  /** A folder shared with all machines, at the same path. */
   readonly shared: string;
   /** Runs storm-lab, which must succeed, and returns its output. */
   run(...args: string[]): Promise<string>;
-  /**
-   * `index`: the machine from 0, if the outage concerns any one.
-   * Returns what the caller must check once tuples flow again.
-   */
+  /** Causes an outage, on machine `index` (from 0) if applicable. Returns a check to run once tuples flow again. */
   cause(name: Name, index: number): Promise<() => Promise<void>>;
 }
 
@@ -21,10 +18,10 @@ export const { clock, timers } = createRealRuntime({
   level: "error",
 });
 
-/** Does what the owner of an empty node1 does. Afterwards nimbus leads, and has both topologies. */
+/** Repairs a wiped node1 as a user would. Afterwards nimbus leads, and has both topologies. */
 export async function repairEmptyNode1(stormLab: (...args: string[]) => RunningProcess): Promise<void> {
   const run = (...args: string[]) => waitForOutput(stormLab(...args), timeouts.largeCluster);
-  // It installs the node, but nimbus cannot lead without the code of the topologies.
+  // `up` installs the node, but nimbus cannot lead without the code of the topologies.
   await run("up", "--yes").catch((error: Error) => assert.match(error.message, /doctor --fix/));
   await run("doctor", "--fix", "--yes");
   await run("up", "--yes");

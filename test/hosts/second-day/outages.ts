@@ -1,4 +1,4 @@
-/** What happens to three virtual machines on their second day. Each outage ends with what their owner would do. */
+/** Typical outages of three virtual machines, each followed by the user's recovery steps. */
 
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
@@ -99,7 +99,7 @@ export class Outages implements Machines<OutageName> {
     return waitForOutput(startAtHome(this.#lab.localHome, ["ssh", `student@${node}`, command]), timeouts.command);
   }
 
-  /** All processes stop and go on together, as when a laptop sleeps. */
+  /** Suspends and resumes all processes together, as when a laptop sleeps. */
   async #pauseAll(): Promise<void> {
     const byNode = Map.groupBy(await this.#listProcesses(), ({ node }) => node);
     const signal = (name: string) =>

@@ -19,7 +19,6 @@ import { clock, type Machines } from "./machines.ts";
 const javaPerSecond = 10;
 const linesInBatch = 100;
 
-/** Defines the tests where it is called. */
 export function describeSecondDay<Name extends string>(
   outageNames: readonly Name[],
   start: () => Promise<Machines<Name>>,
@@ -49,8 +48,8 @@ export function describeSecondDay<Name extends string>(
   after(() => lab?.[Symbol.asyncDispose]());
 
   /**
-   * Waits until no total is below the truth, Java acks again, and all workers run.
-   * `status` may not be green while nothing flows.
+   * Waits until no total is below its expected value, Java acks again, and all workers run. `status` may not be green
+   * while nothing flows.
    */
   async function waitUntilCounted(): Promise<void> {
     await acked.poll();

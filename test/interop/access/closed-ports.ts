@@ -1,4 +1,4 @@
-/** What clusters on hosts and in containers have in common: each socket that they listen on refuses a stranger. */
+/** Shared checks for clusters on hosts and in containers: every listening socket rejects unauthorized clients. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { eventually, type RunningProcess, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
@@ -6,7 +6,7 @@ import { eventually, type RunningProcess, repositoryRoot, timeouts, waitForOutpu
 export interface ClosedCluster {
   /** Runs storm-lab as the owner, and returns its output. */
   run(...args: string[]): Promise<string>;
-  /** Runs a program on a machine that has the stranger's address. */
+  /** Runs a program on a machine that has an address outside the allow list. */
   startOutside(program: string, args: readonly string[]): RunningProcess;
 }
 
@@ -59,9 +59,7 @@ export function listOpenSockets({ run }: ClosedCluster): Promise<OpenSocket[]> {
   return eventually(list, timeouts.largeCluster, "all workers to listen");
 }
 
-/**
- * The ports whose protocols can carry a reason, and the services that the reasons name. Null: the port has no service.
- */
+/** The ports whose protocols can report a rejection reason, with the service named in it (null for none). */
 const explained = new Map<number, string | null>([
   [2181, "zookeeper"],
   [6627, "nimbus"],
@@ -74,10 +72,7 @@ const explained = new Map<number, string | null>([
   ...[7001, 7002, 7003, 7010, 7020].map((port) => [port, "metrics"] as const),
 ]);
 
-/**
- * Each socket closes the connection, after nothing but a reason, and the doctor lists each.
- * `getAddress` gives a node's address.
- */
+/** Asserts that each socket sends at most a rejection reason and closes, and that the doctor lists each rejection. */
 export async function assertRefused(
   cluster: ClosedCluster,
   sockets: readonly OpenSocket[],

@@ -29,7 +29,7 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
   });
   after(() => directory?.[Symbol.asyncDispose]());
 
-  /** Gets the archive into a new home folder, and returns what is there then. */
+  /** Fetches the archive into a new home folder, and lists the resulting files. */
   const get = async (source: string): Promise<string[]> => {
     await using home = await createTemporaryDirectory();
     const software = resolveSoftware(home.path, "apache-storm", source);

@@ -18,7 +18,7 @@ export async function createJavaCheck(variables: Readonly<Record<string, string>
   await Promise.all([shareStorm(home), mkdir(temporary)]);
   const env = { STORM_LAB_HOME: home, TMPDIR: temporary, NO_COLOR: "1", ...variables };
   const start = (...args: readonly string[]) => startStormLab(["check", ...args], { cwd: corpusFolder, env });
-  /** Returns processes and files. Each process of a check has the folder for temporary files in its arguments. */
+  /** Lists leftover processes and files. A check's processes have the temporary folder in their arguments. */
   const listLeftovers = async () => {
     const pids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
     const commands = await Promise.all(pids.map((pid) => readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "")));
@@ -29,7 +29,7 @@ export async function createJavaCheck(variables: Readonly<Record<string, string>
     start,
     listLeftovers,
     assertNothingLeft: async () => assert.deepEqual(await listLeftovers(), []),
-    /** Asserts what the first line of a file of the corpus expects. */
+    /** Asserts the expectation stated in the first line of a corpus file. */
     assertExpectation: async (file: string, ...options: readonly string[]): Promise<CheckReport> => {
       const text = await readFile(join(corpusFolder, file), "utf8");
       await using run = start("--output", "json", ...options, file);

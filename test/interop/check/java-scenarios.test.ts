@@ -74,7 +74,7 @@ describe("a spout and a bolt on Java's workers", { skip: interopSkipped }, () =>
     const values = listValues(listEvents(again, "numbers", "emit"));
     const [number, time, uuid] = values.pop() ?? [];
     assert.deepEqual(values, listValues(emits));
-    // The spout makes a new UUID for the replay, and that stays its own.
+    // The spout generates a new UUID for the replay, so the UUID is not compared.
     assert.deepEqual([number, time], values[2]?.slice(0, 2));
     assert.notEqual(uuid, values[2]?.[2]);
   });

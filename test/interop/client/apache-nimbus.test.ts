@@ -105,7 +105,7 @@ test("our client finds Apache Storm's nimbus, uploads files and topologies, and 
   const [java = "", ...args] = nimbusArgs;
   try {
     await using nimbus = startProcess(java, args, { cwd: directory.path });
-    // The client waits for it as long as Storm's own client.
+    // The client uses the same timeout as Storm's own client.
     const conf = new StormConf({
       "nimbus.seeds": ["127.0.0.3", "localhost"],
       "nimbus.thrift.port": thriftPort,

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { startProcess, startStormLab, type TemporaryDirectory, timeouts } from "../../kit/index.ts";
 
-/** It has every byte value, and takes several calls. */
+/** A blob that contains every byte value, and needs several calls to transfer. */
 const content = Buffer.from(Uint8Array.from({ length: 700_000 }, (_, index) => (index * 7) % 256));
 const usage = 2;
 const conflict = 5;

@@ -40,7 +40,7 @@ describe("a breakpoint that holds for a minute", { skip: interopSkipped, concurr
     await using java = startProcess("java", [...classPath, ...options, "org.example.WordCountTopology"], { cwd });
     const [, port = ""] = await java.waitForLine(/^Listening .*: (\d+)$/, timeouts.command);
     await hold(port, () => java.stdout);
-    // A supervisor that kills the worker ends Java, or lets the spout begin anew.
+    // If the supervisor killed the worker, Java would exit or the spout would restart.
     await assert.rejects(java.exit(timeouts.reaction));
     assert.equal(countWords(java.stdout), words);
   });

@@ -1,6 +1,5 @@
 /**
- * Runs programs from a repository in the shapes that the web has:
- * chapters, Storm 0.x, libraries that are gone or not named.
+ * Runs programs from a repository like those found online: chapters, Storm 0.x, unavailable or undeclared libraries.
  */
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
@@ -24,7 +23,7 @@ const files = {
   "one/drinks.txt": "tea\n",
   "one/src/jvm/book/Broken.java": "package book; class Broken {",
   "one/src/jvm/book/Main.java": formatMain(
-    // It mixes the package names of Storm 0.x and Storm 1.
+    // This source mixes the package names of Storm 0.x and Storm 1.
     "import backtype.storm.Config; import org.apache.storm.tuple.Values; import sun.gone.Unused;",
     `new Config().setDebug(new Values().isEmpty());
      System.out.println("package " + ClassLoader.getSystemResource("book/").getProtocol());

@@ -26,7 +26,7 @@ describe("the launcher with a stop file", { skip: interopSkipped }, () => {
     const sources = `${repositoryRoot}/src/jvm/src/main/java`;
     const storm = `${await fetchStormJars()}/*`;
     await run("javac", "-proc:none", "-cp", storm, "-sourcepath", sources, "-d", ".", "SlowExit.java");
-    // The launcher must win a race to fail, which it did in three of four runs.
+    // Repeat, because the failure depends on a race that occurred in three of four runs.
     for (let round = 0; round < 4; round++) await run("java", "-cp", `${storm}:.`, "SlowExit");
   });
 });

@@ -28,7 +28,7 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  /** Returns both outputs. */
+  /** Runs the jar locally, and returns stdout and stderr. */
   async function runLocal(jar: string, mainClass: string): Promise<string> {
     await using local = startStormLab(["local", jar, mainClass], { env: { STORM_LAB_HOME: lab.home } });
     await local.assertExit(0, timeouts.largeCluster);

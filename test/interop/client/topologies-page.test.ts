@@ -21,7 +21,7 @@ describe("the guide's first topology in Java", { skip: interopSkipped }, () => {
   });
 });
 
-/** Presses Ctrl-C at this line, and returns the output. */
+/** Runs the example until `line` appears, presses Ctrl-C, and returns the output. */
 async function runUntil(source: string, line: RegExp): Promise<string> {
   await using lab = await createClusterHome();
   await linkStorm(lab.home);

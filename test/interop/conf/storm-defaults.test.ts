@@ -10,7 +10,7 @@ import { repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const program = join(repositoryRoot, "test", "interop", "conf", "storm-defaults.java");
-/** Folders that each machine chooses itself. */
+/** Keys whose values are machine-specific paths. */
 const here = new Set(["dev.zookeeper.path"]);
 /** The UI listens only on this machine (docs/design/security.md). */
 const others = new Map([["ui.host", "127.0.0.1"]]);

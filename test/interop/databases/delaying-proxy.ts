@@ -1,4 +1,4 @@
-/** A connection to a server that can delay bytes, even until the sender's connection is closed. */
+/** A proxy that can hold back bytes, even past the closing of the sender's connection. */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 
@@ -17,7 +17,7 @@ export class DelayingProxy implements AsyncDisposable {
   readonly #pairs: Pair[] = [];
   #onHeld: () => void = () => {};
   #trigger: string | null = null;
-  /** The port that new connections reach. */
+  /** The upstream port for new connections. */
   serverPort: number;
 
   private constructor(listener: Server, serverPort: number) {

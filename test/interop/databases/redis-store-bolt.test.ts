@@ -40,7 +40,7 @@ class Mapper implements RedisStoreMapper {
   }
 }
 
-/** What a tuple `["a", value]` becomes, the question to Redis, and its answer. */
+/** For each data type: the value in the tuple `["a", value]`, a Redis query, and its expected response. */
 const cases: readonly (readonly [RedisDataType, value: string, question: Statement, answer: unknown])[] = [
   ["STRING", "1", ["GET", "STRING a"], "1"],
   ["HASH", "2", ["HGETALL", "all of HASH"], ["HASH a", "2"]],

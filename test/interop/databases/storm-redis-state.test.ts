@@ -1,4 +1,7 @@
-/** A stateful bolt in a Redis that holds the keys of storm-redis 2.8.3: `COMPONENT-TASK` and `COMPONENT-TASK$txid`. */
+/**
+ * Tests a stateful bolt with a Redis that holds the keys of storm-redis 2.8.3: `COMPONENT-TASK` and
+ * `COMPONENT-TASK$txid`.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {

@@ -18,10 +18,7 @@ import { interopSkipped } from "../interop.ts";
 /** A topology costs seconds of processor time here, so the soak has fewer seeds than for Java. */
 const seedsMax = 500;
 
-/**
- * Each batch of seeds has a Storm of its own.
- * So one that ends its process does not take the outcomes of the others with it.
- */
+/** Each batch of seeds gets its own Storm process, so that a crash does not lose the other batches' outcomes. */
 const batchSize = 50;
 const [firstBatch = [], ...furtherBatches] = Map.groupBy(generateBridgeSeeds(), (_, index) =>
   Math.floor(index / batchSize),

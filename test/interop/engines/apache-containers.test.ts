@@ -20,7 +20,7 @@ zookeeper: { servers: 1 }
 supervisors: { count: 1, slots: 3 }
 ${quickJava}`;
 
-/** Prints what the bolts of the newest topology have published there. */
+/** Prints what the bolts of the newest topology have published in a container. */
 const lastResults =
   'cat "$(ls -d clusters/three/node2/logs/workers-artifacts/* | tail -1)"/*/results*.json 2>/dev/null || :';
 

@@ -1,4 +1,4 @@
-/** Apache ZooKeeper 3.9.7 binds its election port once, and stays there when its host gets a new address. */
+/** Tests a host's address change with Apache ZooKeeper 3.9.7, whose election port stays bound to the old address. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";

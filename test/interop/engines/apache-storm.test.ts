@@ -1,4 +1,4 @@
-/** Checks that Apache Storm on Apache ZooKeeper keeps the engine contract, as far as docs/engines.md says. */
+/** Checks that Apache Storm on Apache ZooKeeper satisfies the engine contract, as described in docs/engines.md. */
 import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
 import { checkFailedStart } from "./state-cases.ts";

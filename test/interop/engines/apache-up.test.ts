@@ -27,7 +27,7 @@ describe("a cluster of Apache's daemons", { skip: interopSkipped }, () => {
 
     await lab.run(["submit", wordCount]);
     const first = await findWorkerPid(lab);
-    // The student does the same, and Storm's supervisor starts another worker.
+    // Kill the worker as a student would. Storm's supervisor starts a new one.
     process.kill(first, "SIGKILL");
     await eventually(
       async () => ((await findWorkerPid(lab)) === first ? undefined : true),
@@ -61,7 +61,7 @@ describe("a cluster of Apache's daemons", { skip: interopSkipped }, () => {
   });
 });
 
-/** Apache's programs are downloaded first, and Java starts slowly. */
+/** Runs a command with a long timeout, to allow for downloads and Java's startup. */
 async function runSlowly(lab: ClusterHome, args: readonly string[]): Promise<string> {
   await using child = lab.start(args);
   await child.assertExit(0, timeouts.largeCluster);

@@ -15,7 +15,7 @@ export async function checkBackPressure(
 ): Promise<void> {
   const readLog = () => run("logs", name, "-n", "2000");
   const readRounds = async (): Promise<string[]> => (await readLog()).match(/round \S+ is \w+/g) ?? [];
-  // Storm drops what a worker sends before its login, so the rounds count from the first that has not failed.
+  // Storm drops what a worker sends before it authenticates, so start at the first round without a failure.
   const assertExactAfter = async (earlier: readonly string[]) => {
     const readOutcomes = async () => {
       const all = (await readRounds()).filter((round) => !earlier.includes(round)).map((round) => round.split(" ")[3]);

@@ -26,7 +26,7 @@ const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
   "a kill with a wait lets in-flight tuples finish": checkEndsAfterWait,
 };
 
-/** Runs all tests on one cluster. `plan` is its cluster.yaml. `further`: what only this engine promises. */
+/** Runs all tests on one cluster. `plan` is its cluster.yaml. `further`: engine-specific cases. */
 export function describeEngine(name: string, plan: string, further: typeof cases = {}): void {
   describe(name, { skip: interopSkipped }, () => {
     let engine: Engine;

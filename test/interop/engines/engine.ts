@@ -7,15 +7,12 @@ import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes
 import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { shareStorm } from "../shared-storm.ts";
 
-/**
- * Lines of a cluster.yaml. Many Java processes run on a small machine, so they start quickly instead of running fast.
- */
+/** Lines of cluster.yaml that tune Java for startup time, because many JVMs share a small machine. */
 export const quickJava = Object.entries({
   ...smallWorkers,
   "nimbus.childopts": smallWorkers["worker.childopts"],
   "supervisor.childopts": smallWorkers["worker.childopts"],
-  // These periods are those of a classroom, also where the timeouts are Storm's.
-  // Workers would write their results only once a minute.
+  // Use classroom intervals even with Storm's timeouts, or workers would write results only once a minute.
   "nimbus.monitor.freq.secs": 1,
   "supervisor.monitor.frequency.secs": 1,
   "executor.metrics.frequency.secs": 2,
@@ -35,7 +32,7 @@ export interface Listed {
 }
 
 export interface LogLine {
-  /** Such as `NODE:PORT TOPOLOGY-ID`. */
+  /** The log's label, such as `NODE:PORT TOPOLOGY-ID`. */
   readonly log: string;
   readonly text: string;
 }

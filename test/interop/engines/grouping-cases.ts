@@ -20,7 +20,7 @@ const kinds = ["apple", "banana", "cherry", "grape"];
 /** The spout of lab 3 emits a hundred fruits. Every tenth is rotten, and goes to another stream. */
 const fresh = 90;
 const rotten = 10;
-/** JavaScript's own numbers round it to …680. */
+/** An integer that a JavaScript number would round to …680. */
 const longNumber = "123456789012345678";
 /** The lab's bolts print this line. */
 const fruitLine = ", task \\d+: \\w+ \\d+$";
@@ -62,7 +62,7 @@ export async function checkLabGroupings(engine: Engine): Promise<void> {
   await engine.killTopologies("groupings");
 }
 
-/** An engine that lacks a grouping refuses it, and on the other one it works. */
+/** Checks that each optional grouping works on an engine that supports it, and is rejected otherwise. */
 export async function checkFurtherGroupings(engine: Engine): Promise<void> {
   const lacking = further.filter((feature) => engine.lacks(feature));
   for (const feature of lacking) await engine.assertLacks([topology, "--add", feature]);

@@ -1,6 +1,6 @@
 /**
- * Runs a Java word count on storm-lab's own cluster: it counts each word once, lets no stranger count along,
- * and survives kill -9.
+ * Runs a Java word count on storm-lab's own cluster: it counts each word once, rejects unauthorized connections, and
+ * survives kill -9.
  */
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
@@ -13,7 +13,7 @@ import { buildJar, buildWordCountJar, compileJava } from "../word-count-jar.ts";
 import { type Engine, killHard } from "./engine.ts";
 
 const lines = 500;
-/** A worker loses what comes before it has checked the password of a new connection. So lines must still come then. */
+/** Slows the spout, so that lines still arrive after a connection is authenticated. A worker drops earlier ones. */
 const pauseMs = 10;
 const name = "java-words";
 
@@ -22,7 +22,7 @@ export async function checkJavaWordCount(engine: Engine): Promise<void> {
   await mkdir(results);
   const jar = await buildWordCountJar(engine.lab.directory.path);
   const args = [jar, "WordCount", name, results, `${lines}`, `${pauseMs}`];
-  // Nothing may be counted twice because a busy machine was late.
+  // A timeout on a busy machine must not cause duplicate counts.
   const conf = ["--conf", "topology.workers=2", "--conf", "topology.message.timeout.secs=120"];
   const output = await engine.run(["submit", ...conf, ...args]);
   assert.doesNotMatch(output, /payload/);
@@ -73,7 +73,7 @@ export async function checkRejectsLarge(engine: Engine): Promise<void> {
   );
 }
 
-/** Everything that shows the topology says that its workers are Java processes. */
+/** Checks that every view of the topology shows its workers as Java processes. */
 async function checkShowsJava(engine: Engine, output: string): Promise<void> {
   const status = await engine.run(["status"]);
   assert.match(status, new RegExp(`^${name} +ACTIVE +2 \\(Java\\) `, "m"));
@@ -84,7 +84,7 @@ async function checkShowsJava(engine: Engine, output: string): Promise<void> {
   assert.equal(isJava, true);
 }
 
-/** `output`: what `submit` has printed. */
+/** Checks that the workers reject unauthorized connections. `output` is the output of `submit`. */
 async function checkRejectsStrangers(engine: Engine, output: string): Promise<void> {
   const [, host = "", port = "", task = ""] = /([\d.]+):(\d+) .* count\[(\d+)-/.exec(output) ?? [];
   const [, source = ""] = / split\[(\d+)-/.exec(output) ?? [];

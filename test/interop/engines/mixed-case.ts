@@ -31,7 +31,7 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
   const output = await engine.run(["submit", ...(await buildJars(engine)), "Mixed", name, engine.getPath("facts")]);
   await waitForFacts(engine, `hook started, with ${Math.round(3 * timeoutFactor) + 7} s to end`);
   await waitForFacts(engine, "got THREE", "got LANGUAGES", "acked", "packed by Kryo", "blobs old, old");
-  // Nimbus and the worker number the tasks, each by itself.
+  // Nimbus and the worker assign task ids independently.
   const consumers = output.match(/__metrics_\S+\[\d+/g) ?? [];
   assert.equal(consumers.length, 2, output);
   await waitForFacts(engine, ...consumers.map((executor) => `${executor} has 42`));
@@ -61,7 +61,7 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
   await waitForFacts(engine, "cleaned up");
 }
 
-/** Tries what leaves the worker running. `output`: what `submit` has printed. */
+/** Runs the commands that do not restart the worker. `output` is the output of `submit`. */
 async function isSteered(engine: Engine, output: string): Promise<void> {
   const [, ui] = /UI: (http:\S+)/.exec(await engine.run(["status"])) ?? [];
   const topology = `${ui}/api/v1/topology/${/ as (\S+)$/m.exec(output)?.[1]}`;
@@ -121,7 +121,7 @@ async function storeBlob(engine: Engine, action: "create" | "update", key: strin
   await engine.run(["blobstore", action, key, "-f", engine.getPath("blob")]);
 }
 
-/** Builds both jars, and returns the words that name them to `submit`. */
+/** Builds both jars, and returns the `submit` arguments for them. */
 async function buildJars(engine: Engine): Promise<string[]> {
   const classes = await compileJava(engine.getPath("mixed"), [join(import.meta.dirname, "mixed.java")]);
   const further = await buildJar(engine.getPath("facts.jar"), classes, ["Facts.class"]);

@@ -1,4 +1,4 @@
-/** Checks that a cluster of storm-lab keeps the engine contract. */
+/** Checks that a cluster of storm-lab satisfies the engine contract. */
 import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
 import { checkJavaWordCount, checkRejectsLarge } from "./java-case.ts";

@@ -12,7 +12,7 @@ const words = ["a", "an", "apple", "away", "cow", "day", "doctor", "jumped", "ke
 
 export async function checkPythonSplit(engine: Engine): Promise<void> {
   const folder = engine.getPath("lab-python");
-  // `storm-lab lab solution` leaves the same files: the student's changes over the given ones.
+  // Overlay the solution on the starter files, as `storm-lab lab solution` does.
   for (const part of ["starter", "solution"]) await cp(join(lab, part), folder, { recursive: true });
   await using logs = engine.tailLogs("splitting in process|times$");
   await engine.run(["submit", "--no-wait", join(folder, "topology.ts")]);

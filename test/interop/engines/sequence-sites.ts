@@ -1,4 +1,4 @@
-/** The sites of sequences that need more than Node. Each has a Redis of its own. */
+/** The environments for sequences that need more than Node. Each has a Redis of its own. */
 import { parse } from "yaml";
 import { loadKafkaReader } from "../../../src/extensions/connectors/index.ts";
 import { createLocalSite, type SequenceSite, writeClusterFile } from "../../e2e/sequences/site.ts";
@@ -44,7 +44,7 @@ export async function createKafkaSite(bootstrapServers: string, name: string): P
       await reader.close();
     }
   };
-  // A new broker makes its topic of offsets at the first question.
+  // A new broker creates its offsets topic on the first request.
   await eventually(() => isCommitted(name).catch(() => undefined), timeouts.cluster, "the groups' coordinator");
   return { ...(await createRedisSite()), topic: { bootstrapServers, name, send, isCommitted } };
 }

@@ -1,7 +1,7 @@
 /**
- * The total stays right through drawn sequences of commands, with a real Redis: on processes, in containers,
- * through Apache Storm, and with Kafka as the source.
- * STORM_LAB_SEQUENCES selects seeds, or repeats a sequence that has failed (docs/hacking.md).
+ * Checks that the total stays correct through random sequences of commands, with a real Redis: on processes, in
+ * containers, through Apache Storm, and with Kafka as the source. STORM_LAB_SEQUENCES selects seeds, or repeats a
+ * sequence that has failed (docs/hacking.md).
  */
 import { test } from "node:test";
 import { testSequences } from "../../e2e/sequences/test-sequences.ts";
@@ -11,7 +11,7 @@ import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "../kafka/kafka-broker.ts";
 import { ContainerSites, createApacheSite, createKafkaSite, createRedisSite } from "./sequence-sites.ts";
 
-/** Each of these once ended with a wrong total, or with a deleted state. */
+/** Regression cases: sequences that once produced a wrong total or deleted a state. */
 const known = [
   "processes bolt sqlite rows 1 savepoint:kill submit:from:database submit:replace",
   "containers bolt sqlite rows 1 submit:replace:from:dead stop:nimbus1 scale:in",

@@ -1,6 +1,6 @@
 /**
- * Checks what a state depends on: keys reach their tasks unchanged, sources go on where they were,
- * and Trident counts exactly once.
+ * Checks what a state depends on: keys reach their tasks unchanged, sources resume where they left off, and Trident
+ * counts exactly once.
  */
 import assert from "node:assert/strict";
 import { appendFile, mkdir, readFile } from "node:fs/promises";
@@ -25,12 +25,12 @@ export async function checkKeysAndOffsets(engine: Engine): Promise<void> {
   const expected = keys.map((key, index) => `${index} ${chooseFieldsTask([key], [0], 3)} true`);
   assert.deepEqual(new Set(await waitForLines(join(folder, "by-key.txt"), keys.length)), new Set(expected));
   await waitForCount(folder, 1);
-  // Checkpoints go on while the spouts are inactive. The workers learn of it within a few checkpoints.
+  // Checkpoints continue while the spouts are inactive. Workers see the deactivation within a few checkpoints.
   await engine.run(["deactivate", "keys"]);
   const checkpoints = join(folder, "count.txt");
   await waitForLines(checkpoints, (await waitForLines(checkpoints, 1)).length + 6);
   await engine.killTopologies("keys");
-  // This submit must find the generation that the fresh one began.
+  // This submit must find the generation that the --fresh submit created.
   await appendFile(join(folder, "lines.txt"), "second\n");
   await engine.run(["submit", "--no-wait", keysTopology, folder]);
   assert.deepEqual(await waitForLines(join(folder, "read.txt"), 2), ["first", "second"]);
@@ -58,7 +58,7 @@ export async function checkTrident(engine: Engine): Promise<void> {
   await addLines();
   killHard((await engine.listWorkerPids())[0]);
   await addLines();
-  // The state in memory may have ended with the worker.
+  // The in-memory state may have been lost with the worker.
   assert.deepEqual((await waitForCounts(engine, 3)).slice(0, 3), [6000, 6000, 15_000]);
   await engine.killTopologies("trident");
 }
@@ -77,10 +77,7 @@ export async function checkEventTime(engine: Engine): Promise<void> {
   await engine.killTopologies("event-time");
 }
 
-/**
- * Returns the counts of "a" and of all words, when they have reached those of so many `rounds`.
- * A call fails while a worker is away.
- */
+/** Waits until the counts of "a" and of all words cover `rounds` rounds. Calls fail while a worker is down. */
 function waitForCounts({ lab }: Engine, rounds: number): Promise<readonly number[]> {
   const call = async () => {
     await using child = lab.start(["drpc", "call", "counts", "a", "--timeout", "10"]);

@@ -1,7 +1,4 @@
-/**
- * What the tests of Kafka do beside the spout: they create topics, send records, and collect what a
- * spout emits and reports.
- */
+/** Kafka test helpers that create topics, send records, and collect a spout's tuples and errors. */
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
 import {
   type KafkaTridentSpoutConfig,
@@ -84,7 +81,7 @@ export async function readToEnd(config: KafkaSpoutConfig): Promise<{ values: str
   return { values: spout.values.toSorted(), errors: spout.errors };
 }
 
-/** The tests give both spouts one config, but Trident's has no group. */
+/** Creates a Trident spout from a shared config, dropping the group id that it does not support. */
 function createTridentSpout({ groupId: _, ...config }: KafkaTridentSpoutConfig & { readonly groupId?: string }) {
   return new KafkaTridentSpoutOpaque(config);
 }

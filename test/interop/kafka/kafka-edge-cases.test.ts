@@ -1,6 +1,6 @@
 /**
- * Connectors beside transactions, other consumers, missing topics and deleted records:
- * Kafka 4.4.0, @platformatic/kafka 2.15.0.
+ * Tests the connectors with transactions, other consumers, missing topics and deleted records: Kafka 4.4.0,
+ * @platformatic/kafka 2.15.0.
  */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
@@ -243,8 +243,8 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.match(spout.errors.join(), /anew-0 was recreated/);
   });
 
-  // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch:
-  // the package adds a delta to firstTimestamp.
+  // The spout emits no time. Code that adds one must take maxTimestamp for such a batch: the package adds a delta to
+  // firstTimestamp.
   it("finds the broker's time of a topic with LogAppendTime only in a batch's maxTimestamp", async () => {
     const configs = [{ name: "message.timestamp.type", value: "LogAppendTime" }];
     await withAdmin(servers, (admin) => admin.createTopics({ topics: ["timed"], partitions: 1, replicas: 1, configs }));

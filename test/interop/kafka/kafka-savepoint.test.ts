@@ -1,4 +1,4 @@
-/** A savepoint holds the offsets of a KafkaSpout, and they fit the state in it. */
+/** Checks that a savepoint contains KafkaSpout offsets that are consistent with its state. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { it } from "node:test";
@@ -48,7 +48,7 @@ it("a restored KafkaSpout resumes at the savepoint's offsets, whatever its group
     lab.run(["submit", "--replace", ...options, "records.mjs", broker.address, groupId, String(tasks)]);
 
   const expected: Record<string, number> = {};
-  /** Each partition gets the word as its last record. So when the word is counted, all before it are. */
+  /** Appends the word to every partition, so that once it is counted, all earlier records have been counted too. */
   async function sendAndCheck(word: string): Promise<void> {
     await withProducer(broker.address, async (producer) => {
       for (let partition = 0; partition < partitions; partition++)
@@ -62,7 +62,7 @@ it("a restored KafkaSpout resumes at the savepoint's offsets, whatever its group
     assert.deepEqual(await eventually(readCounts, timeouts.cluster, `the count of ${word}`), expected);
   }
 
-  // This record waits for its replay all the time, so the group's offset never passes it.
+  // This record is always pending a replay, so the group's offset never passes it.
   await withProducer(broker.address, (producer) => producer.send(toMessages("words", 0, ["bad"])));
   await submit("first", 2);
   await sendAndCheck("before");

@@ -14,7 +14,7 @@ import { toMessages, withAdmin, withProducer } from "./kafka-clients.ts";
 
 const rounds = Number(process.env.STORM_LAB_PIPELINE_ROUNDS ?? 1);
 const partitions = 3;
-/** Each burst has so many records for each partition. That is twenty batches, so a kill comes among them. */
+/** The records per partition in a burst. That makes twenty batches, so that a kill lands mid-burst. */
 const burst = 1000;
 
 const topology = `import { Count, DatabaseMapStateFactory, KafkaTridentSpoutOpaque, TridentTopology } from "storm-lab/trident";
@@ -70,7 +70,7 @@ it("Trident counts each record of Kafka once into Redis, through kills and an up
     await waitForCount(word, 1 + random.below(burst));
     await fault();
     await waitForCount(word, partitions * burst);
-    // Batches are committed in order. So whatever comes twice has come before this word.
+    // Batches commit in order, so any duplicate is visible by the time this word is counted.
     await send("end", 1);
     await waitForCount("end", expected.get("end") ?? 0);
     assert.deepEqual(await fetchCounts(database, "counts"), expected);

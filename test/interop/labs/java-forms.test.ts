@@ -19,7 +19,7 @@ describe("the labs in Java", { skip: interopSkipped }, () => {
       for (const read of [readStarter, readSolution])
         for (const [name, bytes] of await read(number)) {
           if (!name.endsWith(".java")) continue;
-          // Each project gets a package of its own, so that one compiler takes them all.
+          // Each project gets a package of its own, so that one compiler run covers them all.
           const own = `${read.name}${number}`;
           sources.set(`${own}/${name}`, Buffer.from(Buffer.from(bytes).toString().replace("org.example", own)));
         }

@@ -38,7 +38,7 @@ const submissions = {
 it("homework in Java is marked by its final totals", { skip: interopSkipped }, async () => {
   await using folder = await createTemporaryDirectory();
   await linkStorm(folder.join("linked"));
-  // The sandbox cannot follow links to the outside.
+  // The sandbox cannot follow symbolic links that point outside it.
   await cp(folder.join("linked"), folder.join("home"), { recursive: true, dereference: true });
   const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home"), STORM_LAB_LANG: "en" } };
   const run = (...args: string[]) => waitForOutput(startStormLab(args, options), timeouts.job);

@@ -40,7 +40,7 @@ describe("plain java", { skip: interopSkipped, concurrency: 2 }, () => {
 });
 
 async function assertRuns(cwd: string, classes: Readonly<Record<string, RegExp | string>>): Promise<void> {
-  // IDEA sets this property, and leaves out what is provided.
+  // IDEA sets this property, and omits dependencies with the `provided` scope.
   const asIdea = ["-Didea.version=2025.1", "-DincludeScope=runtime", "-Dmdep.outputFile=target/class-path"];
   await waitForOutput(
     startProcess("mvn", ["-B", ...asIdea, "compile", "dependency:build-classpath"], { cwd }),
@@ -53,7 +53,7 @@ async function assertRuns(cwd: string, classes: Readonly<Record<string, RegExp |
     if (typeof result === "string") {
       const { read, expected } = javaSolutions.find(({ topology }) => topology === result) ?? assert.fail(result);
       assert.ok(typeof read === "function");
-      // The table reads the lines as a worker logs them.
+      // The table expects lines in a worker's log format.
       await assertEventuallyEqual(() => read(java.stdout.replace(/^/gm, " o.e.Bolt [INFO] ")), expected);
     } else await java.waitForLine(result, timeouts.largeCluster);
     assert.doesNotMatch(java.stdout, /\[ERROR\]| INFO /);

@@ -20,7 +20,7 @@ export function readStarter(number: number): Promise<Files> {
   return readLabFiles(runtime, root, getJavaLab(number), "starter");
 }
 
-/** Returns all that a student has in the end. */
+/** Returns the files of a completed lab. */
 export async function readSolution(number: number): Promise<Files> {
   return new Map([
     ...(await readStarter(number)),

@@ -1,4 +1,7 @@
-/** Makes a beginner's mistakes in the first topology of lab 2. Each gets three lines, with the file and the line. */
+/**
+ * Makes a beginner's mistakes in the first topology of lab 2. Each must give a three-line error with its source
+ * location.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

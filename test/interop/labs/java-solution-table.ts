@@ -1,12 +1,14 @@
-/** Says how each topology of the Java labs is submitted, and what its solution must print or answer on any cluster. */
+/**
+ * Defines how each topology of the Java labs is submitted, and what its solution must print or answer on any cluster.
+ */
 import { comparisons, wordsOfTwoSentences } from "./solution-table.ts";
 
 export interface JavaSolution {
   readonly lab: number;
   readonly topology: string;
-  /** What follows `storm-lab submit .` in the lab's text. */
+  /** The arguments after `storm-lab submit .` in the lab's text. */
   readonly args: readonly string[];
-  /** Makes the result of the workers' logs. Or it names a function and its argument, whose answer is the result. */
+  /** Extracts the result from the workers' logs, or names a DRPC function and argument that return the result. */
   readonly read: ((log: string) => unknown) | readonly [string, string];
   readonly expected: unknown;
 }

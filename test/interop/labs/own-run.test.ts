@@ -1,4 +1,4 @@
-/** A student runs her Java program while the lab wants to check it. */
+/** Tests a lab check that runs while the student's own Java program is running. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";

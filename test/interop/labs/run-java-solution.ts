@@ -34,7 +34,7 @@ export async function assertJavaSolution(student: Student, solution: JavaSolutio
   if (typeof read === "function") assert.deepEqual(read(readLogs(student.home, topology)), expected);
 }
 
-/** After the time limit it shows how the last value differs. */
+/** Waits until the value equals `expected`. On timeout, shows how the last value differs. */
 export async function assertEventuallyEqual(read: () => unknown, expected: unknown): Promise<void> {
   try {
     await eventually(async () => isDeepStrictEqual(await read(), expected) || undefined, timeouts.job, "the result");
@@ -45,7 +45,7 @@ export async function assertEventuallyEqual(read: () => unknown, expected: unkno
 }
 
 /**
- * The files are read directly, since a command for each look would keep a core busy. A worker may move to another port.
+ * The files are read directly, since a command for each poll would keep a core busy. A worker may move to another port.
  */
 function readLogs(home: string, topology: string): string {
   const files = globSync(`clusters/*/*/logs/workers-artifacts/${topology}-*/*/worker.log`, { cwd: home });

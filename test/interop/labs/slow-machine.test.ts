@@ -27,7 +27,7 @@ import { builtIn } from "./java-labs.ts";
 const wholeLabs = process.env.STORM_LAB_CASES?.split(",").map(Number);
 const skip = interopSkipped || (process.getuid?.() !== 0 && "needs root, for a cgroup");
 
-/** Besides "did not finish", a step that was done right may only get these reports of progress, which blame nothing. */
+/** The only messages, besides "did not finish", allowed for a correct step. They report progress, not mistakes. */
 const progress = [
   /^\d supervisors?, /,
   /^\d workers?, \d+ words counted$/,

@@ -1,6 +1,6 @@
 /**
- * Says how the results of the labs' solutions are compared.
- * A program without an entry must publish the same as with `storm-lab local`.
+ * Defines how the results of the labs' solutions are compared. A program without an entry must publish the same as with
+ * `storm-lab local`.
  */
 
 export type Values = Readonly<Record<string, unknown>>;
@@ -38,7 +38,7 @@ export const uncompared: Readonly<Record<string, string>> = {
 
 export const wordsOfTwoSentences = "a an apple away cow day doctor jumped keeps moon over the".split(" ");
 const furtherWords = "ago and dwarfs four score seven snow white years".split(" ");
-/** The text of lab 14 has so many lines and words. */
+/** The number of lines in lab 14's text. The number of words follows. */
 const lines = 2000;
 const words = 8000;
 
@@ -62,7 +62,7 @@ export const comparisons: Readonly<Record<string, Comparison>> = {
   },
 };
 
-/** The counts of an endless text grow with the time. */
+/** Returns only the words, because the counts of an endless text keep growing. */
 function listWords({ counts }: Values): string[] {
   return Object.keys(counts ?? {}).sort();
 }

@@ -16,7 +16,7 @@ import { comparisons, uncompared, type Values } from "./solution-table.ts";
 interface Program {
   /** The lab's folder and the program's file, such as `20-project/topology.ts`. */
   readonly id: string;
-  /** All that a student has in the end. */
+  /** The files of the completed lab. */
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Watches one busy cluster with other people's tools: a real Prometheus, the queries of Grafana,
- * and the schema of OpenTelemetry.
+ * Watches one busy cluster with third-party tools: a real Prometheus, the queries of Grafana, and the schema of
+ * OpenTelemetry.
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";

@@ -1,6 +1,4 @@
-/**
- * Runs other people's components on a cluster. Their processes are killed, and streamparse submits its own topology.
- */
+/** Runs third-party components on a cluster. Their processes are killed, and streamparse submits its own topology. */
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -16,7 +14,7 @@ import { interopSkipped } from "../interop.ts";
 
 const perSecond = 250;
 const sentences = 3000;
-/** Processes that are killed together, by words of their commands. */
+/** Groups of processes to kill together, identified by words in their command lines. */
 const strikes = [
   ["recorded_split.py", "recorded_split.js"],
   ["recorded_split.rb", "recorded_pystorm.Split"],
@@ -70,7 +68,7 @@ describe("third-party multilang components on a cluster", { skip: interopSkipped
     await configure(project, { nimbus: `127.0.0.1:${nimbus?.ports[0]}`, "ui.port": uiPort }, streamparse);
     await writeFile(join(project, "topology.jar"), await buildJar(join(project, "src")));
     await runSparse(project, "submit", "--local_jar_path", "topology.jar");
-    // The bolts count on, and the line is soon no more among the last ones.
+    // The bolts keep logging, so the line soon scrolls out of the log's tail.
     const readLogs = () => lab.run(["logs", "wordcount", "--grep", "counted \\[1,000\\]"]);
     const hasCounted = async () => /counted \[1,000\] words/.test(await readLogs()) || undefined;
     await eventually(hasCounted, timeouts.command, "a thousand words to be counted");

@@ -1,6 +1,4 @@
-/**
- * Runs other people's spouts and bolts in storm-lab's workers: one word count for each adapter, all in its language.
- */
+/** Runs third-party spouts and bolts in storm-lab's workers: one word count for each adapter, all in its language. */
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
@@ -67,7 +65,7 @@ class Count extends ShellBolt {
 
 /** The results of one topology. */
 class Results {
-  /** What the spout was told, such as `ack 3`. */
+  /** The spout's callbacks, such as `ack 3`. */
   readonly spoutEvents: string[] = [];
   readonly counts = new Map<string, number>();
   /** The longest words by task. */
@@ -138,7 +136,7 @@ async function checkCounts(language: string, command: Command, ownConf: Conf = {
     [...expected].map(([word, { length }]): [string, number] => [word, length]).sort(),
   );
   assert.equal(countReportedWords(), words.length);
-  // The spout gets its ids back unchanged. Only the first sentence has failed and come again.
+  // The spout gets its ids back unchanged. Only the first sentence has failed and been replayed.
   const acks = sentences.map((_, number) => `ack ${language === "ruby" ? `nr ${number}` : number}`);
   assert.deepEqual(results.spoutEvents.toSorted(), [...acks, `fail ${language === "ruby" ? "nr 0" : 0}`].sort());
   const longest = sentences.map((sentence) => sentence.split(" ").reduce((a, b) => (b.length > a.length ? b : a)));

@@ -31,9 +31,7 @@ const functions = join(repositoryRoot, "labs", "06-drpc", "solution");
 const reach = { "http://baidu.com": "8340", "http://storm.apache.org": "19870", "no address": "0" };
 const allFeatures = join(repositoryRoot, "test", "interop", "apache-features", "topology.ts");
 
-/**
- * What the topology of all features notes when they work. For the other features, the worker's log and nimbus show it.
- */
+/** The lines that the all-features topology records on success. Other features are checked in logs and nimbus. */
 const noted = [
   ...["shuffle", "fields", "all", "global", "none", "localOrShuffle"].map((grouping) => `groupings ${grouping}`),
   ...["partialKey first", "direct numbers", "direct doer", "tracking ack", "tracking fail", "ticks tick", "hooks emit"],

@@ -19,7 +19,7 @@ import { useClassArchive } from "../shared-storm.ts";
 const payload = "storm:word";
 const proof = { "storm.zookeeper.auth.scheme": "digest", "storm.zookeeper.auth.payload": payload };
 
-/** Returns what a command prints, without the words of its log. */
+/** Runs one of Storm's commands, and returns its output without log text. */
 function runStockCommand(nimbus: NimbusProcess, command: string, ...args: string[]): Promise<string> {
   return runJava(nimbus, `org.apache.storm.command.${command}`, ...args);
 }

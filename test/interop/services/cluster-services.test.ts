@@ -1,4 +1,4 @@
-/** `up --with` makes Kafka, Redis and MySQL daemons of a cluster, whose data outlive a kill. */
+/** Checks that `up --with` runs Kafka, Redis and MySQL as cluster daemons whose data survives a kill. */
 import assert from "node:assert/strict";
 import { access, writeFile } from "node:fs/promises";
 import { it } from "node:test";
@@ -27,8 +27,7 @@ it("a cluster's services are shown, killed, started with their data, and removed
   await writeFile(lab.directory.join("reader.mjs"), reader);
   assert.match(await lab.run(["submit", "reader.mjs", "--sql", "shop.sql"], exitCodes.usage), /up --with mysql/);
 
-  // A run's broker is a guest in the cluster's ZooKeeper.
-  // The topic of a killed run must not reach the cluster's own broker.
+  // A run's broker shares the cluster's ZooKeeper. The topic of a killed run must not reach the cluster's own broker.
   await using dev = lab.start(["dev", "topology.mjs", "--with", "kafka"]);
   await dev.waitForLine(/it has run/, timeouts.cluster);
   await lab.run(["kafka", "send", "guest", "lines.txt"]);

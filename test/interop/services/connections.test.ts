@@ -1,4 +1,4 @@
-/** The addresses of a Java program are observed while it runs. The namespace has only loopback. */
+/** Tests the detection of a running Java program's connections, in a namespace that has only loopback. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";

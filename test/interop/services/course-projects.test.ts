@@ -116,7 +116,7 @@ describe("a course project", { skip: interopSkipped }, () => {
     const { jar, jars } = await build(storm0);
     const own = jars.filter((path) => !path.includes("json-simple"));
     assert.equal(own.length, jars.length - 1);
-    // This downloads it outside of the namespace.
+    // Download the implied library outside the namespace.
     await findImpliedLibraries(createContext(), [jar, ...own]);
     await using submit = lab.start(["submit", jar, "Orders", "packed", "--jars", own.join(",")]);
     await submit.assertExit(0, timeouts.largeCluster);

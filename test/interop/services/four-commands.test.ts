@@ -1,4 +1,4 @@
-/** One table of Java programs by `local`, `dev`, `submit` and `check`. The namespace has only loopback. */
+/** Runs a table of Java programs with `local`, `dev`, `submit` and `check`, in a loopback-only namespace. */
 import assert from "node:assert/strict";
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -24,7 +24,7 @@ interface Row {
   readonly project?: string;
   /** True adds `--with redis`, except for `submit`, whose cluster has Redis. */
   readonly hasRedis?: boolean;
-  /** An error must also have the same words in all commands. */
+  /** The expected outcome. An error must have the same wording in all commands. */
   readonly outcome: Outcome;
   /** The intended differences. */
   readonly except?: Partial<Record<Command, Outcome>>;
@@ -54,7 +54,7 @@ const rows: readonly Row[] = [
     words: "UsesLettuce",
     hasRedis: true,
     outcome: { prints: /lettuce-OK cow/ },
-    // It runs, but check cannot tell without seeing each write.
+    // The topology runs, but `check` cannot give a verdict without seeing each write.
     except: { check: { prints: /does not see the result.*lettuce-OK cow.*only the writes of Jedis/ } },
   },
   {

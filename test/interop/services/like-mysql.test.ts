@@ -36,7 +36,7 @@ const readAll = `SELECT * FROM canteen.top ORDER BY HEX(word); SELECT canteen.tw
   SELECT * FROM plain JOIN with_charset USING (word) JOIN canteen.words USING (word);
   SELECT routine_name, routine_type FROM information_schema.routines WHERE routine_schema <> 'sys' ORDER BY 1;`;
 
-/** docs/services.md lists these. Each has the answers of MySQL 8, MariaDB 10.11 and MySQL 5.7. */
+/** The known differences (see docs/services.md), with the results on MySQL 8, MariaDB 10.11 and MySQL 5.7. */
 const differences = {
   "SELECT COUNT(*) FROM canteen.words WHERE word = 'tea '": ["0", "1", "1"],
   "USE shop; CREATE TEMPORARY TABLE t (word CHAR(1)) CHARSET utf8mb4; SELECT COUNT(*) FROM t JOIN plain USING (word)": [

@@ -1,4 +1,4 @@
-/** Proves lab 24 with the real Kafka and Redis. The namespace has no network, so nothing is resolved there. */
+/** Verifies lab 24 with the real Kafka and Redis. The namespace has no network, so nothing is resolved there. */
 import { describe, it } from "node:test";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { getLibrarySet, librarySets } from "../../../src/tools/index.ts";

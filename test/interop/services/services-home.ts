@@ -28,7 +28,7 @@ export class ServicesHome extends ClusterHome {
     this.#network = network;
   }
 
-  /** A command after these words runs in the namespace. */
+  /** A command prefix that runs a command in the namespace. */
   get enter(): readonly string[] {
     return this.#network.enter;
   }
@@ -69,7 +69,7 @@ export class ServicesHome extends ClusterHome {
   }
 }
 
-/** Kafka is installed in the home. */
+/** Creates a home folder with Kafka installed. */
 export async function createServicesHome(): Promise<ServicesHome> {
   const kafka = await fetchKafka();
   const lab = new ServicesHome(await createTemporaryDirectory(), await createNetworkNamespace());

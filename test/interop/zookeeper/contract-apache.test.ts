@@ -1,4 +1,4 @@
-/** Checks that Apache ZooKeeper keeps the contract that storm-lab's server must keep. */
+/** Checks that Apache ZooKeeper satisfies the same contract as storm-lab's server. */
 
 import { test } from "node:test";
 import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.ts";

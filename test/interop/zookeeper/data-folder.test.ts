@@ -1,6 +1,6 @@
 /**
- * Moves a data folder from storm-lab's server to Apache's and back, in both directions. Every node, number,
- * ACL and session must be there, and a connected client goes on in its session with the other server.
+ * Moves a data folder from storm-lab's server to Apache's and back, in both directions. Every node, number, ACL and
+ * session must be there, and a connected client continues its session with the other server.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-/** Takes the leader from an ensemble whose servers listen on 127.0.0.1. */
+/** Kills the leader of an ensemble whose servers listen on 127.0.0.1. */
 import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
 import type { ContractEnsemble } from "../../contract/zookeeper/contract.ts";
 import { eventually, timeouts } from "../../kit/index.ts";

@@ -30,9 +30,9 @@ interface Member {
   readonly kind: "ours" | "Apache's";
   start(): void;
   kill(): Promise<void>;
-  /** Deletes its log and snapshots, as after a new disk. The id stays. */
+  /** Deletes the server's log and snapshots, as if its disk were replaced. Keeps its id. */
   wipe(): Promise<void>;
-  /** Returns its output, for a test that fails. */
+  /** Returns the server's output, for failure messages. */
   readOutput(): Promise<string>;
 }
 
@@ -162,7 +162,7 @@ async function dumpTree(member: Member): Promise<string[]> {
   return lines;
 }
 
-/** Returns the answers of a leader that has one client, and our server as its observer. */
+/** Returns the admin responses of a leader that has one client, and our server as its observer. */
 async function fetchAdminResponses(leader: Member["kind"]): Promise<unknown[]> {
   const folder = await mkdtemp(join(tmpdir(), "storm-lab-mixed-"));
   const options = { version: "3.10.0", servers: 2, folder, classPath: await fetchAdminServerJars() };

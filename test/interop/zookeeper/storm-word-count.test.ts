@@ -108,7 +108,7 @@ async function loseLeader(ours: ContractEnsemble, port: number, results: string)
   leader.start();
 }
 
-/** Returns the counts once every word has been counted. The files are a second behind. */
+/** Returns the counts once every word has been counted. The files lag by a second. */
 async function waitForFinalCounts(folder: string): Promise<Map<string, number>> {
   const words = [...computeExpectedCounts().values()].reduce((sum, count) => sum + count, 0);
   return eventually(

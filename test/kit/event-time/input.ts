@@ -1,11 +1,11 @@
-/** Draws queries and their input from a seed. */
+/** Generates queries and their input from a seed. */
 import type { Random } from "../../../src/runtime/index.ts";
 import { type Event, isJoin, type Query } from "./model.ts";
 
 export const queryKinds = ["windows", "sessions", "window-join", "interval-join", "endless-join"] as const;
 
 const keys = [1, "1", "größe", 2 ** 40, -7, 0.5, null, true, [1, "a"], "\0", { id: 3 }, 8, 16, 24];
-/** All times are multiples of it, so they often lie on the edge of a window. The steps of a long session are longer. */
+/** All times are multiples of this unit, so they often fall on window boundaries. Long sessions use larger steps. */
 const unitMs = 250;
 
 export function drawQuery(random: Random, kind: Query["kind"]): Query {

@@ -1,12 +1,12 @@
 /**
- * Says by brute force what windows, sessions and joins in event time must emit with each batch.
- * It shares no code with them.
+ * Computes by brute force what windows, sessions and joins in event time must emit with each batch. It shares no code
+ * with them.
  */
 
 /** `side` is 0 unless there is a join. `id` is unique. */
 export type Event = readonly [key: unknown, time: number, partition: number, side: number, id: number];
 
-/** The model knows no idle partitions. The default of `idleMs` is a day. */
+/** The model does not cover idle partitions. The default of `idleMs` is a day. */
 export type Query = { readonly latenessMs: number; readonly idleMs?: number; readonly rewindTo?: string } & (
   | { readonly kind: "windows"; readonly lengthMs: number; readonly offsetMs?: number; readonly slideMs: number }
   | { readonly kind: "sessions"; readonly gapMs: number }
@@ -38,7 +38,7 @@ export function computeRows(query: Query, batches: readonly (readonly Event[])[]
   });
 }
 
-/** Returns the rows of events that are all in time. */
+/** Returns the rows of events that are all on time. */
 export function listCompleteRows(query: Query, events: readonly Event[], watermarkMs: number): string[] {
   return [...Map.groupBy(events, ([key]) => JSON.stringify(key)).values()].flatMap((own) =>
     listRowsOfKey(query, own, watermarkMs).map((row) => JSON.stringify([own[0]?.[0], ...row])),

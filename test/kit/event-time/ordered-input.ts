@@ -1,10 +1,10 @@
-/** Draws partitions that are each in order, and says which rows they must give. It knows nothing of watermarks. */
+/** Generates partitions that are each in time order, and computes their expected rows without using watermarks. */
 import type { SeededRandom } from "../../../src/runtime/index.ts";
 import { type Event, isJoin, listCompleteRows, type Query } from "./model.ts";
 
 const startMs = 1_700_000_000_000;
 const droppedKey = "dropped";
-/** Events with this id lie so far behind all others that they close their windows. */
+/** The id of the final events, which are late enough to close all other events' windows. */
 const endId = -1;
 
 /** The filter before the query. */

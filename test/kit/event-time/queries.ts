@@ -12,7 +12,7 @@ import { isJoin, type Query } from "./model.ts";
 
 export const eventFields = ["key", "time", "partition", "side", "id"];
 
-/** It changes its first value, so a value that two windows share would show. */
+/** Mutates its first argument, to expose a value that is wrongly shared between windows. */
 const collectIds: CombinerAggregator<number[]> = {
   init: (tuple) => [tuple.getNumber(0)],
   combine: (first, second) => {

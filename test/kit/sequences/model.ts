@@ -1,7 +1,4 @@
-/**
- * What a user knows about the cluster and the topology, and how each command that succeeds changes it.
- * This code is pure.
- */
+/** Models the cluster and the topology, and how each command that succeeds changes it. This code is pure. */
 import { type Expectation, expectExact } from "./oracle.ts";
 import { type Part, type Program, type Sequence, stores } from "./sequence.ts";
 
@@ -14,9 +11,9 @@ export interface Model {
   /** The targets of `stop` and `kill -9` that have not started again. `all` is the whole cluster. */
   readonly stopped: readonly string[];
   readonly first: Program;
-  /** The last submit has brought it. */
+  /** The most recently submitted program. */
   readonly program: Program;
-  /** `removed`: it has ended with its cluster, which had its position. */
+  /** `removed` means that the topology was deleted with its cluster, along with its source position. */
   readonly topology: "new" | "running" | "killed" | "removed";
   /** True: a command has named a Redis in place of the program's SQLite file. */
   readonly isMoved: boolean;
@@ -25,14 +22,14 @@ export interface Model {
   /** True: workers may have ended since the last check. */
   readonly isInterrupted: boolean;
   readonly expected: Expectation;
-  /** What a restore of the last savepoint must bring. */
+  /** The expected state after restoring the last savepoint. */
   readonly saved: Expectation | null;
   readonly savepoints: number;
   /** How often the cluster was removed. */
   readonly removals: number;
 }
 
-/** A step, taken apart. The variant `accept` is `--accept-state-loss`. */
+/** A parsed step. The variant `accept` is `--accept-state-loss`. */
 export interface Command {
   readonly name: string;
   readonly variants: readonly string[];
@@ -72,7 +69,7 @@ export function runsInMemory({ topology, program }: Model): boolean {
   return topology === "running" && program.store === "memory";
 }
 
-/** Returns the program that a `submit` brings. */
+/** Returns the program that a `submit` submits. */
 export function editProgram({ program, first }: Model, { variants }: Command): Program {
   if (variants.includes("first")) return first;
   if (variants.includes("tasks")) return { ...program, tasks: (program.tasks % 3) + 1 };
@@ -91,7 +88,7 @@ export function fitsState(model: Model, command: Command): boolean {
   return store === program.store && form === program.form && (kind === "trident" || tasks === program.tasks);
 }
 
-/** Returns the cluster's size after a `scale`. At one supervisor and at three, it turns round. */
+/** Returns the cluster's size after a `scale`. At one supervisor and at three, the direction reverses. */
 function scaleCluster(
   { supervisors, zookeepers }: Model,
   { variants }: Command,
@@ -171,7 +168,7 @@ export function applyCommand(before: Model, command: Command): Model {
   }
 }
 
-/** A consent allows only the loss of a state in memory. One in a database must survive it. */
+/** Accepting state loss applies only to in-memory state. State in a database must survive. */
 function interrupt(model: Model, { name, variants }: Command): Model {
   if (model.topology !== "running") return model;
   let { loss } = model.expected;

@@ -1,18 +1,16 @@
 /**
- * Says whether a state is right for its guarantee.
- * The input grows in rounds, from 1, and each round has one line for each key.
+ * Checks whether a state satisfies its guarantee. The input grows in rounds, from 1, and each round has one line for
+ * each key.
  */
 
-/** With these, each of up to three tasks has a key. */
+/** Enough keys for each of up to three tasks to receive one. */
 export const keys = ["a", "b", "c", "d", "e", "f"] as const;
 
 /** The rounds that each key has counted. A line that was counted twice is there twice. */
 export type Counted = Readonly<Record<string, readonly number[]>>;
 
 export interface Expectation {
-  /**
-   * The state at the last check. No replay may add to its rounds, since the source's position was stored behind them.
-   */
+  /** The state at the last check. No replay may add to its rounds, since the source's position is already past them. */
   readonly checked: Counted;
   readonly checkedRounds: number;
   /** True: a stateful bolt's worker has ended since, so the later rounds count at least once. */

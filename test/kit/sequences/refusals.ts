@@ -1,6 +1,6 @@
 /**
- * Says which refusals a command may meet, and what the user does next. This code is pure.
- * It seldom demands a refusal: a command that should have been refused shows in the total.
+ * Defines which rejections a command may get, and how the user responds. It rarely requires a rejection, because a
+ * wrongly accepted command shows up in the total. This code is pure.
  */
 import type { ErrorCode } from "../../../src/platform/base/index.ts";
 import {
@@ -33,7 +33,7 @@ export function listAllowedRefusals(model: Model, command: Command): ErrorCode[]
   return codes;
 }
 
-/** Returns what the user types first, since the command would have nothing to work on. Null: nothing is missing. */
+/** Returns the prerequisite that must run before this command, or null if there is none. */
 export function findPrerequisite(model: Model, { name, variants }: Command): Command | null {
   if (variants.includes("from") && model.saved === null) return parseCommand("savepoint");
   const needsTopology = variants.includes("worker") || ["migrate", ...topologyCommands].includes(name);

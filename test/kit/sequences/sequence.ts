@@ -1,4 +1,4 @@
-/** Draws sequences of steps with fast-check, shrinks them, and writes each as one line. */
+/** Generates sequences of steps with fast-check, shrinks them, and writes each as one line. */
 import fc from "fast-check";
 
 /** `kafka` runs on processes, and reads a topic. The others read a file. */
@@ -7,7 +7,7 @@ export type Part = (typeof parts)[number];
 
 export const stores = ["memory", "sqlite", "redis"] as const;
 
-/** What the topology's code says. */
+/** The settings in the topology's code. */
 export interface Program {
   readonly kind: "bolt" | "trident";
   readonly store: (typeof stores)[number];
@@ -62,7 +62,7 @@ function getPart(seed: number): Part {
   return index < 190 ? "containers" : "apache";
 }
 
-/** Any ten seeds in a row begin with each kind of state in each store and form. */
+/** Generates a sequence. Any ten consecutive seeds cover every initial kind of state, store and format. */
 function drawSequence(seed: number): Sequence {
   const part = getPart(seed);
   const arbitrary = fc.record({

@@ -1,4 +1,4 @@
-/** Ends `storm-lab migrate` with kill -9 at its steps. Each time the same command runs again, and gets further. */
+/** Interrupts `storm-lab migrate` with kill -9 at each step, and reruns it so that it resumes. */
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ import { names } from "./word-counts.ts";
 export interface Interruption {
   /** Matches the beginning of the step's text. */
   readonly step: string;
-  /** The command is killed when the step has begun, and this has become true. Default: at once. */
+  /** An extra condition for killing the command once the step has begun. Default: kill immediately. */
   readonly isDue?: (lab: SshHosts, startedMs: number) => boolean;
 }
 
@@ -37,7 +37,7 @@ export const duringRestore: Interruption = {
   isDue: (lab, startedMs) => isLogged(lab, submitted, startedMs),
 };
 
-/** In the order of the plan. */
+/** One interruption for each step, in plan order. */
 export const atEachStep: readonly Interruption[] = [
   { step: "keep " },
   { step: `save the states and positions of ${names.stateful}`, isDue: (lab) => hasSavepoint(lab, names.stateful) },

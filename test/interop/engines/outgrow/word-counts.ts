@@ -23,14 +23,14 @@ type Totals = ReadonlyMap<string, number>;
 export class WordCounts {
   /** The Java topology's records. */
   readonly records: string;
-  /** The Redis that has Trident's state. Null: a SQLite file has it. */
+  /** The Redis that stores Trident's state, or null if the state is in SQLite. */
   redis: string | null = null;
   readonly #lab: SshHosts;
   readonly #input: string;
   readonly #totals: string;
   readonly #acked: Acked;
   readonly #truth = new Map<string, number>();
-  /** Each word begins with its period. So a word that is counted twice in one period hides no loss in another. */
+  /** The current period. It prefixes each word, so that a duplicate in one period cannot hide a loss in another. */
   #period = "";
   /** The lines of these periods may have been replayed. */
   readonly #replayed = new Set<string>();

@@ -143,7 +143,7 @@ function listStormYamls(): string[] {
   ];
 }
 
-/** Nimbus meets these after it has read and validated the file. */
+/** Returns whether nimbus hits this error only after it has read and validated the file. */
 function isLater({ id, values }: Cause): boolean {
   const key = String(values.key);
   const isAllowedEmpty = (stormKeyRules.get(key) ?? []).every((name) => stormValueRules[name].isValid(null));

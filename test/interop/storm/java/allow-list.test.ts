@@ -1,4 +1,4 @@
-/** Tests whom the port of a Java worker accepts in a cluster on several hosts. */
+/** Tests which clients the port of a Java worker accepts in a cluster on several hosts. */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { eventually, timeouts } from "../../../kit/index.ts";

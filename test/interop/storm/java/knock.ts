@@ -1,6 +1,6 @@
 /**
- * Connects to a server, sends nothing, and prints whether the server has greeted.
- * Arguments: its address, its port, own addresses.
+ * Connects to a server, sends nothing, and prints whether the server has greeted. Arguments: its address, its port, the
+ * source addresses.
  */
 import { connect } from "node:net";
 

@@ -55,7 +55,7 @@ function summarize({ name, rows, curve, total }: UiResultTable): string {
   return `${name}${total ?? ""}: ${form ?? lines.join("; ")}`;
 }
 
-/** Each reading is due at once, and scans one page. No answer is late. */
+/** Returns a runtime in which each poll is due immediately and scans one page, and no response times out. */
 function withRacingClock(runtime: Runtime): Runtime {
   let nowMs = 0;
   const clock = { ...runtime.clock, monotonicMs: () => (nowMs += 100_000) };

@@ -21,7 +21,7 @@ export class ScenarioHarness {
   events: Event[] = [];
   #startMs = 0;
 
-  /** Removes everything of earlier scenarios. */
+  /** Resets the state left by earlier scenarios. */
   async begin(conf: Conf): Promise<void> {
     await this.end();
     this.cluster = new VirtualCluster();

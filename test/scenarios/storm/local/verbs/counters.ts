@@ -1,4 +1,4 @@
-/** `showCounters` shows what each component has counted so far. */
+/** `counters` shows what each component has counted so far. */
 import type { TopologyReport } from "../../../../../src/index.ts";
 import type { ScenarioHarness } from "../harness.ts";
 
