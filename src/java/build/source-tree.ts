@@ -1,5 +1,5 @@
 /** Finds and reads the Java sources in folders. Each folder and file is read only once. */
-import { pushAll } from "../../platform/base/index.ts";
+import { isBackupFolder, pushAll } from "../../platform/base/index.ts";
 import { join, relative } from "../../platform/base/paths.ts";
 import { type FileSystem, ignoreDenied, listFolderIfExists } from "../../runtime/index.ts";
 import { parseSourceFile, type SourceFile } from "./source-file.ts";
@@ -12,7 +12,7 @@ interface Entries {
 /** Folders of build output and tests, relative to the folder being searched. */
 const skipped = /(^|\/)(node_modules|src\/test|target)$|^(build|out)$/;
 /** A lab writes copies of the project beside its `src`. */
-const labCopies = /^(solution|before-reset(-\d+)?)$/;
+const isLabCopy = (name: string) => name === "solution" || isBackupFolder(name);
 /** Below this folder, each folder is a package. */
 const inStandardFolder = /\/src\/main\/java(\/|$)/;
 /** The maximum number of folders to search, so that searching a home folder stays fast. */
@@ -55,7 +55,7 @@ export class SourceTree {
     const hasOwnSources = (await this.list(root)).folders.includes(join(root, "src"));
     const isSearched = (path: string) => {
       const name = relative(root, path);
-      return !(hasOwnSources && labCopies.test(name)) && (inStandardFolder.test(path) || !skipped.test(name));
+      return !(hasOwnSources && isLabCopy(name)) && (inStandardFolder.test(path) || !skipped.test(name));
     };
     const found: string[] = [];
     const folders = [root];

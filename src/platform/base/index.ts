@@ -1,6 +1,7 @@
 /** General utilities for all other modules. Nothing here depends on Storm. */
 
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
+export { backupFolders, isBackupFolder } from "./backup-folders.ts";
 export {
   apacheHomeError,
   apacheMavenError,

@@ -1,5 +1,7 @@
 /** Brings a student's progress and files from the class to this computer. It overwrites and deletes nothing. */
+
 import { isDeepStrictEqual } from "node:util";
+import { backupFolders } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { type FileSystem, makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
 import { type FileTree, hashFiles, writeFolder } from "../homework/index.ts";
@@ -10,7 +12,7 @@ import type { ClassMember } from "./member.ts";
 import { type MergePlan, planMerge } from "./merge.ts";
 import { writeDurably } from "./record-file.ts";
 import { dropReceipts, readSyncState } from "./session.ts";
-import { backupFolder, isSourcePath, readSources, unpackSources, zipBytesMax } from "./source-files.ts";
+import { isSourcePath, readSources, unpackSources, zipBytesMax } from "./source-files.ts";
 
 export interface Starter {
   readonly folderName: string;
@@ -119,7 +121,7 @@ async function applyMerge(
   plan: MergePlan,
 ): Promise<Pick<RestoredLab, "conflicts" | "backup">> {
   const { fs } = runtime;
-  const backup = await findFreePath(fs, `${folder}/${backupFolder}`);
+  const backup = await findFreePath(fs, `${folder}/${backupFolders.restore}`);
   const moveAside = async (path: string) => {
     if ((await fs.stat(`${folder}/${path}`)) === null) return;
     const target = await findFreePath(fs, `${backup}/${path}`);

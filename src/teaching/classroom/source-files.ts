@@ -14,9 +14,6 @@ export interface Sources {
   readonly skipped: readonly string[];
 }
 
-/** Restoring moves outdated files into this folder of the lab. */
-export const backupFolder = "before-restore";
-
 const filesMax = 200;
 const fileBytesMax = 256 * 1024;
 const labBytesMax = 2 * 2 ** 20;

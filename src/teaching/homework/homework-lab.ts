@@ -2,7 +2,7 @@
  * Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read.
  */
 import { getExpectedPath } from "../../../provision/bundle/student-files.ts";
-import { getErrorMessage, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
+import { getErrorMessage, isBackupFolder, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import { type FileSystem, type Runtime, readTextIfExists } from "../../runtime/index.ts";
@@ -42,7 +42,7 @@ import { findSolutionWarning } from "./solution-warning.ts";
 import { findTopologyArgs } from "./topology-args.ts";
 
 /** storm-lab or Maven generates these folders, so they are not part of the student's work. */
-const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
+const generatedFolders = /^(solution|target|inputs|expected)$/;
 /** A check that fails because of the lab itself proves nothing about the starter. */
 const studentsFault = /^(?!the lab)/;
 /** A generous limit for slow laptops. `check` detects an endless loop by itself. */
@@ -120,9 +120,7 @@ export async function loadExpected(
   return { ...solved, expected: new Map([...written, ...solved.expected]) };
 }
 
-type Judge = (
-  context: FolderCheckContext,
-) => Promise<{
+type Judge = (context: FolderCheckContext) => Promise<{
   readonly judgement: Judgement;
   readonly runs: readonly RecordedRun[];
   readonly files: FileTree;
@@ -143,7 +141,11 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
         return report;
       };
     };
-    const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path) && !isReportPath(path));
+    const files = await readFolder(
+      runtime.fs,
+      folder,
+      (path) => !generatedFolders.test(path) && !isBackupFolder(path) && !isReportPath(path),
+    );
     const solved = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
     const checkInput = createChecker(solved.homework, files);
     const runs: RecordedRun[] = [];

@@ -2,9 +2,11 @@
 
 import { createHash } from "node:crypto";
 import {
+  backupFolders,
   defineError,
   exitCodes,
   findMax,
+  isBackupFolder,
   quoteTypedArg,
   shellKind,
   suggestCommand,
@@ -18,10 +20,6 @@ import { getLabFolderName } from "./lab.ts";
 import { movePorts } from "./lab-ports.ts";
 import { type LabEnvironment, type LabText, parseLabText, selectLabText } from "./lab-text.ts";
 import { readTypeFiles, typeFileNames, writeMissingFiles } from "./project-types.ts";
-
-/** The folder to which a reset moves the student's files. Later resets use `before-reset-2`, and so on. */
-const keptFolder = "before-reset";
-const keptFolders = /^before-reset(-\d+)?$/;
 
 export type LabTexts = Readonly<Record<Language, LabText>>;
 
@@ -143,7 +141,7 @@ export async function clearFolder(
 ): Promise<string[]> {
   if ((await fs.stat(folder)) === null) return [];
   const given = new Set([...files.keys(), ...typeFileNames].map((name) => name.split("/")[0]));
-  const added = (await fs.list(folder)).filter((name) => !keptFolders.test(name) && !given.has(name));
+  const added = (await fs.list(folder)).filter((name) => !isBackupFolder(name) && !given.has(name));
   const kept: string[] = [];
   for (const name of added) kept.push(await keep(fs, folder, name));
   return kept;
@@ -152,7 +150,7 @@ export async function clearFolder(
 /** Moves a file to the backup folder, and returns its new path. */
 async function keep(fs: Runtime["fs"], folder: string, name: string): Promise<string> {
   for (let time = 1; ; time++) {
-    const backupPath = `${keptFolder}${time === 1 ? "" : `-${time}`}/${name}`;
+    const backupPath = `${backupFolders.reset}${time === 1 ? "" : `-${time}`}/${name}`;
     const path = `${folder}/${backupPath}`;
     if ((await fs.stat(path)) !== null) continue;
     await fs.makeDirectory(dirname(path));

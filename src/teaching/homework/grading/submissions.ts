@@ -1,5 +1,5 @@
 /** Finds the submissions in a folder, and the topology in each, however a student has packed it. */
-import { escapeControls, type StormLabError } from "../../../platform/base/index.ts";
+import { escapeControls, isBackupFolder, type StormLabError } from "../../../platform/base/index.ts";
 import { extname, join } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import {
@@ -19,7 +19,7 @@ import { archiveExtension, groupSubmissions, type Submission, sourceExtension } 
 /** A course site wraps the student's archive in another, and the student's may contain a third with the code. */
 const archiveDepthMax = 3;
 /** These subfolders hold copies or build output, not the answer. */
-const copyFolder = /(^|\/)(solution|starter|before-reset(-\d+)?|target|old|backup|bak|旧版本?|备份)\//i;
+const copyFolder = /(^|\/)(solution|starter|target|old|backup|bak|旧版本?|备份)\//i;
 
 /** Every entry that is not hidden counts, so that no student is skipped silently. `excluded` has absolute paths. */
 export async function listSubmissions(
@@ -109,12 +109,16 @@ function findRoot(student: string, files: FileTree, { topology, mainClass }: Hom
     const root = first.slice(0, -marker.length);
     // A pom.xml below another one belongs to a module.
     const belongsToFirst = (path: string) =>
-      path.startsWith(root) && (marker === "pom.xml" || copyFolder.test(path.slice(root.length)));
+      path.startsWith(root) && (marker === "pom.xml" || isInCopy(path.slice(root.length)));
     const second = others.find((path) => !belongsToFirst(path));
     if (second !== undefined) throw twoVersionsError(student, first, second);
     return root;
   }
   return "";
+}
+
+function isInCopy(path: string): boolean {
+  return copyFolder.test(path) || path.split("/").some(isBackupFolder);
 }
 
 /** Only the teacher can say whether topology.ts or topology-final.ts counts. */
