@@ -24,6 +24,7 @@ export type ErrorCode =
   | "SL-CHILD-TALK"
   | "SL-CHILD-UNTOLD"
   | "SL-CLASS-AWAY"
+  | "SL-CLASS-DAMAGED"
   | "SL-CLASS-LAB"
   | "SL-CLASS-NONE"
   | "SL-CLASS-PORT"

@@ -73,7 +73,8 @@ export async function joinClass(computer: Computer, lookup: Lookup, options: Joi
   const workFolder = await prepareWorkFolder(computer, profile, number, options.workingDirectory);
   // All events are sent again, in case the teacher has restored the class from a backup.
   await updateSyncState(runtime, profile, { sent: 0, note, workFolder });
-  if (previous !== null && isTransferable(previous, lookup)) await adoptWork(computer, previous, profile, options);
+  if (previous !== null && previous.id !== account.id && isTransferable(previous, lookup))
+    await adoptWork(computer, previous, profile, options);
   await adoptWork(computer, null, profile, options);
   const session = { address, classId, className, number, ...account, isShared, joinedMs, workFolder };
   await using member = new ClassMember(computer, session);

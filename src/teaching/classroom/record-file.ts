@@ -1,5 +1,7 @@
 /** Stores one small record as JSON. The file is complete even after a power failure. */
+
 import * as z from "zod";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import {
   dataFormats,
@@ -14,12 +16,22 @@ import { generateId } from "./identity.ts";
 
 const versioned = z.looseObject({ v: z.number() });
 
-/** Returns null if the file is missing or damaged. Throws SL-DATA-FORMAT. */
+/** Returns null if the file is missing. Throws SL-CLASS-DAMAGED and SL-DATA-FORMAT. */
 export async function readRecord<T>({ fs }: Runtime, path: string, schema: z.ZodType<T>): Promise<T | null> {
-  const value = parseJson(versioned, (await readTextIfExists(fs, path)) ?? "null");
-  if (value === null) return null;
-  requireDataFormat("classRecord", value.v, path);
-  return schema.safeParse(value).data ?? null;
+  const text = await readTextIfExists(fs, path);
+  if (text === null) return null;
+  // Notepad may add a byte order mark, which `trim` removes.
+  const value = parseJson(versioned, text.trim());
+  if (value !== null) requireDataFormat("classRecord", value.v, path);
+  const record = schema.safeParse(value);
+  if (!record.success) throw damagedError(path);
+  return record.data;
+}
+
+/** Treats a damaged record as missing, and rethrows other errors. Use it for records that the next join recreates. */
+export function ignoreDamaged(error: unknown): null {
+  if (damagedError.is(error)) return null;
+  throw error;
 }
 
 export function writeRecord(runtime: Runtime, path: string, record: object): Promise<void> {
@@ -31,3 +43,24 @@ export async function writeDurably(runtime: Runtime, path: string, bytes: Uint8A
   await makeDurableDirectory(runtime.fs, dirname(path));
   await replaceFile(runtime.fs, path, bytes, `.${generateId(runtime, 4)}.tmp`);
 }
+
+const damagedError = defineError({
+  code: "SL-CLASS-DAMAGED",
+  meaning: { en: "A file with a class's settings or marks is damaged.", zh: "保存课堂设置或成绩的文件已损坏。" },
+  hint: {
+    en:
+      "Restore the file from a backup, or delete it; the students' work stays. After deleting marks, run grade again. " +
+      "After deleting class.json, serve the class with its name, roster and labs, and reset each PIN.",
+    zh:
+      "从备份恢复这个文件，或者删除它；学生的实验不受影响。删除成绩文件后，请重新运行 grade。" +
+      "删除 class.json 后，请用原来的名字、名单和实验重新开放课堂，并重置每个人的 PIN。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (path: string) => ({
+    what: { en: `${path} is damaged`, zh: `${path} 已损坏` },
+    why: {
+      en: "it was edited or copied incompletely, or the disk has failed",
+      zh: "它被改动过、没有复制完整，或者磁盘出了故障",
+    },
+  }),
+});

@@ -6,7 +6,7 @@ import * as z from "zod";
 import type { Runtime } from "../../runtime/index.ts";
 import { count, id, name, receipt, studentNumber, time, token } from "./fields.ts";
 import { sharedSessionMs } from "./identity.ts";
-import { readRecord, writeRecord } from "./record-file.ts";
+import { ignoreDamaged, readRecord, writeRecord } from "./record-file.ts";
 
 export interface Computer {
   readonly runtime: Runtime;
@@ -48,7 +48,7 @@ export type SyncState = z.infer<typeof syncRecord>;
 
 /** Returns the latest session, even if it has ended. Null means that nobody has joined on this computer. */
 export async function readSession({ runtime, labsHome }: Computer): Promise<Session | null> {
-  const session = await readRecord(runtime, `${labsHome}/session.json`, sessionRecord);
+  const session = await readRecord(runtime, `${labsHome}/session.json`, sessionRecord).catch(ignoreDamaged);
   const isExpired = session?.isShared && Math.abs(runtime.clock.nowMs() - session.joinedMs) > sharedSessionMs;
   return isExpired ? { ...session, key: null } : session;
 }
@@ -75,7 +75,7 @@ export function getProfileFolder({ labsHome }: Computer, student: Pick<Session, 
 
 export async function readSyncState(runtime: Runtime, profile: string): Promise<SyncState> {
   return (
-    (await readRecord(runtime, `${profile}/sync.json`, syncRecord)) ?? {
+    (await readRecord(runtime, `${profile}/sync.json`, syncRecord).catch(ignoreDamaged)) ?? {
       sent: 0,
       note: 0,
       receipts: [],

@@ -218,6 +218,21 @@ describe("the records of a class", () => {
       assert.deepEqual((await readMarks(runtime, store)).get("sums")?.marks, []);
     }));
 
+  it("are not replaced if they are damaged, and the error's hint recovers the class", () =>
+    withStudent(async (room, pc, member) => {
+      const { runtime, store } = await room.openClass();
+      const damaged = { code: "SL-CLASS-DAMAGED" };
+      await writeFolder(runtime.fs, toTree({ "class.json": '{"v":1,"id', "marks/sums.json": '{"v":1}' }), store.folder);
+      await assert.rejects(room.serve(), damaged);
+      await assert.rejects(readMarks(runtime, store), damaged);
+      await pc.finishStep("two");
+      await runtime.fs.remove(`${store.folder}/class.json`);
+      await room.serve();
+      await store.postNote({ kind: "reset-pin", student: member.session.id });
+      await pc.join("1", { pin: "new", confirmOwnWork: async () => true });
+      assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
+    }));
+
   it("stay readable if they predate student numbers", () =>
     Room.run(async (room) => {
       const events = [
