@@ -5,7 +5,7 @@ import type { BoardLab } from "./board.ts";
 import { formatLocalTime } from "./delivery-text.ts";
 import { findByNumber } from "./identity.ts";
 import type { LabMarks } from "./marks.ts";
-import type { Student } from "./student.ts";
+import type { StepHelp, Student } from "./student.ts";
 
 export interface TableInput {
   readonly students: readonly Student[];
@@ -67,7 +67,8 @@ export function formatStepsCsv({ students, labs, isAnonymous }: TableInput): str
       lab.steps.flatMap(({ id, title }) => {
         const step = student.progress.labs.get(lab.id)?.steps.get(id);
         if (step === undefined) return [];
-        const { begunMs, doneMs, checks, hints, solutionShown, prediction, reality, seen } = step;
+        const { begunMs, doneMs, checks, prediction, reality, seen } = step;
+        const { hints, solutionShown } = student.help.get(`${lab.id}/${id}`) ?? step;
         const seconds = doneMs === null ? "" : Math.round((doneMs - begunMs) / 1000);
         const times = [begunMs, doneMs].map((ms) => (ms === null ? "" : new Date(ms).toISOString()));
         const rest = [checks, hints, solutionShown ? "yes" : "no", prediction ?? "", reality ?? "", seen ?? ""];
@@ -83,14 +84,11 @@ function identify({ number, name }: Student, index: number, isAnonymous: boolean
 }
 
 function listColumns(id: string, lab: BoardLab | undefined, graded: LabMarks | undefined): Column[] {
-  const sum =
-    (measure: (step: StepProgress) => number) =>
-    ({ progress }: Student) => {
-      const steps = progress.labs.get(id)?.steps;
-      return steps === undefined
-        ? ""
-        : Math.round([...steps.values()].reduce((total, step) => total + measure(step), 0));
-    };
+  const sum = (measure: (student: Student) => number[]) => (student: Student) =>
+    student.progress.labs.has(id) ? Math.round(measure(student).reduce((total, each) => total + each, 0)) : "";
+  const sumHelp = (kind: keyof StepHelp) =>
+    sum(({ help }) => [...help].map(([key, used]) => (key.startsWith(`${id}/`) ? Number(used[kind]) : 0)));
+  const getMinutes = ({ begunMs, doneMs }: StepProgress) => Math.max(0, (doneMs ?? begunMs) - begunMs) / 60_000;
   const getHandInTime = ({ receipts }: Student) => {
     const receipt = receipts.findLast((each) => each.lab === id);
     return receipt === undefined ? "" : formatLocalTime(receipt.atMs);
@@ -104,9 +102,9 @@ function listColumns(id: string, lab: BoardLab | undefined, graded: LabMarks | u
       lab === undefined ? "steps_done" : `steps_done_of_${lab.steps.length}`,
       ({ mostStepsDone, progress }) => mostStepsDone.get(id) ?? (progress.labs.has(id) ? 0 : ""),
     ],
-    ["minutes", sum(({ begunMs, doneMs }) => Math.max(0, (doneMs ?? begunMs) - begunMs) / 60_000)],
-    ["hints", sum(({ hints }) => hints)],
-    ["solutions_shown", sum(({ solutionShown }) => Number(solutionShown))],
+    ["minutes", sum(({ progress }) => [...(progress.labs.get(id)?.steps.values() ?? [])].map(getMinutes))],
+    ["hints", sumHelp("hints")],
+    ["solutions_shown", sumHelp("solutionShown")],
     ["handed_in", getHandInTime],
   ];
   if (graded !== undefined) columns.push([`mark_of_${graded.maxPoints}`, getMark]);

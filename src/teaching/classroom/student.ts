@@ -1,6 +1,6 @@
 /** Computes a student's record from the lines of an append-only file. This code is pure. */
 import * as z from "zod";
-import { applyEvent, type LabEvent, noProgress, type Progress } from "../lab-engine/index.ts";
+import { applyEvent, type LabEvent, noProgress, type Progress, type StepProgress } from "../lab-engine/index.ts";
 import { count, labsMax, name, type Receipt, receipt, stepsMax, time, token } from "./fields.ts";
 import type { StudentName } from "./identity.ts";
 import { type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.ts";
@@ -46,26 +46,31 @@ export interface Student extends StudentName {
   readonly progress: Progress;
   /** The most steps that were ever done in each lab, so that repeating a lab costs no credit. */
   readonly mostStepsDone: ReadonlyMap<string, number>;
+  /** The most help that was ever used, by `LAB/STEP`, so that a reset does not hide it. */
+  readonly help: ReadonlyMap<string, StepHelp>;
   /** Oldest first. */
   readonly receipts: readonly Receipt[];
   /** The worst problem of the student's cluster. Null means that none is known. */
   readonly problem: SharedProblem | null;
 }
 
+export type StepHelp = Pick<StepProgress, "hints" | "solutionShown">;
+
 /** An event counts as late if the lab has a step that is newer by this much. Clocks agree only roughly. */
 const lateMs = 60_000;
 
 export function createEmptyStudent(id: string, { number, name }: StudentName): Student {
   const contact = { login: null, hasLeft: false, wrongPinsMs: [], lastMs: 0, silentSinceMs: null };
-  return { id, number, name, ...contact, progress: noProgress, mostStepsDone: new Map(), receipts: [], problem: null };
+  const work = { progress: noProgress, mostStepsDone: new Map(), help: new Map(), receipts: [] };
+  return { id, number, name, ...contact, ...work, problem: null };
 }
 
 /** Returns null until the student has joined. */
 export function applyStudentLine(id: string, student: Student | null, line: StudentLine): Student | null {
   if (line.line === "joined") {
     const empty = createEmptyStudent(id, line);
-    const { progress, mostStepsDone, receipts } = student ?? empty;
-    return { ...empty, login: line, lastMs: line.atMs, progress, mostStepsDone, receipts };
+    const { progress, mostStepsDone, help, receipts } = student ?? empty;
+    return { ...empty, login: line, lastMs: line.atMs, progress, mostStepsDone, help, receipts };
   }
   if (student === null) return null;
   switch (line.line) {
@@ -94,6 +99,7 @@ export function applyStudentLine(id: string, student: Student | null, line: Stud
         lastMs,
         progress,
         mostStepsDone: done > (most.get(lab) ?? 0) ? new Map(most).set(lab, done) : most,
+        help: addHelp(student.help, progress, lab),
       };
     }
   }
@@ -102,6 +108,19 @@ export function applyStudentLine(id: string, student: Student | null, line: Stud
 /** Returns the latest receipt of each lab, by the lab's id. */
 export function getLatestReceipts(receipts: readonly Receipt[]): Map<string, Receipt> {
   return new Map(receipts.map((each) => [each.lab, each]));
+}
+
+function addHelp(before: Student["help"], progress: Progress, lab: string): Student["help"] {
+  let help = before;
+  for (const [id, step] of progress.labs.get(lab)?.steps ?? []) {
+    const key = `${lab}/${id}`;
+    const known = help.get(key) ?? { hints: 0, solutionShown: false };
+    const hints = Math.max(known.hints, step.hints);
+    const solutionShown = known.solutionShown || step.solutionShown;
+    const isNew = hints !== known.hints || solutionShown !== known.solutionShown;
+    if (isNew && help.size < labsMax * stepsMax) help = new Map(help).set(key, { hints, solutionShown });
+  }
+  return help;
 }
 
 /** Events from another computer may arrive weeks late. They add steps, but must not undo newer work. */

@@ -233,6 +233,18 @@ describe("the records of a class", () => {
       assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
     }));
 
+  it("count hints and shown solutions after a reset, as they count steps", () =>
+    withStudent(async (room, pc) => {
+      const file = await pc.openProgress();
+      await file.add({ lab: "sums", event: "hinted", step: "one", hint: 3 });
+      await file.add({ lab: "sums", event: "solution-shown", step: "one" });
+      await file.add({ lab: "sums", event: "lab-reset" });
+      await pc.sync();
+      await pc.join("1");
+      const students = (await room.openClass()).store.rows;
+      assert.match(formatResultsCsv({ students, labs: [], isAnonymous: false }, new Map()), /Student 1,1,0,3,1,/);
+    }));
+
   it("stay readable if they predate student numbers", () =>
     Room.run(async (room) => {
       const events = [
