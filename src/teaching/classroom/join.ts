@@ -2,7 +2,7 @@
 import { makeDurableDirectory } from "../../runtime/index.ts";
 import { ProgressFile } from "../lab-engine/index.ts";
 import { ClassConnection } from "./connection.ts";
-import { type Delivery, listUnsentLabs } from "./delivery.ts";
+import { type Delivery, listUnsentLabs, readLocalWork } from "./delivery.ts";
 import { toNumberKey } from "./identity.ts";
 import type { ClassAddress } from "./join-code.ts";
 import { ClassMember } from "./member.ts";
@@ -73,13 +73,16 @@ export async function joinClass(computer: Computer, lookup: Lookup, options: Joi
   const workFolder = await prepareWorkFolder(computer, profile, number, options.workingDirectory);
   // All events are sent again, in case the teacher has restored the class from a backup.
   await updateSyncState(runtime, profile, { sent: 0, note, workFolder });
-  if (previous !== null && previous.id !== account.id && isTransferable(previous, lookup))
-    await adoptWork(computer, previous, profile, options);
-  await adoptWork(computer, null, profile, options);
   const session = { address, classId, className, number, ...account, isShared, joinedMs, workFolder };
   await using member = new ClassMember(computer, session);
   await options.onSignedIn?.(member);
-  const restored = await restoreLabs(member, { findStarter: options.findStarter, skewMs: nowMs - joinedMs });
+  const restoreOptions = { findStarter: options.findStarter, skewMs: nowMs - joinedMs };
+  const canTransfer = previous !== null && previous.id !== account.id && isTransferable(previous, lookup);
+  const restored = [
+    ...(canTransfer ? await adoptWork(member, previous, options, restoreOptions) : []),
+    ...(await adoptWork(member, null, options, restoreOptions)),
+    ...(await restoreLabs(member, restoreOptions)),
+  ];
   await writeSession(computer, session);
   return { session, restored, delivery: await member.sync() };
 }
@@ -104,20 +107,29 @@ async function prepareWorkFolder(
   return folder;
 }
 
-/** Moves the progress of `owner` into `profile`, if the student says that it is theirs. The lab folders stay. */
+/**
+ * Moves the progress of `owner` into the member's profile, if the student says that it is theirs. The lab folders stay.
+ * Returns the labs that had to be restored first.
+ */
 async function adoptWork(
-  computer: Computer,
+  member: ClassMember,
   owner: Session | null,
-  profile: string,
   options: JoinOptions,
-): Promise<void> {
+  restoreOptions: RestoreOptions,
+): Promise<RestoredLab[]> {
+  const { computer, profile, session } = member;
   const { runtime } = computer;
   const source = getProfileFolder(computer, owner);
   const found = await ProgressFile.open(runtime, source);
   const { labs } = found.progress;
-  if (labs.size === 0 || !(await options.confirmOwnWork([...labs.values()].map(({ folder }) => folder)))) return;
+  if (labs.size === 0 || !(await options.confirmOwnWork([...labs.values()].map(({ folder }) => folder)))) return [];
+  // An adopted folder replaces the student's own folder of that lab, whose unsent changes would then never be sent.
+  const hasUnsent = (await listUnsentLabs(computer, session)).some((lab) => labs.has(lab));
+  const restored = hasUnsent ? await restoreLabs(member, restoreOptions) : [];
+  if (hasUnsent) await member.send(await readLocalWork(runtime, profile));
   await dropReceipts(runtime, profile, [...labs.keys()]);
   await (await ProgressFile.open(runtime, profile)).addLines(found.lines);
   await runtime.fs.remove(found.path);
   await runtime.fs.syncDirectory(source);
+  return restored;
 }

@@ -58,7 +58,7 @@ export class ClassMember implements AsyncDisposable {
     const { runtime } = this.computer;
     const work = await readLocalWork(runtime, this.profile);
     const failure =
-      this.session.key === null ? "signed-out" : await this.#send(work, problem).then(() => null, toFailure);
+      this.session.key === null ? "signed-out" : await this.send(work, problem).then(() => null, toFailure);
     if (failure === "signed-out" || (failure === "other-class" && this.session.isShared)) await this.#endSession();
     return { failure, ...compareWork(work, await readSyncState(runtime, this.profile)) };
   }
@@ -152,7 +152,8 @@ export class ClassMember implements AsyncDisposable {
     return this.connection[Symbol.asyncDispose]();
   }
 
-  async #send({ file, labs }: LocalWork, problem?: SharedProblem | null): Promise<void> {
+  /** Sends new events and changed files. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  async send({ file, labs }: LocalWork, problem?: SharedProblem | null): Promise<void> {
     const { receipts } = await this.sendEvents(file, problem);
     await updateSyncState(this.computer.runtime, this.profile, { receipts });
     for (const [lab, { files }] of listChanged(labs, receipts)) await this.saveReceipt(await this.#upload(lab, files));

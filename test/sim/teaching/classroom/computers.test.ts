@@ -85,6 +85,18 @@ describe("a shared computer", () => {
       await pc.join("3", { confirmOwnWork: () => assert.fail("the work is offered twice") });
     }));
 
+  it("keeps unsent changes if the student starts the same lab again while signed out", () =>
+    afterLesson(async (room, pc) => {
+      await pc.write({ "src/A.java": "unsent" });
+      await (await room.openClass()).store.postNote({ kind: "dismiss" });
+      await pc.sync();
+      await pc.start();
+      await pc.write({ "src/B.java": "signed out" });
+      await pc.join("1", { confirmOwnWork: yes });
+      const expected = { ...starter, "src/A.java": "unsent", "src/B.java": "signed out" };
+      assert.deepEqual(await (await joinAt(room, "other")).read(), expected);
+    }));
+
   it("moves work to the right student number after the teacher has undone a wrong claim", () =>
     afterLesson(async (room) => {
       const pc = await joinAt(room, "second");
