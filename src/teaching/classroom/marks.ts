@@ -8,7 +8,15 @@ import { readRecord, writeRecord } from "./record-file.ts";
 const labMarks = z.object({
   maxPoints: z.number(),
   /** `id` is the claim whose work was graded. Without points, `status` says why there are none. */
-  marks: z.array(z.object({ id: z.string(), number: z.string(), points: z.number().nullable(), status: z.string() })),
+  marks: z.array(
+    z.object({
+      id: z.string(),
+      number: z.string(),
+      points: z.number().nullable(),
+      status: z.string(),
+      isFromFolder: z.boolean().optional(),
+    }),
+  ),
 });
 export type LabMarks = z.infer<typeof labMarks>;
 
@@ -26,7 +34,10 @@ export function listHandIns(store: ClassStore, lab: string, untilMs = Number.POS
     });
 }
 
-/** Students who are not in `graded` keep their earlier marks, unless the lab's maximum has changed. */
+/**
+ * Students who are not in `graded` keep their earlier marks, unless the lab's maximum has changed. So does a student
+ * whose files were graded from a folder, if the class's own copy is missing or cannot be graded.
+ */
 export async function saveMarks(
   runtime: Runtime,
   store: ClassStore,
@@ -35,9 +46,11 @@ export async function saveMarks(
   graded: readonly Omit<LabMarks["marks"][number], "id">[],
 ): Promise<void> {
   const before = (await readMarks(runtime, store)).get(lab);
-  const known = [...graded, ...(before?.maxPoints === maxPoints ? before.marks : [])];
+  const earlier = before?.maxPoints === maxPoints ? before.marks : [];
   const marks = store.rows.flatMap(({ id, number }) => {
-    const mark = findByNumber(known, number);
+    const old = findByNumber(earlier, number);
+    const latest = findByNumber(graded, number) ?? old;
+    const mark = old?.isFromFolder && !latest?.isFromFolder && latest?.points === null ? old : latest;
     return mark === undefined ? [] : [{ ...mark, id }];
   });
   await writeRecord(runtime, `${store.folder}/marks/${lab}.json`, { maxPoints, marks });

@@ -59,7 +59,9 @@ export function storeMarks(
   const marks = grades.flatMap((grade) => {
     const status = getStatus(grade);
     if (grade.rosterEntry == null || (isFolder && status === "missing")) return [];
-    return [{ number: grade.rosterEntry.number, points: getPoints(homework, grade).total, status }];
+    return [
+      { number: grade.rosterEntry.number, points: getPoints(homework, grade).total, status, isFromFolder: isFolder },
+    ];
   });
   const maxPoints = homework.checks.reduce((sum, { points }) => sum + points, 0);
   return saveMarks(runtime, store, homework.id, maxPoints, marks);

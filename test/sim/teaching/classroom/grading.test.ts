@@ -1,7 +1,9 @@
 /** Which of a student's files are built and graded, and which mark the class keeps. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SourceTree } from "../../../../src/java/build/source-tree.ts";
+import { readMarks, saveMarks } from "../../../../src/teaching/classroom/index.ts";
 import { readSubmission } from "../../../../src/teaching/homework/grading/submissions.ts";
 import type { Homework } from "../../../../src/teaching/homework/homework-file.ts";
 import { type Desk, Room } from "./room.ts";
@@ -38,5 +40,18 @@ describe("a folder that a join has updated", () => {
       const parts = [{ entry: "student-1", name: "student-1" }];
       const files = await readSubmission(pc.fs, homework, "/home", { student: "1", parts });
       assert.equal(new TextDecoder().decode(files.get("topology.ts")), "better");
+    }));
+});
+
+describe("a mark for files from a folder", () => {
+  it("stays when the class is graded again, until the class's copy gets a mark", () =>
+    withAnswer(async (room) => {
+      const { runtime, store } = await room.openClass();
+      const save = async (points: number | null, isFromFolder = false) => {
+        const status = points === null ? "missing" : "partial";
+        await saveMarks(runtime, store, "sums", 10, [{ number: "1", points, status, isFromFolder }]);
+        return (await readMarks(runtime, store)).get("sums")?.marks[0]?.points;
+      };
+      assert.deepEqual([await save(8, true), await save(null), await save(9), await save(null)], [8, 8, 9, null]);
     }));
 });
