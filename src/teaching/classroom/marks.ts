@@ -20,16 +20,20 @@ const labMarks = z.object({
 });
 export type LabMarks = z.infer<typeof labMarks>;
 
-/** Returns each student's last version up to `untilMs`, as a submission in the class's folder. */
+/** Returns each student's last version up to `untilMs`, and the earlier ones, with paths in the class's folder. */
 export function listHandIns(store: ClassStore, lab: string, untilMs = Number.POSITIVE_INFINITY) {
   return store.rows
     .filter(({ number }) => number !== "")
     .map(({ id, number, name, receipts }) => {
-      const receipt = receipts.findLast((each) => each.lab === lab && each.atMs <= untilMs);
+      const versions = receipts
+        .filter((each) => each.lab === lab && each.atMs <= untilMs)
+        .map(({ digest }) => ({ entry: getWorkPath(id, digest), name: `${number}.zip` }))
+        .reverse();
       return {
         student: number,
         rosterEntry: { number, name, siteId: findByNumber(store.info.roster ?? [], number)?.siteId ?? "" },
-        parts: receipt === undefined ? [] : [{ entry: getWorkPath(id, receipt.digest), name: `${number}.zip` }],
+        parts: versions.slice(0, 1),
+        earlier: versions.slice(1),
       };
     });
 }

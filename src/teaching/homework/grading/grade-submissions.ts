@@ -1,4 +1,5 @@
 /** Grades all submissions in a folder. A broken submission affects only its own row. */
+
 import { escapeControls, exitCodes, isStormLabError, must, settleAll } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import type { Language, Text } from "../../../platform/i18n/index.ts";
@@ -23,6 +24,7 @@ import { findTopologyArgs } from "../topology-args.ts";
 import { gradeFolderError } from "./errors.ts";
 import { estimateRemainingMs, type Grade, getName } from "./grade.ts";
 import { GradeFolder } from "./grade-folder.ts";
+import { type HandIn, selectVersion } from "./hand-ins.ts";
 import { groupIdentical, hashChanges } from "./identical-changes.ts";
 import { applyRoster, type ListedSubmission, type RosterEntry } from "./roster.ts";
 import { readRoster } from "./roster-file.ts";
@@ -39,7 +41,7 @@ export interface GradeOptions {
   /** The students of a class, which replace `roster`. */
   readonly students?: readonly RosterEntry[];
   /** What a class has received, with paths in `submissions`. Default: the entries of that folder. */
-  readonly handIns?: readonly ListedSubmission[];
+  readonly handIns?: readonly HandIn[];
   /** The absolute path of the folder for the grades. */
   readonly output: string;
   /** storm-lab's home and version. A new version invalidates the saved judgements. */
@@ -278,7 +280,10 @@ async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Ho
 
 async function listRows(runtime: Runtime, options: GradeOptions, homework: Homework): Promise<ListedSubmission[]> {
   const { roster, students, handIns } = options;
-  if (handIns !== undefined) return [...handIns];
+  if (handIns !== undefined) {
+    const starter = await readStarters(runtime.fs, homework);
+    return Promise.all(handIns.map((each) => selectVersion(runtime.fs, options.submissions, starter, each)));
+  }
   const submissions = await requireSubmissions(runtime, options, homework);
   const entries = students ?? (roster === null ? null : await readRoster(runtime.fs, roster));
   return entries === null ? submissions : applyRoster(entries, submissions);
@@ -315,7 +320,7 @@ async function surveySubmissions(
   folder: string,
   submissions: readonly Submission[],
 ): Promise<{ readonly hasJava: boolean; readonly identical: Submission[][] }> {
-  const starter = await readFolder(fs, homework.folder, (path) => /^(java$|(java\/)?starter(\/|$))/.test(path));
+  const starter = await readStarters(fs, homework);
   const fingerprints = new Map<Submission, string | null>();
   let hasJava = false;
   for (const submission of submissions) {
@@ -326,6 +331,11 @@ async function surveySubmissions(
     fingerprints.set(submission, hashChanges(starter, files));
   }
   return { hasJava, identical: groupIdentical(fingerprints) };
+}
+
+/** Returns the starter files of all languages. */
+function readStarters(fs: FileSystem, homework: Homework): Promise<FileTree> {
+  return readFolder(fs, homework.folder, (path) => /^(java$|(java\/)?starter(\/|$))/.test(path));
 }
 
 function isJava(homework: Homework, files: FileTree): boolean {

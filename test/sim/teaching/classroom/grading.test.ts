@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SourceTree } from "../../../../src/java/build/source-tree.ts";
-import { readMarks, saveMarks } from "../../../../src/teaching/classroom/index.ts";
+import { listHandIns, readMarks, saveMarks } from "../../../../src/teaching/classroom/index.ts";
+import { selectVersion } from "../../../../src/teaching/homework/grading/hand-ins.ts";
 import { readSubmission } from "../../../../src/teaching/homework/grading/submissions.ts";
 import type { Homework } from "../../../../src/teaching/homework/homework-file.ts";
-import { type Desk, Room } from "./room.ts";
+import { type Desk, Room, starter, toTree } from "./room.ts";
 
 /** Student 1 has handed in the starter from `pc`, and then an answer. */
 function withAnswer(body: (room: Room, pc: Desk) => Promise<void>): Promise<void> {
@@ -53,5 +54,24 @@ describe("a mark for files from a folder", () => {
         return (await readMarks(runtime, store)).get("sums")?.marks[0]?.points;
       };
       assert.deepEqual([await save(8, true), await save(null), await save(9), await save(null)], [8, 8, 9, null]);
+    }));
+});
+
+describe("a lab that the student has reset", () => {
+  it("is graded by the earlier answer, until the student changes the code again", () =>
+    withAnswer(async (room, pc) => {
+      const handIn = async () => (await pc.sync())?.receipts[0]?.digest ?? assert.fail();
+      const assertGraded = async (digest: string) => {
+        const { runtime, store } = await room.openClass();
+        const versions = listHandIns(store, "sums")[0] ?? assert.fail();
+        const { parts } = await selectVersion(runtime.fs, store.folder, toTree(starter), versions);
+        assert.match(parts[0]?.entry ?? "", new RegExp(digest));
+      };
+      const answer = await handIn();
+      await pc.write({ ...starter, "topology.ts": null, "report/steps/one.json": "{}" });
+      assert.notEqual(await handIn(), answer);
+      await assertGraded(answer);
+      await pc.write({ "src/A.java": "second attempt" });
+      await assertGraded(await handIn());
     }));
 });
