@@ -25,6 +25,7 @@ export type ErrorCode =
   | "SL-CHILD-UNTOLD"
   | "SL-CLASS-AWAY"
   | "SL-CLASS-DAMAGED"
+  | "SL-CLASS-FOLDER"
   | "SL-CLASS-LAB"
   | "SL-CLASS-NONE"
   | "SL-CLASS-PORT"

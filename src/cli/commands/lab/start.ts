@@ -19,6 +19,7 @@ import { resolveCluster } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import { offerJdkToNodes } from "../node-jdk-offer.ts";
 import { chooseLanguage } from "./choose-language.ts";
+import { addMissingData, requireHandedInFolder } from "./class-folder.ts";
 import {
   buildShellSetup,
   createSession,
@@ -52,6 +53,7 @@ export async function runStart(
   const { lab, how } = choice;
   const session = new LabSession(labContext.runtime, lab, labContext.file, () => openCluster(labContext, lab));
   const { folder } = input.options;
+  if (folder === undefined) await requireHandedInFolder(labContext, session);
   const start = () =>
     startLab(labContext.provisionContext, session, {
       root: labContext.root,
@@ -64,6 +66,7 @@ export async function runStart(
     await (await import("../jdk-offer.ts")).offerJdk(context, error, input.options.fetchJdk);
     return start();
   });
+  if (goesOn) await addMissingData(labContext, session);
   const page = await loadPage(labContext, lab);
   const watches = context.stdout.interactive && process.stdin.isTTY === true && !input.options.manual;
   const resumed = goesOn ? `${t("resumed")}\n\n` : "";

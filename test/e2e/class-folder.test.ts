@@ -1,0 +1,35 @@
+/** `lab start` with a lab whose files the class keeps. */
+import assert from "node:assert/strict";
+import { appendFile, readFile, rm } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { exitCodes } from "../../src/platform/base/index.ts";
+import { createTemporaryDirectory } from "../kit/index.ts";
+import { createComputer, runAt, serveAt } from "./class-term.ts";
+
+describe("storm-lab lab start in a class", () => {
+  it("does not start over in a deleted folder, and adds the inputs of a lab that was accepted after joining", async () => {
+    await using room = await createTemporaryDirectory();
+    const teacher = await createComputer(room.join("teacher"));
+    await runAt(teacher, "new lab orders");
+    await using server = await serveAt(teacher, "--lab", "orders");
+    const startAt = async (name: string) => {
+      const computer = await createComputer(room.join(name));
+      await runAt(computer, `class join ${server.code} --number 1 --name Chen --yes`);
+      await runAt(computer, "class fetch --yes");
+      await runAt(computer, "lab start orders");
+      return computer;
+    };
+    const first = await startAt("first");
+    await appendFile(room.join("first/student-1/lab-101-orders/topology.ts"), "// my answer\n");
+    await runAt(first, "lab show");
+    await rm(room.join("first/student-1"), { recursive: true });
+    assert.match(await runAt(first, "lab start orders", { exitCode: exitCodes.conflict }), /SL-CLASS-FOLDER/);
+    await startAt("second");
+    const read = (path: string) => readFile(room.join(path), "utf8");
+    assert.match(await read("second/student-1/lab-orders/topology.ts"), /my answer/);
+    assert.equal(
+      await read("second/student-1/lab-orders/inputs/monday.txt"),
+      await read("teacher/orders/inputs/monday.txt"),
+    );
+  });
+});
