@@ -130,9 +130,11 @@ Accept it only if your teacher's screen shows the same fingerprint: {fingerprint
   },
   leftShared: {
     en: `You are signed out. Other users of this computer can still open {folder}
-You may delete that folder: your source files are restored when you next join.`,
+You may delete that folder: your source files are restored when you next join.
+First copy any other files that you need, such as documents, pictures and jars.`,
     zh: `你已退出课堂。这台电脑的其他用户仍能打开 {folder}
-你可以删除这个文件夹：下次加入时会恢复你的源文件。`,
+你可以删除这个文件夹：下次加入时会恢复你的源文件。
+文档、图片和 jar 等其他文件不会恢复，请先自己备份。`,
   },
   leftUnsent: {
     en: "You are signed out. Join again on this computer to send the rest, or take a copy of {folder}",
