@@ -15,7 +15,7 @@ export async function requireHandedInFolder(
   if (receipts.some((each) => each.lab === lab.id)) throw lostFolderError(progress.folder, lab.id);
 }
 
-/** A lab that was restored before the student accepted it has only its source files. This adds its inputs and libraries. */
+/** Adds inputs and libraries, which a lab lacks if it was restored before the student accepted it. */
 export async function addMissingData(
   { runtime, root, student }: LabContext,
   { lab, progress }: LabSession,

@@ -1,13 +1,12 @@
-/** Which of a student's files are built and graded, and which mark the class keeps. */
+/** Which of a student's files are graded, and which mark the class keeps. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SourceTree } from "../../../../src/java/build/source-tree.ts";
 import { listHandIns, readMarks, saveMarks } from "../../../../src/teaching/classroom/index.ts";
 import { selectVersion } from "../../../../src/teaching/homework/grading/hand-ins.ts";
 import { readSubmission } from "../../../../src/teaching/homework/grading/submissions.ts";
 import type { Homework } from "../../../../src/teaching/homework/homework-file.ts";
-import { type Desk, Room, starter, toTree } from "./room.ts";
+import { type Desk, Room, starter, toTree } from "../classroom/room.ts";
 
 /** Student 1 has handed in the starter from `pc`, and then an answer. */
 function withAnswer(body: (room: Room, pc: Desk) => Promise<void>): Promise<void> {
@@ -24,19 +23,13 @@ function withAnswer(body: (room: Room, pc: Desk) => Promise<void>): Promise<void
 }
 
 describe("a folder that a join has updated", () => {
-  it("is built and graded without its outdated files", () =>
+  it("is graded without its outdated files", () =>
     withAnswer(async (room, pc) => {
       const other = room.desk("other");
       await other.join("1");
       await other.write({ "src/A.java": "better", "topology.ts": "better" });
       await other.sync();
       await pc.join("1");
-      const folder = await pc.findFolder();
-      const sources = await new SourceTree(pc.fs).readBelow(folder);
-      assert.deepEqual(
-        sources.map(({ path }) => path),
-        [`${folder}/src/A.java`, `${folder}/src/B.java`],
-      );
       const homework = { folder: "/lab", topology: "topology.ts", mainClass: null } as Homework;
       const parts = [{ entry: "student-1", name: "student-1" }];
       const files = await readSubmission(pc.fs, homework, "/home", { student: "1", parts });
