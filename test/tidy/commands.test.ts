@@ -80,7 +80,7 @@ describe("the command table", () => {
       languages.flatMap((language) => findCommands(hint[language], inSentence, code)),
     );
     assert.deepEqual(await findRejected(lines), []);
-    // A command with any number of arguments would take the rest of its sentence for them.
+    // A variadic command would parse the rest of the sentence as arguments.
     assert.deepEqual(
       lines.filter(({ args }) => args.some((word) => /^(a|and|it|of|on|or|the|to|with)$/.test(word))),
       [],
@@ -143,9 +143,7 @@ function findHints(tree: ts.Node): string[] {
   return texts;
 }
 
-/**
- * Where each occurrence can have its own hint, that of the definition is a general sentence. It has a test of its own.
- */
+/** Detects the generic hint of an error whose occurrences have their own hints. Such hints are tested separately. */
 function isGeneralHint({ parent: definition }: ts.PropertyAssignment): boolean {
   const find = (name: string) => definition.properties.find((property) => property.name?.getText() === name);
   const described = find("describe");
@@ -164,7 +162,7 @@ function findSuggested(tree: ts.Node): string[] {
   return lines;
 }
 
-/** A `1` stands for every value in a text, since it is both a name and a number. */
+/** Lists a node's strings, replacing each placeholder with `1`, which is valid as both a name and a number. */
 function listTexts(node: ts.Node): string[] {
   if (ts.isStringLiteralLike(node)) return [node.text];
   if (ts.isTemplateExpression(node))

@@ -1,4 +1,4 @@
-/** Checks the docstrings of the published packages: everything says what it is, and the examples compile. */
+/** Checks the docstrings of the published packages: every export is documented, and the examples compile. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import ts from "typescript";
@@ -141,7 +141,7 @@ function buildImports(example: string, entry: string, all: readonly Exported[]):
   return missing.map((each) => `import { ${formatSpecifier(each)} } from ${JSON.stringify(each.entry)};\n`).join("");
 }
 
-/** Compiles texts that are in no file. */
+/** Compiles in-memory sources, and returns the errors. */
 function findCompileErrors(files: ReadonlyMap<string, string>, before: ts.Program): string[] {
   const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists, readFile } = host;

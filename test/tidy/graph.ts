@@ -52,9 +52,9 @@ export function listLoadedFiles(files: readonly SourceFile[], path: string): str
 }
 
 /**
- * Returns unused exports as `path: name`, and files that nothing imports or starts.
- * What a test imports is not used by that, except what it takes through the entry point of another module,
- * or from the tests' own folders. The files in `free` are for everybody, or started by their path.
+ * Returns unused exports as `path: name`, and files that nothing imports or starts. A test's import counts as a use
+ * only if it goes through another module's entry point, or targets a test folder. Files in `free` are exempt, because
+ * they are public or started by path.
  */
 export function findUnusedExports(files: readonly SourceFile[], free: readonly string[]): string[] {
   const edges = new Map(files.map((file) => [file.path, listImports(file)]));

@@ -15,7 +15,7 @@ function getGroup({ path }: Module): string {
   return path.replace(/^src\//, "").replace(/\/.*/, "");
 }
 
-/** The rules for entry points hold each file to the table of modules. So it is enough to check the table. */
+/** The rules for entry points check each file against the table of modules. So it is enough to check the table. */
 function listUpwardImports(table: readonly Module[]): string[] {
   const getDepth = (module: Module) => layers.indexOf(getGroup(module));
   return table.flatMap((module) =>

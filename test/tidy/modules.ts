@@ -6,9 +6,9 @@
 export interface Module {
   /** A folder, or a file if the module has only one. */
   readonly path: string;
-  /** Its name in `mayImport`. Default: the last part of its path. */
+  /** The module's name in `mayImport`. Default: the last part of its path. */
   readonly name?: string;
-  /** What it is for, as Markdown. */
+  /** The module's purpose, in Markdown. */
   readonly job: string;
   /** The modules that it may import, by name. */
   readonly mayImport: readonly string[];

@@ -8,7 +8,7 @@ export interface SourceFile {
   /** The path from the repository's root, with `/`. */
   readonly path: string;
   readonly text: string;
-  /** Parsed at the first use. */
+  /** The syntax tree, parsed on first use. */
   readonly tree: ts.SourceFile;
 }
 

@@ -19,7 +19,7 @@ export type Example = readonly [path: string, text: string];
 export interface Import {
   /** The module name in the source. */
   readonly specifier: string;
-  /** The file that a relative name means, from the root. Undefined: a package. */
+  /** The root-relative file that a relative specifier resolves to. Undefined for a package. */
   readonly target: string | undefined;
   /** True: the import disappears when the types are removed. */
   readonly typeOnly: boolean;
@@ -27,7 +27,7 @@ export interface Import {
   readonly lazy: boolean;
   /** The imported names. Undefined: the whole module. */
   readonly names: readonly string[] | undefined;
-  /** True: the file does not use the names, it exports them again. */
+  /** Whether the file only re-exports the names. */
   readonly passedOn?: boolean;
   readonly line: number;
 }

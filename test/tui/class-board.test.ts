@@ -26,7 +26,7 @@ describe("the class board", { skip: tuiSkipped }, () => {
     };
     await runCommand("class", "join", joinCode, "--number", "7", "--name", "Anna", "--yes");
     await runCommand("lab", "start", "1", "--manual");
-    // A command of a lab does not wait long for the teacher. The next one tells and hears what is left.
+    // Lab commands wait only briefly for the teacher's server. The next command exchanges the remaining data.
     const isSeen = async () => {
       await runCommand("lab", "show");
       return /▸ Anna +◐ +·/.test(terminal.text) || undefined;

@@ -1,8 +1,8 @@
 /**
- * Plays a new user's first hour, from `npm start` to the end of lab 2, in two terminals.
- * The commands are read from the screen. What the lab leaves to the student is written below.
- * With `STORM_LAB_TRANSCRIPT=1`, the test also plays it in Chinese, and writes docs/first-hour.md and its
- * translation again. Then run `npm run translated -- docs/first-hour.zh.md`.
+ * Simulates a new user's first hour, from `npm start` to the end of lab 2, in two terminals. The commands are read from
+ * the screen. What the lab leaves to the student is written below. With `STORM_LAB_TRANSCRIPT=1`, the test also plays
+ * it in Chinese, and writes docs/first-hour.md and its translation again. Then run `npm run translated --
+ * docs/first-hour.zh.md`.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -22,7 +22,7 @@ import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 /** The terminal is so large that all output stays on the screen and no line wraps. */
 const size = { columns: 400, rows: 700 };
-/** The first outputs of the counters are enough. */
+/** The number of counter outputs to keep. */
 const printsKept = 2;
 const prompt = "$ ";
 const enter = "\r";
@@ -97,7 +97,7 @@ async function playFirstHour(language: Language): Promise<void> {
   await doStep(lab, 1, firstTopology);
   await predict(lab, "2");
   await doStep(lab, 3, []);
-  // A worker must start before it can fail, so a person may have to look twice.
+  // A worker must start before it can fail, so the command may need to be repeated.
   right.type(`${findCommand(right.text, /^\$ (storm-lab get-errors .*)$/gm)}${enter}`);
   await right.waitFor(/ENOENT/);
   await doStep(lab, 4, []);

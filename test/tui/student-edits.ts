@@ -1,4 +1,4 @@
-/** What a student of lab 2 writes in TypeScript. */
+/** The student's TypeScript edits in lab 2. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -5,7 +5,7 @@ import { spawn } from "@lydell/node-pty";
 import type { Terminal as HeadlessTerminal, IBufferCell } from "@xterm/headless";
 import { eventually, timeouts } from "../kit/index.ts";
 
-/** False: these tests run. Otherwise the reason why they do not. */
+/** The reason for skipping these tests, or false to run them. */
 export const tuiSkipped: string | false =
   process.env.STORM_LAB_TUI === "1" ? false : "needs a pty: npm test -- --kinds tui, or set STORM_LAB_TUI=1";
 
@@ -43,7 +43,7 @@ export class TestTerminal implements AsyncDisposable {
       this.#screen.write(text);
     });
     this.#pty.onExit(({ exitCode }) => {
-      // The screen shows its input a little later. At the end, it must show all of it.
+      // The terminal emulator processes output asynchronously, so flush it at exit.
       this.#screen.write("", () => {
         this.#exitCode = exitCode;
       });

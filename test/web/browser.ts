@@ -8,7 +8,7 @@ import { repositoryRoot, timeouts } from "../kit/index.ts";
 
 export type { Page };
 
-/** False: browser tests run. Otherwise the reason why they do not. */
+/** The reason for skipping browser tests, or false to run them. */
 export const webSkipped: string | false =
   process.env.STORM_LAB_WEB === "1" ? false : "needs Chromium: npm test -- --kinds web, or set STORM_LAB_WEB=1";
 
@@ -43,7 +43,7 @@ export class TestBrowser implements AsyncDisposable {
     page.setDefaultTimeout(timeouts.command);
     page.on("pageerror", (error) => this.complaints.push(error.message));
     page.on("console", (message) => {
-      // Chromium reports each answer with an error status, also an expected one.
+      // Chromium reports each response with an error status, also an expected one.
       if (message.type() === "error" && !message.text().startsWith("Failed to load resource"))
         this.complaints.push(message.text());
     });
@@ -71,7 +71,7 @@ export async function assertAccessible(page: Page): Promise<void> {
   await page.evaluate(axe);
   const found = await page.evaluate(async () => {
     const run = (globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } }).axe.run;
-    // All rules run. Otherwise axe would also describe each element that passes.
+    // All rules still run. The option only stops axe from describing each passing element.
     const { violations } = await run({ resultTypes: ["violations"] });
     return violations.map(({ id, impact, nodes }) => ({
       id,
@@ -94,7 +94,7 @@ interface AxeResults {
   }[];
 }
 
-/** Makes a picture for docs/screenshots if STORM_LAB_SCREENSHOTS=1. */
+/** Takes a screenshot for docs/screenshots if STORM_LAB_SCREENSHOTS=1. */
 export async function takeScreenshot(page: Page, name: string, part: "whole" | "seen" = "whole"): Promise<void> {
   if (process.env.STORM_LAB_SCREENSHOTS !== "1") return;
   const path = join(repositoryRoot, "docs", "screenshots", `${name}.png`);

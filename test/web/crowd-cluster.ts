@@ -35,7 +35,7 @@ print(`http://127.0.0.1:${(server.address() as { port: number }).port}/`);
 process.on("SIGUSR2", injectFaults);
 await runInRealTime();
 
-/** Starts the cluster as fast as possible, since nobody is looking yet. */
+/** Starts the cluster as fast as possible, since no browser is connected yet. */
 async function startCluster(): Promise<void> {
   await cluster.zooKeeper.waitUntilHealthy();
   for (const host of cluster.nimbusHosts) cluster.start(host);
@@ -117,7 +117,7 @@ async function runInRealTime(): Promise<void> {
   let lostMs = 0;
   for (;;) {
     const behindMs = worldMs + clock.monotonicMs() - startMs - lostMs - world.nowMs;
-    // Lost time is not made up for, since a world that runs too fast would help nobody.
+    // Do not catch up on lost time, because the simulation would then run faster than real time.
     if (behindMs > stepMs) lostMs += behindMs - stepMs;
     await world.run({ forMs: Math.min(stepMs, Math.max(0, behindMs)) });
     await new Promise<void>((resolve) => timers.after(1, resolve));

@@ -119,7 +119,7 @@ async function checkFewRequests(page: Page): Promise<void> {
     "/api/v1/topology/summary",
   ]);
   const most = Math.max(...requestCounts.values());
-  // While the page waits for a slow response, it goes on to refresh the quick ones.
+  // While the page waits for a slow response, it continues to refresh the quick ones.
   assert.ok(most <= 5 * timeoutFactor, `${most} times the same in three refreshes`);
 }
 

@@ -34,7 +34,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
 
   after(async () => {
     await server[Symbol.asyncDispose]();
-    // A request for another machine would be among the complaints, as a breach of the pages' policy.
+    // A request to another host would be reported as a Content-Security-Policy violation.
     await browser[Symbol.asyncDispose]();
   });
 
@@ -117,7 +117,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
 
   it("aligns the columns of a Chinese run", async () => {
     const page = await open("zh/docs/book/09-election.md");
-    // The first heading is behind Chinese words, and the value below it is not.
+    // The first heading follows Chinese text, unlike the value below it.
     const [heading = 0, value = Infinity] = await page.evaluate<number[]>(`["epoch  ", "1      0x"].map((piece) => {
       const run = [...document.querySelectorAll("pre code")].find(({ textContent }) => textContent.includes("最后的 zxid"));
       const node = [...run.childNodes].find(({ data }) => data?.includes(piece));

@@ -7,15 +7,15 @@ import type { TestTerminal } from "../tui/terminal.ts";
 import type { Page } from "./browser.ts";
 
 export interface Fault {
-  /** The command lines that cause it. `FILE` stands for the faulty topology. */
+  /** The command lines that cause the fault. `FILE` stands for the faulty topology. */
   readonly commands: readonly string[];
-  /** The command line that ends it. */
+  /** The command line that repairs the fault. */
   readonly repair: string;
   readonly severity: Severity;
   readonly subject: Subject;
   /** A pattern for a part of the problem's sentence. */
   readonly sentence: string;
-  /** What stands after the subject's mark in the overviews. */
+  /** The text after the subject's status symbol in the overviews. */
   readonly label: string;
 }
 

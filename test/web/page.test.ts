@@ -1,6 +1,6 @@
 /**
- * Tests the page in a real browser with a real cluster. It is always up to date without a reload, in two languages,
- * and runs nothing that others have written.
+ * Tests the page in a real browser with a real cluster. It is always up to date without a reload, in two languages, and
+ * executes no untrusted content.
  */
 import assert from "node:assert/strict";
 import { mkdtemp } from "node:fs/promises";
@@ -14,7 +14,7 @@ import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } 
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const hostile = join(repositoryRoot, "test", "web", "hostile-topology.ts");
 
-/** Drawing moving tuples without a graphics card takes much of a core. One test watches them. */
+/** Disables animations, which take much of a core without a GPU. One test covers them. */
 const still = { reducedMotion: "reduce" } as const;
 
 /** Collects the page's texts and labels. Code, logs and data are left out, and so are hexadecimal numbers. */
@@ -122,7 +122,7 @@ describe("the page", { skip: webSkipped }, () => {
     const ended = page.locator(".event.bad", { hasText: "ended" });
     assert.equal(await ended.count(), 0);
     const started = await page.locator(".event", { hasText: "a worker started" }).count();
-    // A start is known only to the second. The second worker must still be recognized as another one.
+    // Start times have one-second resolution, but the replacement worker must still be recognized as new.
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await openTab(page, "Workers");
     await page

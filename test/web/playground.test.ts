@@ -132,7 +132,7 @@ describe("the playground", { skip: webSkipped }, () => {
     await page.getByRole("link", { name: "Acks" }).click();
     for (const [index, way] of ["spout acker", "spout split", "split acker", "split count"].entries()) {
       await page.locator(`[data-way='${way}']`).click();
-      // A click on the old picture would replace this one.
+      // Wait for the new step, because a click on the previous diagram would replace it.
       await page.getByRole("heading", { name: `step ${index + 1}` }).waitFor();
     }
     await page.locator("[data-name=count]", { hasText: "hello 1" }).waitFor();

@@ -1,4 +1,4 @@
-/** A clone on Windows builds itself, and proves its labs. */
+/** Checks that a clone on Windows builds itself and verifies its labs. */
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** The commands that a student's first day leaves out. Those that run until Ctrl-C run in Wine's console. */
+/** Tests the commands not covered by first-day.test.ts. Those that run until Ctrl-C use Wine's console. */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { appendFile, copyFile, readFile, writeFile } from "node:fs/promises";

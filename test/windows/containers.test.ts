@@ -1,4 +1,4 @@
-/** A laptop with Windows, whose only way to the containers is the engine's API and the ports published at 127.0.0.1. */
+/** Tests a Windows laptop that reaches containers only through the engine's API and ports published at 127.0.0.1. */
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -15,7 +15,7 @@ const host = "127.0.0.1";
 const apiPort = 2375;
 const announce = () => process.stdout.write("ready\n");
 
-/** A client that ends its side gets no more answers, as with a named pipe. */
+/** Pipes two sockets together. As with a named pipe, a client that half-closes receives nothing more. */
 function join(client: Socket, server: Socket): void {
   client.on("error", () => server.destroy()).pipe(server);
   server.on("error", () => client.destroy()).pipe(client);

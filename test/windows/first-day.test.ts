@@ -1,4 +1,4 @@
-/** What a student does on a laptop with Windows, in TypeScript. */
+/** Tests a student's first day with TypeScript on a Windows laptop. */
 
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** The tutorial's own layout: a laptop with Windows, and three machines like CentOS 7. */
+/** Tests the tutorial's own layout: a laptop with Windows, and three machines like CentOS 7. */
 import assert from "node:assert/strict";
 import { cpSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ describe("a laptop with Windows", { skip: windowsSkipped }, () => {
     cpSync(join(import.meta.dirname, "../..", linuxNode), join(windows.drive, "storm-lab", linuxNode), {
       recursive: true,
     });
-    // Wine has no curl, so the packages of the libraries are there already.
+    // Wine has no curl, so download the library packages in advance.
     await provideMirror(["libraries"]);
     shareDownloads(join(windows.home, ".storm-lab"));
     await windows.run([windowsNode, "D:\\storm-lab\\scripts\\binary.ts"]);

@@ -1,6 +1,6 @@
 /**
- * Takes the labs in Java through Windows. Java is slow under Wine, so only three labs are proved step by step,
- * and of the others the solutions run. Lab 24 is left out, since Wine has no Redis.
+ * Tests the Java labs on Windows. Java is slow under Wine, so only three labs are verified step by step, and the others
+ * only run their solutions. Lab 24 is omitted, because Wine has no Redis.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** The labs whose commands differ on Windows. */
+/** Tests the labs whose commands differ on Windows. */
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Windows loses no tracked tuple, in TypeScript and in Java, and workers end in order although it has no signals. */
+/** Checks that Windows loses no tracked tuple in TypeScript or Java, and that workers stop cleanly without signals. */
 import assert from "node:assert/strict";
 import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -18,7 +18,7 @@ import {
   readNetworkFaults,
   up,
 } from "../../../provision/index.ts";
-// A plan loads this module when it needs it, and virtual time would not wait for that.
+// Preload this lazily imported module, because virtual time does not wait for imports.
 import "../../../src/storm/cluster-state/index.ts";
 import { LabCluster } from "../../../src/teaching/lab-engine/index.ts";
 import { createHosts, SimulatedHost } from "./simulated-hosts.ts";

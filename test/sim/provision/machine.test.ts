@@ -39,7 +39,7 @@ async function setUp(files: Readonly<Record<string, string>> = {}) {
   return { machine, runtime, finish, examine, listFindings };
 }
 
-/** The servers are the real ones. */
+/** Sets up an ensemble that runs the real server code. */
 async function setUpEnsemble() {
   const base = await setUp();
   const { machine, runtime, finish } = base;

@@ -1,6 +1,4 @@
-/**
- * A simulated cluster with a real nimbus and ZooKeeper has a topology whose SQLite file lies on a host that is away.
- */
+/** Tests a topology whose SQLite file is on an unreachable host, with the real nimbus and ZooKeeper in simulation. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterLayout, defaultSpec, resolveClusterLayout } from "../../../provision/index.ts";

@@ -26,7 +26,7 @@ import {
 } from "../../../provision/index.ts";
 import type { LogQuery } from "../../../provision/operations/read-logs.ts";
 import { createSpout } from "../../kit/health-facts.ts";
-// A plan loads this module when it needs it, and virtual time would not wait for that.
+// Preload this lazily imported module, because virtual time does not wait for imports.
 import "../../../src/storm/cluster-state/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
 import { machine as goodMachine } from "../../unit/provision/doctor/good-facts.ts";

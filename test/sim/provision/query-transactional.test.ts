@@ -1,7 +1,4 @@
-/**
- * `status`, `doctor` and the plans give ZooKeeper few seconds.
- * They must get their answer while one of its hosts is silent.
- */
+/** Checks that `status`, `doctor` and plans get a response within their short timeout while a ZooKeeper host hangs. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { StormConf } from "../../../src/storm/conf/index.ts";

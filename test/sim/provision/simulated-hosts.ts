@@ -1,7 +1,4 @@
-/**
- * Hosts beside a simulated machine. They run the real `storm-lab node`.
- * They have no shell, so they know each script by a word.
- */
+/** Simulated hosts that run the real `storm-lab node`. Having no shell, they recognize each script by a keyword. */
 import { createHash } from "node:crypto";
 import { hostLostError } from "../../../provision/hosts/ssh/errors.ts";
 import {
@@ -26,7 +23,7 @@ export class SimulatedHost implements Host {
   program: string | null = null;
   /** The text of the systemd unit. */
   unit = "";
-  /** The hosts that its firewall cuts off. */
+  /** The hosts that this host's firewall blocks. */
   blocked: readonly string[] = [];
   readonly #machine: SimulatedMachine;
 

@@ -18,16 +18,16 @@ import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 export class SimulatedMachine {
   readonly world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   readonly context: ProvisionContext;
-  /** What the callbacks were given, in order. */
+  /** The arguments passed to the callbacks, in order. */
   readonly events: string[] = [];
   /** Daemons of these roles exit at once. */
   readonly crashingRoles = new Set<string>();
   readonly controller = new AbortController();
-  /** False: every question is answered with no. */
+  /** The answer to every confirmation prompt. */
   agrees = true;
   /** How many of their next requests these daemons leave unanswered. */
   readonly missedRequests = { zookeeper: 0, nimbus: 0 };
-  /** What nimbus reports. */
+  /** The topologies that nimbus reports. */
   topologies: readonly TopologyInfo[] = [];
   /** The address of each supervisor by its pid. */
   readonly #supervisors = new Map<number, string>();
@@ -84,7 +84,7 @@ export class SimulatedMachine {
     return this.world.finish(promise, { what: "the operation ends" });
   }
 
-  /** Also makes the file's folder. */
+  /** Writes a file, creating its folder if needed. */
   async write(path: string, text: string): Promise<void> {
     const { fs } = this.context.runtime;
     await this.finish(fs.makeDirectory(path.slice(0, path.lastIndexOf("/"))));

@@ -1,4 +1,4 @@
-/** Tests `up`, `createScale` and `down` on the simulated Runtime, so no process starts. */
+/** Tests `up`, `scale` and `down` on the simulated Runtime, so no process starts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
@@ -11,7 +11,7 @@ import {
   up,
 } from "../../../provision/index.ts";
 import { FsError, readTextIfExists } from "../../../src/runtime/index.ts";
-// A plan loads this module when it needs it, and virtual time would not wait for that.
+// Preload this lazily imported module, because virtual time does not wait for imports.
 import "../../../src/storm/cluster-state/index.ts";
 import { SimulatedMachine } from "./simulated-machine.ts";
 

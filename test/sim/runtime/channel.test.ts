@@ -1,4 +1,4 @@
-/** The typed channel, to a simulated process and to a simulated thread. */
+/** Tests the typed channel to a simulated process and to a simulated thread. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";

@@ -18,7 +18,7 @@ export function sleep(runtime: Runtime, delayMs: number): Promise<void> {
   });
 }
 
-/** Returns everything that it gets. */
+/** Echoes everything that it receives. */
 export async function echoServer(runtime: Runtime): Promise<number> {
   await runtime.net.listen({ port }, (socket) => {
     socket.handle({ data: (bytes) => void socket.write(bytes), close: () => {} });

@@ -1,4 +1,4 @@
-/** Checks that a reader always gets the beginning of what was written to a stream, whatever the network does. */
+/** Checks that a reader always gets a prefix of what was written to a stream, whatever the network does. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../src/runtime/index.ts";

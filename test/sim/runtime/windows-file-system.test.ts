@@ -1,4 +1,4 @@
-/** Wine is kinder to open files than Windows. So the simulated disk gets Windows's rules here. */
+/** Applies Windows's rules for open files to the simulated disk, because Wine does not enforce them all. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type FileSystem, FsError, pause, replaceFile } from "../../../src/runtime/index.ts";

@@ -20,7 +20,7 @@ const connectionTimeoutMs = 1500;
 const faultsUntilMs = 25_000;
 const calmMs = 60_000;
 
-/** What the programs of one seed share with the test. They all run in this one real process. */
+/** The state that one seed's simulated programs share with the test. */
 class SharedRecord {
   readonly sessions = new Map<bigint, ZooKeeperSession>();
   readonly violations: string[] = [];
@@ -56,7 +56,7 @@ async function holdSession(runtime: Runtime, story: SharedRecord): Promise<numbe
   }
 }
 
-/** Counts up in one node. Every request must end with a result or an error. */
+/** Increments a counter in one znode. Every request must end with a result or an error. */
 async function write(runtime: Runtime, story: SharedRecord): Promise<number> {
   const client = open(runtime);
   while (!story.faultsOver) {

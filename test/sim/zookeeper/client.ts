@@ -1,6 +1,6 @@
 /**
- * A client of the simulated ensemble. It keeps a session, sends random requests, and checks every answer against all
- * that this session and the other clients were told before.
+ * A client of the simulated ensemble. It keeps a session, sends random requests, and checks each response against all
+ * earlier responses to any client.
  */
 
 import { type ClientRequest, createMode, errorCode, type Stat } from "../../../src/platform/wire/zookeeper/index.ts";
@@ -260,7 +260,7 @@ export class SimulatedClient {
     const path = this.#ephemerals.pop();
     if (path === undefined) return;
     this.#send({ op: "delete", path, version: -1 }, (outcome) => {
-      // The node belongs to this session. The session is alive, since it got an answer.
+      // The node belongs to this session. The session is alive, since it received a response.
       if (outcome.error === errorCode.noNode) this.#history.recordViolation(`${path} is gone before its session`);
     });
   }
@@ -295,7 +295,7 @@ export class SimulatedClient {
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
   }
 
-  /** Returns true if the server says with certainty that the write did not happen. */
+  /** Returns whether the response proves that the write was not applied. */
   #wasRefused(value: string, ...[outcome, header]: ReplyArgs): boolean {
     if (outcome.error === 0 || header === null) return false;
     this.#history.counts.refused++;

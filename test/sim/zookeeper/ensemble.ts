@@ -16,7 +16,7 @@ export interface EnsembleOptions {
   readonly world: SimulatedWorld;
   readonly size: number;
   readonly tickMs: number;
-  /** How many of the servers are observers. These are the last ones. Without it, there are none. */
+  /** The number of observers, which are the last servers. Default: 0. */
   readonly observers?: number;
   /** Further lines of zoo.cfg. */
   readonly settings?: readonly string[];

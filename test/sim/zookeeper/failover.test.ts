@@ -1,7 +1,4 @@
-/**
- * Tests what a user notices of an ensemble: how fast it starts, how fast a leader is replaced,
- * and that it otherwise stays calm.
- */
+/** Tests an ensemble's startup time, its failover time, and its stability without faults. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";

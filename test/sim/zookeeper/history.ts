@@ -1,6 +1,6 @@
 /**
- * Records what the clients of one simulated ensemble were told, and finds contradictions.
- * Clients and servers of the simulation share this one object. It is outside of the world and sees all of it.
+ * Records the responses to all clients of a simulated ensemble, and finds contradictions. Clients and servers share
+ * this object, which lives outside the simulation.
  */
 
 export class History {

@@ -1,5 +1,5 @@
 /**
- * Sends bad messages to the ports between servers. The ensemble must go on serving, and its memory must stay bounded.
+ * Sends bad messages to the ports between servers. The ensemble must keep serving, and its memory must stay bounded.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -23,7 +23,7 @@ describe("a leader whose follower lacks a large tree", () => {
     it(`accepts writes while it sends a ${kind} because ${reason}, and the follower ends with the same tree`, async () => {
       const logs: string[] = [];
       const world = new SimulatedWorld({ seed: 1, log: ({ message }) => logs.push(message) });
-      /** The leader's last zxid when each piece of an image was encoded. */
+      /** The leader's last zxid when each chunk of a snapshot was encoded. */
       const zxids: number[] = [];
       const wrapDatabase = (_server: string, database: Database) => {
         const serialize = database.serialize.bind(database);

@@ -1,6 +1,4 @@
-/**
- * Tests a ZooKeeper server's metrics for Prometheus: they are served where zoo.cfg says, and agree with `fetchMntr`.
- */
+/** Tests a ZooKeeper server's metrics for Prometheus: they are served where zoo.cfg says, and agree with `mntr`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Runtime } from "../../../src/runtime/index.ts";

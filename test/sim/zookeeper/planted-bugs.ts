@@ -35,7 +35,7 @@ function overrideDatabase(database: Database, replaced: Partial<Database>): Data
   });
 }
 
-/** `sync` returns at once, and the disk follows later. */
+/** Makes `sync` return before the data is on disk. */
 function withoutWaiting(database: Database): Database {
   return overrideDatabase(database, {
     sync: () => {
@@ -80,7 +80,7 @@ function withoutSomeWatches(database: Database): Database {
   return database;
 }
 
-/** Passes every tenth write of a client on twice. */
+/** Forwards every tenth client write twice. */
 function withDoubleCommit(host: RoleHost): RoleHost {
   let writes = 0;
   const wrapRole = (role: Role): Role =>

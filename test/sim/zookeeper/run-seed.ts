@@ -1,4 +1,4 @@
-/** Runs one seed: an ensemble, clients and faults. In the end it checks whether every promise was kept. */
+/** Runs one seed: an ensemble, clients and faults. In the end it checks all invariants. */
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
@@ -10,11 +10,11 @@ import { History, toHex } from "./history.ts";
 import { ZabMonitor } from "./zab-monitor.ts";
 
 export interface SeedOptions {
-  /** 3 or 5. Without it, the seed decides. */
+  /** The number of servers, 3 or 5. By default, the seed decides. */
   readonly size?: number;
   /** The virtual time with faults. The default is 12,000. */
   readonly faultyMs?: number;
-  /** Without it, the seed decides. */
+  /** Whether to inject faults. By default, the seed decides. */
   readonly faults?: boolean;
   readonly wrapDatabase?: (server: string, database: Database) => Database;
   readonly wrapHost?: (server: string, database: Database, host: RoleHost) => RoleHost;
@@ -24,7 +24,7 @@ export interface SeedOptions {
 
 export interface SeedResult {
   readonly seed: number;
-  /** Empty: every promise was kept. */
+  /** The invariant violations that were found. */
   readonly violations: readonly string[];
   readonly counts: History["counts"] & { readonly committed: number; readonly modelled: number };
   readonly trace: string;
@@ -33,7 +33,7 @@ export interface SeedResult {
 const tickMs = 200;
 const clientCount = 4;
 const sessionTimeoutMs = 1600;
-/** The time after all repairs, for the election, the joining and the answers. */
+/** The time allowed after all repairs for the election, synchronization and pending responses. */
 const recoveryMs = 30_000;
 
 export async function runSeed(seed: number, options: SeedOptions = {}): Promise<SeedResult> {
@@ -53,7 +53,7 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
     // One server of five may be an observer.
     observers: size === 5 && seed % 2 === 0 ? 1 : 0,
     tickMs,
-    // Some seeds take snapshots all the time, so that learners get images and logs are short.
+    // Some seeds take snapshots all the time, so that learners receive snapshots and logs are short.
     settings: seed % 5 === 0 ? ["snapCount=40"] : [],
     wrapDatabase: (server, database) => options.wrapDatabase?.(server, database) ?? database,
     wrapHost: (server, database, host) => {

@@ -61,10 +61,10 @@ class Standalone {
   }
 }
 
-/** Records what one client was told. It uses only its own nodes, so it alone knows what must be there. */
+/** Records one client's acknowledged writes. It uses only its own znodes, so it can predict their contents. */
 class Writer {
   readonly values = new Map<string, string | null>();
-  /** Writes whose result the client was not told. */
+  /** Writes with an unknown outcome. */
   readonly unsure = new Map<string, Set<string | null>>();
   readonly sequence: string[] = [];
   readonly #client: ZooKeeperClient;

@@ -12,7 +12,7 @@ export class ZabMonitor {
   readonly #history: History;
   readonly #committed = new Map<number, string>();
   readonly #leaders = new Map<number, string>();
-  /** True: a leader began with an image whose transactions were not seen one by one. */
+  /** True: a leader began with a snapshot whose transactions were not seen one by one. */
   #incomplete = false;
 
   constructor(history: History) {

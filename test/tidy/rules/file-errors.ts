@@ -1,4 +1,4 @@
-/** A file that cannot be read is not a missing file. So code must look at the error before it takes a default. */
+/** The rule that code must inspect a read error before using a default, because unreadable does not mean missing. */
 import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
 import { getLineNumber, type Rule, walk } from "../rule.ts";

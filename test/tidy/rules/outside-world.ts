@@ -65,8 +65,8 @@ const closed: readonly [banned: string, instead: string][] = [
 ];
 
 /**
- * What tests may not use either, because they would wait for the clock or depend on chance.
- * They may use processes and the environment.
+ * Globals that are banned in tests too, because they would wait for the clock or depend on chance. They may use
+ * processes and the environment.
  */
 const closedInTests = ["console.*", "Date.now", "performance.now", "setTimeout", "setInterval", "Math.random"];
 

@@ -4,7 +4,7 @@ import { getLineNumber, type Rule, walk } from "../rule.ts";
 
 const targets = ["processes", "containers", "ssh"];
 
-/** Here the site is chosen, cluster.yaml is validated, and a person is asked for the target. */
+/** The files that choose the site, validate cluster.yaml, or prompt for the target. */
 const allowed = ["provision/operations/create-site.ts", "provision/cluster/cluster-schema.ts", "src/tui/wizard/"];
 
 export const siteRules: readonly Rule[] = [

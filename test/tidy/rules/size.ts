@@ -9,7 +9,7 @@ const functionLines = 80;
 const columns = 140;
 /** This is the formatter's width. It wraps code, but no comments. */
 const commentColumns = 120;
-/** Programs read these comments, each as one line. */
+/** Directive comments, which tools require to be on one line. */
 const directive = /^\/\/ (biome-ignore|oxlint-|@ts-|check: )/;
 
 export const sizeRules: readonly Rule[] = [
@@ -111,7 +111,7 @@ function countLines(file: SourceFile, node: ts.Node): number {
   return file.tree.getLineAndCharacterOfPosition(node.end).line + 2 - getLineNumber(file, node);
 }
 
-/** Lines of a text inside a function do not count as code. */
+/** Counts the lines of template literals, which do not count towards a function's length. */
 function countTextLines(file: SourceFile, node: ts.Node): number {
   let lines = 0;
   walk(node, (inner) => {

@@ -4,7 +4,7 @@ import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
 import { getLineNumber, type Rule, walk } from "../rule.ts";
 
-/** A shorter limit belongs to its test, which usually expects it to run out. */
+/** The maximum timeout that a test may define itself, usually one that it expects to expire. */
 const ownLimitMaxMs = 9999;
 
 /** The index of the limit among the arguments of each function and method that waits in real time. */

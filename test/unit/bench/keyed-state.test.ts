@@ -4,7 +4,7 @@ import type { Tally } from "../../../bench/keyed-state/options.ts";
 import { addToTally, findWrongTally } from "../../../bench/keyed-state/tally.ts";
 import { createNumberedSentences } from "../../../bench/word-count/sentences.ts";
 
-/** Each task has pairs of a key and its value. The truth is four keys with the value 7. */
+/** Each task has pairs of a key and its value. The expected result is four keys with the value 7. */
 function check(...tasks: ReadonlyArray<Readonly<Record<number, number>>>): string | undefined {
   const tallies = tasks.map((values) => {
     const tally: Tally = { right: 0, numbers: 0 };

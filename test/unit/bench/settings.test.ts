@@ -1,4 +1,4 @@
-/** Tests that the benchmarks name the settings that their sources have. */
+/** Checks that each benchmark reports the settings that its sources use. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -9,7 +9,7 @@ import { repositoryRoot } from "../../kit/index.ts";
 const folder = join(repositoryRoot, "bench");
 const read = (path: string) => readFileSync(join(folder, path), "utf8");
 
-/** The benchmarks that run a file, if these are others than that of its folder. */
+/** The benchmarks that use a file, where they differ from the benchmark of its folder. */
 const benchmarksByPath = [
   ["peer/pipeline/", ["--peer flink --suite pipeline"]],
   ["peer/windows/bolt-topology.ts", ["--peer flink --suite windows"]],

@@ -1,4 +1,4 @@
-/** Commands in a hint lead to the cluster of the command that was typed. */
+/** Checks that commands in hints target the same cluster as the original command. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,7 +1,4 @@
-/**
- * Checks that one Ctrl-C stops in an orderly way, that a second one ends at once, and that echoes of
- * one press count once.
- */
+/** Checks that one Ctrl-C stops gracefully, a second exits immediately, and duplicate signals count once. */
 import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import { describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Checks that words become a command, its input and the global options, or a usage error. */
+/** Checks that arguments are parsed into a command, its input and the global options, or a usage error. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Checks which program a project's folder stands for. */
+/** Checks which program a project's folder resolves to. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

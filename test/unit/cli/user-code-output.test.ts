@@ -1,4 +1,4 @@
-/** Tests that printed lines are caught whole, and that the streams write again afterwards. */
+/** Tests that printed lines are captured intact, and that the streams are restored afterwards. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";

@@ -1,4 +1,4 @@
-/** A topology's conf may send ticks to all bolts. storm-lab's own bolts must go on as before. */
+/** Checks that the built-in bolts are unaffected when a topology's conf sends ticks to all bolts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Count, FixedBatchSpout } from "../../../src/extensions/trident/index.ts";

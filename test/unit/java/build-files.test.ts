@@ -79,10 +79,7 @@ describe("the libraries of a program", () => {
     ]);
   });
 
-  /**
-   * Returns how often Maven is asked by two builds that compile. `output`: what Maven fails with.
-   * Null: there is no Maven.
-   */
+  /** Counts the Maven calls of two compiling builds. `output` is Maven's error output, or null if Maven is missing. */
   async function countDownloads(output: string | null): Promise<number> {
     await using directory = await createTemporaryDirectory();
     const mirror = "<mirror><mirrorOf>central</mirrorOf><url>http://127.0.0.1/school/</url></mirror>";

@@ -9,7 +9,7 @@ const createClassFile = (version: number, rest = Buffer.alloc(0)) =>
   Buffer.concat([Buffer.from("cafebabe000000", "hex"), Buffer.of(44 + version), rest]);
 const files = new Map([
   ["a/B.class", createClassFile(8)],
-  // No piece that is read at once holds this class and the next.
+  // This class is so large that no read buffer contains both it and the next one.
   ["a/B$C.class", createClassFile(21, randomBytes(4_200_000))],
   ["a/notes.txt", createClassFile(25)],
   ["D.class", createClassFile(17)],

@@ -1,4 +1,4 @@
-/** The lines have the form that these clients print on Java 17 with `jdk.includeInExceptions=hostInfo`. */
+/** Tests the diagnosis of clients' error lines, as printed on Java 17 with `jdk.includeInExceptions=hostInfo`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { adviseNeed } from "../../../src/java/diagnose/need-advice.ts";

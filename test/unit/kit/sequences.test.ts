@@ -1,4 +1,4 @@
-/** The pure parts of the soak `sequences`: it must draw everything, and excuse no more than the guarantees do. */
+/** Tests the pure parts of the `sequences` soak: it must generate every case, and accept only what guarantees allow. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { assertEvery } from "../../kit/index.ts";

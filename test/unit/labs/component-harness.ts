@@ -37,7 +37,7 @@ export interface BoltHarness {
   waitUntilSettled(): Promise<void>;
 }
 
-/** No test needs so many calls. A spout that never ends then fails its test instead of blocking it. */
+/** A limit on calls, so that an endless spout fails its test instead of hanging it. */
 const callsMax = 10_000_000;
 
 export async function openSpout<S extends IRichSpout>(

@@ -1,6 +1,4 @@
-/**
- * Tests the labs in Java as far as that needs no Java: their texts, and what the checks make of a Java worker's log.
- */
+/** Tests the parts of the Java labs that need no JVM: their texts, and how the checks parse worker logs. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { labFolders, labTable } from "../../../labs/lab-table.ts";

@@ -73,7 +73,7 @@ test("an input file without read permission is refused with SL-FILE-UNREADABLE",
   assert.match(error.why, /EACCES/);
 });
 
-/** Root may read every file, so a child process without root's rights asks the same question. */
+/** Repeats the check in an unprivileged child process, because root can read every file. */
 function checkAsNobody(): void {
   const path = join(folder, "secret-of-root.txt");
   writeFileSync(path, "a");

@@ -89,7 +89,7 @@ test("the solution reports invalid UTF-8 once, and completes the run", async () 
   );
 });
 
-/** Fails every line when it comes for the first time. */
+/** Fails every line on its first delivery. */
 class StumblingBolt extends BaseRichBolt {
   private readonly seen = new Set<string>();
   private collector!: OutputCollector;

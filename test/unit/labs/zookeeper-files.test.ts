@@ -39,7 +39,7 @@ async function runCheck(files: Files): Promise<{ met: boolean; text: string }> {
   return { met, text: seen.en };
 }
 
-/** Returns the right files with one of them changed. */
+/** Returns the valid files with one of them changed. */
 async function withChange(name: string, change: (text: string) => string | null): Promise<string> {
   const files = createValidFiles();
   const text = change(files[name] ?? "");

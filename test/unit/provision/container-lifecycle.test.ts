@@ -24,12 +24,12 @@ class FakeEngine {
   readonly containers = new Map<string, { Config: ContainerConfig; State: { Running: boolean; Paused: boolean } }>();
   readonly volumes = new Set<string>();
   readonly networks = new Set<string>();
-  /** The containers that were stopped in good order. */
+  /** The containers that were stopped gracefully. */
   readonly stopped: string[] = [];
   isPortTaken = false;
-  /** How each program in a container ends. */
+  /** The result of each program run in a container. */
   result = { code: 0, stdout: "" };
-  /** What the programs have read. */
+  /** The standard input that the programs received. */
   input = "";
 
   respond(method: string, { pathname, searchParams }: URL, body: ContainerConfig & { Name: string }): Response {

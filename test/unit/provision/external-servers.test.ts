@@ -1,4 +1,4 @@
-/** The user's own servers in cluster.yaml. */
+/** Tests the user's own servers in cluster.yaml. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { defaultSpec, formatClusterFile, hideServicePasswords, parseClusterFile } from "../../../provision/index.ts";

@@ -32,7 +32,7 @@ function process(id: string, pid: number): ManagedProcess {
   return { id, pid, identity: `boot:${pid}`, pidFile: `${folder}/run/${id}.pid` };
 }
 
-/** Everything exists and runs. */
+/** Returns an observed state in which everything exists and is running. */
 function observeAllRunning(spec: ClusterSpec): Observed {
   const { layout, files, folders } = buildDesired(spec);
   return {

@@ -1,6 +1,6 @@
 /**
- * Compares our reading of ssh's configuration with `ssh -G`. Seen with OpenSSH 9.2.
- * docs/design/dependencies.md lists the known differences.
+ * Compares our reading of ssh's configuration with `ssh -G`. Verified with OpenSSH 9.2. docs/design/dependencies.md
+ * lists the known differences.
  */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";

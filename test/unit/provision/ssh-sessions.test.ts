@@ -4,7 +4,7 @@ import { Sessions } from "../../../provision/hosts/ssh/sessions.ts";
 import type { Timers } from "../../../src/runtime/index.ts";
 
 describe("SSH sessions on one connection", () => {
-  /** Makes timers that run out when the test says so. */
+  /** Creates timers that the test fires manually. */
   function createManualTimers(): Timers & { runOut(): void } {
     const callbacks = new Set<() => void>();
     return {

@@ -11,7 +11,7 @@ const runtime = createRealRuntime({ name: "test", self: { command: [process.exec
 const skip = posixOnly("sh for the hosts that it plays");
 
 describe("a slow login", { skip }, () => {
-  /** The time of the client passes only while the server does a step. */
+  /** Logs in with a client clock that advances only during the server's login steps. */
   async function logIn(stepSecs: number): Promise<string> {
     const pending = new Set<{ leftMs: number; readonly periodMs: number; readonly run: () => void }>();
     const add = (leftMs: number, periodMs: number, run: () => void) => {

@@ -1,6 +1,7 @@
 /**
- * No Mac was at hand. The columns of `recordedColumns` were printed by macOS 10.14.6 (source:
- * the recording of `ps axu` in the tests of jc). The other texts follow the formats in ps(1) and vm_stat(1).
+ * Tests parsing the output of macOS tools, without having run them on a Mac. The columns of `recordedColumns` were
+ * printed by macOS 10.14.6 (source: the recording of `ps axu` in the tests of jc). The other texts follow the formats
+ * in ps(1) and vm_stat(1).
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

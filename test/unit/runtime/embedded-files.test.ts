@@ -1,4 +1,4 @@
-/** Checks that files come out of the executable as they were put in. */
+/** Checks that embedded files are read back from the executable unchanged. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { joinFiles, splitFiles } from "../../../src/runtime/real/embedded-files.ts";

@@ -1,4 +1,4 @@
-/** A scope ends all that it owns, whatever fails and whenever it is closed. */
+/** Checks that a scope disposes of all its resources, regardless of failures and of when it is closed. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Log, pause, Scope } from "../../../src/runtime/index.ts";

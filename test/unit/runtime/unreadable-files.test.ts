@@ -14,7 +14,7 @@ import {
 import { findTopologyFiles } from "../../../src/storm/user-code/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 
-/** Permissions would not do: the tests may run as root. */
+/** Makes reads fail with `code`. File permissions would not work, because the tests may run as root. */
 function failReads(code: string): FileSystem {
   const fail = (path: string) => Promise.reject(new FsError(code, path, code));
   return { ...realFileSystem, list: fail, readFile: fail };

@@ -1,4 +1,4 @@
-/** When a wait ends, and what stretches its timeout. */
+/** Tests when a wait finishes, and what extends its timeout. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../src/runtime/index.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Overrun, type Runtime, startWorkLimit } from "../../../src/runtime/index.ts";
 
-/** Returns how a limit of 100 s ends, and after how many of its samples. Each of them comes after `stepMs`. */
+/** Returns how a 100 s limit expires, and after how many samples. Samples are `stepMs` apart. */
 function runOut(getCpuMs: (nowMs: number) => number | null, { isPaused = false, stepMs = 1000 } = {}) {
   let nowMs = 0;
   let sample = () => {};

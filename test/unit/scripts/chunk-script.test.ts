@@ -1,4 +1,4 @@
-/** A chunk does as a script what it did as an ES module. */
+/** Checks that a chunk converted to a script behaves like the original ES module. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { runInThisContext } from "node:vm";

@@ -1,4 +1,4 @@
-/** Tests how the steps of the gate count failures, and how `npm run ci:full` goes on after a stop. */
+/** Tests how the steps of the gate count failures, and how `npm run ci:full` resumes after an interruption. */
 import assert from "node:assert/strict";
 import { appendFileSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";

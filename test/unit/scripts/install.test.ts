@@ -103,7 +103,7 @@ describe("the install of a checkout", () => {
     await using dir = await createCheckout();
     for (const program of ["yarn.js", "pnpm.cjs"]) {
       writeFileSync(dir.join(program), fakeNpm);
-      // It would succeed as npm. The real one is not on this PATH.
+      // The fake would succeed if it were used as npm. The real npm is not on this PATH.
       await runInstall(dir, [], "fail", { npm_execpath: dir.join(program), FAULT: undefined, PATH: dir.path });
     }
   });

@@ -1,4 +1,4 @@
-/** Tests what the runner makes of test/durations.json: estimates, shards and the rotation. */
+/** Tests what the runner derives from test/durations.json: estimates, shards and the rotation. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";

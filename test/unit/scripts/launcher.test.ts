@@ -1,4 +1,4 @@
-/** Tests the script at the start of the single executable. Small scripts stand for the program and the loader. */
+/** Tests the script at the start of the single executable. Small scripts stand in for the program and the loader. */
 import assert from "node:assert/strict";
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { machine } from "node:os";
@@ -99,7 +99,7 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
   });
 });
 
-/** Returns the digest. */
+/** Writes an executable made of these scripts, and returns its digest. */
 async function write(folder: TemporaryDirectory, scripts: Record<string, string>, processor = machine()) {
   const files = Object.entries(scripts).map(([path, text]) => [path, Buffer.from(`#!/bin/sh\n${text}\n`)] as const);
   const bytes = await wrapExecutable(processor, new Map(files));

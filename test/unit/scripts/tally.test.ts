@@ -135,7 +135,10 @@ describe("npm test", () => {
   });
 });
 
-/** Runs the files each in a process of its own, then all in one. Both runs have to say the same, but for times. */
+/**
+ * Runs the files each in a process of its own, then all in one. Both runs must give the same output, apart from
+ * timings.
+ */
 async function runTally(
   files: Readonly<Record<string, string>>,
   options: { readonly forbidSkips?: boolean; readonly notes?: boolean } = {},
@@ -157,7 +160,7 @@ async function runTally(
     return { ok: tally.finish(), text };
   };
   if (paths.length === 0) return tallyEvents(async () => {});
-  // A test file cannot start tests of its own while this variable says that it is a test itself.
+  // A test file cannot start a nested test run while this variable is set.
   const context = process.env.NODE_TEST_CONTEXT;
   delete process.env.NODE_TEST_CONTEXT;
   const events = run({ files: paths, cwd: dir.path, concurrency: 1, execArgv });

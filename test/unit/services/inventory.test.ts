@@ -1,4 +1,4 @@
-/** Decides which of a machine's own servers are suitable. */
+/** Tests which of a machine's own servers are suitable. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { hasSuitableServer, parseInventory } from "../../../src/services/programs/index.ts";

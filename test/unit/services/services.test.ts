@@ -1,4 +1,4 @@
-/** The pure parts of the services: what goes to MariaDB, to Kafka, and into an error. */
+/** Tests the services' pure code: the input for MariaDB and Kafka, and error messages. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { splitIntoBatches } from "../../../src/services/kafka/line-batches.ts";

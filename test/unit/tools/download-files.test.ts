@@ -13,7 +13,7 @@ import { createTemporaryDirectory, onlyWithProgram } from "../../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] } });
 const content = "0123456789";
-/** No system gives out this process id. */
+/** A partial download left by a process id that cannot exist. */
 const abandoned = ".file.part-99999999";
 
 type Respond = (response: ServerResponse, start: number) => void;

@@ -1,4 +1,4 @@
-/** Java refuses to start with two collectors, so the user's wins. */
+/** Checks that the user's garbage collector takes precedence, because Java refuses to start with two. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { preferGivenCollector } from "../../../src/tools/index.ts";

@@ -1,4 +1,4 @@
-/** Maven 3.8.7 has judged each of these files. The lines are Maven's, too, where it names one. */
+/** Tests reading Maven's settings. The expected verdicts and line numbers are those of Maven 3.8.7. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";

@@ -226,7 +226,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ["1", /nobody leads/, (model) => ({ ...model, failure: { en: "nobody leads", zh: "没有 leader" } })],
 ];
 
-/** Makes fifty topologies, one of which has lost its workers, with the numbers of some days. */
+/** Makes fifty topologies, one of which has lost its workers, with counters as large as after several days. */
 function createCrowdedModel(): ClusterModel {
   const names = Array.from({ length: 50 }, (_, index) => `topology-${index + 1}`);
   const [listed] = recordedModel.topologies ?? [];

@@ -1,4 +1,4 @@
-/** Makes a class with many students. Each student's number decides how far that student is. */
+/** Makes a class with many students. Each student's number determines that student's progress. */
 import type { BoardLab, Student } from "../../../src/teaching/classroom/index.ts";
 import type { ClassSnapshot } from "../../../src/tui/class/state.ts";
 import {

@@ -20,7 +20,7 @@ const timesMs = Array.from({ length: 36 }, (_, index) => atMs - (35 - index) * 5
 const createCurve = (level: number) =>
   timesMs.map((_, index) => (index === 24 || index === 25 ? 0 : level * (0.8 + (index % 5) / 20)));
 
-/** The answers have only the fields that the dashboard reads. */
+/** The responses have only the fields that the dashboard reads. */
 export const recordedModel = {
   ...createEmptyModel({
     cluster: "classroom",

@@ -1,4 +1,4 @@
-/** The wizard finds the user's servers on hosts, and changes those of a file. */
+/** Tests how the wizard detects the user's servers on hosts, and edits the servers in an existing file. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { type Host, parseClusterFile } from "../../../provision/index.ts";

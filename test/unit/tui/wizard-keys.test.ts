@@ -46,7 +46,7 @@ describe("the wizard's key reader", () => {
   });
 });
 
-/** A keyboard and a clock that do nothing until the test says so. */
+/** A keyboard and a clock that the test controls. */
 class PromptHarness {
   readonly input = new EventEmitter();
   readonly ends: string[] = [];

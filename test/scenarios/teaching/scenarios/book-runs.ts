@@ -1,4 +1,4 @@
-/** Types the commands that docs/book prints, and compares their output with golden texts. */
+/** Runs the commands that docs/book prints, and compares their output with golden texts. */
 import assert from "node:assert/strict";
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import {
 
 export const programsFolder = join(repositoryRoot, "docs/book/programs");
 const rewrites = process.env.STORM_LAB_REWRITE === "1";
-/** `local` says that the run begins, how far it is, and why it ends. */
+/** Matches the status lines of `local`: start, progress and reason for stopping. */
 const commandLine = /Ctrl-C stops it$| local mode$|^ +\d+ s {2}|^the run ends/;
 const env = { STORM_LAB_LANG: "en", NO_COLOR: "1" };
 
@@ -39,7 +39,7 @@ export function readOutputs(name: "chapters" | "exercises"): GoldenBlock[] {
   return parts.filter((part) => typeof part !== "string");
 }
 
-/** Runs the programs in TypeScript. Tasks print side by side, so the order of the lines does not count. */
+/** Runs the programs in TypeScript. Tasks print concurrently, so line order is ignored. */
 export async function assertProgramOutputs(blocks: readonly GoldenBlock[]): Promise<void> {
   await using cwd = await createTemporaryDirectory();
   for (const { verb, args, input, output } of blocks) {
@@ -55,7 +55,7 @@ export async function assertProgramOutputs(blocks: readonly GoldenBlock[]): Prom
   }
 }
 
-/** Returns the program's own lines, sorted. They stand above the command's table. */
+/** Returns the program's own lines, sorted. They precede the command's table. */
 export function listPrintedLines(stdout: string): string[] {
   const [own = ""] = stdout.split(/^component /m);
   return own

@@ -1,4 +1,4 @@
-/** Tests the answers of docs/book that come from a run. */
+/** Tests the exercise answers in docs/book that are derived from a run. */
 import { join } from "node:path";
 import { it } from "node:test";
 import { assertProgramOutputs, describeRuns, readOutputs } from "./book-runs.ts";

@@ -1,5 +1,6 @@
 /**
- * Writes and rotates a log while workers that read it are killed. No line may be lost, and only a few may come twice.
+ * Writes and rotates a log while workers that read it are killed. No line may be lost, and only a few may be
+ * duplicated.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

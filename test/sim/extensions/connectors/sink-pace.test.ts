@@ -1,4 +1,7 @@
-/** Draws a sink's speed, start, size limit and backlog. Without a fault or a setting, each record is written once. */
+/**
+ * Randomizes a sink's speed, startup delay, size limit and backlog. With defaults and no faults, each record must be
+ * written once.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Guarantee, KafkaTridentSpoutOpaque, TridentTopology } from "../../../../src/extensions/trident/index.ts";
@@ -62,7 +65,7 @@ class Pipeline {
     await this.cluster.submit(topology.build(), rarePolls);
   }
 
-  /** `spareMs` is allowed beyond the table's own time. */
+  /** Asserts that each row is written once, within the time that the table needs plus `spareMs`. */
   async assertWrittenOnce(what: string, spareMs: number): Promise<void> {
     const values = this.#topic.partitions.flat().map(([, value]) => value);
     const deadlineMs = (1000 * values.length) / this.#rate + spareMs;
@@ -155,7 +158,7 @@ describe("each record of a backlog is written once", () => {
         if (held.push(tuple) === 1)
           pipeline.cluster.runtime.timers.after(seconds * 1000, () => void pipeline.insertAndAck(held.splice(0), out));
       });
-      // One smaller round tells this bolt from a slow one.
+      // One smaller round distinguishes this bolt from a slow one.
       await pipeline.assertWrittenOnce("all rows", 45_000 + seconds * 1000);
     });
 });

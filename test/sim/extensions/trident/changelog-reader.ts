@@ -7,15 +7,15 @@ import { MemoryStore, type StateStore } from "../../../../src/storm/stateful/ind
 const attemptsMax = 50;
 
 /**
- * Returns the counts by word, with those of the last batch. It opens a copy as one task.
- * Throws SL-TRIDENT-PARTITIONS if a task has counted a word of another one.
+ * Returns the counts by word, with those of the last batch. It opens a copy as one task. Throws SL-TRIDENT-PARTITIONS
+ * if a task has counted a word that belongs to another task.
  */
 export async function readChangelogCounts(database: StateStore, name: string): Promise<Map<string, number>> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await readCopy(database, name);
     } catch (error) {
-      // The scan of a Redis misses a record that is added meanwhile.
+      // A Redis scan can miss a record that is added concurrently.
       if (!isStormLabError(error, "SL-STATEFUL-CHANGELOG") || attempt === attemptsMax) throw error;
     }
   }

@@ -10,7 +10,7 @@ import { generateSeeds } from "../../../kit/index.ts";
 import { runSeed } from "./run-seed.ts";
 
 const smoke = 25;
-/** The seeds must find each bug within this number. */
+/** The maximum number of seeds allowed for finding each planted bug. */
 const bugSeedsMax = 12;
 
 describe("Trident counts each tuple once", () => {
@@ -56,7 +56,7 @@ const plantedBugs: Readonly<Record<string, { readonly isOpaque: boolean; readonl
   },
 };
 
-/** At the start of a commit, the state has forgotten the last one, or the values before it. */
+/** Plants a bug: at the start of a commit, the state forgets the last commit or the values before it. */
 function plantAmnesia(what: "last" | "before"): () => void {
   const { beginCommit } = KeyedMapState.prototype;
   KeyedMapState.prototype.beginCommit = async function (this: KeyedMapState<unknown>, txid) {

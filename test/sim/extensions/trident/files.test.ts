@@ -57,7 +57,7 @@ async function buildLineCount(
   const state = await world.finish(runtime.databases.open(database), { what: "the counts" });
   const endMs = world.nowMs + recoveryMs;
   for (;;) {
-    // A double count shows within this time.
+    // Wait long enough for a duplicate count to appear.
     await world.run({ forMs: 3000 });
     const found = await world.finish(state.scan(""), { what: "the counts" });
     const lines = [...found].filter(([key]) => key.includes("line "));

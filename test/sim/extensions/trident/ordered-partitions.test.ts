@@ -1,5 +1,5 @@
 /**
- * If each partition is in order, no tuple is late, and the rows are those of a plain loop. The cases draw filters,
+ * If each partition is in order, no tuple is late, and the rows are those of a plain loop. The cases randomize filters,
  * densities, backlogs, sizes of batches, numbers of tasks and kills. The idle timeout is far shorter than a backlog.
  */
 import assert from "node:assert/strict";
@@ -48,7 +48,7 @@ const sources: Record<string, (partitions: readonly Event[][], size: number) => 
   },
 };
 
-/** The last attempt at each batch counts. */
+/** Returns the rows of each batch's last attempt. */
 function listRows(attempts: readonly Attempt[]): string[] {
   return [...new Map(attempts.map(({ txid, rows }) => [txid, rows])).values()].flat();
 }

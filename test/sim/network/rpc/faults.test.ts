@@ -1,6 +1,6 @@
 /**
- * Makes calls through partitions, pauses and killed servers. Each call must end in time, with its own answer or with an
- * error that says what is known. No answer may go to another call, and a handler is told when its client is gone.
+ * Makes calls during partitions, pauses and server kills. Each call must finish in time, with its own response or an
+ * accurate error. No response may reach another call, and a handler is notified when its client disconnects.
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";
@@ -15,13 +15,13 @@ const port = 3772;
 const clientCount = 4;
 const callsPerClient = 60;
 const timeoutMs = 4000;
-/** The time for the timer, the turns of a paused process, and the callbacks. */
+/** An allowance for timer delay, process pauses and callbacks. */
 const slackMs = 3000;
 
 interface Tally {
   answered: number;
   declared: number;
-  /** Calls without an answer, by error code. */
+  /** The number of failed calls, by error code. */
   readonly failed: Map<string, number>;
   clientsGone: number;
 }
@@ -32,7 +32,7 @@ function sleep(runtime: Runtime, delayMs: number): Promise<void> {
   });
 }
 
-/** Answers after a while. Sometimes it fails, and sometimes it never answers. */
+/** Creates a server that responds after a delay, sometimes fails, and sometimes never responds. */
 function createServerProgram(tally: Tally) {
   return async (runtime: Runtime): Promise<number> => {
     await serveThrift({

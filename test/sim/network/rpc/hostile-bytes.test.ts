@@ -1,6 +1,6 @@
 /**
- * Sends random and changed bytes to a Thrift port. Each message is answered, or its connection is closed,
- * and another client never notices.
+ * Sends random and corrupted bytes to a Thrift port. Each message is answered, or its connection is closed, and another
+ * client never notices.
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";

@@ -1,6 +1,6 @@
 /**
- * Tests the limits for a client: frames, unread answers, silence and connections.
- * A client that exceeds one is disconnected, and the others go on.
+ * Tests the per-client limits on frames, unread responses, idle time and connections. A client that exceeds one is
+ * disconnected without affecting the others.
  */
 
 import assert from "node:assert/strict";

@@ -21,7 +21,7 @@ import { createAddressedTuple } from "../../../kit/addressed-tuple.ts";
 export interface Decoder {
   readonly name: string;
   readonly examples: readonly Uint8Array[];
-  /** Reads as much as it can. It may throw only its own errors. */
+  /** Decodes as much as possible. May throw only the decoder's own errors. */
   read(bytes: Buffer): void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Gives each decoder changed, cut, joined and invented messages. It must read them, or refuse them quickly with its
- * own error. Messages that have once found a bug are in `kept.json`, and are tried first.
+ * Gives each decoder corrupted, truncated, concatenated and random messages. It must read them, or refuse them quickly
+ * with its own error. Messages that have once found a bug are in `kept.json`, and are tried first.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -14,10 +14,7 @@ import { type Decoder, loadAllDecoders } from "./decoders.ts";
 
 const { clock } = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 const messagesOfASeed = 20;
-/**
- * The limit for a message of a few hundred bytes.
- * A decoder takes longer if it believes a false length and counts up to it.
- */
+/** The time limit for decoding a small message. A decoder exceeds it if it loops over a bogus length. */
 const longestMs = 500;
 /** Extreme values for places where a length, a count or a type may be. */
 const extremes = ["7fffffff", "ffffffff", "80000000", "00000000", "00010000", "ff", "00"].map((hex) =>

@@ -43,7 +43,7 @@ class StateFixture {
   readonly warnings: string[] = [];
   readonly world: SimulatedWorld;
   readonly zk: SimulatedZooKeeper;
-  /** A client that sees the bytes. */
+  /** A plain client for inspecting the stored bytes. */
   readonly raw: ZooKeeperClient;
 
   constructor(seed: number) {

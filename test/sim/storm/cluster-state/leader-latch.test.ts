@@ -122,13 +122,13 @@ describe("the leader latch", () => {
   });
 });
 
-/** Counts up in one znode behind the fence while it leads. Each value names its term. */
+/** Increments a znode with fenced writes while the candidate leads. Each value includes its term. */
 async function count(runtime: Runtime, candidate: Candidate, story: SharedRecord): Promise<void> {
   for (;;) {
     await new Promise<void>((resolve) => runtime.timers.after(20, resolve));
     const { leadership } = candidate.latch;
     if (leadership === null) continue;
-    // A paused leader does not know yet that it has lost, and must do no harm. So this asks the fence, not `held`.
+    // A paused leader is unaware that it lost the leadership, so rely on the fence instead of `held`.
     story.term.set(leadership, story.term.get(leadership) ?? ++story.terms);
     const term = story.term.get(leadership) ?? 0;
     const barrier = story.fenced ? leadership.barrier : undefined;

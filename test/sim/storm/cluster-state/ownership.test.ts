@@ -1,4 +1,7 @@
-/** Checks that strangers can read the data of daemons that authenticate with ZooKeeper, but cannot write it. */
+/**
+ * Checks that unauthenticated clients can read the data of daemons that authenticate with ZooKeeper, but cannot write
+ * it.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
@@ -86,7 +89,7 @@ describe("cluster state with ACLs", () => {
       await fixture.finish(writes.setCredentials(topologyId, creds));
       const login = deriveTopologyLogin("storm:word", topologyId);
       const admission = { topologyId, login, transactionalRoot: "/transactional", components: new Set([spout]) };
-      // Two supervisors do it at the same time.
+      // Two supervisors call `admit` concurrently.
       await fixture.finish(Promise.all([state.admit(admission), state.admit(admission)]));
       return connectAs(login);
     };
@@ -106,7 +109,7 @@ describe("cluster state with ACLs", () => {
     await fixture.assertRefused(first.setData("/storm/storms/a-1-9", null), "nimbus' nodes");
     await fixture.assertRefused(first.setData("/transactional/other", null), "the state of another");
 
-    // Storm's worker also names the daemons in the ACL of what it makes.
+    // Storm's worker also lists the daemons in the ACLs of the znodes that it creates.
     await fixture.finish(first.delete("/transactional/lines/user/1"));
     await fixture.finish(writes.removeStorm("a-1-9"));
     const third = await start("c-3-9", "spout-lines");

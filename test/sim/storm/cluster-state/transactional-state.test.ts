@@ -1,4 +1,4 @@
-/** Tests Trident's stored state, in memory and in ZooKeeper, with two writers at once and with lost answers. */
+/** Tests Trident's stored state, in memory and in ZooKeeper, with two writers at once and with lost responses. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
@@ -73,7 +73,7 @@ describe("Trident's transactional state", () => {
   });
 });
 
-/** Returns how often this writer was first. */
+/** Increments the shared counter, and returns how many races this writer won. */
 async function countUp(state: TransactionalState, writer: number): Promise<number> {
   let won = 0;
   for (let round = 0; round < 30; round++) {

@@ -10,7 +10,7 @@ import { runSeed, type Sight } from "./drpc-world.ts";
 import { type ServerKind, serverKinds } from "./server-kinds.ts";
 
 const smoke = 12;
-/** The seeds must find each bug within this number. */
+/** The maximum number of seeds allowed for finding each planted bug. */
 const bugSeedsMax = 25;
 
 async function observeSeed(seed: number, kind: ServerKind): Promise<Sight> {

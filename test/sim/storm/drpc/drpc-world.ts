@@ -20,7 +20,7 @@ export interface Sight {
   /** Calls that ended because their client died. */
   readonly withdrawn: number;
   readonly timedOut: number;
-  /** Everything that must not happen. */
+  /** The invariant violations that were found. */
   readonly faults: readonly string[];
 }
 
@@ -31,12 +31,9 @@ const clientCount = 3;
 const spoutCount = 2;
 const callsAtOnce = 6;
 const faultCount = 10;
-/**
- * The time for a turn of the server and the way to the client.
- * If a call takes longer than its time and this, it is late.
- */
+/** An allowance for server processing and network delay. A call is late if it exceeds its timeout by more. */
 const slackMs = 1000;
-/** A call may be on its way while its client dies. */
+/** A call may be in flight while its client dies. */
 const handOutSlackMs = 500;
 /** Arguments that a topology fails, and arguments that it never answers. */
 const failing = "fails";
@@ -130,7 +127,7 @@ function createClientProgram(world: SimulatedWorld, name: string, watch: Watch) 
         waiting.delete(args);
         watch.overAtMs.set(args, world.nowMs);
         const tookMs = world.nowMs - beganMs;
-        // A call that is repeated after the server's restart gets its whole time again.
+        // A call retried after a server restart gets a new full timeout.
         const allowedMs = (watch.serverWasKilled ? 2 : 1) * requestTimeoutMs + slackMs;
         if (tookMs > allowedMs) watch.faults.push(`${args} took ${tookMs} ms`);
         await sleep(runtime, runtime.random.below(100));
@@ -184,10 +181,7 @@ function recordHandOut(world: SimulatedWorld, watch: Watch, args: string): void 
     watch.faults.push(`${args} was handed out ${world.nowMs - overAtMs} ms after it was over`);
 }
 
-/**
- * If one connection does not accept an answer, another one may, as with Storm's ReturnResults.
- * Perhaps it works only after the server's restart.
- */
+/** Sends results, trying other connections on failure like Storm's ReturnResults. This may need a server restart. */
 async function respond(runtime: Runtime, all: readonly DRPCRequest[]): Promise<void> {
   await sleep(runtime, runtime.random.below(400));
   const requests = all.filter(({ func_args }) => !func_args.endsWith(silent));

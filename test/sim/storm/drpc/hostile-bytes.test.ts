@@ -1,6 +1,5 @@
 /**
- * Sends garbage, incomplete, changed and too long messages to all three ports.
- * They are refused, and other clients go on.
+ * Sends garbage and truncated, corrupted or oversized messages to all three ports. Other clients must be unaffected.
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";

@@ -12,7 +12,7 @@ import { generateSeeds } from "../../../kit/index.ts";
 import { runTopologySeed, type TopologySight } from "./topology-world.ts";
 
 const smoke = 25;
-/** The seeds must find each bug within this number. */
+/** The maximum number of seeds allowed for finding each planted bug. */
 const bugSeedsMax = 10;
 
 async function observeSeed(seed: number, options?: { kills: boolean }): Promise<TopologySight> {

@@ -23,7 +23,7 @@ export interface TopologySight {
   readonly answered: number;
   readonly failed: number;
   readonly kills: number;
-  /** Everything that must not happen. */
+  /** The invariant violations that were found. */
   readonly faults: readonly string[];
 }
 
@@ -34,9 +34,7 @@ const callingMs = 20_000;
 const betweenCallsMs = 100;
 /** The topology's message timeout. A call that is lost with a worker fails within twice this time. */
 const messageTimeoutSecs = 3;
-/**
- * The maximum time of a call: two message timeouts, three repetitions, a worker's restart, and the search for a server.
- */
+/** The maximum time of a call: two message timeouts, three retries, a worker's restart, and the search for a server. */
 const callMsMax = 40_000;
 const limits = { requestTimeoutMs: 120_000, functionWaitingMax: 20_000, heldCharactersMax: 10_000_000 };
 const conf: Conf = {
@@ -122,7 +120,7 @@ class Run {
     } catch (error) {
       this.failed++;
       const troubled = this.troubledMs > startMs - 4 * messageTimeoutSecs * 1000;
-      // Both servers were away.
+      // Both servers were down.
       if (mayFail && troubled && isStormLabError(error, "SL-DRPC-NO-SERVER")) return;
       if (!DRPCExecutionException.is(error)) reportFault(`ended with ${String(error)}`);
       else if (!fails && !(mayFail && troubled)) reportFault(`failed: ${error.value.type} ${error.value.msg}`);

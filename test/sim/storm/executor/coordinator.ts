@@ -1,6 +1,6 @@
 /**
- * Does for simulated workers what a cluster does.
- * It starts them, restarts dead ones, and tells all of them where the others are.
+ * Manages simulated workers in place of a cluster. It starts them, restarts dead ones, and tells all of them where the
+ * others are.
  */
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import type { SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
@@ -23,7 +23,7 @@ export interface CoordinatorOptions {
   readonly restartDelayMs: () => number;
   /** True: the worker starts again at another address. */
   readonly moves: () => boolean;
-  /** The state that outlives workers. Without it, nothing does. */
+  /** The state that survives worker restarts. Default: none. */
   readonly transactional?: (process: SimulatedProcess) => TransactionalState;
 }
 
@@ -35,7 +35,7 @@ interface Life {
   started: boolean;
 }
 
-/** The marks are low, so that workers stop each other all the time. */
+/** Low water marks, so that back pressure occurs constantly. */
 const marks: WaterMarks = { highMarkBytes: 16 * 1024, lowMarkBytes: 4 * 1024 };
 const firstPort = 6700;
 const portsOfWorker = 1000;

@@ -10,14 +10,14 @@ import { Sentences } from "./sentences.ts";
 import { buildWordCount, messageTimeoutSecs, wordCountConf } from "./word-count.ts";
 
 export interface SeedOptions {
-  /** Without it, the seed decides. */
+  /** Whether to inject faults. By default, the seed decides. */
   readonly faults?: boolean;
 }
 
 export interface SeedResult {
   readonly violations: readonly string[];
   readonly deaths: number;
-  /** The number of repeated emits, without those that bolts have asked for by a fail. */
+  /** The number of replays, excluding those caused by a bolt's deliberate fail. */
   readonly replays: number;
   readonly trace: string;
 }

@@ -15,7 +15,7 @@ export interface Emission {
    */
   readonly counted: Set<number>;
   readonly joined: Set<number>;
-  /** Names the spout task that has emitted it, and which run of the task. */
+  /** Identifies the emitting spout task and its incarnation. */
   readonly life: string;
   /** The virtual time at which the first bolt failed a word of it. */
   failedMs: number | null;

@@ -24,7 +24,7 @@ export const wordCountConf = {
   "topology.executor.receive.buffer.size": 64,
 };
 
-/** `life` names this run of the process in the record. */
+/** Builds the topology. `life` identifies this incarnation of the process in the record. */
 export function buildWordCount(process: SimulatedProcess, sentences: Sentences, life: string): StormTopology {
   const builder = new TopologyBuilder();
   builder.setSpout("spout", createSentenceSpout(process, sentences, life), 2);
@@ -62,7 +62,7 @@ export function buildWordCount(process: SimulatedProcess, sentences: Sentences, 
   return builder.createTopology();
 }
 
-/** What the process does after its death does not count. */
+/** Creates the spout. Its actions after the process's simulated death are not recorded. */
 function createSentenceSpout(process: SimulatedProcess, sentences: Sentences, life: string) {
   return spout(() => {
     const waiting: number[] = [];

@@ -33,10 +33,7 @@ export interface Machine {
   readonly runtime: Runtime;
   /** The arguments of each `java` that was started, except the compiler. */
   readonly started: readonly (readonly string[])[];
-  /**
-   * The machine has Java's sources at the path of the checkout, so its temporary directory is not
-   * empty if that lies there.
-   */
+  /** Lists only new files, because the Java sources are in the temporary directory too if the checkout is. */
   listNewTemporaryFiles(): Promise<string[]>;
 }
 

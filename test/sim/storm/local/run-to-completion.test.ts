@@ -1,4 +1,4 @@
-/** Tests the life of a local run in virtual time, with a run that the test scripts. */
+/** Tests the lifecycle of a local run in virtual time, with a run that the test scripts. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -30,8 +30,8 @@ class Doubled extends ShellBolt {
 }
 
 /**
- * A stage whose worker starts `storm-lab component` for two of its components.
- * The bolt's process dies at the given tuples.
+ * A fixture whose worker starts `storm-lab component` for two of its components. The bolt's process dies at the given
+ * tuples.
  */
 class ComponentFixture {
   readonly record = new ListRecord();

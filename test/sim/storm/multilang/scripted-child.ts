@@ -24,10 +24,10 @@ export type Trouble =
   | "says no pid"
   | "emits too little";
 
-/** A process that reads late reads nothing for this time. */
+/** How long a slow-reading process ignores its input. */
 export const lateMs = 2500;
 
-/** `pickTrouble` tells what a process does wrong, and at which of its tuples. */
+/** Creates a splitter program. `pickTrouble` chooses each process's fault, and the tuple at which it occurs. */
 export function splitProgram(pickTrouble: () => readonly [trouble: Trouble, atTuple: number]): Program {
   return (runtime) => new Promise((resolve) => void new Splitter(runtime, ...pickTrouble(), resolve));
 }
@@ -43,7 +43,7 @@ class Splitter {
   #tuples = 0;
   #isGreeted = false;
   #hangs = false;
-  /** Ids of tuples that it acks when it has collected enough of them. */
+  /** The ids of tuples waiting to be acked in a batch. */
   readonly #gathered: string[] = [];
 
   constructor(runtime: Runtime, trouble: Trouble, atTuple: number, end: (code: number) => void) {

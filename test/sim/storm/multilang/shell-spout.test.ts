@@ -13,7 +13,7 @@ const here = [
   [3, 3, "s1", 6700],
 ] as const;
 
-/** What the process was told, and how many unanswered `next` it had at most. */
+/** The commands that the process received, and the maximum number of outstanding `next` commands. */
 interface ReceivedCommands {
   readonly acks: unknown[];
   nexts: number;

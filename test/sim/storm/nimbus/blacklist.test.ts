@@ -1,6 +1,6 @@
 /**
- * Checks that a supervisor which was often away is avoided until its slots are needed,
- * as in Storm's BlacklistScheduler.
+ * Checks that a supervisor which was often down is avoided until its slots are needed, as in Storm's
+ * BlacklistScheduler.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -196,7 +196,7 @@ describe("a second nimbus", () => {
     const first = fixture.nimbuses.get("n1");
     await fixture.submit("wc", buildWordCountThrift());
     first?.kill();
-    // This is Storm's default. A nimbus that lacks nothing any more must not wait so long.
+    // Storm's default interval. A nimbus that has all blobs must not wait this long.
     const second = fixture.startNimbus("n2", { "nimbus.code.sync.freq.secs": 120 });
     await fixture.world.run({ forMs: 30_000 });
     assert.equal(second.leads, false);

@@ -118,7 +118,7 @@ describe("a submit", () => {
     assert.deepEqual(await runOnce(stateful), [generation, components, null]);
     fixture.world.setClockSkew("n1", -60_000);
     assert.deepEqual(await runOnce({ [stateKeys.fresh]: true }), [generation + 1, [], null]);
-    // A Trident state in a database goes on, so the position of a FileSpout in its stream must stay.
+    // A Trident state in a database persists, so the position of a FileSpout in its stream must stay.
     await fixture.finish(znodes.set(getFileOffsetsPath("wc"), "7"));
     assert.equal((await runOnce({ [stateKeys.kind]: "database", [stateKeys.fresh]: true })).at(-1), "7");
   });

@@ -14,7 +14,7 @@ import { NimbusFixture, submit } from "./nimbus-fixture.ts";
 
 type ExpectedState = "alive" | "killed" | "unsure";
 
-/** Makes random calls for topologies of its own, and remembers the answers. */
+/** Makes random calls for topologies of its own, and records the responses. */
 class Client {
   readonly expected = new Map<string, ExpectedState>();
   readonly #fixture: NimbusFixture;
@@ -127,7 +127,7 @@ async function runSeed(
   return { wrong, logs: fixture.logs };
 }
 
-/** Checks in the end that everything is as the clients were told, and consistent. */
+/** Waits until the cluster's state is consistent, and matches the responses that clients received. */
 async function waitForConvergence(
   fixture: NimbusFixture,
   clients: readonly Client[],

@@ -9,7 +9,7 @@ import { NimbusFixture } from "./nimbus-fixture.ts";
 interface Case {
   /** The path below Storm's root. `ID` stands for a running topology. */
   readonly path: string;
-  /** True: nimbus writes its own value there again. Otherwise the garbage stays until somebody removes it. */
+  /** Whether nimbus overwrites the garbage. Otherwise it stays until removed manually. */
   readonly isMended?: true;
   /** True: only the node's name matters, so its value cannot be unreadable. */
   readonly isNameOnly?: true;

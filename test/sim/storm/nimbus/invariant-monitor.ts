@@ -28,7 +28,7 @@ export class InvariantMonitor {
     }
   }
 
-  /** One read shows the state at one moment. */
+  /** Checks the invariants on a consistent snapshot, taken with one read. */
   async #check(): Promise<void> {
     const toChildrenRead = (name: string) => ({ op: "getChildren" as const, path: `/storm/${name}` });
     const [assigned, alive] = await this.#client.multiRead([toChildrenRead("assignments"), toChildrenRead("storms")]);

@@ -1,4 +1,4 @@
-/** Follows a topology from its submission to its last trace, with the calls that Storm's commands make. */
+/** Follows a topology from its submission to its final cleanup, with the calls that Storm's commands make. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -198,7 +198,7 @@ describe("a topology", () => {
       fixture.call((calls) => calls.rebalance({ name: "wc", options: { num_executors: new Map([["nope", 1]]) } })),
       /Invalid component nope for topology wc, valid values are count,sentences,split/,
     );
-    // What a submit refuses, a rebalance refuses too.
+    // A rebalance rejects the same configuration as a submit.
     const topology_conf_overrides = JSON.stringify({ "topology.blobstore.map": {} });
     await assert.rejects(
       fixture.call((calls) => calls.rebalance({ name: "wc", options: { topology_conf_overrides } })),

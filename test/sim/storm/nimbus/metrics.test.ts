@@ -44,7 +44,7 @@ function createBoltStats(executed: number, ms: number): ExecutorStats {
   return { emitted: perStream(0), transferred: perStream(0), specific: { bolt }, rate: 1 };
 }
 
-/** Reads the metrics from the machine itself, since nobody else may. */
+/** Scrapes the metrics from nimbus's own host, because remote access is denied. */
 function scrape(fixture: NimbusFixture, host = "n1") {
   const { runtime } = fixture.world.start({ host });
   return fixture.finish(scrapeMetrics(runtime, "127.0.0.1", port), "the metrics");

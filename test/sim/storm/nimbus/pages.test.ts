@@ -1,4 +1,4 @@
-/** Tests the data for the pages of the UI, from workers' heartbeats in ZooKeeper to the answers of the calls. */
+/** Tests the data for the pages of the UI, from workers' heartbeats in ZooKeeper to nimbus's responses. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { writeJson } from "../../../../src/platform/base/index.ts";
@@ -43,7 +43,7 @@ function createBoltStats(executed: number, ms: number): ExecutorStats {
 
 /** A secret in the confs of the topology and of its bolts. */
 const secret = "hunter2";
-/** JavaScript's own numbers round it to …680. */
+/** An integer that a JavaScript number would round to …680. */
 const channel = { "channel.id": 123456789012345678n };
 
 async function startWithTopology(seed: number) {
@@ -72,7 +72,7 @@ async function startWithStats(seed: number) {
     [{ task_start: 2, task_end: 2 }, createBoltStats(1000, 2)],
     [{ task_start: 3, task_end: 3 }, createBoltStats(3000, 4)],
     [{ task_start: 4, task_end: 4 }, createSpoutStats(500, 400)],
-    // Nobody with these tasks is assigned here.
+    // No executor with these tasks is assigned to this worker.
     [{ task_start: 5, task_end: 6 }, createBoltStats(1, 1)],
   ] as const;
   const beat = { storm_id: id, executor_stats: stats, time_secs: 0, uptime_secs: 50 };

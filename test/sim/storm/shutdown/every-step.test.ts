@@ -21,14 +21,14 @@ import { buildTopologyFiles, ScriptedNimbus } from "../../../kit/scripted-nimbus
 import { trackResources } from "./open-resources.ts";
 
 interface Case {
-  /** Starts what the daemon talks to, and writes its files. */
+  /** Starts the daemon's dependencies, and writes its files. */
   readonly prepare?: (world: SimulatedWorld, runtime: Runtime) => Promise<void>;
   readonly start: (options: {
     runtime: Runtime;
     conf: StormConf;
     signal: AbortSignal;
   }) => Promise<{ stop(): Promise<void> }>;
-  /** The last run goes on for `earlyRunMs` after the daemon has logged this. */
+  /** The last run continues for `earlyRunMs` after the daemon has logged this. */
   readonly lastLine: RegExp;
 }
 
@@ -46,10 +46,7 @@ const conf = new StormConf({
 });
 const slot = { topologyId: "wc-1-1", node: "s1", port: 6700, workerId: "w1" };
 
-/**
- * Returns what is open after a stop that comes after so many turns of the daemon, and whether its early
- * run was over by then.
- */
+/** Stops the daemon after `steps` turns. Returns the leaked resources, and whether its startup phase had finished. */
 async function stopAfter(steps: number, { prepare, start, lastLine }: Case) {
   let endMs = Number.POSITIVE_INFINITY;
   const world: SimulatedWorld = new SimulatedWorld({

@@ -101,7 +101,7 @@ export function buildCountingTopology(process: SimulatedProcess, items: Items): 
   return builder.createTopology();
 }
 
-/** What the process does after its death does not count. */
+/** Creates the spout. Its actions after the process's simulated death are not recorded. */
 function createItemSpout(process: SimulatedProcess, items: Items) {
   return spout(() => {
     const waiting: number[] = [];

@@ -9,7 +9,7 @@ import { buildCountingTopology, countedConf, database, Items, timesByBolt } from
 
 interface Kill {
   readonly worker: number;
-  /** The worker dies at this one of its calls to the world, counted from `atMs`. */
+  /** The number of the Runtime call, counted from `atMs`, at which the worker dies. */
   readonly operation: number;
   readonly atMs: number;
 }
@@ -99,7 +99,7 @@ class Observer {
     this.#violations = violations;
   }
 
-  /** Checks that a committed count never goes back. */
+  /** Checks that a committed count never decreases. */
   async inspect(): Promise<void> {
     const texts = await this.#database.scan("");
     const values = [...texts].flatMap(([key, text]): [string, number][] => {

@@ -92,7 +92,7 @@ class Cluster {
     return { conf: inspection.conf, outcome: outcome.join(", ") };
   }
 
-  /** The command refuses it, and so does a task that nobody has checked for. */
+  /** Asserts that the command rejects the topology, and that a task does too if that check is bypassed. */
   async assertRefused(description: TopologyDescription, conf: Conf, message: RegExp): Promise<void> {
     await assert.rejects(this.decide(description, conf), { code: "SL-STATE-MISMATCH", message });
     await assert.rejects(this.run(description, conf), { code: "SL-STATE-MISMATCH", message });

@@ -1,4 +1,4 @@
-/** A restore waits for tasks that are still starting, and ends with the own error of one that has failed. */
+/** Checks that a restore waits for tasks that are still starting, and reports a failed task's own error. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
@@ -7,7 +7,7 @@ import { getPendingPath } from "../../../../src/storm/savepoint/index.ts";
 import { waitUntilLoaded } from "../../../../src/storm/submit/savepoint/wait-until-loaded.ts";
 import { MemoryTransactionalState } from "../../../../src/storm/topology/index.ts";
 
-/** Resolves to "loaded", or to the reason of the error. `errors`: each with its second. */
+/** Resolves to "loaded", or to the reason of the error. `errors` pairs each error with its time in seconds. */
 async function wait(loadsAfterMs: number, errors: readonly (readonly [number, string])[] = []): Promise<string> {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "laptop", name: "submit" });

@@ -1,4 +1,6 @@
-/** Checks that a supervisor keeps its slots equal to the assignment, whatever dies, hangs or is away meanwhile. */
+/**
+ * Checks that a supervisor keeps its slots equal to the assignment, whatever dies, hangs or is unreachable meanwhile.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
@@ -291,7 +293,7 @@ describe("supervisors under seeded crashes, pauses and reassignments", () => {
   });
 });
 
-/** Runs a few dozen events without faults at the end. Then everything must be right. */
+/** Runs a few dozen random events, then stops the faults and checks the final state. */
 async function runSeed(seed: number): Promise<void> {
   const random = new SeededRandom(seed);
   const hosts = ["s1", "s2", "s3"];

@@ -1,4 +1,4 @@
-/** Tests the life of a cluster's worker: it joins, is moved, is told to stop, or fails. */
+/** Tests the lifecycle of a cluster's worker: it joins, is moved, is told to stop, or fails. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { serveThrift } from "../../../../src/network/rpc/index.ts";
@@ -22,7 +22,7 @@ class Counting {
   readonly closed: string[] = [];
   /** The value that the bolt throws. */
   poison: unknown = null;
-  /** Published instead of the count. */
+  /** A value to publish instead of the count. */
   published: Map<string, number> | null = null;
   readonly fixture: WorkerFixture;
 

@@ -1,4 +1,4 @@
-/** A worker writes its results on a timer, and at its end. */
+/** Checks that a worker writes its results periodically and at shutdown. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../../src/runtime/index.ts";

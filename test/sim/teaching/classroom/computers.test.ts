@@ -1,4 +1,4 @@
-/** Students who share a computer, and a student who uses several. */
+/** Tests students who share a computer, and a student who uses several. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { describeDelivery } from "../../../../src/teaching/classroom/index.ts";
@@ -26,7 +26,7 @@ async function readDone(desk: Desk): Promise<string[]> {
   return listDone((await desk.openProgress()).progress);
 }
 
-/** Joins at a computer that has nothing, which therefore shows what the class has. */
+/** Joins from an empty computer, whose files therefore reflect what the class server has stored. */
 async function joinAt(room: Room, host: string, number = "1"): Promise<Desk> {
   const desk = room.desk(host);
   await desk.join(number);

@@ -107,7 +107,7 @@ export class Desk {
     this.computer = { runtime, labsHome: "/home/labs", home: "/home" };
   }
 
-  /** A quick hash stands for the slow one of the PIN. */
+  /** Joins the class, using a fast hash in place of the slow PIN hash. */
   async join(number: string, { pin = number, ...options }: Partial<JoinOptions> & { readonly pin?: string } = {}) {
     return joinClass(this.computer, await lookUpStudent(this.computer, this.#room.address, number), {
       name: `Student ${number}`,
@@ -162,7 +162,7 @@ export class Desk {
     return (await this.openProgress()).progress.labs.get(lab)?.folder ?? assert.fail(`${lab} was not started`);
   }
 
-  /** Null deletes a file. */
+  /** Writes the lab's files. A null value deletes the file. */
   async write(files: Readonly<Record<string, string | null>>, lab = "sums"): Promise<void> {
     const folder = await this.findFolder(lab);
     for (const [path, text] of Object.entries(files))

@@ -1,4 +1,4 @@
-/** What the class server accepts, refuses and stores. */
+/** Tests what the class server accepts, refuses and stores. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { listFiles } from "../../../../src/runtime/index.ts";

@@ -1,6 +1,7 @@
 /**
- * A term: two classes share the computers of one room. Computers are wiped and swapped, students forget to sign out and
- * work at home, the teacher's address changes, and the server is killed or loses power during uploads.
+ * Simulates a school term: two classes share the computers of one room. Computers are wiped and swapped, students
+ * forget to sign out and work at home, the teacher's address changes, and the server is killed or loses power during
+ * uploads.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -28,7 +29,7 @@ interface Truth {
   readonly done: string[];
   readonly files: Map<string, Files>;
   readonly receipts: { readonly receipt: Receipt; readonly files: Files }[];
-  /** True means that the student's laptop has work from home, so it comes to the next lesson. */
+  /** Whether the student's laptop has work from home, and is therefore brought to the next lesson. */
   hasHomework: boolean;
 }
 
@@ -151,7 +152,7 @@ class Term {
   async #work(student: Truth, desk: Desk, lab: string): Promise<void> {
     const step = `step${student.done.length}`;
     const { "src/B.java": extra, ...rest } = student.files.get(lab) ?? selectSources(starter);
-    // Some files need several pieces.
+    // Make some files large enough to be uploaded in several chunks.
     const padding = Buffer.from(this.#random.bytes(this.#random.below(12) === 0 ? 50_000 : 8)).toString("base64");
     const files = {
       ...rest,

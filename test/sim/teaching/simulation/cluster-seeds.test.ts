@@ -11,7 +11,7 @@ import { describe, it } from "node:test";
 import { generateSeeds } from "../../../kit/index.ts";
 import { getNodeCount, runSeed } from "./run-seed.ts";
 
-/** Each takes about half a second. The first cluster with a thousand nodes belongs to seed 50. */
+/** Each seed takes about half a second. The first cluster with a thousand nodes belongs to seed 50. */
 const smokeSeeds = 30;
 const replayed = process.env.STORM_LAB_SEED !== undefined;
 

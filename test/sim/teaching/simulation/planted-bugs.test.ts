@@ -1,4 +1,4 @@
-/** Checks that the seeds find planted bugs, since only then are they worth something. */
+/** Checks that the simulation is effective, by requiring it to find planted bugs. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { plantedBugs } from "./planted-bugs.ts";

@@ -6,7 +6,7 @@ import { BlacklistScheduler } from "../../../../src/storm/scheduler/index.ts";
 
 export interface PlantedBug {
   readonly name: string;
-  /** The promise that the bug must break. */
+  /** The invariant that the bug must violate. */
   readonly breaks: string;
   /** Puts the bug into the code, and returns a function that removes it. */
   readonly plant: () => () => void;

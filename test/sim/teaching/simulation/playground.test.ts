@@ -1,4 +1,4 @@
-/** The playground's world gives the run of `simulate`, however it is stopped and whenever a person acts. */
+/** Checks that the playground produces the same run as `simulate`, regardless of pauses and when the user acts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../../src/runtime/index.ts";

@@ -21,7 +21,7 @@ describe("a cluster that has not run for a while", () => {
       const processes = world.processes;
       for (const { pid } of processes) world.pause(pid);
       await world.run({ forMs: 180_000 });
-      // The daemons wake first, so they judge before any worker has sent a heartbeat.
+      // The daemons resume first, so they check liveness before any worker has sent a heartbeat.
       for (const { pid } of processes) if (!before.includes(pid)) world.resume(pid);
       await world.run({ forMs: 1000 });
       for (const pid of before) world.resume(pid);

@@ -79,7 +79,7 @@ describe("a step-by-step election", () => {
       const walk = await startElection(seed);
       for (let step = 0; step < stepsMax; step++) {
         const { possible } = walk.scene;
-        // Mostly takes the normal way, so that the world makes progress.
+        // Usually take the default choice, so that the simulation makes progress.
         const choice = random.chance(0.7) ? possible[0] : possible[random.below(possible.length)];
         if (choice?.verb === "drop") lost++;
         const before = walk.scene.view as ElectionView;

@@ -12,7 +12,7 @@ import {
   type PartitionOffset,
 } from "../../../../src/services/kafka/client/index.ts";
 
-/** A broker without records answers after this time. */
+/** How long the broker delays a fetch response when it has no records. */
 export const idleFetchMs = 500;
 const notLeader = { kind: "refused", errorCode: 6 } as const;
 
@@ -24,10 +24,10 @@ export class Topic {
   /** The first offset that was not removed. */
   firstOffset = 0;
   topicId = "first";
-  /** The most records of a partition in one fetch. */
+  /** The maximum number of records per partition in one fetch. */
   fetchRecordsMax = 3;
   isAway = false;
-  /** A broker that has just started knows no topic. */
+  /** Whether the topic is reported as unknown, as by a broker that has just started. */
   isUnknown = false;
   /** The broker of each partition. Default: 1. */
   readonly leaders: (number | null)[] = [];

@@ -1,4 +1,4 @@
-/** Runs the limit between an endless backlog and a model of a sink. */
+/** Tests the in-flight limit with an endless backlog and a simulated sink. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { InFlightLimit } from "../../../../src/extensions/connectors/in-flight-limit.ts";
@@ -10,7 +10,7 @@ const stepMs = 200;
 /** Returns how many of the queued tuples the sink finishes in this step. */
 type Sink = (nowMs: number, queued: number) => number;
 
-/** Returns the times of the acks and timeouts of ten minutes. A tuple that has timed out stays in the queue. */
+/** Simulates ten minutes, and returns the times of acks and timeouts. A timed-out tuple stays in the queue. */
 function run(sink: Sink, { first = 15, failedWrites = 0 } = {}) {
   let nowMs = 0;
   let writes = 0;

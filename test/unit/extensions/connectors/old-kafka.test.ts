@@ -1,4 +1,4 @@
-/** Tests that a broker or a record format that is too old is named as such. */
+/** Tests that a broker or a record format that is too old is reported as such. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
@@ -22,7 +22,7 @@ for (const [fetchVersion, isOld] of [
   ["unknown", false],
 ] as const)
   it(`a failing broker with version ${fetchVersion} of Fetch is ${isOld ? "" : "not "}reported as too old`, async () => {
-    // It answers only version 0 of ApiVersions, whose key is 18, unless it dies at that moment.
+    // The fake broker responds only to version 0 of ApiVersions (API key 18), unless it dies at that moment.
     await using server = createServer((socket) => {
       socket
         .on("error", () => {})

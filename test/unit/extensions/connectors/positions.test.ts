@@ -1,4 +1,4 @@
-/** A spout that goes on, from ZooKeeper or from a savepoint, emits exactly what was not acked. */
+/** Checks that a spout resuming from ZooKeeper or a savepoint emits exactly the unacked records. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
@@ -27,13 +27,13 @@ interface RunOptions {
   readonly fails?: (value: string) => boolean;
   readonly from?: readonly SavedEntry[];
   readonly conf?: Conf;
-  /** Is called when the spout has read what was there, while it is deactivated. */
+  /** Called while the spout is deactivated, after it has read all available input. */
   readonly meanwhile?: () => void;
 }
 
 const listNumbers = (length: number) => Array.from({ length }, (_, index) => index);
 
-/** Runs of one topology, which share their ZooKeeper. The source has the values a0, a1 and so on. */
+/** Sets up successive runs of a topology on one ZooKeeper. The source has the values a0, a1 and so on. */
 async function setUp(source: "file" | "kafka", count: number) {
   const cluster = new VirtualCluster();
   const transactional = new MemoryTransactionalState();

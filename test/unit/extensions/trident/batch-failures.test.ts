@@ -1,4 +1,4 @@
-/** Tests what a user learns of a record that always fails. */
+/** Tests the errors reported for a record that always fails. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
@@ -38,7 +38,7 @@ describe("a record that always fails is reported once, with advice for Trident",
   for (const [place, input] of Object.entries(inputsByPlace))
     for (const [Thrown, start, named] of [
       [Error, "threw Error: no JSON (batch 1", input],
-      // The replays are halved, until the record is alone in its batch.
+      // Each replay halves the batch, until it contains only the failing record.
       [
         FailedException,
         "reported FailedException: no JSON (batch 2 keeps failing",

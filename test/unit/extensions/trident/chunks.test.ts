@@ -33,7 +33,7 @@ const words = Array.from({ length: chunkLimits.keysMin + 100 }, (_, index) => `w
 const batch: readonly Values[] = [...words, ...awkward].map((key) => [key, "tea"]);
 const createSpout = () => new FixedBatchSpout(["key", "kind"], batch.length, ...batch, ...batch);
 
-/** This zero is not neutral, so each further call of `zero` or `combine` shows. */
+/** A non-neutral zero makes any extra call of `zero` or `combine` visible in the result. */
 const skewed: CombinerAggregator<number> = {
   init: () => 1,
   combine: (first, second) => 2 * first + second,

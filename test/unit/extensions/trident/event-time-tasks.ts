@@ -24,7 +24,7 @@ import { SummingLossStore } from "../../../kit/summing-loss-store.ts";
 export interface Attempt {
   /** The number of tasks that share the events. Default: 1. */
   readonly senders?: number;
-  /** Says which tasks get the commit. Default: all. */
+  /** Selects the tasks that receive the commit. Default: all. */
   readonly commits?: (task: number) => boolean;
   readonly isLast?: boolean;
 }
@@ -32,7 +32,7 @@ export interface Attempt {
 const ignore = (): void => {};
 
 export class EventTimeTasks {
-  /** What the tasks have counted as late. */
+  /** The tasks' counts of late tuples. */
   readonly losses = new SummingLossStore();
   readonly database: MemoryStore;
   readonly #query: Query;
@@ -53,7 +53,7 @@ export class EventTimeTasks {
     this.#lateNodes = readsLate ? inputs.map((input) => results.lateStream(input).flow.node) : [];
   }
 
-  /** Replaces all tasks. Default: by as many as there are. */
+  /** Replaces all tasks, by default keeping their number. */
   async start(tasks = this.#tasks.length): Promise<void> {
     this.#tasks = Array.from({ length: tasks }, () => []);
     for (const [task, steps] of this.#tasks.entries()) {

@@ -1,4 +1,4 @@
-/** Reads lines of files in batches. Each line must come once, whatever happens to the files meanwhile. */
+/** Reads lines of files in batches. Each line must be emitted once, whatever happens to the files meanwhile. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Count, FileBatchSpout, TridentTopology, type TridentTuple } from "../../../../src/extensions/trident/index.ts";
@@ -26,7 +26,7 @@ describe("a FileBatchSpout", () => {
     const cluster = new VirtualCluster();
     const { fs } = cluster.runtime;
     await cluster.finish(fs.makeDirectory("/logs"), "a folder");
-    // The file has more than one batch, and its last line has no end.
+    // The file has more than one batch, and its last line has no newline.
     await cluster.finish(fs.writeFile("/logs/a.log", Buffer.from(createLines(0, 30_000))), "a file");
     await cluster.finish(fs.writeFile("/logs/b.log", Buffer.from("one\r\ntwo")), "a file");
     const topology = new TridentTopology();

@@ -25,7 +25,7 @@ export async function collectOutput(
   return seen.sort((a, b) => (writeJson(a) < writeJson(b) ? -1 : 1));
 }
 
-/** Makes a spout whose tasks each emit their index, in each of so many batches. */
+/** Makes a spout whose tasks each emit their index, in each of `batches` batches. */
 export function createIndexSpout(batches: number): ITridentSpout<null> {
   const fixed = new FixedBatchSpout(["index"], 1, ...Array.from({ length: batches }, () => [0]));
   return {

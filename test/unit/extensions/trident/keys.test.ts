@@ -12,7 +12,7 @@ import type { Values } from "../../../../src/storm/topology/index.ts";
 import { equalKeys } from "../../storm/topology/equal-keys.ts";
 import { collectOutput } from "./harness.ts";
 
-/** Each key beside the index of its row. A field cannot be undefined. */
+/** Pairs each key with its row index. A field cannot be undefined. */
 const tuples = equalKeys.flatMap((row, index) => row.map((key) => [key ?? null, index]));
 const sizes = equalKeys.map((row) => row.length);
 
@@ -33,7 +33,7 @@ function getCounts(seen: readonly Values[], getRow: (values: Values) => unknown)
 }
 
 const oneWorker = { "topology.workers": 1 };
-/** One worker passes the keys themselves. */
+/** Compares by identity, because a single worker passes keys without copying them. */
 const findRow = ([key]: Values) => equalKeys.findIndex((row) => row.includes(key));
 
 describe("keys that are equal by value", () => {

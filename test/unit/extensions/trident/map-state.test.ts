@@ -1,4 +1,4 @@
-/** Tests a state with batches that come again: unchanged, with other tuples, too late, or in other partitions. */
+/** Tests a state with replayed batches: unchanged, with other tuples, too late, or in other partitions. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Backing, type CommitRecord, KeyedMapState } from "../../../../src/extensions/trident/state/map-state.ts";
@@ -85,7 +85,7 @@ describe("an opaque state", () => {
     await add(state, 2, { a: 5, c: 5 });
     await add(await open(), 2, { a: 1 });
     await add(state, 2, { b: 1 });
-    // What the second attempt lacks comes with a later batch, and counts once.
+    // Tuples missing from the second attempt arrive in a later batch, and count once.
     await add(await open(), 3, { c: 5 });
     assert.deepEqual(getValues(shelf), { a: 1, b: 2, c: 5 });
   });

@@ -1,4 +1,4 @@
-/** Tests what aggregations make of null, and of equal values. The expected values are those of Apache Storm 2.8.3. */
+/** Tests how aggregations handle null and equal values. The expected values are those of Apache Storm 2.8.3. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type CombinerAggregator, MemoryMapStateFactory } from "../../../../src/extensions/trident/index.ts";

@@ -1,4 +1,4 @@
-/** Tests what tasks in event time tell about their watermarks. */
+/** Tests how event-time tasks report their watermarks. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import {

@@ -1,4 +1,4 @@
-/** Tests a batch that a state of the user's refuses with an error, which ends the worker each time. */
+/** Tests a batch on which a user's state always throws, which terminates the worker each time. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { type Guarantee, KafkaTridentSpoutOpaque, TridentTopology } from "../../../../src/extensions/trident/index.ts";

@@ -1,4 +1,4 @@
-/** Tests which values a state in a database remembers, by the keys for which it asks the database. */
+/** Tests a database state's cache, by observing which keys it reads from the database. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { DatabaseMapStateFactory, type MapState } from "../../../../src/extensions/trident/index.ts";
@@ -33,7 +33,7 @@ async function openState() {
       return numbers.map(String);
     },
   });
-  /** Checks the values, and returns the keys that were not remembered. */
+  /** Checks the values, and returns the keys that were not cached. */
   return async (keys: readonly number[]): Promise<number[]> => {
     assert.deepEqual(await state.multiGet(keys.map((key) => [key])), keys);
     return asked.splice(0);

@@ -1,4 +1,4 @@
-/** When a partition of Kafka holds windows back, and how a watermark comes back from the future. */
+/** Tests when a Kafka partition holds back windows, and how a watermark recovers from future timestamps. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
@@ -43,7 +43,7 @@ async function startWindows(config = {}) {
   // A spout that never ends keeps the run from closing the windows.
   topology.newStream("endless", new FixedBatchSpout(["none"], 1, [0]).setCycle(true));
   await cluster.submit(topology.build(), { "topology.sleep.spout.wait.strategy.time.ms": 100 });
-  /** Returns what has come within so many seconds after the records. */
+  /** Sends the records, and returns the results emitted within `seconds`. */
   const send = async (seconds: number, ...partitions: readonly number[][]) => {
     for (const [index, records] of topic.partitions.entries())
       for (const time of partitions[index] ?? []) records.push([records.length, String(time)]);

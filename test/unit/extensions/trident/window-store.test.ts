@@ -120,7 +120,7 @@ describe("the windows of a Trident stream", () => {
         const shelf = new Shelf();
         await checkRun(() => shelf.open(guarantee), guarantee, window, batches);
         await commitBatch(await shelf.open(guarantee), window, { txid: batches.length + 2, numbers: [] });
-        // Each part that is left has a tuple of the next window by count.
+        // Each remaining part must contain a tuple of the next count-based window.
         const partsMax = typeof window.length === "number" ? window.length - 1 : 0;
         assert.ok(shelf.texts.size <= 1 + partsMax, [...shelf.texts].join("\n"));
       });

@@ -1,4 +1,4 @@
-/** Trident's coordinator outlasts an outage of ZooKeeper, since a state in memory would end with its worker. */
+/** Checks that Trident's coordinator survives a ZooKeeper outage, because a crash would lose in-memory state. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ITridentSpout } from "../../../../src/extensions/trident/index.ts";

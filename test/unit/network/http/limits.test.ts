@@ -96,7 +96,7 @@ it("at the connection limit, a new connection gets 503 when all others have a re
   await harness.waitForResponse(await harness.connect(get("/")), /0 bytes/);
 });
 
-/** This is more than the kernels of both sides can hold. */
+/** Larger than the socket buffers of both sides. */
 const bodyBytes = 600_000;
 const post = `POST / HTTP/1.1\r\nHost: server\r\nContent-Length: ${bodyBytes}\r\n\r\n`;
 

@@ -1,7 +1,4 @@
-/**
- * Tests answers of bytes. A slow reader gets all of them, they end when the reader is gone, and a reader notices
- * if they are cut short.
- */
+/** Tests streamed responses: a slow reader gets all bytes, a disconnect ends the stream, and truncation is detected. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type HttpBytes, serveHttp } from "../../../../src/network/http/index.ts";

@@ -1,7 +1,4 @@
-/**
- * Tests what a caller gets: the answer, an exception that the method declares, or an error that says what has
- * happened to the call.
- */
+/** Tests the outcomes of a call: a response, a declared exception, or an error that describes the failure. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";

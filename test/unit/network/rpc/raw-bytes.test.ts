@@ -25,7 +25,7 @@ interface RawReply {
   readonly type: number;
   readonly name: string;
   readonly sequenceId: number;
-  /** The answer, or the server's error. */
+  /** The response, or the server's error. */
   readonly text: string;
 }
 

@@ -5,7 +5,7 @@ import { defineError, exitCodes, fromErrorData, toErrorData, verbatim } from "..
 const meaning = { en: "A shelf is full.", zh: "书架满了。" };
 const hint = { en: "take a book out", zh: "拿走一本书" };
 
-// No list has these two codes, and they compile.
+// These two codes compile although they are not in the list of error codes.
 const shelfError = defineError({ code: "SL-SHELF", meaning, hint, retriable: true });
 const shelfFullError = defineError({
   code: "SL-SHELF-FULL",

@@ -1,4 +1,4 @@
-/** Checks that other people's text cannot control the terminal. */
+/** Checks that untrusted text cannot control the terminal. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

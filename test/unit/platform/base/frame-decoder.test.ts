@@ -1,4 +1,4 @@
-/** The frames of Thrift and ZooKeeper come out whole, however their bytes arrive. */
+/** Checks that Thrift and ZooKeeper frames are reassembled however their bytes are split. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

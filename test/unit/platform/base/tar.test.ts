@@ -1,4 +1,4 @@
-/** Compares our archives with those of real programs. Seen with GNU tar 1.34. */
+/** Compares our archives with those of real programs. Verified with GNU tar 1.34. */
 import assert from "node:assert/strict";
 import { chmod, mkdir, readFile, readlink, stat, symlink, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
@@ -68,7 +68,7 @@ describe("a tar archive", () => {
   });
 
   it("is refused when a byte of a header has changed", () => {
-    // These lie in the name, the mode, the size, the checksum and the prefix.
+    // Offsets within the name, mode, size, checksum and prefix fields.
     for (const at of [0, 100, 124, 150, 400]) {
       const archive = Buffer.concat([...files.map(encodeTarEntry), tarEnd]);
       archive[at] = 0x81;

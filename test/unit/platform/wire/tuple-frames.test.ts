@@ -218,7 +218,7 @@ test("strings that do not repeat are sent without reference numbers", () => {
 });
 
 test("each frame can be read without the others, even after a refused tuple", () => {
-  // These strings differ only where their number does not look.
+  // These strings differ only at a position that their hash ignores.
   const text = fc.nat(5).map((digit) => `a${digit}${long}`);
   const tuples = fc.array(
     fc.array(fc.oneof(text, fc.constant(long), fc.constant(Symbol("refused"))), { maxLength: 3 }),

@@ -1,4 +1,4 @@
-/** Checks that no question delays the others, and that a question without an answer is reported. */
+/** Checks that no probe delays the others, and that a probe without a response is reported. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Attempts } from "../../../../provision/doctor/attempts.ts";

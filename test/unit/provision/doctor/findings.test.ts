@@ -1,6 +1,6 @@
 /**
- * Checks that each problem gives its finding and no other, that each finding has texts in both languages,
- * and that only safe fixes are applied without a question.
+ * Checks that each problem gives its finding and no other, that each finding has texts in both languages, and that only
+ * safe fixes are applied without confirmation.
  */
 
 import assert from "node:assert/strict";
@@ -24,7 +24,7 @@ import { withDaemons } from "../../../kit/health-facts.ts";
 import * as good from "./good-facts.ts";
 
 type TopologyCode = Finding["code"];
-/** Codes about things that could not be asked. Other tests check them. */
+/** Codes for failed probes. Other tests check them. */
 type Unasked =
   | "SL-DOCTOR-UNCHECKED"
   | "SL-DOCTOR-CLUSTER-FILE"

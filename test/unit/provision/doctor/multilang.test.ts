@@ -17,14 +17,11 @@ type TopologyCode = Extract<Finding["code"], `SL-DOCTOR-SHELL-${string}`>;
 
 /** A component in any language. */
 interface Script {
-  /** The text that it sends instead of its pid. */
+  /** The text that the component sends instead of its pid. */
   readonly greeting?: string;
   readonly makesNoFile?: boolean;
   readonly hearsAnswers?: boolean;
-  /**
-   * Returns the answer to a message. With a number, the component exits with this code.
-   * Without this function, it answers like the adapters.
-   */
+  /** Returns the response to a message, or a number to exit with that code. Default: respond like Storm's adapters. */
   respond?(message: TupleMessage & SpoutCommand): string | number | undefined;
 }
 

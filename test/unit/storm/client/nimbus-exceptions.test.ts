@@ -1,4 +1,4 @@
-/** Tests the sentences that a client gives the exceptions of nimbus. */
+/** Tests the client's error messages for nimbus's exceptions. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { InvalidTopologyException, KeyNotFoundException } from "../../../../src/platform/wire/thrift/index.ts";

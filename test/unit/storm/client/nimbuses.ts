@@ -15,7 +15,7 @@ export class Nimbuses {
   readonly client: SimulatedProcess;
   /** The calls so far, as `host method`. */
   readonly called: string[] = [];
-  /** The leader that all of them name. Null: there is none. */
+  /** The leader that all nimbuses report, or null if there is none. */
   leader: string | null;
   readonly #pids = new Map<string, number>();
 

@@ -1,6 +1,4 @@
-/**
- * Tests the client of the ui daemon: answers, refusals, silence, and a stream that continues after the daemon was away.
- */
+/** Tests the ui daemon's client: responses, rejections, timeouts, and a stream that resumes after an outage. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type HttpHandler, type HttpResponse, type HttpStream, serveHttp } from "../../../../src/network/http/index.ts";

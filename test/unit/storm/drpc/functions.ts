@@ -12,7 +12,7 @@ import {
   type Tuple,
 } from "../../../../src/index.ts";
 
-/** Makes `hello!` of `hello`. A call that begins with `fail` fails. */
+/** Turns `hello` into `hello!`. A call that begins with `fail` fails. */
 export class ExclaimBolt extends BaseBasicBolt {
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
     const text = tuple.getString(1);

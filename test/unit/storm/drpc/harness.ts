@@ -54,7 +54,7 @@ export class Harness {
     return this.finish(getOutcome(call), what, deadlineMs);
   }
 
-  /** Waits until nothing moves any more. */
+  /** Advances virtual time, so that pending messages are delivered. */
   settle(forMs = 50): Promise<void> {
     return this.finish(new Promise((resolve) => this.clientRuntime.timers.after(forMs, resolve)), "a moment");
   }

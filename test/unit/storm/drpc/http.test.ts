@@ -1,4 +1,4 @@
-/** Tests calls over HTTP by their bytes: the requests, and the answer for each way in which a call can end. */
+/** Tests HTTP calls at the byte level: the requests, and the response for each outcome. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Harness } from "./harness.ts";

@@ -18,8 +18,8 @@ const trees = fc.record({
 const runs = { numRuns: 400 };
 
 /**
- * Sends messages to an acker in a random order, as far as senders permit.
- * Returns the spout tasks that it has told, and the streams.
+ * Sends messages to an acker in random order, preserving each sender's order. Returns the notified spout tasks and the
+ * streams.
  */
 function runAcker(messages: readonly AckMessage[], seed: number): Array<readonly [task: number, stream: string]> {
   const notified: Array<readonly [number, string]> = [];

@@ -1,6 +1,6 @@
 /**
- * Makes random trees of tuples on several workers, through the real emit and ack code, and records every message to
- * the acker. So tests can check that the acker is told exactly what Storm's acker is told.
+ * Makes random trees of tuples on several workers, through the real emit and ack code, and records every message to the
+ * acker. So tests can check that the acker receives exactly what Storm's acker would.
  */
 import { type Random, SeededRandom, type Timers } from "../../../../src/runtime/index.ts";
 import { AckBatcher, findAckStreams } from "../../../../src/storm/executor/ack-batcher.ts";
@@ -65,7 +65,7 @@ class TreeWorker {
   constructor(number: number, workers: number, ids: EdgeIds, send: (from: number, tuple: TaskTuple) => void) {
     const loop = new Loop(idle, () => false);
     const remote = { send: (tuple: TaskTuple) => send(number, tuple) };
-    // The tree is complete before the acker has heard of it. This counts like an init of 0.
+    // The tree completes before the acker receives any message about it, which is equivalent to an init of 0.
     const complete = (root: Root) =>
       send(
         number,

@@ -16,7 +16,7 @@ import { Trial } from "../../../../src/teaching/checker/index.ts";
 
 const spoutTask = 7;
 
-/** Runs an acker alone, and records what it is told and what it tells spouts. */
+/** Runs an acker in isolation, and records its input and its notifications to spouts. */
 class Bench {
   nowMs = 1000;
   readonly notified: Array<readonly [task: number, stream: string, values: readonly unknown[]]> = [];

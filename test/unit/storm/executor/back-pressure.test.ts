@@ -108,8 +108,8 @@ describe("back-pressure", () => {
         most = Math.max(most, counts.made * 3 - counts.done);
       }
       assert.ok(counts.done > 1500, `the slow bolt got its time: ${counts.done}`);
-      // There are two queues of 100, and the first one counts three times.
-      // To these come the emits of one step, and the tuples between workers.
+      // There are two queues of 100, and the first one counts three times. Add the emits of one step, and the tuples
+      // between workers.
       const bound = 3 * (100 + 32) + 100 + 3 * 100 + (workers === 1 ? 0 : 3 * 40_000);
       assert.ok(most <= bound, `${most} tuples between spout and slow bolt`);
       await cluster.finish(running.kill(), "killed");

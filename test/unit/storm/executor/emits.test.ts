@@ -14,7 +14,7 @@ import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 
 const sink = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
-/** Makes a spout that does this in its only call of nextTuple. */
+/** Makes a spout that runs `act` in its only call of nextTuple. */
 function buildSpoutTopology(act: (out: SpoutOutputCollector) => void): StormTopology {
   const builder = new TopologyBuilder();
   let done = false;

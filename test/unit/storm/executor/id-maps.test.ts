@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { LongMap, RotatingMap } from "../../../../src/platform/base/index.ts";
 
-/** There are few halves, and many share their low bits. So keys often meet in the table. */
+/** A small set of id halves, many with the same low bits, so that keys often collide. */
 const half = fc.constantFrom(0, 1, 2, 64, 128, 4096, -1, -64, 2 ** 31 - 1, -(2 ** 31));
 const key = fc.tuple(half, half);
 const step = fc.oneof(

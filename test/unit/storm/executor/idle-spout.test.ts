@@ -10,7 +10,7 @@ async function startIdleSpout() {
   const cluster = new VirtualCluster();
   const idle = {
     calls: 0,
-    /** Each call ends with this promise. */
+    /** The promise that each call returns. */
     answer: Promise.resolve(),
     wakeUp: () => {},
     ack: () => {},

@@ -1,7 +1,4 @@
-/**
- * A spout that awaits in `nextTuple` hears of its trees only afterwards.
- * That changes neither their latency nor their outcome.
- */
+/** Checks that awaiting in `nextTuple` delays a spout's callbacks, but changes neither tuple latency nor outcome. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../../src/runtime/index.ts";

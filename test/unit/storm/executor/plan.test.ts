@@ -161,7 +161,7 @@ describe("the plan of a topology", () => {
 
   it("lets a component's conf override the topology's and the defaults, except the message timeout", () => {
     const builder = new TopologyBuilder();
-    // The time-out counts for the whole topology alone.
+    // The message timeout applies only at the topology level.
     const own = { "topology.message.timeout.secs": 3, "own.key": 1 };
     builder.setSpout("a", source, 1).setMaxSpoutPending(5).addConfigurations(own);
     const { components } = planTopology(builder.createTopology().description, {

@@ -29,7 +29,7 @@ describe("tick tuples (Storm, topology.tick.tuple.freq.secs)", () => {
       )
       .shuffleGrouping("s")
       .addConfiguration("topology.tick.tuple.freq.secs", 3);
-    // Who subscribes to them still has to say how often they shall come.
+    // A bolt that subscribes to ticks must still configure their frequency.
     builder
       .setBolt("other", bolt({ execute: () => assert.fail("this bolt wants no ticks") }))
       .shuffleGrouping("s")

@@ -10,7 +10,7 @@ const executor = "org/apache/storm/executor/Executor\n";
 const readOption = (args: readonly string[], name: string) =>
   args.find((arg) => arg.startsWith(`-XX:${name}=`))?.split("=")[1] ?? "";
 
-/** The dump of this `java` is a copy of the list. */
+/** Sets up a fake `java` that dumps a class archive by copying the class list. */
 async function setUp({ env = {}, jvmFolder = "lib", verifyCode = 0 } = {}) {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const java = async ({ fs }: Runtime, args: readonly string[]) => {

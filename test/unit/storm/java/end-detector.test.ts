@@ -9,8 +9,8 @@ const toCounts = (emitted: number, executed: number) => ({
 });
 
 /**
- * Looks once a second, for at most 100. The spout is called 10,000 times a second.
- * Returns each step but the waits, with its second.
+ * Polls once a second for at most 100 s. The spout is called 10,000 times a second. Returns each step but the waits,
+ * with its second.
  */
 function watch(
   change: (second: number) => Partial<Activity>,

@@ -1,4 +1,4 @@
-/** Tests what the calls of a Java program say about its local run. */
+/** Tests what is inferred about a local run from a Java program's calls. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { isSelfContained, needsDaemons } from "../../../../src/storm/java/local/program-needs.ts";

@@ -1,4 +1,4 @@
-/** Tests when the local run of a Java topology stays, and when it says that it is ready. */
+/** Tests when a local Java run keeps running, and when it reports readiness. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ExecutorStats } from "../../../../src/platform/wire/thrift/index.ts";
@@ -12,7 +12,7 @@ interface Moment {
   readonly isHeld?: boolean;
 }
 
-/** Looks once a second. Returns whether the run stays at the end, and each event with its second. */
+/** Polls once a second. Returns whether the run keeps running, and each event with its time in seconds. */
 function watch(until: "auto" | "idle" | "ctrl-c", describe: (second: number) => Moment): string {
   const seen: string[] = [];
   let second = 0;

@@ -1,4 +1,4 @@
-/** Tests which counts of a Java program's local run do not show work. */
+/** Tests which counters of a local Java run are ignored when detecting activity. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { ComponentCounts } from "../../../../src/storm/java/local/activity.ts";

@@ -10,7 +10,7 @@ const noTicks = { tickAt: null, waitsForTick: false };
 const worker = (sent: number, received: number, quiet = true) => {
   return { sent, received, quiet, resting: quiet, keptAt: null, ...noTicks };
 };
-/** Nothing moves in this worker, but a component at this depth holds tuples. */
+/** Creates an idle worker in which a component at this depth holds tuples. */
 const createHoldingWorker = (keptAt: number | null) => ({
   sent: 0,
   received: 0,

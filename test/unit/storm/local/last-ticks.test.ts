@@ -22,7 +22,7 @@ function createBuilder(tracked = true): TopologyBuilder {
   return builder;
 }
 
-/** Emits at each tick the sum of what came since the last one. `holds`: it acks its inputs only then. */
+/** Emits the sum of the inputs since the previous tick. With `holds`, the inputs are acked only at the tick. */
 function sumAtTicks(holds: boolean) {
   return bolt(() => {
     let inputs: Tuple[] = [];

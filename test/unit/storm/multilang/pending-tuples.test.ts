@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { PendingTuples } from "../../../../src/storm/multilang/pending-tuples.ts";
 import type { Tuple } from "../../../../src/storm/topology/index.ts";
 
-/** Gives tuples while there is room. Returns how many the process then has. */
+/** Adds tuples up to the limit, and returns the number pending. */
 function fill(unfinished: PendingTuples, from: number): number {
   let given = from;
   for (; unfinished.whenNotFull === null && given < 100_000; given++) unfinished.add(String(given), {} as Tuple);

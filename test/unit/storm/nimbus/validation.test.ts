@@ -146,7 +146,7 @@ describe("a topology's structure", () => {
     with_(createInputs("s", "default", { fields: ["word"] }))();
     with_(createInputs("s", "default", { fields: [] }))();
     with_(createInputs("__system", "__tick"))();
-    // Such a bolt may get ticks.
+    // A bolt without inputs is valid, because it may receive ticks.
     with_([])();
   });
 

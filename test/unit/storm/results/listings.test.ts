@@ -1,4 +1,4 @@
-/** Tests how all entries of the workers reach a client in parts. */
+/** Tests how the workers' entries are delivered to a client in pages. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

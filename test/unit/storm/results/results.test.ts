@@ -1,4 +1,4 @@
-/** Tests how results are cut, found in logs, explained and formatted. */
+/** Tests how results are truncated, found in logs, explained and formatted. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { formatValues } from "../../../../src/storm/results/format.ts";

@@ -11,7 +11,7 @@ import { type Reading, shareRead } from "../../../../src/storm/results/stored/sh
 import { StoredReader } from "../../../../src/storm/results/stored/stored-reader.ts";
 import type { StoredResult } from "../../../../src/storm/results/types.ts";
 
-/** Cells have commas between them. */
+/** Creates a table from lines of comma-separated cells. */
 function createTable(head: string, ...lines: string[]): ResultTable {
   const rows = lines.map((line) => line.split(","));
   return { name: "t", head: head.split(","), rows, size: rows.length, order: { kind: "unknown" } };

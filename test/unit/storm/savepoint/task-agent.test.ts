@@ -1,4 +1,4 @@
-/** A task keeps its pause as long as the command renews its request. */
+/** Checks that a task stays paused as long as the command renews its request. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../../src/runtime/index.ts";
@@ -7,9 +7,7 @@ import { TaskAgent } from "../../../../src/storm/savepoint/task-agent.ts";
 import { MemoryTransactionalState, type SystemContext } from "../../../../src/storm/topology/index.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
-/**
- * Pauses a task, and lets its worker stand still for longer than the lease. Returns whether the task is still paused.
- */
+/** Pauses a task, and stalls its worker for longer than the lease. Returns whether the task is still paused. */
 async function standStill(lastRound: number): Promise<boolean> {
   const cluster = new VirtualCluster();
   const { timers, random, log, clock } = cluster.runtime;

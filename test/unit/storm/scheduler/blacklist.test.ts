@@ -14,7 +14,7 @@ const s2 = supervisor("s2", 2);
 const s3 = supervisor("s3", 2);
 const storm = readBlacklistRules({});
 
-/** Returns the avoided supervisors after each round. */
+/** Returns the blacklisted supervisors after each round. */
 function runRounds(rules: typeof storm, snapshots: readonly ClusterSnapshot[]): { avoided: string[]; end: Blacklist } {
   let end = emptyBlacklist;
   const avoided = snapshots.map((snapshot) => {

@@ -1,6 +1,4 @@
-/**
- * Reads what Storm's own schedulers have made of small clusters (storm-schedules.json), to compare storm-lab's with it.
- */
+/** Reads the recorded output of Storm's schedulers (storm-schedules.json), for comparison with storm-lab's. */
 
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import type {

@@ -1,4 +1,4 @@
-/** Tests alone how a bolt handles the checkpoint markers that it gets. */
+/** Tests a bolt's handling of checkpoint markers in isolation. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

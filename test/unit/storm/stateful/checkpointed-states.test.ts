@@ -75,7 +75,7 @@ class Run {
     }
   }
 
-  /** The keys move on, so many come and go. */
+  /** The key range shifts over time, so that many keys are added and removed. */
   #change(txid: number): void {
     const random = this.#random;
     const state = this.#state;

@@ -37,7 +37,7 @@ export function formatValues(window: TupleWindow): string {
     .join(" ");
 }
 
-/** Records what comes to a bolt at the end of a topology. */
+/** Records the tuples that a topology's last bolt receives. */
 export class Seen {
   readonly values: unknown[] = [];
   readonly bolt = basicBolt({ execute: (tuple) => void this.values.push(tuple.getValue(0)) });

@@ -1,4 +1,4 @@
-/** Tests windows by the tuples' own time in whole topologies on virtual time. */
+/** Tests event-time windows in whole topologies on virtual time. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Count, Duration, TopologyBuilder } from "../../../../src/index.ts";

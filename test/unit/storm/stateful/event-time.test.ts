@@ -9,7 +9,7 @@ import { type Came, computeWindowsNaively } from "./naive-windows.ts";
 /** A tuple, or a check of the watermark. */
 type Move = { readonly stream: string; readonly atMs: number } | "look";
 
-/** Finds the late tuples with the rule itself. */
+/** Finds the late tuples directly from the definition. */
 function findLateNaively(moves: readonly Move[], streams: number, lagMs: number): Set<number> {
   const late = new Set<number>();
   const latest = new Map<string, number>();

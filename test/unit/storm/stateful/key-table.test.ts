@@ -42,7 +42,7 @@ describe("a key table", () => {
   });
 
   it("keeps keys apart whose hashes are equal", () => {
-    // Among so many keys, about ten pairs have the same 32 bits.
+    // Among so many keys, about ten pairs have the same 32-bit hash.
     const table = new KeyTable(1);
     for (let number = 0; number < 300_000; number++) assert.equal(table.add(`word${number}`), number);
   });

@@ -40,7 +40,7 @@ interface End {
   readonly missing: number;
 }
 
-/** Makes an end after each `count` tuples, and one more if some are left. */
+/** Ends a window after every `count` tuples, and once more for any remainder. */
 function listEndsByCount(all: readonly Came[], count: number): End[] {
   return all.flatMap(({ atMs }, index) => {
     const came = all.slice(0, index + 1);

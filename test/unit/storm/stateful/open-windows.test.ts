@@ -1,4 +1,4 @@
-/** Tests what a windowed bolt tells about its open windows. */
+/** Tests what a windowed bolt reports about its open windows. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { Duration } from "../../../../src/index.ts";

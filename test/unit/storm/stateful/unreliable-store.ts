@@ -8,7 +8,7 @@ type Texts = ReadonlyMap<string, string | undefined>;
 export class UnreliableStore extends MemoryStore {
   /** The share of writes that fail in each of the two ways. */
   failureRate = 0;
-  /** The characters that have been written, and the most that one call has read. */
+  /** The total characters written, and the maximum read by one call. */
   writtenCharacters = 0;
   readCharactersMax = 0;
   readonly #random: SeededRandom;

@@ -43,7 +43,7 @@ class Bench {
   }
 }
 
-/** Makes the numbers from 1 on, which come at these times. */
+/** Creates tuples numbered from 1 that arrive at these times. */
 const arriveAt = (...times: readonly number[]): Came[] => times.map((atMs, index) => ({ item: index + 1, atMs }));
 
 describe("windows", () => {
@@ -120,7 +120,7 @@ describe("windows", () => {
         const sums = steps.map((_, index) => steps.slice(0, index + 1).reduce((sum, step) => sum + step, 0));
         const all = sums.map((atMs, item): Came => ({ item, atMs }));
         const bench = new Bench({ length, slide });
-        // A slow bolt looks only after several tuples have come.
+        // A slow bolt evaluates its windows only after several tuples have arrived.
         if (isHasty) bench.add(...all);
         else for (const { item, atMs } of all) bench.made.add(item, atMs);
         bench.end();

@@ -76,7 +76,7 @@ describe("the state of a topology's last run", () => {
 });
 
 describe("a submit under the name of an earlier topology", () => {
-  /** Returns the components that go on, and the hosts of the missing files. */
+  /** Returns the components that resume, and the hosts of the missing files. */
   async function submit(hosts: readonly string[]) {
     const conf = { "topology.state.provider": "sqlite", "storm-lab.state.earlier.components": ["lines", "count"] };
     const calls = {

@@ -1,4 +1,4 @@
-/** Tests how a supervisor counts the late tuples of a Java worker. test/interop has a real worker's. */
+/** Tests how a supervisor counts the late tuples of a Java worker. test/interop uses a real worker. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

@@ -1,4 +1,4 @@
-/** Tests what a supervisor reads in the files of a Java worker that has ended. test/interop has a real worker's. */
+/** Tests what a supervisor reads in the files of a Java worker that has ended. test/interop uses a real worker. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

@@ -31,7 +31,7 @@ function buildTopology(bolt: BoltComponent | (() => BoltComponent)): StormTopolo
   return builder.createTopology();
 }
 
-/** Returns what the second task gets of a member. */
+/** Returns the second task's copy of a member. */
 function copyMember<T>(held: T): T {
   const topology = buildTopology(new HoldingBolt(held));
   topology.makeComponent("bolt");

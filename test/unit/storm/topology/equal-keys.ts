@@ -1,6 +1,4 @@
-/**
- * Awkward keys for every test of the rule of equality. The keys of one row are equal; keys of different rows are not.
- */
+/** Edge-case keys for the tests of key equality. The keys of one row are equal; keys of different rows are not. */
 export const equalKeys: readonly (readonly unknown[])[] = [
   [1, 1n],
   ["1"],

@@ -1,4 +1,4 @@
-/** Tests the count of a loss across replays, new workers, and writes whose answers are lost. */
+/** Tests the count of a loss across replays, new workers, and writes whose responses are lost. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { countBatchLoss, LossCounter } from "../../../../src/storm/topology/index.ts";

@@ -1,4 +1,4 @@
-/** Tests when frames are closed, what a busy link does to them, and how the marks are reported. */
+/** Tests when frames are closed, what a busy link does to them, and how the water marks are reported. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -27,7 +27,7 @@ class ManualLink implements PushLink {
     return this.#waiting.promise;
   }
 
-  /** Gives the link room. Resolves after the outbox has noticed it. */
+  /** Unblocks the link, and resolves after the outbox has noticed. */
   async release(error?: Error): Promise<void> {
     const waiting = this.#waiting;
     this.#waiting = null;

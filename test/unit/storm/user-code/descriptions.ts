@@ -37,7 +37,7 @@ function arbitraryGrouping(fields: readonly string[]): fc.Arbitrary<GroupingSpec
   return fc.oneof(plain, custom, byFields, byKey);
 }
 
-/** Subscribes the given bolt to each stream of each component, or not. */
+/** Generates subscriptions to a random subset of the components' streams. */
 function arbitraryInputs(drafts: readonly Draft[]): fc.Arbitrary<ComponentSpec["inputs"]> {
   const ids = drafts.flatMap((from) => Object.keys(from.streams).map((streamId) => ({ from, streamId })));
   const each = ids.map(({ from, streamId }) =>

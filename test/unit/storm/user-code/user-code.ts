@@ -63,7 +63,7 @@ export default (args) => {
 `;
 }
 
-/** `says` is an expression whose value the spout reports. */
+/** Returns the source of a spout that reports the value of `expression`. */
 export function buildSpoutSource(expression: string): string {
   return `
 import { BaseRichSpout } from "storm-lab";

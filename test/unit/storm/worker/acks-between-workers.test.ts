@@ -35,7 +35,7 @@ async function run(ackerWorkers: readonly number[]) {
   });
   const settle = bolt({
     execute: (tuple, out) => {
-      // This takes longer than a turn, so nothing is complete before its acker has heard of it.
+      // Wait longer than a turn, so that no tree completes before its acker has been notified.
       const { promise, resolve } = Promise.withResolvers<void>();
       runtime.timers.after(5, resolve);
       return promise.then(() => ((tuple.getValue(0) as number) % 4 === 3 ? out.fail(tuple) : out.ack(tuple)));

@@ -1,4 +1,4 @@
-/** Tests debug sampling on two workers: the lines of the event logger, and the trees of followed tuples. */
+/** Tests debug sampling on two workers: the lines of the event logger, and the trees of traced tuples. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,10 +1,10 @@
-/** Checks which calls count as hangs. This file stands for user code. */
+/** Checks which calls count as hangs. This file stands in for user code. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { openTaskScope } from "../../../../src/storm/executor/index.ts";
 import { createHangDetector } from "../../../../src/storm/worker/index.ts";
 
-/** Looks once a second for 200 s. `seen` returns for how long the loop is blocked, and how many calls have begun. */
+/** Polls once a second for 200 s. `seen` returns for how long the loop is blocked, and how many calls have begun. */
 function listReportedSecs(seen: (second: number) => readonly [blockedSecs: number, calls: number]): number[] {
   const reported: number[] = [];
   const find = createHangDetector(20, ({ text }) =>

@@ -1,4 +1,4 @@
-/** Tests which of a teacher's addresses the join code leads to. */
+/** Tests which of a teacher's addresses the join code encodes. */
 import assert from "node:assert/strict";
 import type { NetworkInterfaceInfo } from "node:os";
 import { describe, it } from "node:test";

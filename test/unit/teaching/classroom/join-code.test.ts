@@ -17,7 +17,7 @@ function encode(address: { readonly host: string; readonly port: number }): stri
   return toJoinCode(address) ?? assert.fail("an address has a word");
 }
 
-/** Undefined: the word was refused. */
+/** Parses a join code. Returns undefined if it is rejected. */
 function read(typed: string) {
   try {
     return parseClassAddress(typed);

@@ -17,7 +17,7 @@ interface PlannedRun {
   readonly onStart?: () => Promise<unknown>;
 }
 
-/** Each start of `local` takes the first of `runs` away. */
+/** Each start of `local` consumes the next entry of `runs`. */
 function createCheck(folder: string, runs: PlannedRun[]) {
   process.env.STORM_LAB_HOME = folder;
   let nowMs = 0;

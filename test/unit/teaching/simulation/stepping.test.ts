@@ -1,4 +1,4 @@
-/** Tests what a stepped world says about a step, and how the choices are saved. */
+/** Tests how a step-by-step simulation describes each step, and how the choices are saved. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { readRecord, recordText } from "../../../../src/teaching/simulation/index.ts";

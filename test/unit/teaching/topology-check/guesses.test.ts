@@ -1,4 +1,4 @@
-/** Tests each guess of a check, with a case that it takes and one that it leaves. */
+/** Tests each heuristic of `check` with a matching and a non-matching case. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { flatten } from "../../../../src/teaching/topology-check/analysis/entries.ts";

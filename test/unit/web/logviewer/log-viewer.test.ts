@@ -1,4 +1,4 @@
-/** Tests the paths for logs with real folders: their answers, and that no file name leads out of the folders. */
+/** Tests the log endpoints with real folders: their responses, and protection against path traversal. */
 import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
@@ -26,7 +26,7 @@ async function createViewer(
   return new LogViewer(runtime, { folders: () => Promise.resolve(folders), getUrl: toUrl });
 }
 
-/** Returns the answer. The bytes of a download become text. */
+/** Sends a request, and returns the response. Downloads are decoded as text. */
 async function request(viewer: LogViewer, path: string) {
   const [route = "", query = ""] = path.split("?");
   const answer = await viewer.handle(route.split("/").map(decodeURIComponent), new Map(new URLSearchParams(query)));
@@ -221,7 +221,7 @@ describe("the log viewer", () => {
         fc.nat(9),
         async (body, searchString, from) => {
           const needle = Buffer.from(searchString.join(""));
-          // The file is longer than one piece, so some matches cross the end of a piece.
+          // The file is longer than one chunk, so some matches cross a chunk boundary.
           const bytes = Buffer.concat([
             Buffer.alloc(256 * 1024 - body.length, "z"),
             Buffer.from(body.join("").repeat(3)),
@@ -245,7 +245,7 @@ describe("the log viewer", () => {
 
 describe("the logs of other machines", () => {
   const name = `${id}/6700/worker.log`;
-  /** It is longer than one response of a node. */
+  /** A log that does not fit in one response from a node. */
   const text = `first\n${"a line\n".repeat(200_000)}last\n`;
   const refuse = () => Promise.reject(new Error("ECONNREFUSED"));
 

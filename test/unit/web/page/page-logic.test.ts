@@ -1,4 +1,4 @@
-/** Tests without a browser what the page makes of numbers, events and addresses. */
+/** Tests without a browser how the page processes numbers, events and addresses. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Tests the rows in which the page shows a followed tuple. */
+/** Tests the rows in which the page shows a traced tuple. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { UiTupleTree } from "../../../../src/storm/client/index.ts";

@@ -34,7 +34,7 @@ function bolt(task: number, uptimeSecs: number, executed: number, meanMs: number
   };
 }
 
-/** Looks every five seconds. */
+/** Computes the curves from samples taken five seconds apart. */
 function computeCurves(...looks: (ExecutorSummary[] | null)[]) {
   const curves = new TopologyCurves();
   for (const [index, executors] of looks.entries()) curves.add(index * 5000, executors);

@@ -1,4 +1,4 @@
-/** Reads ZooKeeper's sessions from the answers of `cons` and `dump`. */
+/** Reads ZooKeeper's sessions from the output of `cons` and `dump`. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { parseEphemerals, parseSessions } from "../../../../src/web/ui/sessions.ts";

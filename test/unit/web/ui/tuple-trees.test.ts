@@ -1,4 +1,4 @@
-/** Puts trees of followed tuples together from the records of several workers. */
+/** Puts trees of traced tuples together from the records of several workers. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { TupleStep } from "../../../../src/storm/cluster-state/index.ts";

@@ -1,4 +1,4 @@
-/** The package node-zookeeper-client must survive error numbers that are younger than itself. */
+/** Checks that node-zookeeper-client tolerates error codes that are newer than the package. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { Exception } from "../../../../src/zookeeper/client/package-library.ts";

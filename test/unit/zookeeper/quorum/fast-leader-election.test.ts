@@ -165,7 +165,7 @@ describe("FastLeaderElection", () => {
   });
 });
 
-/** Delivers all messages in the order that `picks` gives. Timers run out only when no message is under way. */
+/** Delivers all messages in the order that `picks` gives. Timers fire only when no message is in flight. */
 function electAll(
   servers: readonly { readonly zxid: number; readonly epoch: number }[],
   picks: IterableIterator<number>,

@@ -1,4 +1,4 @@
-/** Opens a data folder of Apache ZooKeeper, and checks that storm-lab's server gives the same answers as Apache's. */
+/** Opens a data folder of Apache ZooKeeper, and checks that storm-lab's server gives the same responses as Apache's. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { decodeProposal, encodeProposal, opCode } from "../../../../src/platform/wire/zookeeper/index.ts";

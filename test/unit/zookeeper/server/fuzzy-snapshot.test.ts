@@ -1,8 +1,7 @@
 /**
- * Tests images of the tree, also fuzzy ones, which are written while transactions go on.
- * These transactions are applied again to the image, and the result must be the same tree.
- * This holds for storm-lab's images, in the order of the tree's map, and for Apache's, which go depth first,
- * list the children's names at their parent's turn, and include younger nodes.
+ * Tests tree snapshots, including fuzzy ones written during transactions. Replaying those transactions on the snapshot
+ * must give the same tree. This covers storm-lab's snapshots, in map order, and Apache's, which are depth-first, list
+ * children when visiting the parent, and include newer nodes.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Tests which containers and TTL nodes may be deleted, and that they are. */
+/** Tests when container and TTL znodes become eligible for deletion, and that they are deleted. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { opCode, type TxnOf } from "../../../../src/platform/wire/zookeeper/index.ts";

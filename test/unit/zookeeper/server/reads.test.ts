@@ -1,4 +1,4 @@
-/** Tests answers from memory, without a server. */
+/** Tests responses to reads from the in-memory tree, without a server. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { errorCode, JuteReader, JuteWriter, opCode } from "../../../../src/platform/wire/zookeeper/index.ts";
@@ -10,7 +10,7 @@ import { createProposal, createTxn, encodeMulti } from "./proposals.ts";
 
 const reader: Reader = { sessionId: 1n, ids: [], deliver: () => undefined };
 
-/** Returns the error of a multiRead that reads this node so many times. */
+/** Returns the error of a multiRead that reads the same znode `times` times. */
 function multiRead(settings: string, times: number): number {
   const tree = new DataTree();
   tree.apply(createProposal(1, createTxn("/a", { data: "0123456789" })));

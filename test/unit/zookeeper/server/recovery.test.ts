@@ -1,7 +1,4 @@
-/**
- * Tests what a start does with the files on disk. An incomplete end is cut off.
- * Damage stops the start, and nothing is overwritten.
- */
+/** Tests recovery at startup. An incomplete log tail is truncated. Corruption aborts startup and overwrites nothing. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
@@ -122,7 +119,7 @@ describe("a torn last write", () => {
       for (let zxid = 6; zxid <= 40; zxid++)
         late.push(createProposal(zxid, createTxn(`/n${zxid}`, { data: "x".repeat(100) })));
       for (const proposal of late) database.append(proposal);
-      // The power fails during this write, so nobody was told that it succeeded.
+      // The power fails during this write, so it is never acknowledged.
       void database.sync().catch(() => undefined);
       await disk.world.run({ forMs: (seed % 7) * 0.15 });
       disk.crash();

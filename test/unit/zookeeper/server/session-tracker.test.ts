@@ -45,7 +45,7 @@ describe("session expiry", () => {
             for (const [id, atMs] of lastMs) assert.ok(nowMs < atMs + timeoutMs + tickMs, `session ${id} is late`);
           };
           for (const [id, waitMs] of steps) {
-            // The server asks at every tick.
+            // The server checks for expired sessions at every tick.
             for (let left = waitMs; left > 0; left -= tickMs) {
               nowMs += Math.min(left, tickMs);
               check();

@@ -1,7 +1,4 @@
-/**
- * Reads requests from bytes that come in pieces of any size.
- * A request that two readers could understand differently is refused.
- */
+/** Tests parsing requests from chunks of any size. Ambiguous requests are rejected. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
@@ -9,7 +6,7 @@ import { HttpRequestReader } from "../../../../../src/platform/wire/http/index.t
 
 const bodyBytesMax = 1000;
 
-/** Returns what the reader makes of the bytes, which come in pieces with these cuts. */
+/** Feeds the text to the reader in chunks split at `cuts`, and returns the results. */
 function readAll(text: string, cuts: readonly number[] = []): string[] {
   const bytes = Buffer.from(text, "latin1");
   const reader = new HttpRequestReader(bodyBytesMax);

@@ -1,13 +1,13 @@
 /**
- * Reads answers from bytes that come in pieces of any size: by length, by chunks, and by the connection's end.
- * Invalid answers are refused.
+ * Tests parsing responses from pieces of any size: fixed-length, chunked, and close-delimited. Invalid responses are
+ * rejected.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import { EventParser, HttpResponseReader } from "../../../../../src/platform/wire/http/index.ts";
 
-/** Returns `status [body] end`, or a text with `fault: …`. The bytes come in pieces with these cuts. */
+/** Returns `status [body] end`, or a text with `fault: …`. The input is split at `cuts`. */
 function readAll(text: string, cuts: readonly number[] = []): string {
   let received = "";
   let body = "";

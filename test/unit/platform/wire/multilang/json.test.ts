@@ -9,7 +9,7 @@ function encode(...messages: unknown[]): Uint8Array {
   return writer.take();
 }
 
-/** Returns the messages that a reader finds in a text that comes in pieces of this length. */
+/** Returns the messages parsed from the bytes when they arrive in chunks of `pieceBytes`. */
 function readIn(pieceBytes: number, bytes: Uint8Array): unknown[] {
   const reader = jsonCodec.createReader();
   const found: unknown[] = [];

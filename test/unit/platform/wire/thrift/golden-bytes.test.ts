@@ -32,7 +32,7 @@ interface GoldenMessage {
 }
 
 const { messageType, readMessageHead, ThriftReader, ThriftWriter } = thriftModule;
-/** Only a Grouping contains a NullStruct, and its bytes show both. */
+/** NullStruct occurs only inside Grouping, whose fixture covers both. */
 const structs = readFixture<GoldenStruct>("structs").filter(({ name }) => name !== "NullStruct");
 const messages = readFixture<GoldenMessage>("messages");
 const structTypes = thriftModule as unknown as Readonly<Record<string, thriftModule.StructType<unknown>>>;

@@ -1,5 +1,5 @@
 /**
- * Checks that a coordinated bolt in a process of its own counts by the worker's answers, since these come after
+ * Checks that a coordinated bolt in a process of its own counts emits from the worker's responses, which arrive after
  * `emit` has returned.
  */
 import assert from "node:assert/strict";
@@ -9,7 +9,7 @@ import { CoordinatedBolt, coordinatedStreamId } from "../../../../../src/storm/c
 import { type BoltScript, bolt } from "../../../../kit/scripted-components.ts";
 import { FakeWorker, splitHandshake } from "./fake-worker.ts";
 
-/** `split` tells the two tasks of `count` how many words of a request they have got. */
+/** `split` tells the two tasks of `count` how many words of a request it has sent them. */
 const handshake: Handshake = {
   ...splitHandshake,
   context: {

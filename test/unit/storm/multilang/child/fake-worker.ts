@@ -1,7 +1,4 @@
-/**
- * Does what a worker of Storm does with a component's process: it starts it in a simulated world, talks with it,
- * and reads its messages.
- */
+/** A fake Storm worker that starts a component's process in a simulated world and exchanges messages with it. */
 
 import {
   type ChildMessage,
@@ -60,7 +57,7 @@ const errorMessages: ErrorFormatter = {
 export class FakeWorker {
   /** The messages without the first one, which is the pid. */
   readonly received: ChildMessage[] = [];
-  /** The number of pieces in which the messages came. */
+  /** The number of writes in which the messages arrived. */
   writes = 0;
   hasEnded = false;
   component: ComponentProcess | null = null;
@@ -93,7 +90,7 @@ export class FakeWorker {
     return side;
   }
 
-  /** Sends all messages in one piece. */
+  /** Sends all messages in one write. */
   send(...messages: readonly unknown[]): void {
     for (const message of messages) this.#writer.write(message);
     this.#child?.pipe?.write(this.#writer.take());
