@@ -98,8 +98,8 @@ export function install(root, needed) {
 }
 
 /**
- * Returns the devDependencies that are not installed yet.
- * Undefined: node_modules is missing, incomplete or of another lockfile.
+ * Returns the devDependencies that are not installed yet, or undefined if node_modules is missing, incomplete or of
+ * another lockfile.
  */
 function listLeftOut(root) {
   const modules = join(root, "node_modules");

@@ -34,7 +34,7 @@ export default () => {
 `;
 }
 
-/** `hasOwnCluster`: the program makes a LocalCluster, as the tutorial's does. Otherwise it calls StormSubmitter. */
+/** Returns the Java source. With `hasOwnCluster` it uses a LocalCluster like the tutorial, otherwise StormSubmitter. */
 export function writeJava(text: string, hasOwnCluster: boolean): string {
   const submitter = hasOwnCluster ? "new LocalCluster()" : "StormSubmitter";
   return `import java.util.*;

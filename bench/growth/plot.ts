@@ -22,7 +22,7 @@ const style = `text { font: 11px system-ui, sans-serif; fill: #444 } .title { fo
 .line { fill: none; stroke: #0969da; stroke-width: 2 } .dot { fill: #0969da }
 @media (prefers-color-scheme: dark) { text { fill: #ccc } .line { stroke: #58a6ff } .dot { fill: #58a6ff } }`;
 
-/** `grows`: the label of the x axes. */
+/** Renders the panels as SVG. `grows` labels the x axes. */
 export function plot(grows: string, panels: readonly Panel[]): string {
   const width = panelWidth * panels.length;
   const name = escapeXml(`How cost grows with ${grows}`);

@@ -27,8 +27,8 @@ interface Case {
   readonly name: string;
   readonly program: string;
   /**
-   * The hosts of the cluster, by their index.
-   * Empty: it runs on this machine, where ZeroMQ listens on loopback without a proxy.
+   * The hosts of the cluster, by their index, or empty if it runs on this machine, where ZeroMQ listens on loopback
+   * without a proxy.
    */
   readonly hosts: readonly number[];
 }

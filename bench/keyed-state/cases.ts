@@ -14,7 +14,7 @@ export interface Side {
   readonly roundsMax?: number;
   /** The maximum acceptable ratio to the first side. */
   readonly ratioMax?: number;
-  /** True: the workers are killed after the last turn, and the counts are checked when the state has loaded again. */
+  /** Whether the workers are killed after the last turn, and the counts are checked when the state has loaded again. */
   readonly reloads?: true;
 }
 

@@ -28,7 +28,7 @@ export class LocalProcess implements Disposable {
   #output = "";
   #units = 0;
 
-  /** `checkout`: the folder of the storm-lab that runs it. */
+  /** `checkout` is the folder of the storm-lab build to run. */
   constructor(checkout: string, workload: Workload) {
     this.#checkout = checkout;
     this.#workload = workload;

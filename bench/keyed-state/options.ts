@@ -28,12 +28,12 @@ export const windowSlide = 100;
 export interface Requests {
   readonly work: { readonly units: number };
   readonly load: null;
-  /** `units`: all work so far. */
+  /** `units` is all work so far. */
   readonly check: { readonly units: number };
 }
 
 export interface Answers {
-  /** `cpuMs`: the processor time of the work, if only the topology can measure it. */
+  /** `cpuMs` is the processor time of the work, if only the topology can measure it. */
   readonly work: { readonly cpuMs?: number };
   /** The time from the opening of the state to its first value. */
   readonly load: { readonly ms: number };

@@ -9,7 +9,7 @@ export type Column = Columns[number];
 
 export interface Measurement {
   readonly figures: Readonly<Record<string, number>>;
-  /** `cores`: the share of one core. */
+  /** `cores` is the share of one core. */
   readonly processes: readonly { readonly role: string; readonly pssMb: number; readonly cores: number }[];
 }
 

@@ -150,7 +150,7 @@ async function checkExclamation({ cluster }: CheckContext): Promise<Evidence> {
   return { met: false, expected, seen: fixed, where };
 }
 
-/** Returns how many tuples each task of the counting bolt has received. Null: the topology does not run. */
+/** Returns how many tuples each task of the counting bolt has received, or null if the topology does not run. */
 async function countFollowersByTask({ cluster }: CheckContext): Promise<readonly number[] | null> {
   const running = await cluster.findTopology(reach);
   if (running === null) return null;

@@ -45,7 +45,7 @@ export function isServing({ mode }: ServerStatus): boolean {
   return mode === "leader" || mode === "follower";
 }
 
-/** Reads a node's text from one server that answers clients. Null: there is no such node. */
+/** Reads a node's text from one server that answers clients. Returns null if there is no such node. */
 export async function readNode(runtime: Runtime, port: number, path: string): Promise<string | null> {
   await using client = openZooKeeper(runtime, { servers: `127.0.0.1:${port}`, connectionTimeoutMs: responseTimeoutMs });
   const node = await client.getData(path);

@@ -96,7 +96,7 @@ export async function checkNodeCopied(context: FolderCheckContext): Promise<Evid
   };
 }
 
-/** Returns the ensemble's present value. Null: no server answers. */
+/** Returns the ensemble's present value, or null if no server answers. */
 export async function readEnsembleNode(context: FolderCheckContext): Promise<string | null> {
   const serving = (await fetchStatuses(context.runtime, await readValidConfigs(context))).find(isServing);
   return serving === undefined ? null : readNode(context.runtime, serving.port, node);

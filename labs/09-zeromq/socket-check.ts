@@ -39,7 +39,7 @@ interface Receiver {
   receive(): Promise<readonly Uint8Array[]>;
 }
 
-/** Returns the parts of the next message. Null: none came in time. */
+/** Returns the parts of the next message, or null if none came in time. */
 export async function next(socket: Receiver, withinMs: number): Promise<readonly string[] | null> {
   socket.receiveTimeout = withinMs;
   try {

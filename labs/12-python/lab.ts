@@ -69,7 +69,7 @@ interface Splitter {
   readonly topologyId: string;
 }
 
-/** Returns the newest splitter. Null: none has reported. */
+/** Returns the newest splitter, or null if none has reported. */
 async function findSplitter(cluster: LabCluster): Promise<Splitter | null> {
   const running = await cluster.findTopology(topology);
   const [worker] = await cluster.listWorkers(topology);
@@ -79,7 +79,7 @@ async function findSplitter(cluster: LabCluster): Promise<Splitter | null> {
   return pid === undefined ? null : { node: worker.node, worker: worker.pid, pid: Number(pid), topologyId: running.id };
 }
 
-/** Returns the count of each word. Null: no topology runs, or nothing was counted yet. */
+/** Returns the count of each word, or null if no topology runs, or nothing was counted yet. */
 async function readCounts(cluster: LabCluster): Promise<Readonly<Record<string, number>> | null> {
   const running = await cluster.findTopology(topology);
   if (running === null) return null;

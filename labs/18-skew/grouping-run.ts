@@ -84,7 +84,7 @@ export class GroupingRun {
     this.#senders[sender] = { choose: this.#grouping(tasks, shares), starts: (this.#senders[sender]?.starts ?? 0) + 1 };
   }
 
-  /** `isLast`: the word will not come again, so its task is not kept. */
+  /** Sends one word. With `isLast`, the word does not occur again, so its task is not recorded. */
   #send(sender: number, word: string, isReported: boolean, isLast = false): number | Violation {
     const { choose, starts = 0 } = this.#senders[sender] ?? {};
     const { tasks } = this.#scenario;
@@ -141,7 +141,7 @@ export class GroupingRun {
   }
 }
 
-/** `words`: the frequent words of the task. `areTooMany`: these alone overload it. */
+/** Explains a task's overload. `words` are its frequent words, and `areTooMany` means that they alone overload it. */
 function explainOverload(words: readonly string[], areTooMany: boolean): Text {
   if (words.length === 0) return { en: "too many rare words go there", zh: "发到那里的低频词太多了" };
   if (areTooMany)

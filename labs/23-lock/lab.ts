@@ -119,7 +119,7 @@ function createSalesCheck(kind: LockKind): Check<FolderCheckContext> {
   return createCheck("/sales", expected, (state) => judgeSales(state, kind));
 }
 
-/** `turnsPath`: the node below which the step's program records its turns. */
+/** `turnsPath` is the node below which the step's program records its turns. */
 function createCheck(
   turnsPath: string,
   expected: Text,

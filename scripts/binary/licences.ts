@@ -11,10 +11,7 @@ interface Manifest {
   readonly repository?: string | { readonly url: string };
 }
 
-/**
- * `folders`: the packages' folders. Throws for a package that has no licence file, and names no licence
- * whose text is known.
- */
+/** Collects the licences of the packages in `folders`. Throws if one has neither a licence file nor a known licence. */
 export function collectLicences(folders: readonly string[]): Uint8Array {
   return Buffer.from(folders.flatMap(readLicences).join(""));
 }

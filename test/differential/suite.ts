@@ -39,7 +39,7 @@ export interface Suite<Description, Result> {
 export interface Mismatch<Description, Result> {
   readonly description: Description;
   readonly name: string;
-  /** Undefined: this side has no such observation. */
+  /** Storm's value, or undefined if it has no such observation. */
   readonly storm: Json | undefined;
   readonly stormLab: Json | undefined;
   readonly outcomes: { readonly storm: Outcome<Result>; readonly stormLab: Outcome<Result> };

@@ -1,4 +1,7 @@
-/** A TypeScript worker finds the blobs of `topology.blobstore.map` in its working folder, and gets their updates. */
+/**
+ * Checks that a TypeScript worker finds the blobs of `topology.blobstore.map` in its working folder, and gets their
+ * updates.
+ */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";

@@ -1,4 +1,7 @@
-/** Commands never reach another user's cluster, nor a cluster that another computer runs from the same folder. */
+/**
+ * Checks that commands never reach another user's cluster, nor a cluster that another computer runs from the same
+ * folder.
+ */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";

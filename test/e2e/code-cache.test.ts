@@ -1,4 +1,7 @@
-/** The code cache of dist/ is used, and a command works without it. Each test has its own copy of the program. */
+/**
+ * Checks that the code cache of dist/ is used, and a command works without it. Each test has its own copy of the
+ * program.
+ */
 import assert from "node:assert/strict";
 import { cpSync, readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";

@@ -27,7 +27,7 @@ const archives = {
   ),
 };
 
-/** `mirror`: a path on the server. */
+/** Creates a test machine. `mirror` is a path on the test server. */
 async function createMachine(mirror?: string) {
   const stack = new AsyncDisposableStack();
   const home = stack.use(await createTemporaryDirectory());

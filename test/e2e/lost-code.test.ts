@@ -1,4 +1,4 @@
-/** A nimbus that has lost its disk leads again after `doctor --fix`. */
+/** Checks that a nimbus that has lost its disk leads again after `doctor --fix`. */
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
 import { it } from "node:test";

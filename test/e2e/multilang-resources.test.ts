@@ -1,4 +1,7 @@
-/** An executable script in CommonJS, in a project of ES modules, runs locally and wherever its archive is unpacked. */
+/**
+ * Checks that an executable script in CommonJS, in a project of ES modules, runs locally and wherever its archive is
+ * unpacked.
+ */
 import assert from "node:assert/strict";
 import { chmod, mkdir, readdir, stat, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

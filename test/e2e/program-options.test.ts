@@ -1,4 +1,4 @@
-/** `local`, `dev`, `submit` and `check` use each shared option, or refuse it. */
+/** Checks that `local`, `dev`, `submit` and `check` use each shared option, or refuse it. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";

@@ -1,4 +1,4 @@
-/** A run of the tests leaves nothing behind, however it ends. */
+/** Checks that a run of the tests leaves nothing behind, however it ends. */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { it } from "node:test";

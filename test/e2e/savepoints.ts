@@ -16,7 +16,7 @@ export class CountedText {
   readonly #lab: ClusterHome;
   readonly #words: number;
 
-  /** `words`: a multiple of 10. */
+  /** `words` is a multiple of 10. */
   constructor(lab: ClusterHome, fileName: string, words: number) {
     this.#lab = lab;
     this.path = lab.directory.join(fileName);

@@ -1,4 +1,4 @@
-/** `results` finds the only topology, and `fault kill` finds the workers of a component. */
+/** Checks that `results` finds the only topology, and `fault kill` finds the workers of a component. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { timeouts } from "../kit/index.ts";

@@ -1,4 +1,4 @@
-/** Two groups share one network, and all their machines have the same login. This machine is on neither allow list. */
+/** Tests the allow lists of two groups that share a network and a login. This machine is on neither list. */
 import assert from "node:assert/strict";
 import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -2,7 +2,7 @@
 # Becomes the first process of a machine that tests log in to: it sees this machine's programs, read-only, and has folders and users
 # of its own.
 # $1: its name; $2: the folder that holds its disk; $3: a folder that it has in common with the others and with this machine;
-# $4: lines that make another program its first one; $5: empty, or a folder of old-system/build.sh.
+# $4: shell code that starts a different init process; $5: empty, or a folder of old-system/build.sh.
 set -eu
 hostname "$1"
 mount --make-rprivate /
@@ -15,7 +15,7 @@ if [ -n "$5" ]; then
   for folder in etc/profile.d usr/local usr/sbin usr/bin; do mount --bind -o ro "$folder" "/$folder"; done
   hash -r
 fi
-# Its own folders come to lie over the one in which they are: from here on they are named from within.
+# The mounts below can hide the folder that contains this disk, so use relative paths from here on.
 cd "$2"
 mkdir -p "disk$3"
 mount --bind "$3" "disk$3"

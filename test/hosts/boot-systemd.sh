@@ -1,5 +1,5 @@
-# The end of boot-host.sh: systemd becomes the first process. It has the units of its own disk, and of this machine only the targets; what the
-# kernel has but once it cannot change. sshd runs beside it, so that it is there as soon as on any other host.
+# The last part of boot-host.sh: starts systemd as init, with the units on the host's disk and only this machine's targets.
+# systemd cannot change global kernel state. sshd runs outside systemd, so that it is ready as early as on other hosts.
 mkdir -p /run/empty /run/targets /home/units
 cp /lib/systemd/system/*.target /run/targets
 mount --bind /run/targets /lib/systemd/system

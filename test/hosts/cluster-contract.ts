@@ -24,7 +24,9 @@ interface Row {
   readonly isJava?: boolean;
 }
 
-/** `changeProgram` gives node1 another version of the program. Null: all nodes are processes of this machine. */
+/**
+ * `changeProgram` gives node1 another version of the program. It is null if all nodes are processes of this machine.
+ */
 export function describeClusterContract(steering: () => Steering, changeProgram: (() => Promise<void>) | null): void {
   const isHere = changeProgram === null;
   /** A step on a node with a machine of its own names the node. */

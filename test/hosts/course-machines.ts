@@ -36,7 +36,7 @@ setsid jdk8/bin/java -Xint -XX:+UseSerialGC -Dzookeeper.jmx.log4j.disable=true -
 const describeScript = `java -version 2>&1; echo "$JAVA_HOME $PATH"; cat .bashrc .bash_profile
 find jdk8 -printf '%p %s %T@\\n' | sort | cksum; find zookeeper; pgrep -f 'ZooKeeperServer[M]ain'`;
 
-/** `brings`: what the student has copied to node1. Either way, the program is then `~/storm-lab`. */
+/** `brings` is what the student has copied to node1. Either way, the program is then `~/storm-lab`. */
 export async function startCourseMachines(brings: "executable" | "bundle"): Promise<CourseMachines> {
   await using stack = new AsyncDisposableStack();
   const lab = stack.use(await startNamedHosts({ system: "centos7" }));

@@ -1,4 +1,7 @@
-/** Each host rewrites Storm's classes for itself, and its workers exchange tuples with those of another host. */
+/**
+ * Checks that each host rewrites Storm's classes for itself, and its workers exchange tuples with those of another
+ * host.
+ */
 import { it } from "node:test";
 import { checkBackPressure } from "../interop/engines/back-pressure-case.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";

@@ -1,4 +1,4 @@
-/** Debian 12 and Ubuntu map a machine's own name to 127.0.1.1, where no other machine reaches it. */
+/** Tests hosts whose own name resolves to 127.0.1.1, as on Debian 12 and Ubuntu, which other machines cannot reach. */
 import assert from "node:assert/strict";
 import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** The commands name the states that are lost with a host or its processes, and the commands in their hints work. */
+/**
+ * Checks that the commands name the states that are lost with a host or its processes, and the commands in their hints
+ * work.
+ */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Machines get the JDK and the servers that they lack, also while their cluster runs. */
+/** Checks that machines get the JDK and the servers that they lack, also while their cluster runs. */
 import assert from "node:assert/strict";
 import { existsSync, globSync } from "node:fs";
 import { readdir, rename, symlink, writeFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-/** A host gets a new address while a cluster runs, as with DHCP. The name stays. */
+/** Tests a host that keeps its name but gets a new address while a cluster runs, as with DHCP. */
 import assert from "node:assert/strict";
 import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** A student does lab 24 on hosts where her own Kafka and her own Redis run. Redis has a password. */
+/** Runs lab 24 on hosts with the student's own Kafka and password-protected Redis. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,5 +1,6 @@
 /**
- * Another machine, or one that has lost its ~/.storm-lab, manages a running cluster with nothing but a cluster.yaml.
+ * Checks that another machine, or one that has lost its ~/.storm-lab, manages a running cluster with nothing but a
+ * cluster.yaml.
  */
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, rm } from "node:fs/promises";

@@ -76,7 +76,7 @@ export interface HostsOptions {
   readonly init?: "sshd" | "systemd";
   /** Lines of shell that each host runs before it starts. `$1` is its name. */
   readonly setUp?: string;
-  /** True: the hosts have SFTP, which `scp` needs. storm-lab does not, so the default is false. */
+  /** Whether the hosts have SFTP, which `scp` needs. storm-lab does not, so the default is false. */
   readonly sftp?: boolean;
   /**
    * `centos7` imitates a course's virtual machine: glibc 2.17 without libstdc++, the system calls of Linux 3.10, and a

@@ -58,7 +58,7 @@ function getRequest(port: number, isJava: boolean): Buffer {
   return isJava ? endOfBatch : zeromq;
 }
 
-/** Returns all that the server has sent before it closed the connection. Null: it has kept the connection open. */
+/** Returns all that the server has sent before it closed the connection, or null if it has kept the connection open. */
 function ask(localAddress: string, host: string, port: number, isJava: boolean): Promise<string | null> {
   return new Promise((resolve) => {
     const chunks: Buffer[] = [];

@@ -16,7 +16,7 @@ export class LocalHost implements Host {
   readonly name: string;
   readonly address: string;
   readonly home: string;
-  /** True: nobody can reach the host. */
+  /** Whether the host is unreachable. */
   isOff = false;
   /** The folder that the host sees at `home`. */
   readonly #folder: string;

@@ -18,9 +18,9 @@ export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** Written to the standard input, which is then closed. Without it, standard input is empty. */
   readonly input?: string;
-  /** True: standard input stays open for `typeLine`. Default: false. */
+  /** Whether standard input stays open for `typeLine`. Default: false. */
   readonly isInteractive?: boolean;
-  /** True: the process gets a session of its own, and so its own share of a busy processor. Default: false. */
+  /** Whether the process gets a session of its own, and so its own share of a busy processor. Default: false. */
   readonly detached?: boolean;
 }
 

@@ -21,11 +21,11 @@ export interface Import {
   readonly specifier: string;
   /** The root-relative file that a relative specifier resolves to. Undefined for a package. */
   readonly target: string | undefined;
-  /** True: the import disappears when the types are removed. */
+  /** Whether the import disappears when the types are removed. */
   readonly typeOnly: boolean;
-  /** True: the module is loaded only when the statement runs. */
+  /** Whether the module is loaded only when the statement runs. */
   readonly lazy: boolean;
-  /** The imported names. Undefined: the whole module. */
+  /** The imported names, or undefined for the whole module. */
   readonly names: readonly string[] | undefined;
   /** Whether the file only re-exports the names. */
   readonly passedOn?: boolean;

@@ -70,7 +70,7 @@ export class TestTerminal implements AsyncDisposable {
     return this.#screen.buffer.active.type === "alternate";
   }
 
-  /** True: the program gets the clicks, and the terminal does not use them to select text. */
+  /** Whether the program gets the clicks, and the terminal does not use them to select text. */
   get hasMouse(): boolean {
     return this.#screen.modes.mouseTrackingMode !== "none";
   }

@@ -1,4 +1,4 @@
-/** A teacher's bundle for Windows runs there without Node. */
+/** Checks that a teacher's bundle for Windows runs there without Node. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";

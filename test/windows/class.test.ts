@@ -1,4 +1,4 @@
-/** A student's work moves between Windows and Linux, through a class that is served on Linux. */
+/** Checks that a student's work moves between Windows and Linux, through a class that is served on Linux. */
 import { it } from "node:test";
 import { playShortTerm } from "../e2e/class-term.ts";
 import { createTemporaryDirectory } from "../kit/index.ts";

@@ -1,4 +1,4 @@
-/** A laptop without Java gets the pinned JDK for Windows. */
+/** Checks that a laptop without Java gets the pinned JDK for Windows. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

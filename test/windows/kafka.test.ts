@@ -1,6 +1,6 @@
 /**
- * Kafka runs on Windows, beside a run and beside a cluster.
- * It renames and deletes no open file, so it comes back after a kill.
+ * Checks that Kafka runs on Windows, beside a run and beside a cluster. It renames and deletes no open file, so it
+ * comes back after a kill.
  */
 import assert from "node:assert/strict";
 import { cp, symlink, writeFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-/** `npm test` passes on a Chinese Windows. It includes the Runtime's contract. */
+/** Checks that `npm test` passes on a Chinese Windows. It includes the Runtime's contract. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, realpathSync } from "node:fs";

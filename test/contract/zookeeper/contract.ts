@@ -26,8 +26,8 @@ export interface ContractEnsemble {
 export interface Rule {
   readonly name: string;
   /**
-   * True: the rule needs operations or session handling that are newer than ZooKeeper 3.4.
-   * The adapter for the npm package skips it.
+   * Whether the rule needs operations or session handling that are newer than ZooKeeper 3.4. The adapter for the npm
+   * package skips it.
    */
   readonly needs38?: boolean;
   run(world: World): Promise<void>;

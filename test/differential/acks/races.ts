@@ -52,14 +52,14 @@ export function createRaceTest(
   };
 }
 
-/** True: the tuples of this input reach the same tasks in each run. */
+/** Returns whether the tuples of this input reach the same tasks in each run. */
 export function choosesSameTasks({ from, grouping }: Input): boolean {
   if (grouping.type === "shuffle" || grouping.type === "none" || grouping.type === "local-or-shuffle") return false;
   // Partial key grouping depends on earlier tuples, and only a spout emits in a fixed order.
   return grouping.type !== "partial-key" || from.startsWith("s");
 }
 
-/** True: each task of the component gets the same tuples in the same order in each run. */
+/** Returns whether each task of the component gets the same tuples in the same order in each run. */
 export function hasFixedOrder(id: string, subscribers: readonly Subscriber[]): boolean {
   if (id.startsWith("s")) return true;
   const { tasks, inputs } = subscribers[Number(id.slice(1))] as Subscriber;

@@ -44,7 +44,7 @@ export class Bridge implements AsyncDisposable {
   readonly #folder: TemporaryDirectory;
   readonly #create: CreateTopology;
 
-  /** `file`: a module of this folder. It is bundled once, because thousands of processes load it. */
+  /** `file` is a module of this folder. It is bundled once, because thousands of processes load it. */
   static async open(oracle: Oracle, file: string): Promise<Bridge> {
     const { createTopology } = (await import(`./${file}`)) as { createTopology: CreateTopology };
     const folder = await createTemporaryDirectory();

@@ -11,7 +11,7 @@ export interface Difference {
   readonly storm: Sentences;
   readonly stormLab: Sentences;
   readonly reason: Sentences;
-  /** True: Storm loses data or gives a wrong result here. The page marks these rows. */
+  /** Whether Storm loses data or gives a wrong result here. The page marks these rows. */
   readonly isTrap?: boolean;
 }
 

@@ -26,9 +26,9 @@ export interface Spout {
   readonly batches: readonly (readonly Row[])[];
   /** The rows emitted instead of `batches` on a replay. Setting this makes the spout opaque. */
   readonly replays?: readonly (readonly Row[])[];
-  /** True: the spout sets `topology.max.task.parallelism` to 1. */
+  /** Whether the spout sets `topology.max.task.parallelism` to 1. */
   readonly isSingle?: boolean;
-  /** True: the spout is a `FixedBatchSpout`. All batches but the last must have the same size. */
+  /** Whether the spout is a `FixedBatchSpout`. All batches but the last must have the same size. */
   readonly isFixed?: boolean;
 }
 
@@ -156,14 +156,14 @@ export function findOrigin(operations: readonly Operation[], index: number): num
 }
 
 /**
- * True: the operation may make the bolt before it wait for the commit.
- * A `persistentAggregate` always begins a bolt of its own.
+ * Returns whether the operation may make the bolt before it wait for the commit. A `persistentAggregate` always begins
+ * a bolt of its own.
  */
 export function delaysItsInput({ type }: Operation): boolean {
   return type === "partitionPersist" || type === "stateQuery" || type === "window";
 }
 
-/** True: a batch may fail after a state has been written. */
+/** Returns whether a batch may fail after a state has been written. */
 export function mayFailInCommit(operations: readonly Operation[]): boolean {
   const immediate = ["spout", "each", "filter", "map", "flatMap", "project", "failure"];
   // A bolt reports its failure only when the bolt before it has finished the batch.

@@ -34,7 +34,7 @@ interface Field {
   readonly type: "whole" | "nullable" | "any";
 }
 
-/** An operation and the fields of its stream. Null: the streams so far allow no such operation. */
+/** An operation and the fields of its stream, or null if the streams so far allow no such operation. */
 type Made = readonly [Operation, readonly Field[]] | null;
 
 type Kind = Aggregation["kind"];

@@ -13,9 +13,9 @@ export interface Row {
   /** The event time, in milliseconds. */
   readonly time: number;
   readonly key: EncodedValue;
-  /** True: the topology's watermark interval passes after this row. Otherwise no time passes before the next one. */
+  /** If true, the topology's watermark interval passes after this row. Otherwise no time passes before the next one. */
   readonly pause: boolean;
-  /** True: the field `nested` is null. Otherwise it is a map of `id` to the key. */
+  /** If true, the field `nested` is null. Otherwise it is a map of `id` to the key. */
   readonly isFlat?: boolean;
 }
 
@@ -49,7 +49,7 @@ export interface WindowsDescription {
   /** The window's slide, or null for Storm's default. */
   readonly slide: Extent | null;
   readonly eventTime: EventTime | null;
-  /** Null: the bolt emits the names of each window's rows as one list. */
+  /** The join to run. If null, the bolt emits the names of each window's rows as one list. */
   readonly join: Join | null;
   /** The input rows, in order of arrival. Each is named by its input and its index, such as `b3`. */
   readonly rows: readonly Row[];
@@ -69,7 +69,7 @@ export interface WindowsResult {
   readonly windows: readonly SeenWindow[];
   /** The values of what the bolt has emitted, in order. */
   readonly results: readonly (readonly EncodedValue[])[];
-  /** The names of the results' fields. Empty: there is no result. */
+  /** The names of the results' fields, or empty if there is no result. */
   readonly fields: readonly string[];
   /** The rows on the stream for late tuples. `isTuple`: it came as a tuple, not as its values. */
   readonly late: readonly { readonly row: string; readonly isTuple: boolean }[];

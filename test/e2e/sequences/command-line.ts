@@ -11,7 +11,7 @@ const flags = ["replace", "fresh", "inactive", "no-wait", "dry-run", "kill", "ke
 /** An address on which nothing listens. */
 const deadRedis = "redis://127.0.0.1:1/0";
 
-/** `workers`: the ids of the topology's workers, for `rebalance` and `kill -9`. */
+/** `workers` is the ids of the topology's workers, for `rebalance` and `kill -9`. */
 export function buildArgs(site: SequenceSite, model: Model, command: Command, workers: readonly string[]): string[] {
   const { variants } = command;
   return [

@@ -11,7 +11,7 @@ export interface SequenceSite extends AsyncDisposable {
   readonly cluster: string;
   /** storm-lab's folder, as the workers see it. */
   readonly home: string;
-  /** An address without the database's number. Null: there is no Redis. */
+  /** An address without the database's number, or null if there is no Redis. */
   readonly redis: string | null;
   /** The input topic. By default, the input is a file. */
   readonly topic?: SequenceTopic;
@@ -39,7 +39,7 @@ const messageTimeoutSecs = Math.ceil(timeouts.reaction / 1000);
 /** Port blocks stay reserved by this process, so later sequences reuse them. */
 const idleBlocks: number[] = [];
 
-/** `storm`: further keys of storm.yaml. */
+/** Creates a site on this machine. `storm` contains additional storm.yaml settings. */
 export async function createLocalSite(redis: string | null, storm: Settings = {}): Promise<SequenceSite> {
   const ports = idleBlocks.pop() ?? (await findFreeBlock());
   const lab = await createClusterHome();

@@ -13,7 +13,7 @@ interface Result {
   /** The sequence, truncated after the failing step. */
   readonly sequence: Sequence;
   readonly outcomes: readonly Outcome[];
-  /** The commands, and what went wrong. Null: the sequence has passed. */
+  /** The commands, and what went wrong, or null if the sequence has passed. */
   readonly failure: string | null;
 }
 

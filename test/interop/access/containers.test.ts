@@ -1,6 +1,6 @@
 /**
- * A cluster in containers refuses another address of its network on every port.
- * Apache's clients reach it through the published ports.
+ * Checks that a cluster in containers refuses another address of its network on every port. Apache's clients reach it
+ * through the published ports.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";

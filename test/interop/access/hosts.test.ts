@@ -1,6 +1,6 @@
 /**
- * A cluster on three hosts refuses this machine on every port, over IPv4 and IPv6.
- * Once it is allowed, Apache's own clients work.
+ * Checks that a cluster on three hosts refuses this machine on every port, over IPv4 and IPv6. Once it is allowed,
+ * Apache's own clients work.
  */
 import assert from "node:assert/strict";
 import { delimiter, join } from "node:path";

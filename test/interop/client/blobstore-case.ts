@@ -12,7 +12,7 @@ const usage = 2;
 const conflict = 5;
 const refused = 11;
 
-/** `address`: storm-lab's options that name nimbus. `stock`: the command behind `storm blobstore`. */
+/** `address` is storm-lab's options that name nimbus. `stock` is the command behind `storm blobstore`. */
 export async function checkBlobstoreCommand(
   directory: TemporaryDirectory,
   address: readonly string[],

@@ -1,4 +1,4 @@
-/** `dev` keeps one compiler for a program in Java, and warms up the JVM of the next run. */
+/** Checks that `dev` keeps one compiler for a program in Java, and warms up the JVM of the next run. */
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-/** A project gets the libraries that Maven gives it in an IDE, in the same order, and without Storm. */
+/** Checks that a project gets the libraries that Maven gives it in an IDE, in the same order, and without Storm. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { basename } from "node:path";

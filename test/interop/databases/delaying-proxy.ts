@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 interface Pair {
   readonly client: Socket;
   readonly server: Socket;
-  /** The delayed bytes. Null: bytes pass at once. */
+  /** The delayed bytes, or null if bytes pass at once. */
   late: Buffer[] | null;
 }
 

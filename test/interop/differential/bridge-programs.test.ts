@@ -1,6 +1,6 @@
 /**
- * Programs that are correct on storm-lab and in Java run through the bridge, too.
- * After each, Storm's workers must hold no tuple.
+ * Checks that programs that are correct on storm-lab and in Java run through the bridge, too. After each, Storm's
+ * workers must hold no tuple.
  */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Apache's nimbus reads the blobs that `doctor --fix` writes, and leads again. */
+/** Checks that Apache's nimbus reads the blobs that `doctor --fix` writes, and leads again. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertLostCodeIsRepaired, wordCount } from "../../e2e/lost-code.ts";

@@ -63,8 +63,8 @@ export async function checkEndsAfterWait(engine: Engine): Promise<void> {
 }
 
 /**
- * Returns the id of the process that runs the first spout's task: its worker, or a process of its own.
- * Undefined: none runs it now.
+ * Returns the id of the process that runs the first spout's task: its worker, or a process of its own, or undefined if
+ * none runs it now.
  */
 function findSpoutPid(folder: string): number | undefined {
   const lives = readFileSync(join(folder, "emits-0"), "utf8").match(/^open \d+ \d+$/gm) ?? [];

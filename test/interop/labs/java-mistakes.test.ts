@@ -14,7 +14,7 @@ const declare = 'declarer.declare(new Fields("upper"));';
 const read = 'getStringByField("sentence")';
 const grouping = 'shuffleGrouping("upper")';
 
-/** `below`: how many lines below the change the error points. */
+/** `below` is how many lines below the change the error points. */
 const mistakes: [name: string, from: string, to: string, expected: RegExp, below?: number][] = [
   ["a missing declare", declare, "", /“upper”没有调用 declare/, 1],
   ["a misspelt field", read, 'getStringByField("sentense")', /“sentense”；已声明的字段：sentence \(SentenceSpout\)$/],

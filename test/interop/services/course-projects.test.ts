@@ -1,4 +1,7 @@
-/** Projects that name their author's machines run unchanged, and carry a record from Kafka to their last bolt. */
+/**
+ * Checks that projects that name their author's machines run unchanged, and carry a record from Kafka to their last
+ * bolt.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

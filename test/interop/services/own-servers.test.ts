@@ -1,4 +1,4 @@
-/** A cluster on this machine uses the user's own Redis and MySQL, which have a password. */
+/** Checks that a cluster on this machine uses the user's own Redis and MySQL, which have a password. */
 import assert from "node:assert/strict";
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Kafka and Redis go back to an earlier copy of their data, as when node1 is reverted to a snapshot. */
+/** Tests reverting Kafka and Redis to an earlier copy of their data, as when node1 is restored from a snapshot. */
 import assert from "node:assert/strict";
 import { cp, rm, writeFile } from "node:fs/promises";
 import { it } from "node:test";

@@ -1,4 +1,4 @@
-/** `--with` of `local` and `dev` starts the real servers, and `storm-lab kafka` talks to the broker. */
+/** Checks that `--with` of `local` and `dev` starts the real servers, and `storm-lab kafka` talks to the broker. */
 import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { it } from "node:test";

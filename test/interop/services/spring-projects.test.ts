@@ -1,4 +1,7 @@
-/** Projects with Spring run unchanged, while port 8080 is in use, and their rows arrive in their own databases. */
+/**
+ * Checks that projects with Spring run unchanged, while port 8080 is in use, and their rows arrive in their own
+ * databases.
+ */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";

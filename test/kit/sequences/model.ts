@@ -15,11 +15,11 @@ export interface Model {
   readonly program: Program;
   /** `removed` means that the topology was deleted with its cluster, along with its source position. */
   readonly topology: "new" | "running" | "killed" | "removed";
-  /** True: a command has named a Redis in place of the program's SQLite file. */
+  /** Whether a command has named a Redis in place of the program's SQLite file. */
   readonly isMoved: boolean;
-  /** True: the container that may have the SQLite file was removed. */
+  /** Whether the container that may have the SQLite file was removed. */
   readonly isFileDeleted: boolean;
-  /** True: workers may have ended since the last check. */
+  /** Whether workers may have ended since the last check. */
   readonly isInterrupted: boolean;
   readonly expected: Expectation;
   /** The expected state after restoring the last savepoint. */
@@ -79,7 +79,7 @@ export function editProgram({ program, first }: Model, { variants }: Command): P
   return variants.includes("dead") ? { ...program, store: "sqlite" } : program;
 }
 
-/** True: a `submit` names the state that belongs to the cluster's position. */
+/** Returns whether a `submit` names the state that belongs to the cluster's position. */
 export function fitsState(model: Model, command: Command): boolean {
   const { kind, store, form, tasks } = editProgram(model, command);
   const { program } = model;
@@ -106,7 +106,7 @@ export function endsWorkers(model: Model, command: Command): boolean {
   return ["rebalance", "upgrade", "down", "kill"].includes(name) || variants.includes("worker");
 }
 
-/** True: the command may remove the container that has the SQLite file. */
+/** Returns whether the command may remove the container that has the SQLite file. */
 export function deletesFile(model: Model, command: Command): boolean {
   if (model.part !== "containers" || model.program.store !== "sqlite" || model.isMoved) return false;
   if (command.name === "down") return !command.variants.includes("keep-data");

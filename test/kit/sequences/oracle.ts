@@ -13,7 +13,7 @@ export interface Expectation {
   /** The state at the last check. No replay may add to its rounds, since the source's position is already past them. */
   readonly checked: Counted;
   readonly checkedRounds: number;
-  /** True: a stateful bolt's worker has ended since, so the later rounds count at least once. */
+  /** Whether a stateful bolt's worker has ended since, so the later rounds count at least once. */
   readonly mayRepeat: boolean;
   /** Why lines may be missing: the user has accepted a loss, or a state in memory has lost its worker by `kill -9`. */
   readonly loss: "accepted loss" | "memory lost by kill -9" | null;

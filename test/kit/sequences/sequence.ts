@@ -122,7 +122,7 @@ export function parseSequence(line: string): Sequence {
   };
 }
 
-/** `selection`: seeds, ranges of seeds and written sequences, with commas between them. */
+/** Parses a comma-separated list of seeds, seed ranges and explicit sequences. */
 export function selectSequences(selection: string): Sequence[] {
   return selection.split(",").flatMap((item) => {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(item.trim()) ?? [];

@@ -56,7 +56,7 @@ export class SimulatedHost implements Host {
 
   async [Symbol.asyncDispose](): Promise<void> {}
 
-  /** Returns the script's output. Null: it has failed, or is unknown. */
+  /** Returns the script's output, or null if it has failed, or is unknown. */
   async #runScript(script: string, [first = "", ...rest]: readonly string[], { input = "", onLine }: RunOptions) {
     const { runtime, home, program } = this;
     if (typeof input !== "string") throw new Error("a simulated host takes only a text as input");

@@ -1,4 +1,4 @@
-/** A server with the zoo.cfg that storm-lab writes does not fill its disk. */
+/** Checks that a server with the zoo.cfg that storm-lab writes does not fill its disk. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { formatZooConfig, layoutEnsemble } from "../../../provision/zookeeper-ensemble/layout.ts";

@@ -1,4 +1,4 @@
-/** Stored data with a format number that this version does not know is refused. */
+/** Checks that stored data with a format number that this version does not know is refused. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { loadCluster } from "../../../provision/index.ts";

@@ -33,7 +33,7 @@ export class SimulatedClient {
   /** The open session, as far as this client knows. */
   sessionId = 0n;
   connected = false;
-  /** True: the client may write. */
+  /** Whether the client may write. */
   active = true;
   readonly #runtime: Runtime;
   readonly #options: ClientOptions;

@@ -103,7 +103,7 @@ export class SimulatedEnsemble {
     return this.members.filter((member) => member.process?.alive === true && member.server?.role != null);
   }
 
-  /** True: every server serves, with one leader. */
+  /** Whether every server serves, with one leader. */
   get isHealthy(): boolean {
     const { leader } = this;
     if (leader === null || this.serving.length < this.members.length) return false;

@@ -9,7 +9,7 @@ export interface FaultPlan {
   readonly target: number;
   /** The time until the fault is repaired. */
   readonly forMs: number;
-  /** True: the fault affects more than half of the servers at once. */
+  /** Whether the fault affects more than half of the servers at once. */
   readonly wide: boolean;
 }
 

@@ -14,7 +14,7 @@ interface Session {
 
 const openAcl = [{ perms: 31, scheme: "world", id: "anyone" }];
 
-/** Connects to one server with this session or a new one. Null: the session was refused. */
+/** Connects to one server with this session or a new one. Returns null if the session was refused. */
 function connect(
   runtime: Runtime,
   member: Member,

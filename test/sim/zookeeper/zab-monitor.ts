@@ -12,7 +12,7 @@ export class ZabMonitor {
   readonly #history: History;
   readonly #committed = new Map<number, string>();
   readonly #leaders = new Map<number, string>();
-  /** True: a leader began with a snapshot whose transactions were not seen one by one. */
+  /** Whether a leader began with a snapshot whose transactions were not seen one by one. */
   #incomplete = false;
 
   constructor(history: History) {
@@ -47,7 +47,7 @@ export class ZabMonitor {
     };
   }
 
-  /** Repeats all commits on the small model. Null: some of them were not seen. */
+  /** Repeats all commits on the small model. Returns null if some of them were not seen. */
   replay(): Model | null {
     if (this.#incomplete) return null;
     const model = new Model();

@@ -204,7 +204,7 @@ function isPacking(node: ts.Node): boolean {
   return targets !== null && values !== null && targets.join() !== values.toReversed().join();
 }
 
-/** Returns the source of each item. Null: this is no array literal, or it has a spread. */
+/** Returns the source of each item, or null if this is no array literal, or it has a spread. */
 function listItems(expression: ts.Expression | undefined): string[] | null {
   const list = expression && withoutCast(expression);
   if (list === undefined || !ts.isArrayLiteralExpression(list) || list.elements.some(ts.isSpreadElement)) return null;

@@ -1,4 +1,4 @@
-/** Each error code is explained in both languages. */
+/** Checks that each error code is explained in both languages. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { getErrorExplanations } from "../../../src/cli/error-explanations.ts";

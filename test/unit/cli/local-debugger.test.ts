@@ -1,4 +1,4 @@
-/** Two local runs with `--debugger` may choose the same port. e2e/debugger.test.ts attaches to a run. */
+/** Tests two local runs with `--debugger` that choose the same port. e2e/debugger.test.ts attaches to a run. */
 import { join } from "node:path";
 import { it } from "node:test";
 import { startProcess, timeouts } from "../../kit/index.ts";

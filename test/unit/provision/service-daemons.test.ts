@@ -1,4 +1,4 @@
-/** The key `services` of cluster.yaml adds daemons to a cluster. */
+/** Checks that the key `services` of cluster.yaml adds daemons to a cluster. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { layoutCluster } from "../../../provision/cluster/layout.ts";

@@ -1,4 +1,4 @@
-/** A file or a folder that cannot be read is an error. Only a missing one gives the default. */
+/** Checks that a file or a folder that cannot be read is an error. Only a missing one gives the default. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { findFiles } from "../../../src/extensions/connectors/index.ts";

@@ -1,4 +1,6 @@
-/** A host unpacks what a laptop has packed. Windows has no links, so a Storm from there has no `lib-worker`. */
+/**
+ * Checks that a host unpacks what a laptop has packed. Windows has no links, so a Storm from there has no `lib-worker`.
+ */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readdir, writeFile } from "node:fs/promises";

@@ -24,7 +24,7 @@ export interface WorkerOptions {
 }
 
 export interface TransportHarness {
-  /** True: values are encoded for the transport. */
+  /** Whether values are encoded for the transport. */
   readonly encodes: boolean;
   createTransport(worker: number, options?: WorkerOptions): Transport;
   /** Returns the transport's address before it is opened. */

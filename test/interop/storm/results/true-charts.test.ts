@@ -37,7 +37,7 @@ function toBatches<T>(items: readonly T[]): T[][] {
   return [...Map.groupBy(items, (_, at) => Math.floor(at / 10_000)).values()];
 }
 
-/** `answer`: all keys with their values, in any order. */
+/** Asserts that the chart matches `answer`, which lists all keys with their values in any order. */
 function assertTrueBars(table: UiResultTable | undefined, answer: readonly (readonly unknown[])[]): void {
   assert.ok(table !== undefined);
   const values = new Map(answer.map(([key, value]) => [key, Number(value)]));

@@ -1,6 +1,7 @@
 /**
- * If each partition is in order, no tuple is late, and the rows are those of a plain loop. The cases randomize filters,
- * densities, backlogs, sizes of batches, numbers of tasks and kills. The idle timeout is far shorter than a backlog.
+ * Checks that if each partition is in order, no tuple is late, and the rows are those of a plain loop. The cases
+ * randomize filters, densities, backlogs, sizes of batches, numbers of tasks and kills. The idle timeout is far shorter
+ * than a backlog.
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";

@@ -7,7 +7,7 @@ import { Znodes } from "../../../../src/storm/cluster-state/znodes.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../../src/zookeeper/index.ts";
 
-/** `losesWatches`: the cache's reads set no watch. */
+/** Starts a cache. With `losesWatches`, its reads set no watch. */
 async function startCache(seed: number, losesWatches = false) {
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   const zk = new SimulatedZooKeeper(world);

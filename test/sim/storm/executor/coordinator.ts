@@ -21,7 +21,7 @@ export interface CoordinatorOptions {
   readonly makeTopology: (process: SimulatedProcess, life: string) => StormTopology;
   /** The time until a dead worker is started again. */
   readonly restartDelayMs: () => number;
-  /** True: the worker starts again at another address. */
+  /** Whether the worker starts again at another address. */
   readonly moves: () => boolean;
   /** The state that survives worker restarts. Default: none. */
   readonly transactional?: (process: SimulatedProcess) => TransactionalState;
@@ -74,7 +74,7 @@ export class Coordinator {
     );
   }
 
-  /** True: in all workers nothing is queued or pending, and the spouts are exhausted. */
+  /** Whether in all workers nothing is queued or pending, and the spouts are exhausted. */
   get quiet(): boolean {
     return this.allStarted && this.#lives.every(({ worker }) => worker.progress.quiet);
   }

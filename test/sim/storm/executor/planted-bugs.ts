@@ -9,7 +9,7 @@ import type { TaskTuple } from "../../../../src/storm/executor/tuple.ts";
 
 export interface PlantedBug {
   readonly name: string;
-  /** True: only faults make the bug visible. */
+  /** Whether only faults make the bug visible. */
   readonly faults: boolean;
   /** Puts the bug into the code, and returns a function that removes it. */
   readonly plant: () => () => void;

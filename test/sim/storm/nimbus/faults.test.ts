@@ -70,7 +70,7 @@ class Client {
     await this.#try((calls) => calls[call]({ name }));
   }
 
-  /** Tries each nimbus until a leader answers. Null: the call succeeded. */
+  /** Tries each nimbus until a leader answers. Returns null if the call succeeded. */
   async #try(use: Parameters<NimbusFixture["callFrom"]>[0]): Promise<unknown> {
     let last: unknown = new Error("nobody");
     for (const host of this.#hosts) {

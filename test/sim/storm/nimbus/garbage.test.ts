@@ -11,7 +11,7 @@ interface Case {
   readonly path: string;
   /** Whether nimbus overwrites the garbage. Otherwise it stays until removed manually. */
   readonly isMended?: true;
-  /** True: only the node's name matters, so its value cannot be unreadable. */
+  /** Whether only the node's name matters, so its value cannot be unreadable. */
   readonly isNameOnly?: true;
 }
 

@@ -1,7 +1,4 @@
-/**
- * A cluster's head in the simulated world: ZooKeeper, nimbuses, a client, and supervisors that only
- * pretend to run workers.
- */
+/** A simulated control plane: ZooKeeper, nimbuses, a client, and fake supervisors that run no workers. */
 
 import { connectThrift, serveThrift, type ThriftClient } from "../../../../src/network/rpc/index.ts";
 import { writeJson } from "../../../../src/platform/base/index.ts";
@@ -110,7 +107,7 @@ export class NimbusFixture {
     return this.finish(this.callFrom(use, host));
   }
 
-  /** The caller does not wait for it. */
+  /** Starts a call to nimbus without waiting for it in virtual time. */
   async callFrom<T>(use: (calls: NimbusCalls) => Promise<T>, host: string): Promise<T> {
     const client = await connectThrift({
       runtime: this.client,
@@ -183,7 +180,7 @@ class SimulatedNimbus {
     if (this.process !== null) this.#fixture.world.kill(this.process.pid);
   }
 
-  /** The nimbus' own opinion. */
+  /** Whether this nimbus considers itself the leader. */
   get leads(): boolean {
     return this.process?.alive === true && this.running?.leads === true;
   }

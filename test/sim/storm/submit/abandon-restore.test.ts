@@ -1,6 +1,4 @@
-/**
- * A command has died while it restored a savepoint. The next one may delete the file only if the tasks have loaded it.
- */
+/** Checks that after an interrupted restore, the savepoint file is deleted only once the tasks have loaded it. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
@@ -9,7 +7,7 @@ import { getPendingPath, getRestorePath } from "../../../../src/storm/savepoint/
 import { abandonRestore } from "../../../../src/storm/submit/index.ts";
 import { MemoryTransactionalState, savepointKeys } from "../../../../src/storm/topology/index.ts";
 
-/** `loads`: the only task ends its restore while the command waits. */
+/** Abandons a restore. With `loads`, the only task finishes loading while the command waits. */
 async function abandon(status: string, { isReady = true, loads = false } = {}) {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "laptop", name: "migrate" });

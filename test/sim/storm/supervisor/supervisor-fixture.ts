@@ -29,7 +29,7 @@ import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
 const nimbusHost = "nimbus";
 export const ports = [6700, 6701, 6702] as const;
 
-/** What a slot must run. */
+/** The worker that a slot must run. */
 export interface DesiredWorker {
   readonly host: string;
   readonly port: number;
@@ -42,16 +42,16 @@ export class SupervisorFixture {
   readonly state: ClusterState;
   readonly heartbeats: SupervisorWorkerHeartbeats[] = [];
   readonly logs: string[] = [];
-  /** Two workers that listen on one port of a node would both own the slot. */
+  /** Invariant violations, such as two workers listening on the same slot's port. */
   readonly violations: string[] = [];
   /** The conf of every topology. */
   topologyConf: Readonly<Record<string, unknown>> = {};
   topology = buildWordCountThrift();
   /** The texts of blobs by key. Any other blob holds its key. */
   readonly blobs = new Map<string, string>();
-  /** True: downloads do not match their checksums. */
+  /** Whether downloads do not match their checksums. */
   damagesDownloads = false;
-  /** What supervisors get at their next start, besides the usual. */
+  /** Additional settings for the supervisors' next start. */
   conf: Readonly<Record<string, unknown>> = {};
   options: Partial<SupervisorOptions> = {};
   readonly #supervisors = new Map<string, SimulatedProcess>();
@@ -105,7 +105,7 @@ export class SupervisorFixture {
       .filter((worker): worker is ReturnType<SupervisorFixture["listWorkers"]>[number] => worker.port !== undefined);
   }
 
-  /** Makes nimbus know supervisors that do not run now. */
+  /** Registers supervisors with nimbus even though they are not currently running. */
   async rememberSupervisors(): Promise<void> {
     for (const [id, { hostname }] of await this.state.getSupervisorInfos()) this.#ids.set(hostname, id);
   }
@@ -208,7 +208,7 @@ async function runSupervisor(runtime: Runtime, host: string, fixture: Supervisor
   return 0;
 }
 
-/** The port and topology that each process has named. Its pid would not tell it from a process of another world. */
+/** Each worker's port and topology, keyed by Runtime because pids are not unique across worlds. */
 const slotByRuntime = new WeakMap<Runtime, { readonly port: number; readonly topologyId: string }>();
 
 async function runFakeWorker(runtime: Runtime, args: readonly string[], violations: string[]): Promise<number> {

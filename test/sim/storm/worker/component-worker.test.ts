@@ -1,4 +1,6 @@
-/** A component that runs as a subprocess reads the generation of its state from ZooKeeper when it starts. */
+/**
+ * Checks that a component that runs as a subprocess reads the generation of its state from ZooKeeper when it starts.
+ */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { Handshake } from "../../../../src/platform/wire/multilang/index.ts";

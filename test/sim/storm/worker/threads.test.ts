@@ -21,7 +21,7 @@ interface FixtureOptions {
   readonly items?: number;
   /** The processor time of one call of "work". */
   readonly workMs?: number;
-  /** True: each call of the spout takes processor time, too. */
+  /** Whether each call of the spout takes processor time, too. */
   readonly isPaced?: boolean;
   readonly cpuLoad?: number;
   readonly workConf?: Conf;

@@ -33,7 +33,7 @@ export interface LiveWorker {
   readonly process: SimulatedProcess;
   readonly workerId: string;
   readonly running: ClusterWorker;
-  /** Null: it is running. Otherwise `"ended"`, or the error that has stopped it. */
+  /** Null while the worker runs. Afterwards `"ended"`, or the error that stopped it. */
   outcome: "ended" | StormLabError | null;
 }
 

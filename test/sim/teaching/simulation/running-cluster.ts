@@ -13,7 +13,7 @@ export class RunningCluster {
   readonly #student: Student;
   #acks = 0;
 
-  /** `workers`: how many the word count asks for. */
+  /** `workers` is the number of workers that the word count requests. */
   constructor(seed: number, workers: number) {
     this.cluster = new SimulatedCluster({
       seed,

@@ -30,7 +30,7 @@ function listLeaders({ servers }: ElectionView): string[] {
 
 const compared = { epoch: "peerEpoch", zxid: "zxid", id: "leader" } as const;
 
-/** Checks the reason that is given for a vote. False: there is none. */
+/** Checks the reason given for a vote. Returns false if there is none. */
 function assertReasons(walk: Walk, before: ElectionView, [from, to]: readonly string[]): boolean {
   assert.ok(walk.scene.name === "election");
   const [news] = walk.scene.news;

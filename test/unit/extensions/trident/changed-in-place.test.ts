@@ -1,4 +1,4 @@
-/** Each tuple counts once, also if user code changes a value in place. */
+/** Checks that each tuple counts once, also if user code changes a value in place. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { copyValue } from "../../../../src/extensions/trident/copy-value.ts";

@@ -1,4 +1,4 @@
-/** Trident compares keys by value: in groups, in joins, and in states in memory and in databases. */
+/** Checks that Trident compares keys by value: in groups, in joins, and in states in memory and in databases. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {

@@ -23,7 +23,7 @@ export interface TreeOptions {
   readonly roots: number;
   /** The number of emits by bolts. */
   readonly emits: number;
-  /** True: a worker folds many acks into one message. False: it sends each at once. */
+  /** Whether a worker combines many acks into one message, instead of sending each immediately. */
   readonly folding: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Each fault gives its problems and no others, with a complete text in both languages. */
+/** Checks that each fault gives its problems and no others, with a complete text in both languages. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ErrorInfo, ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";

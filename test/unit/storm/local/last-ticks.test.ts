@@ -1,6 +1,6 @@
 /**
- * At the end of a local run, each bolt with ticks gets a last one.
- * The intervals here are so long that no regular tick comes.
+ * Checks that at the end of a local run, each bolt with ticks gets a last one. The intervals here are so long that no
+ * regular tick comes.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import type { TopologyStatus } from "../../../../src/platform/wire/thrift/index.ts";
 import { type Transition, transitions } from "../../../../src/storm/nimbus/topology-states.ts";
 
-/** The next state for each transition. Null: the topology is removed. */
+/** The next state for each transition, or null if the topology is removed. */
 const leadsTo: Readonly<Record<Exclude<Transition, "nothing" | "do-rebalance">, TopologyStatus | null>> = {
   activate: "ACTIVE",
   inactivate: "INACTIVE",

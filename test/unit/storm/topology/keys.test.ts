@@ -1,4 +1,4 @@
-/** Keys are equal by value, and equal keys reach the same task. */
+/** Checks that keys are equal by value, and equal keys reach the same task. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inspect } from "node:util";

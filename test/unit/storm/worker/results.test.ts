@@ -7,7 +7,7 @@ import { createWorkerReport, mergeReports, type WorkerReport } from "../../../..
 
 const awkward = ["__proto__", "constructor", "toString", "hasOwnProperty", "length", "", "a", "牛"];
 
-/** `results`: the values of each name, one for each task. */
+/** Creates a report. `results` maps each name to one value per task. */
 function createReport(results: ReadonlyMap<string, readonly Published[]>): WorkerReport {
   const tasks = [...results].flatMap(([name, values]) =>
     values.map((value) => new Map([[name, { value, omission: null }]])),

@@ -30,7 +30,7 @@ function createRun(record: Partial<RunRecord>): RunSummary {
   });
 }
 
-/** `keys`: those that reach each of two tasks. */
+/** `keys` lists the keys that each of the two tasks receives. */
 function judgeReports(whole: string[], parts: string[], keys = [["east"], ["west", "西区"]]) {
   const arrival = { kind: "execute", source: 9, stream: "default", isTracked: true } as const;
   const events = keys.flatMap((own, task) => own.map((key, input) => ({ ...arrival, task, input, values: [key] })));

@@ -1,4 +1,4 @@
-/** Every reader of a topology gets the same conf of a component. */
+/** Checks that every reader of a topology gets the same conf of a component. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { getComponentConf } from "../../../../../src/platform/wire/thrift/index.ts";
