@@ -39,13 +39,13 @@ export async function replacePrivateFile(fs: FileSystem, path: string, bytes: Ui
 export async function makeDurableDirectory(fs: FileSystem, path: string): Promise<void> {
   await fs.makeDirectory(path);
   for (let folder = dirname(path); ; folder = dirname(folder)) {
-    const isSynced = await fs.syncDirectory(folder).then(() => true, isForbidden);
+    const isSynced = await fs.syncDirectory(folder).then(() => true, ignoreForbidden);
     if (!isSynced || folder === dirname(folder)) return;
   }
 }
 
 /** Returns false for a permission error, which means that the folder already existed. Rethrows other errors. */
-function isForbidden(error: unknown): false {
+function ignoreForbidden(error: unknown): false {
   if (error instanceof FsError && ["EACCES", "EPERM"].includes(error.code)) return false;
   throw error;
 }
