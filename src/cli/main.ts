@@ -6,8 +6,8 @@ import { createRealRuntime, getSelfCommand, type RealRuntimeOptions, type Runtim
 import { resolveHintOptions, withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, ParsedInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
-import { getCommandTranslator, warn } from "./commands/texts.ts";
-import { version } from "./commands/version.ts";
+import { version } from "./commands/administrators/version.ts";
+import { getCommandTranslator, warn } from "./commands/shared/texts.ts";
 import { installCrashHandler } from "./crash-handler.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
@@ -61,7 +61,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
     const run = async () => invocation.spec.run?.(context, invocation.input);
     const exitCode = await run().catch(async (error: unknown) => {
       if (invocation.spec.offersJdk !== true) throw error;
-      await (await import("./commands/jdk-offer.ts")).offerJdk(
+      await (await import("./commands/shared/jdk-offer.ts")).offerJdk(
         context,
         error,
         invocation.input.options.fetchJdk === true,

@@ -47,7 +47,7 @@ async function fetchTopologyNames(argv: readonly string[], context: CommandConte
   if (cluster === null && !argv.includes("--config")) return [];
   const [{ NimbusClient }, { openClientFrom }] = await Promise.all([
     import("../../storm/client/index.ts"),
-    import("../commands/storm-conf.ts"),
+    import("../commands/shared/storm-conf.ts"),
   ]);
   const source = { cluster: cluster ?? undefined, file: findFlagValue("--config", argv) };
   const signal = AbortSignal.timeout(nimbusTimeoutMs);

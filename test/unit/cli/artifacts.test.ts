@@ -3,7 +3,7 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { parseArtifactsOptions } from "../../../src/cli/commands/jar-options.ts";
+import { parseArtifactsOptions } from "../../../src/cli/commands/topology/jar-options.ts";
 import { buildPom, formatXml } from "../../../src/tools/index.ts";
 
 describe("--artifacts", () => {

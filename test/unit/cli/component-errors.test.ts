@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { CommandContext } from "../../../src/cli/command.ts";
-import { formatComponentErrors } from "../../../src/cli/commands/component-errors.ts";
+import { formatComponentErrors } from "../../../src/cli/commands/daemons/component-errors.ts";
 import type { ErrorInfo } from "../../../src/platform/wire/thrift/index.ts";
 
 function format(errors: Record<string, ErrorInfo[]>, language = "en"): string {

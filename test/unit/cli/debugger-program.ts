@@ -1,6 +1,6 @@
 /** Waits for a debugger as `local` does. The first port that it finds free stays taken, as if by another run. */
-import { waitForNodeDebugger } from "../../../src/cli/commands/local/local-debugger.ts";
-import type { Screen } from "../../../src/cli/commands/local/screen.ts";
+import { waitForNodeDebugger } from "../../../src/cli/commands/topology/local/local-debugger.ts";
+import type { Screen } from "../../../src/cli/commands/topology/local/screen.ts";
 import { createRealRuntime, type Runtime } from "../../../src/runtime/index.ts";
 
 const runtime = createRealRuntime({ name: "local", self: { command: [] } });

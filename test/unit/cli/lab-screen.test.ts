@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { labTable } from "../../../labs/lab-table.ts";
-import type { LabContext } from "../../../src/cli/commands/lab/lab-context.ts";
-import { endText } from "../../../src/cli/commands/lab/step-commands.ts";
-import { labMessages } from "../../../src/cli/commands/lab/texts.ts";
-import { watchLab } from "../../../src/cli/commands/lab/watch.ts";
+import type { LabContext } from "../../../src/cli/commands/students/lab/lab-context.ts";
+import { endText } from "../../../src/cli/commands/students/lab/step-commands.ts";
+import { labMessages } from "../../../src/cli/commands/students/lab/texts.ts";
+import { watchLab } from "../../../src/cli/commands/students/lab/watch.ts";
 import { createTranslator } from "../../../src/platform/i18n/index.ts";
 import { pause, type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";

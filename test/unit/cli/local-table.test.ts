@@ -1,8 +1,12 @@
 /** Tests the table of `storm-lab local` in Chinese. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Components, renderComponentTable, renderProgress } from "../../../src/cli/commands/local/report-text.ts";
-import { getCommandTranslator } from "../../../src/cli/commands/texts.ts";
+import { getCommandTranslator } from "../../../src/cli/commands/shared/texts.ts";
+import {
+  type Components,
+  renderComponentTable,
+  renderProgress,
+} from "../../../src/cli/commands/topology/local/report-text.ts";
 import { findEnglishWords } from "../../kit/english-words.ts";
 
 const numbers = {

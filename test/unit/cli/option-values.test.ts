@@ -1,7 +1,7 @@
 /** Tests the Chinese reason for a bad value of an option. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { badOptionError } from "../../../src/cli/commands/option-values.ts";
+import { badOptionError } from "../../../src/cli/commands/shared/option-values.ts";
 
 it("a Chinese option error has a space before a Latin word, but not before a Chinese word", () => {
   const explain = (zh: string) => badOptionError("-l", "x", { en: "", zh }).messages.why.zh;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { resolveProgramPath } from "../../../src/cli/commands/program-path.ts";
+import { resolveProgramPath } from "../../../src/cli/commands/topology/program-path.ts";
 import { dirname } from "../../../src/platform/base/paths.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 

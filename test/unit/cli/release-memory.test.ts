@@ -1,7 +1,7 @@
 /** Checks that a worker releases memory only when it is idle and uses more than before. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { releaseMemoryWhenIdle } from "../../../src/cli/commands/release-memory.ts";
+import { releaseMemoryWhenIdle } from "../../../src/cli/commands/daemons/release-memory.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 
 const megabyte = 1024 * 1024;

@@ -1,7 +1,7 @@
 /** Checks that the parser gives `run` values of the types that the compiler infers. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { commaList, integer, positiveNumber } from "../../../src/cli/commands/option-values.ts";
+import { commaList, integer, positiveNumber } from "../../../src/cli/commands/shared/option-values.ts";
 import { type CommandInput, defineCommand } from "../../../src/cli/define-command.ts";
 import { parseCommandLine } from "../../../src/cli/program.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";

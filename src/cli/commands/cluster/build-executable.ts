@@ -6,8 +6,8 @@ import { getLabHome, getPackageFolder, type Runtime } from "../../../runtime/ind
 import { downloadPackages, findPackageSet } from "../../../tools/conda/index.ts";
 import { readProgramTarget } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { createDownloadProgress } from "../jdk-offer.ts";
-import { warn } from "../texts.ts";
+import { createDownloadProgress } from "../shared/jdk-offer.ts";
+import { warn } from "../shared/texts.ts";
 
 const announcement = {
   en: "build storm-lab as one file for the nodes; this takes up to a minute",

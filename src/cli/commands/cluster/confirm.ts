@@ -6,7 +6,7 @@ import type { StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { raiseSignal } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { confirmError } from "../errors.ts";
+import { confirmError } from "../shared/errors.ts";
 
 /** Returns true if a user reads the output on a terminal. */
 export function canPrompt({ globals, stdout }: CommandContext): boolean {

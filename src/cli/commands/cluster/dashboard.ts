@@ -74,7 +74,7 @@ export async function showDashboard(
   const [{ runDashboard }, { commandTable }, { createClassReader, hasJoinedClass }] = await Promise.all([
     import("../../../tui/dashboard/index.ts"),
     import("../../command-table.ts"),
-    import("../class/reader.ts"),
+    import("../teachers/class/reader.ts"),
   ]);
   const exitMessage = await runDashboard({
     runtime: provisionContext.runtime,
@@ -94,7 +94,7 @@ export async function showDashboard(
     folder: resolve(),
     shell: buildShellArgv(null, process.env)[0],
     alias: buildAlias(getProgramFile()),
-    openLabs: async () => (await import("../lab/lab-source.ts")).openLabSource(context, layout.spec.name),
+    openLabs: async () => (await import("../students/lab/lab-source.ts")).openLabSource(context, layout.spec.name),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     hasJoinedClass: () => hasJoinedClass(provisionContext.runtime),
     waitForEnter: (text) => promptSecret(context, text),
@@ -105,10 +105,10 @@ export async function showDashboard(
   });
   context.stdout.write(`${exitMessage}\n`);
   if (!(await hasJoinedClass(provisionContext.runtime))) return;
-  const { openLabContext } = await import("../lab/lab-context.ts");
-  const { getClassTranslator } = await import("../class/texts.ts");
+  const { openLabContext } = await import("../students/lab/lab-context.ts");
+  const { getClassTranslator } = await import("../teachers/class/texts.ts");
   const labContext = await openLabContext(context, layout.spec.name);
-  await (await import("../lab/class-link.ts")).reportToClass(labContext);
+  await (await import("../students/lab/class-link.ts")).reportToClass(labContext);
   if (labContext.student?.isShared === true)
     context.stdout.write(`${getClassTranslator(context.globals.language)("leaveByCommand")}\n`);
 }
@@ -120,7 +120,7 @@ async function runPlainDashboard(
   layout: ClusterLayout,
 ): Promise<void> {
   const { fetchClusterStatus } = await import("../../../../provision/index.ts");
-  const { formatHealth } = await import("../problem-lines.ts");
+  const { formatHealth } = await import("../shared/problem-lines.ts");
   const { stdout, interrupted } = context;
   let lastPrinted = "";
   while (!interrupted.aborted) {

@@ -6,7 +6,7 @@ import { localize } from "../../../platform/i18n/index.ts";
 import { listFolderIfExists } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
+import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
 import {
   acceptStateLossOption,

@@ -3,8 +3,8 @@
 import type { ClusterLayout, NetworkFault, ProcessRow, ProvisionContext, Site } from "../../../../provision/index.ts";
 import type { ArgumentSpec, CommandSpec, ValueType } from "../../command.ts";
 import { defineCommand, type Input } from "../../define-command.ts";
-import { integer } from "../option-values.ts";
-import { type CommandTranslator, getCommandTranslator, getResultTranslator, printResult } from "../texts.ts";
+import { integer } from "../shared/option-values.ts";
+import { type CommandTranslator, getCommandTranslator, getResultTranslator, printResult } from "../shared/texts.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 interface FaultContext {

@@ -35,7 +35,7 @@ import {
 } from "../../../tui/wizard/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
-import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
+import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
 import { confirm } from "./confirm.ts";
 import { showDashboard } from "./dashboard.ts";
 import type { initCommand } from "./init.ts";

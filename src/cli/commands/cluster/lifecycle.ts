@@ -6,7 +6,7 @@
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
-import { type CommandTextKey, getCommandTranslator, printResult } from "../texts.ts";
+import { type CommandTextKey, getCommandTranslator, printResult } from "../shared/texts.ts";
 import {
   acceptStateLossOption,
   clusterOption,

@@ -5,8 +5,8 @@ import { exitCodes, getErrorMessage, sanitizeOutputLine } from "../../../platfor
 import { localize } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
-import { badOptionError } from "../option-values.ts";
-import { getCommandTranslator } from "../texts.ts";
+import { badOptionError } from "../shared/option-values.ts";
+import { getCommandTranslator } from "../shared/texts.ts";
 import type { logsCommand } from "./logs.ts";
 import { openProvisionContext, resolveLayout } from "./provision-context.ts";
 

@@ -1,7 +1,7 @@
 /** `storm-lab logs` prints and follows the logs of a cluster's daemons and workers. */
 
 import { defineCommand } from "../../define-command.ts";
-import { integer } from "../option-values.ts";
+import { integer } from "../shared/option-values.ts";
 import { clusterOption } from "./provision-context.ts";
 
 export const logsCommand = defineCommand({

@@ -7,7 +7,7 @@ import { HostPool, type SshHostOptions } from "../../../../provision/index.ts";
 import { localize } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getCommandTranslator, warn } from "../texts.ts";
+import { getCommandTranslator, warn } from "../shared/texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, promptSecret } from "./confirm.ts";
 

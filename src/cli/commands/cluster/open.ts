@@ -10,8 +10,8 @@ import {
 import { loopbackAddress, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { openBrowser } from "../open-browser.ts";
-import { getCommandTranslator, printResult, warn } from "../texts.ts";
+import { openBrowser } from "../shared/open-browser.ts";
+import { getCommandTranslator, printResult, warn } from "../shared/texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 

@@ -3,7 +3,7 @@
 import { escapeControls, isStormLabError } from "../../../platform/base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
-import { formatTextTable, getCommandTranslator, printResult, warn } from "../texts.ts";
+import { formatTextTable, getCommandTranslator, printResult, warn } from "../shared/texts.ts";
 import type { ClusterInput } from "./provision-context.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 

@@ -6,7 +6,7 @@ import { formatTable } from "../../../platform/i18n/index.ts";
 import { describeScheduling } from "../../../platform/i18n/storm-texts.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { formatTextTable, getCommandTranslator } from "../texts.ts";
+import { formatTextTable, getCommandTranslator } from "../shared/texts.ts";
 import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const statusCommand = defineCommand({
@@ -56,7 +56,7 @@ function toJson(status: ClusterStatus): object {
 }
 
 async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
-  const { formatHealth } = await import("../problem-lines.ts");
+  const { formatHealth } = await import("../shared/problem-lines.ts");
   const { stdout, globals } = context;
   const t = getCommandTranslator(context);
   stdout.write(`${t("cluster", { name: status.name })}\n`);

@@ -2,7 +2,7 @@
 import { type Loss, listSteps, type Plan, type PlanStep } from "../../../../provision/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getCommandTranslator, printResult } from "../texts.ts";
+import { getCommandTranslator, printResult } from "../shared/texts.ts";
 import { formatLosses, toLossesJson } from "./loss-output.ts";
 
 export function showPlan(context: CommandContext, plan: Plan, isDryRun = false): void {

@@ -23,7 +23,7 @@ import { isStormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
 import { getServiceAddress, listExternalServers, serviceTitles } from "../../../services/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
+import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
 import { formatLosses } from "./loss-output.ts";

@@ -5,9 +5,9 @@ import { isOnPath, type Runtime } from "../../../runtime/index.ts";
 import { allServices } from "../../../services/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand, type OptionsInput } from "../../define-command.ts";
-import { badOptionError, integer } from "../option-values.ts";
-import { choiceList, parseServiceRequest, sqlOption } from "../service-options.ts";
-import { printText } from "../texts.ts";
+import { badOptionError, integer } from "../shared/option-values.ts";
+import { choiceList, parseServiceRequest, sqlOption } from "../shared/service-options.ts";
+import { printText } from "../shared/texts.ts";
 import {
   acceptStateLossOption,
   clusterOption,
@@ -102,7 +102,7 @@ async function run(context: CommandContext, input: CommandInput<typeof upCommand
   if (result.outcome !== "up") return;
   if (sqlFiles.length > 0) {
     const client = await createSite(provisionContext, result.layout).openServices();
-    await (await import("../run-services.ts")).prepareDatabases(context, client, sqlFiles, []);
+    await (await import("../shared/run-services.ts")).prepareDatabases(context, client, sqlFiles, []);
   }
   await offerFirewall(context, provisionContext, result.layout);
   printText(context, await nextCommands(context, provisionContext, result.layout.spec.name));

@@ -1,0 +1,154 @@
+/** Runs `storm-lab allow`, and prints the list. */
+
+import {
+  type AllowChange,
+  allowSourceRule,
+  applyFirewall,
+  type ClusterLayout,
+  changeAllowList,
+  checkFirewall,
+  describeUncheckedPorts,
+  getFirewallScriptPath,
+  getTraits,
+  hostLeftError,
+  isAllowSource,
+  listUncheckedDaemons,
+  type ProvisionContext,
+  readAllowList,
+  toInternalLayout,
+} from "../../../../provision/index.ts";
+import { type StormLabError, suggest, suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
+import { formatLeftTable } from "../../../platform/i18n/index.ts";
+import { parseSubnet } from "../../../runtime/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
+import { getAccessTranslator } from "../cluster/access-texts.ts";
+import { canPrompt, confirm, needsYesError, notConfirmedError } from "../cluster/confirm.ts";
+import { openProvisionContext, resolveTargetCluster } from "../cluster/provision-context.ts";
+import { badOptionError } from "../shared/option-values.ts";
+import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
+import type { allowCommand } from "./allow.ts";
+
+export async function runAllow(context: CommandContext, input: CommandInput<typeof allowCommand>): Promise<void> {
+  const { sources } = input.args;
+  const { service: services, remove: isRemoval, firewall } = input.options;
+  for (const source of sources)
+    if (!isAllowSource(source)) throw badOptionError("[sources...]", source, allowSourceRule);
+  if (sources.length === 0 && (services.length > 0 || isRemoval)) throw noSourceError();
+  const provisionContext = openProvisionContext(context, "allow");
+  const name = await resolveTargetCluster(provisionContext, input);
+  const t = getAccessTranslator(context);
+  const change = { sources, services, isRemoval };
+  const { layout, before, lostHosts, laxHosts } =
+    sources.length === 0
+      ? await readAllowList(provisionContext, name)
+      : await changeAllowList(provisionContext, name, change, context.interrupted);
+  printAllowList(context, layout);
+  const missing = sources.filter((source) => isRemoval && !before.some(({ from }) => from === source));
+  for (const source of missing) warn(context, t("notListed", { source }));
+  for (const source of isRemoval ? sources : []) {
+    const wider = layout.spec.allow.find(
+      ({ from }) => from !== source && (from === "all" || parseSubnet(from)?.(source) === true),
+    );
+    if (wider !== undefined) warn(context, t("stillAllowed", { source, entry: wider.from }));
+  }
+  for (const lax of laxHosts) warn(context, t("laxHost", { ...lax }));
+  if (lostHosts.length > 0) {
+    if (isRemoval) throw hostsLeftOpenError(name, change, lostHosts);
+    warn(context, t("lostHosts", { hosts: lostHosts.join(", ") }));
+    if (!firewall) return;
+  }
+  if (sources.length > 0 && !isRemoval) {
+    const { usesHostList, sharesMachine } = getTraits(layout.spec);
+    const canRun = services.length === 0 || services.includes("nimbus");
+    if (sharesMachine && layout.spec.storm["ui.host"] === undefined && !firewall) warn(context, t("onLoopback"));
+    if (usesHostList && canRun) warn(context, t("runsPrograms", { sources: sources.join(", ") }));
+  }
+  if (!firewall) return warnOfUncheckedPorts(context, provisionContext, layout);
+  await confirmAndApplyFirewall(context, provisionContext, layout, input.options.yes);
+  printText(context, `${t("firewallDone")}\n`);
+}
+
+function printAllowList(context: CommandContext, layout: ClusterLayout): void {
+  const t = getAccessTranslator(context);
+  const { name, allow } = layout.spec;
+  const hosts = getTraits(layout.spec).usesHostList ? toInternalLayout(layout).nodes.map(({ address }) => address) : [];
+  const rows = [
+    [`  ${hosts.length === 0 ? t("thisMachine") : hosts.join(", ")}`, t("everyPort")],
+    ...allow.map(({ from, services }) => [`  ${from}`, services?.join(", ") ?? t("everyPort")]),
+  ];
+  printResult(
+    context,
+    { v: 1, type: "allow", name, hosts, allow },
+    `${t("title", { name })}\n${formatLeftTable(rows).join("\n")}\n`,
+  );
+}
+
+/** Warns that the allow list does not protect Apache's daemons unless the firewall is enabled. */
+async function warnOfUncheckedPorts(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+) {
+  const unchecked = describeUncheckedPorts(layout);
+  if (unchecked !== null && (await checkFirewall(provisionContext, layout)) !== "applied")
+    warn(context, unchecked[context.globals.language]);
+}
+
+async function confirmAndApplyFirewall(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+  isAgreed: boolean,
+) {
+  if (listUncheckedDaemons(layout).length === 0) throw noApacheError(layout.spec.name);
+  const path = getFirewallScriptPath(layout.folder);
+  const action = { en: `add the iptables rules of ${path} as root`, zh: `以 root 身份添加 ${path} 里的 iptables 规则` };
+  if (!isAgreed) {
+    if (!canPrompt(context)) throw needsYesError([action]);
+    printText(context, `${action[context.globals.language]}\n`);
+    if (!(await confirm(context, getCommandTranslator(context)("confirmContinue")))) throw notConfirmedError();
+  }
+  await applyFirewall(provisionContext, layout);
+}
+
+function hostsLeftOpenError(
+  cluster: string,
+  { sources, services }: AllowChange,
+  hosts: readonly string[],
+): StormLabError {
+  const args = [...sources, ...services.map((service) => `--service ${service}`), "--remove"].join(" ");
+  return hostLeftError({
+    what: {
+      en: `${hosts.join(", ")} cannot be reached, and will still accept ${sources.join(", ")}`,
+      zh: `连不上 ${hosts.join("、")}，它仍会接受 ${sources.join("、")}`,
+    },
+    why: {
+      en: "each host has its own copy of the list. The other hosts were updated",
+      zh: "每台主机都有自己的一份列表。其他主机已经生效",
+    },
+    hint: suggest(
+      { en: "when the host is reachable again: {0}", zh: "等它恢复后再运行：{0}" },
+      `storm-lab allow ${args} --cluster ${cluster}`,
+    ),
+  });
+}
+
+function noSourceError(): StormLabError {
+  return wrongUsageError({
+    what: { en: "no host or address was specified", zh: "命令没有说明针对谁" },
+    why: {
+      en: "--service and --remove need a host name, an address or a range",
+      zh: "--service 和 --remove 需要主机名、地址或网段",
+    },
+    hint: suggestCommand("storm-lab allow --help"),
+  });
+}
+
+function noApacheError(name: string): StormLabError {
+  return wrongUsageError({
+    what: { en: `the cluster ${name} needs no firewall`, zh: `集群 ${name} 不需要防火墙` },
+    why: { en: "none of Apache's daemons is reachable from other machines", zh: "别人连不到它的任何 Apache 守护进程" },
+    hint: { en: "leave --firewall out", zh: "去掉 --firewall" },
+  });
+}

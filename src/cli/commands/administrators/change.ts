@@ -1,0 +1,97 @@
+/** `storm-lab scale` and `storm-lab upgrade` change a running cluster. */
+
+import type { ProvisionContext, ScaleChange, UpCallbacks, UpOptions, UpResult } from "../../../../provision/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
+import {
+  acceptStateLossOption,
+  clusterOption,
+  dryRunOption,
+  openProvisionContext,
+  resolveTargetCluster,
+  retainOption,
+  yesOption,
+} from "../cluster/provision-context.ts";
+import type { UpInput } from "../cluster/up.ts";
+import { parseUpOptions } from "../cluster/up.ts";
+import { badOptionError } from "../shared/option-values.ts";
+
+export const scaleCommand = defineCommand({
+  name: "scale",
+  examples: [
+    ["scale supervisor=+1", { en: "one more supervisor", zh: "多一个 supervisor" }],
+    [
+      "scale zookeeper=5 --dry-run",
+      { en: "what five ZooKeeper servers would change", zh: "查看改为五台 ZooKeeper 会有哪些变化" },
+    ],
+  ],
+  summary: {
+    en: "change how many supervisors, ZooKeeper servers, nimbuses, DRPC or UI servers there are",
+    zh: "改变 supervisor、ZooKeeper、nimbus、DRPC 或 UI 服务器的数量",
+  },
+  args: [
+    {
+      name: "<changes...>",
+      type: { parse: parseChange },
+      summary: {
+        en: "such as supervisor=+1, supervisor=4, zookeeper=5",
+        zh: "例如 supervisor=+1、supervisor=4、zookeeper=5",
+      },
+    },
+  ],
+  options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption, retainOption],
+  run: async (context, input) => {
+    const { createScale } = await import("../../../../provision/index.ts");
+    const { changes } = input.args;
+    return runChange(context, input, "scale", (provisionContext, name, options, callbacks) =>
+      createScale(provisionContext, name, changes, options, callbacks),
+    );
+  },
+});
+
+export const upgradeCommand = defineCommand({
+  name: "upgrade",
+  examples: [["upgrade --yes", { en: "topologies keep running during the upgrade", zh: "期间 topology 继续运行" }]],
+  summary: {
+    en: "upgrade a running cluster to this version of storm-lab, node by node",
+    zh: "把运行中的集群逐个节点升级到当前版本的 storm-lab",
+  },
+  description: {
+    en: "The processes of one node restart. The next node follows when the cluster works again. Pending tuples are replayed.",
+    zh: "每次重启一个节点的进程，等集群恢复正常再处理下一个节点。正在处理的 tuple 会重发。",
+  },
+  options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption],
+  run: async (context, input) =>
+    runChange(context, input, "upgrade", (await import("../../../../provision/index.ts")).upgrade),
+});
+
+async function runChange(
+  context: CommandContext,
+  input: UpInput,
+  command: string,
+  change: (
+    provisionContext: ProvisionContext,
+    name: string,
+    options: UpOptions,
+    callbacks: UpCallbacks,
+  ) => Promise<UpResult>,
+): Promise<void> {
+  const { createUpCallbacks, printUpResult } = await import("../cluster/up-output.ts");
+  const provisionContext = openProvisionContext(context, command);
+  const name = await resolveTargetCluster(provisionContext, input);
+  printUpResult(context, await change(provisionContext, name, parseUpOptions(input), createUpCallbacks(context)));
+}
+
+const roles = ["supervisor", "supervisors", "slots", "zookeeper", "nimbus", "drpc", "ui"] as const;
+
+/** Throws SL-COMMAND-VALUE. */
+function parseChange(arg: string): ScaleChange {
+  const [, name, sign = "", digits = ""] = /^(\w+)=([+-]?)(\d{1,4})$/.exec(arg) ?? [];
+  const role = roles.find((each) => each === name);
+  if (role === undefined)
+    throw badOptionError("<changes...>", arg, {
+      en: `like supervisor=4, supervisor=+1 or supervisor=-1; the roles are ${roles.join(", ")}`,
+      zh: ` supervisor=4、supervisor=+1 或 supervisor=-1 这样的形式；角色有 ${roles.join("、")}`,
+    });
+  return { role: role === "supervisor" ? "supervisors" : role, count: Number(sign + digits), isRelative: sign !== "" };
+}

@@ -1,0 +1,111 @@
+/** The prompts and output of `storm-lab path`, and of the same offer at the end of `npm start`. */
+import {
+  addUserCommand,
+  planUserCommand,
+  removeUserCommand,
+  type ShellEnvironment,
+  type UserCommandPlan,
+} from "../../../../provision/index.ts";
+import { getErrorMessage, pathFileError } from "../../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import { FsError, getHomeFolder, getSelfCommand, platform, realFileSystem } from "../../../runtime/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { canPrompt, confirm, needsYesError, notConfirmedError } from "../cluster/confirm.ts";
+import { printResult, printText, warn } from "../shared/texts.ts";
+
+const messages = {
+  writesScript: {
+    en: "storm-lab can be a command in every folder. That needs the script {file}.",
+    zh: "storm-lab 可以在每个文件夹里使用。为此需要写入脚本 {file}。",
+  },
+  writesLine: { en: "It also needs one more line in {file}.", zh: "还需要在 {file} 里加一行。" },
+  ask: { en: "Put storm-lab on your PATH?", zh: "把 storm-lab 加入 PATH 吗？" },
+  added: {
+    en: "storm-lab is on your PATH: {file}. To undo this, type: storm-lab path remove",
+    zh: "storm-lab 已加入 PATH：{file}。要撤销，请输入：storm-lab path remove",
+  },
+  thisTerminal: {
+    en: "The command works in new terminals. In this one, type first:",
+    zh: "新打开的终端可以直接使用。在这个终端里，请先输入：",
+  },
+  removed: { en: "✓ removed storm-lab from {file}", zh: "✓ 已从 {file} 移除 storm-lab" },
+  nothingAdded: { en: "storm-lab has added nothing to your PATH.", zh: "storm-lab 没有向你的 PATH 添加过任何东西。" },
+} as const satisfies Catalogue;
+
+export async function runAdd(context: CommandContext, yes: boolean): Promise<void> {
+  const plan = await makePlan();
+  if (plan.startup !== null && !yes) {
+    const { file } = plan.startup;
+    if (!canPrompt(context)) throw needsYesError([{ en: `add a line to ${file}`, zh: `在 ${file} 里加一行` }]);
+    if (!(await askToAdd(context, plan))) throw notConfirmedError();
+  }
+  await add(context, plan);
+  printText(context, describeThisTerminal(context, plan));
+}
+
+export async function runRemove(context: CommandContext): Promise<void> {
+  const t = createTranslator(messages, context.globals.language);
+  const files = await withPathErrors(() => removeUserCommand(realFileSystem, readEnvironment()));
+  const lines = files.length === 0 ? [t("nothingAdded")] : files.map((file) => t("removed", { file }));
+  printResult(context, { files }, `${lines.join("\n")}\n`);
+}
+
+/**
+ * Offers to add storm-lab to the PATH. Returns instructions for the current terminal (possibly empty), or null if it
+ * was not added. A failure is only a warning, because an alias also works.
+ */
+export async function offerUserCommand(context: CommandContext): Promise<string | null> {
+  try {
+    const plan = await makePlan();
+    printText(context, "\n");
+    if (!(await askToAdd(context, plan))) return null;
+    await add(context, plan);
+    return describeThisTerminal(context, plan);
+  } catch (error) {
+    warn(context, getErrorMessage(error));
+    return null;
+  }
+}
+
+function makePlan(): Promise<UserCommandPlan> {
+  return withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), platform));
+}
+
+function askToAdd(context: CommandContext, { file, startup }: UserCommandPlan): Promise<boolean> {
+  const t = createTranslator(messages, context.globals.language);
+  const lines = [t("writesScript", { file }), ...(startup === null ? [] : [t("writesLine", { file: startup.file })])];
+  printText(context, `${lines.join("\n")}\n`);
+  return confirm(context, t("ask"), true);
+}
+
+async function add(context: CommandContext, plan: UserCommandPlan): Promise<void> {
+  const t = createTranslator(messages, context.globals.language);
+  const { file, startup } = plan;
+  await withPathErrors(() => addUserCommand(realFileSystem, plan, getSelfCommand()));
+  printResult(context, { file, startupFile: startup?.file ?? null }, `${t("added", { file })}\n`);
+}
+
+function describeThisTerminal({ globals }: CommandContext, { startup }: UserCommandPlan): string {
+  return startup === null ? "" : `${messages.thisTerminal[globals.language]}\n  ${startup.line}\n`;
+}
+
+function readEnvironment(): ShellEnvironment {
+  return { ...process.env, PATH: process.env.PATH, HOME: getHomeFolder() };
+}
+
+async function withPathErrors<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof FsError)) throw error;
+    throw pathFileError({
+      what: { en: `${error.path} cannot be changed (${error.code})`, zh: `无法修改 ${error.path}（${error.code}）` },
+      why: { en: "it is not yours, it is read-only, or the disk is full", zh: "它不属于你、是只读的，或者磁盘满了" },
+      hint: {
+        en: "check the file and its folder, then run the command again",
+        zh: "检查这个文件和它的文件夹，然后再运行一次",
+      },
+      cause: error,
+    });
+  }
+}

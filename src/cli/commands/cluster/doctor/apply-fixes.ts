@@ -1,0 +1,56 @@
+/** Lists the safe fixes, asks for confirmation, and applies them. */
+
+import { applyFix, type Finding, type SafeFix } from "../../../../../provision/doctor/index.ts";
+import type { ProvisionContext } from "../../../../../provision/index.ts";
+import type { StormLabError } from "../../../../platform/base/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { confirmError } from "../../shared/errors.ts";
+import { printText } from "../../shared/texts.ts";
+import { confirm } from "../confirm.ts";
+import type { DoctorTranslator } from "./doctor-texts.ts";
+
+/** Returns the findings that were fixed. */
+export async function applyFixes(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  findings: readonly Finding[],
+  yes: boolean,
+  t: DoctorTranslator,
+): Promise<ReadonlySet<Finding>> {
+  const fixes = findings.flatMap(({ safe }) => safe ?? []);
+  printText(context, `\n${t(fixes.length === 0 ? "nothingSafe" : "plan")}\n`);
+  for (const fix of fixes) printText(context, `  ${describeFix(fix, t)}\n`);
+  if (fixes.length === 0) return new Set();
+  if (!yes && !context.stdout.interactive) throw needsYesError();
+  if (!yes && !(await confirm(context, t("ask")))) return new Set();
+  for (const fix of fixes) {
+    await applyFix(provisionContext, fix);
+    printText(context, `${describeFix(fix, t)}: ${t("done")}\n`);
+  }
+  return new Set(findings.filter(({ safe }) => safe !== null));
+}
+
+function describeFix(fix: SafeFix, t: DoctorTranslator): string {
+  switch (fix.kind) {
+    case "remove-pid-file":
+    case "write-file":
+      return t(fix.kind, { path: fix.path });
+    case "copy-file":
+      return t(fix.kind, { from: fix.from, path: fix.path });
+    case "start":
+    case "resume":
+      return t(fix.kind, { process: fix.process, cluster: fix.cluster });
+    case "restore-code":
+      return t(fix.kind, { topology: fix.topology, node: fix.node });
+    case "forget-topology":
+      return t(fix.kind, { topology: fix.topology });
+  }
+}
+
+function needsYesError(): StormLabError {
+  return confirmError({
+    what: { en: "doctor --fix needs a terminal for its questions", zh: "doctor --fix 需要一个终端来提问" },
+    why: { en: "storm-lab changes things only when you agree", zh: "只有你同意，storm-lab 才会做改动" },
+    hint: { en: "add --yes to the same command", zh: "在同一条命令后面加上 --yes" },
+  });
+}

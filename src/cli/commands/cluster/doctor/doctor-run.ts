@@ -1,0 +1,96 @@
+/** Runs the doctor: it collects facts, checks them, shows the findings, and applies safe fixes on request. */
+
+import * as doctor from "../../../../../provision/doctor/index.ts";
+import type * as provision from "../../../../../provision/index.ts";
+import { exitCodes } from "../../../../platform/base/index.ts";
+import { resolve } from "../../../../platform/base/paths.ts";
+import { createTranslator } from "../../../../platform/i18n/index.ts";
+import { getHomeFolder, platform } from "../../../../runtime/index.ts";
+import { thisMachine } from "../../../../runtime/real/machine.ts";
+import { isFailure } from "../../../../storm/health/report.ts";
+import type { CommandContext } from "../../../command.ts";
+import type { CommandInput } from "../../../define-command.ts";
+import { version } from "../../administrators/version.ts";
+import { requireNewFile } from "../../topology/new-file.ts";
+import type { doctorCommand } from "../doctor.ts";
+import { getClusterOption, openProvisionContext } from "../provision-context.ts";
+import { applyFixes } from "./apply-fixes.ts";
+import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
+import { renderHosts, toHostsJson } from "./host-lines.ts";
+import { showFindings, showVerdicts } from "./show-findings.ts";
+
+export async function runDoctor(context: CommandContext, input: CommandInput<typeof doctorCommand>): Promise<number> {
+  const { globals, stdout } = context;
+  const provisionContext = openProvisionContext(context, "doctor");
+  const t = createTranslator(doctorMessages, globals.language);
+  if (input.options.report !== undefined) await requireNewFile(input.options.report);
+  const files = input.args.files.map((path) => resolve(path));
+  const examined =
+    files.length > 0
+      ? await doctor.examineFiles(provisionContext, thisMachine, files)
+      : await doctor.examineAll(
+          provisionContext,
+          thisMachine,
+          getClusterOption(input),
+          input.options.report !== undefined,
+        );
+  const { findings, hosts, verdicts } = examined;
+  const lost = hosts.flatMap((one) => one.lost);
+  const localized = [
+    ...lost.map(({ host, error }) => doctor.localizeError(error, host, globals.language)),
+    ...findings.map((finding) => doctor.localizeFinding(finding, globals.language)),
+  ];
+  if (globals.output === "text") {
+    for (const { inspections } of hosts.filter((one) => one.inspections.length > 0))
+      stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
+    showVerdicts(context, verdicts, t);
+    showFindings(context, localized, t);
+  } else showData(context, localized, examined);
+  if (input.options.report !== undefined)
+    await report(context, provisionContext, examined, localized, resolve(input.options.report), t);
+  const yes = input.options.yes;
+  const fixed = input.options.fix ? await applyFixes(context, provisionContext, findings, yes, t) : new Set();
+  const isLeft = findings.some((finding) => isFailure(finding.severity) && !fixed.has(finding));
+  return isLeft || lost.length > 0 ? exitCodes.preflight : exitCodes.done;
+}
+
+function showData(
+  { globals, stdout }: CommandContext,
+  findings: readonly doctor.LocalizedFinding[],
+  { hosts: examined, verdicts: files }: doctor.ExamineResult,
+): void {
+  const hosts = examined.flatMap(({ inspections }) => toHostsJson(inspections));
+  if (globals.output === "ndjson") {
+    for (const host of hosts) stdout.write(`${JSON.stringify({ v: 1, type: "host", ...host })}\n`);
+    for (const file of files) stdout.write(`${JSON.stringify({ v: 1, type: "file", ...file })}\n`);
+    for (const finding of findings) stdout.write(`${JSON.stringify({ v: 1, type: "finding", ...finding })}\n`);
+  } else
+    stdout.write(
+      `${JSON.stringify({ findings, ...(hosts.length === 0 ? {} : { hosts }), ...(files.length === 0 ? {} : { files }) })}\n`,
+    );
+}
+
+async function report(
+  context: CommandContext,
+  provisionContext: provision.ProvisionContext,
+  { layouts, configurations, files: masked, facts }: doctor.ExamineResult,
+  findings: readonly doctor.LocalizedFinding[],
+  file: string,
+  t: DoctorTranslator,
+): Promise<void> {
+  const trials = platform === "linux" ? {} : { trials: await doctor.runSystemTrials(provisionContext.runtime) };
+  const summary = {
+    storm_lab: version,
+    node: process.version,
+    platform,
+    arch: process.arch,
+    facts,
+    findings,
+    ...trials,
+  };
+  const homes = [provisionContext.home, getHomeFolder()];
+  const files = await doctor.reportFiles(provisionContext, layouts, { summary, files: configurations, masked, homes });
+  const { zipFiles } = await import("../../../../storm/user-code/index.ts");
+  await provisionContext.runtime.fs.writeFile(file, await zipFiles(files));
+  if (context.globals.output === "text") context.stdout.write(`${t("wrote", { file })}\n`);
+}

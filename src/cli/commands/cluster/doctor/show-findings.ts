@@ -1,0 +1,54 @@
+/** Prints the doctor's findings, each with its cause, location and fix. */
+
+import { type FileVerdict, isCondition, type LocalizedFinding } from "../../../../../provision/doctor/index.ts";
+import { escapeControls } from "../../../../platform/base/index.ts";
+import { resolve } from "../../../../platform/base/paths.ts";
+import { fillStoredText } from "../../../../platform/i18n/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { renderSeverityMark } from "../../shared/problem-lines.ts";
+import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
+
+/** Shortens paths below the current folder. */
+function formatText(text: string): string {
+  const here = `${resolve()}/`;
+  return escapeControls(here === "//" ? text : text.replaceAll(here, ""));
+}
+
+export function showVerdicts({ stdout }: CommandContext, verdicts: readonly FileVerdict[], t: DoctorTranslator): void {
+  for (const { file, kind, apache, causes } of verdicts) {
+    const program = kind === "zoo.cfg" ? "Apache ZooKeeper 3.9" : "Apache Storm 2.8";
+    const conditions = causes
+      .filter(isCondition)
+      .map(({ id, values }) => fillStoredText(doctorMessages[`if-${id}`], values)[t.language])
+      .join(t("and"));
+    const isTemplate =
+      apache === "fails" && causes.every(({ effect, id }) => effect !== "fails" || id === "template-variable");
+    stdout.write(`${formatText(t(isTemplate ? "template" : apache, { file, program, conditions }))}\n`);
+  }
+  if (verdicts.length > 0) stdout.write("\n");
+}
+
+export function showFindings(
+  context: CommandContext,
+  localized: readonly LocalizedFinding[],
+  t: DoctorTranslator,
+): void {
+  const { stdout } = context;
+  const open = localized.filter(({ severity }) => severity !== "resolved");
+  if (open.length === 0) stdout.write(`${renderSeverityMark(context, null)} ${t("well")}\n`);
+  let lastWhy: string | null = null;
+  for (const { code, severity, what, why, where, fix } of localized) {
+    stdout.write(`${renderSeverityMark(context, severity)} ${code} ${formatText(what)}\n`);
+    if (severity === "resolved") continue;
+    const lines = [
+      [t("why"), why],
+      [t("seen"), where],
+      [t("fix"), fix],
+    ] as const;
+    for (const [label, text] of lines.slice(why === lastWhy ? 1 : 0))
+      stdout.write(`  ${stdout.style("dim", label)}  ${formatText(text)}\n`);
+    lastWhy = why;
+  }
+  const errors = localized.filter(({ severity }) => severity === "error").length;
+  if (open.length > 1) stdout.write(`\n${t("summary", { errors, warnings: open.length - errors })}\n`);
+}

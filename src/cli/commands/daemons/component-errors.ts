@@ -1,0 +1,46 @@
+/** Formats the errors of a topology's components for `get-errors` and `dev`. */
+
+import { escapeControls, splitLines } from "../../../platform/base/index.ts";
+import { createTranslator } from "../../../platform/i18n/index.ts";
+import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
+import type { CommandContext } from "../../command.ts";
+
+const texts = {
+  seconds: { en: "{count} s ago", zh: "{count} 秒前" },
+  minutes: { en: "{count} min ago", zh: "{count} 分钟前" },
+  hours: { en: "{count} h ago", zh: "{count} 小时前" },
+  worker: { en: "{age}, in the worker {address}", zh: "{age}，在 worker {address}" },
+} as const;
+
+/**
+ * Returns the newest error of each component, with its age, its worker and all its lines.
+ * The oldest of them comes first, since it often causes the others. Returns "" if there is none.
+ *
+ * @param errors The errors of nimbus's `TopologyInfo`: by component, the newest first.
+ * @param nowMs The time since 1970.
+ */
+export function formatComponentErrors(
+  { globals, stdout }: Pick<CommandContext, "globals" | "stdout">,
+  errors: ReadonlyMap<string, readonly ErrorInfo[]>,
+  nowMs: number,
+): string {
+  const t = createTranslator(texts, globals.language);
+  const formatAge = (seconds: number) => {
+    if (seconds < 120) return t("seconds", { count: Math.max(0, seconds) });
+    return seconds < 7200
+      ? t("minutes", { count: Math.floor(seconds / 60) })
+      : t("hours", { count: Math.floor(seconds / 3600) });
+  };
+  const newest = [...errors].flatMap(([id, [first]]) => (first === undefined ? [] : [{ id, ...first }]));
+  return newest
+    .sort((a, b) => a.error_time_secs - b.error_time_secs)
+    .map(({ id, error, error_time_secs, host, port }) => {
+      const age = formatAge(Math.floor(nowMs / 1000) - error_time_secs);
+      const origin = host && port ? t("worker", { age, address: `${host}:${port}` }) : age;
+      // Java indents the lines of a stack with tabs.
+      const [message = "", ...rest] = splitLines(error.trimEnd().replaceAll("\t", "    ")).map(escapeControls);
+      const heading = `${stdout.style("bold", escapeControls(id))}  ${stdout.style("dim", escapeControls(origin))}`;
+      return `${[heading, stdout.style("red", message), ...rest].join("\n  ")}\n`;
+    })
+    .join("\n");
+}

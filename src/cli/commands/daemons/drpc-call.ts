@@ -1,0 +1,90 @@
+/** `storm-lab drpc call` calls a function once and prints the result. */
+
+import type { Runtime } from "../../../runtime/index.ts";
+import type { DRPCServerAddress } from "../../../storm/client/index.ts";
+import type { CommandContext, OptionSpec } from "../../command.ts";
+import { defineCommand, type OptionsInput } from "../../define-command.ts";
+import { badOptionError, integer } from "../shared/option-values.ts";
+import { clientOptions, openClient } from "../shared/storm-conf.ts";
+import { printResult } from "../shared/texts.ts";
+
+/** The options of all commands that call a function. */
+export const callOptions = [
+  {
+    flags: "--server <host:port>",
+    summary: {
+      en: "a DRPC server; repeat it for several. Default: drpc.servers of storm.yaml, or this machine",
+      zh: "DRPC 服务器；可以多次使用；默认用 storm.yaml 的 drpc.servers，没有则用本机",
+    },
+    repeatable: true,
+  },
+  {
+    flags: "--timeout <seconds>",
+    type: integer(1),
+    summary: { en: "how long to wait for the response", zh: "等待结果的秒数" },
+    default: 60,
+  },
+  ...clientOptions,
+] as const satisfies readonly OptionSpec[];
+
+export const drpcCallCommand = defineCommand({
+  name: "call",
+  examples: [
+    ["drpc call exclamation hello", { en: "prints hello!", zh: "打印 hello!" }],
+    ["drpc call reach http://baidu.com --timeout 10", { en: "wait ten seconds at most", zh: "最多等十秒" }],
+  ],
+  summary: { en: "call a function and print its result", zh: "调用一个函数并打印结果" },
+  args: [
+    { name: "<function>", summary: { en: "the function's name", zh: "函数名" } },
+    {
+      name: "[arguments]",
+      summary: { en: "the function's argument. Default: an empty string", zh: "函数的参数；省略时为空字符串" },
+    },
+  ],
+  options: callOptions,
+  run: async (context, input) => {
+    const functionName = input.args.function;
+    const args = input.args.arguments ?? "";
+    const timeoutMs = parseTimeoutMs(input);
+    const { DRPCClient } = await import("../../../storm/client/index.ts");
+    const { runtime, servers } = await openServers(context, input, "drpc-call");
+    await using client = new DRPCClient(servers, servers[0]?.port, { runtime });
+    const beganMs = runtime.clock.monotonicMs();
+    const result = await client.execute(functionName, args, { timeoutMs, signal: context.interrupted });
+    const tookMs = Number((runtime.clock.monotonicMs() - beganMs).toFixed(3));
+    printResult(context, { function: functionName, arguments: args, result, tookMs }, `${result}\n`);
+  },
+});
+
+export function parseTimeoutMs({ options }: OptionsInput<(typeof callOptions)[number]>): number {
+  return options.timeout * 1000;
+}
+
+/** Connects to the DRPC servers from the command line, else from the configuration, else on this machine. */
+export async function openServers(
+  context: CommandContext,
+  input: OptionsInput<(typeof callOptions)[number]>,
+  name: string,
+): Promise<{ readonly runtime: Runtime; readonly servers: readonly DRPCServerAddress[] }> {
+  const { listDrpcServers, drpcPort } = await import("../../../storm/client/index.ts");
+  const named = input.options.server;
+  if (named.length > 0) {
+    const servers = named.map((server) => parseAddress(server, drpcPort));
+    return { runtime: context.openRuntime({ name, level: "error" }), servers };
+  }
+  const { runtime, conf } = await openClient(context, input, name);
+  const servers = listDrpcServers(conf);
+  return {
+    runtime,
+    servers: servers.length > 0 ? servers : [{ host: "localhost", port: conf.getNumber("drpc.port") }],
+  };
+}
+
+function parseAddress(server: string, port: number): DRPCServerAddress {
+  const colon = server.lastIndexOf(":");
+  if (colon < 0) return { host: server, port };
+  const number = Number(server.slice(colon + 1));
+  const host = server.slice(0, colon);
+  if (host !== "" && Number.isInteger(number) && number > 0 && number < 65_536) return { host, port: number };
+  throw badOptionError("--server", server, { en: "HOST or HOST:PORT", zh: "HOST 或 HOST:PORT" });
+}

@@ -1,0 +1,58 @@
+/**
+ * The internal command with which `up` starts Kafka, Redis, MySQL and their proxies. A server replaces this process, so
+ * the pid file stays valid.
+ */
+import { exitCodes, must } from "../../../platform/base/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
+import { getAllowListPath, replaceProcess } from "../../../runtime/index.ts";
+import { allServices } from "../../../services/index.ts";
+import { defineCommand } from "../../define-command.ts";
+import { choiceList } from "../shared/service-options.ts";
+import { pidFileOption, withPidFile } from "./pid-file.ts";
+
+export const serviceCommand = defineCommand({
+  name: "service",
+  hidden: true,
+  summary: { en: "run a service of a cluster in the current folder", zh: "在当前文件夹运行集群的一个服务" },
+  args: [
+    {
+      name: "<service>",
+      type: choiceList([...allServices, "proxy"]),
+      summary: { en: "kafka, redis, mysql or proxy", zh: "kafka、redis、mysql 或 proxy" },
+    },
+  ],
+  options: [
+    {
+      flags: "--home <folder>",
+      default: "",
+      summary: { en: "the folder of Kafka's jars", zh: "Kafka 的 jar 所在的文件夹" },
+    },
+    { flags: "--zookeeper <servers>", default: "", summary: { en: "Kafka's ZooKeeper", zh: "Kafka 使用的 ZooKeeper" } },
+    { flags: "--config <file>", default: "", summary: { en: "the proxy's settings", zh: "代理的设置" } },
+    pidFileOption,
+  ],
+  run: async (context, input) => {
+    const { args, options } = input;
+    const service = must(args.service[0], "a service");
+    if (service === "proxy") {
+      // The config file is in nodeN/conf. Without an allow list, the proxy refuses all other machines.
+      const allowList = getAllowListPath(resolve(options.config, "../../.."));
+      const guarded = context.openRuntime({ name: service, keepsFilesPrivate: true, allowList });
+      const { runServiceProxy } = await import("../../../../provision/access/service-proxy.ts");
+      await withPidFile(guarded, input, () => runServiceProxy(guarded, options.config, context.interrupted));
+      return exitCodes.done;
+    }
+    const runtime = context.openRuntime({ name: "service", keepsFilesPrivate: true });
+    const { writePidFile } = await import("../../../../provision/machine/managed-process.ts");
+    if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
+    const { prepareServiceDaemon } = await import("../../../services/servers.ts");
+    const command = await prepareServiceDaemon(runtime, service, {
+      folder: resolve("."),
+      home: options.home,
+      zooKeeper: options.zookeeper,
+      signal: context.interrupted,
+    });
+    context.interrupted.throwIfAborted();
+    return replaceProcess(command.program, command.args, process.env);
+  },
+});

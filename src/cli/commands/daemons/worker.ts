@@ -1,0 +1,115 @@
+/** `storm-lab worker` is the process that a supervisor starts for a slot. */
+
+import { exitCodes } from "../../../platform/base/index.ts";
+import { basename } from "../../../platform/base/paths.ts";
+import {
+  openRotatingFile,
+  type RotatingFile,
+  releaseMemory,
+  startLoopWatchdog,
+  waitForAbort,
+} from "../../../runtime/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
+import { captureOutput } from "../../user-code-output.ts";
+import { integer } from "../shared/option-values.ts";
+import { confOptions, parseConfSource, readConf } from "../shared/storm-conf.ts";
+import { releaseMemoryWhenIdle } from "./release-memory.ts";
+import { receiveTopologyId } from "./worker-standby.ts";
+
+export const workerCommand = defineCommand({
+  name: "worker",
+  summary: { en: "a worker of a cluster; its supervisor starts it", zh: "集群的一个 worker；由它的 supervisor 启动" },
+  hidden: true,
+  args: [
+    {
+      name: "<storm_id>",
+      summary: { en: "the topology's id; - for a standby", zh: "topology 的 id；备用 worker 为 -" },
+    },
+    { name: "<node>", summary: { en: "the supervisor's id", zh: "supervisor 的 id" } },
+    { name: "<port>", type: integer(1, 65_535), summary: { en: "the slot's port", zh: "slot 的端口" } },
+    { name: "<worker_id>", summary: { en: "its folder below storm.local.dir", zh: "它在 storm.local.dir 下的文件夹" } },
+  ],
+  options: confOptions,
+  run: (context, input): Promise<number> => run(context, input),
+});
+
+/**
+ * The size at which worker.log is rotated, and the number of old files.
+ * Storm's log4j2 keeps the same number, but each is ten times as large and compressed.
+ */
+const logBytesMax = 10 * 1024 * 1024;
+const logsKeptMax = 9;
+/** Delays the first memory release, because its 100 ms pause would hold up the worker's first results. */
+const releaseAfterMs = 1000;
+/** A worker with this id is a standby: its supervisor sends the real one later. */
+const standbyTopologyId = "-";
+
+async function run(context: CommandContext, input: CommandInput<typeof workerCommand>): Promise<number> {
+  const [{ ClusterWorker, WorkerLog }, { createZeromqLinks, preloadZeromq }, userCode, { getArtifactsPath }] =
+    await Promise.all([
+      import("../../../storm/worker/cluster/index.ts"),
+      import("../../../storm/transport/index.ts"),
+      import("../../../storm/user-code/index.ts"),
+      import("../../../storm/cluster-state/index.ts"),
+    ]);
+  const { storm_id: givenId, node, port, worker_id: workerId } = input.args;
+  let file: RotatingFile | null = null;
+  const log = new WorkerLog({
+    nowMs: () => Date.now(),
+    write: (text) => (file === null ? context.stderr.write(`${text}\n`) : file.write(text)),
+  });
+  const name = `worker-${port}`;
+  // The log itself filters by level, since levels can change while the worker runs.
+  const runtime = context.openRuntime({ name, links: createZeromqLinks(), level: "trace", sink: log.sink });
+  const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
+  let onBlocked = (_secs: number): void => {};
+  startLoopWatchdog((secs) => onBlocked(secs));
+  const isStandby = givenId === standbyTopologyId;
+  if (isStandby) await Promise.all([userCode.preloadLoader(), preloadZeromq()]);
+  const topologyId = isStandby ? await receiveTopologyId(runtime, context.interrupted) : givenId;
+  if (topologyId === null) return exitCodes.done;
+  const artifacts = getArtifactsPath(conf.getString("storm.log.dir"), topologyId, port);
+  file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
+  const release = captureOutput(process, (_stream, line) => log.writeOutput(line));
+  const slot = { topologyId, node, port, workerId };
+  const worker = new ClusterWorker({
+    runtime,
+    conf,
+    slot,
+    log,
+    portHolder: describePortHolder,
+    openFile: openRotatingFile,
+    servesResults: true,
+  });
+  onBlocked = worker.blocked;
+  context.claimErrors((thrown) => {
+    worker.handleUncaught(thrown);
+    return true;
+  });
+  context.claimExit((exitCode) => {
+    runtime.log.error(`Halting process: Worker died: ${userCode.userCodeExitError(exitCode).message}`);
+    return exitCode;
+  });
+  // A standby worker runs a topology that is being edited, so the user is waiting for all of its results.
+  const startReleasing = () => releaseMemoryWhenIdle(runtime, releaseMemory, !isStandby);
+  void worker.loaded.then(() => runtime.timers.after(releaseAfterMs, startReleasing));
+  try {
+    await Promise.race([worker.ended, waitForAbort(context.interrupted)]);
+    return exitCodes.done;
+  } catch {
+    // The reason is in the worker's log.
+    return exitCodes.bug;
+  } finally {
+    await worker.stop();
+    release();
+    file.close();
+  }
+}
+
+/** Describes the process that holds a port. Omits its arguments, because they may contain secrets. */
+async function describePortHolder(host: string, port: number): Promise<string | null> {
+  const { findPortHolder } = await import("../../../runtime/real/machine.ts");
+  const holder = findPortHolder(host, port);
+  return holder === null ? null : `${basename(holder.command.split(" ")[0] ?? "")} (process ${holder.pid})`;
+}

@@ -1,0 +1,74 @@
+/** `storm-lab zookeeper` runs one ZooKeeper server in the foreground until Ctrl-C. */
+
+import { findAllowList, type Runtime, releaseMemory, waitForAbort } from "../../../runtime/index.ts";
+import type { RunningServer } from "../../../zookeeper/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
+import { getCommandTranslator, printResult } from "../shared/texts.ts";
+import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
+import { unlessInterrupted } from "./interrupted-start.ts";
+import { pidFileOption, withPidFile } from "./pid-file.ts";
+import { releaseMemoryWhenIdle } from "./release-memory.ts";
+import { ensembleCommand } from "./zookeeper-ensemble.ts";
+
+export const zookeeperCommand = defineCommand({
+  name: "zookeeper",
+  examples: [
+    ["zookeeper", { en: "with zoo.cfg here", zh: "使用当前文件夹的 zoo.cfg" }],
+    ["zookeeper --config zk-cluster/8001/conf/zoo.cfg", { en: "one server of an ensemble", zh: "集群中的一台" }],
+  ],
+  summary: { en: "run a ZooKeeper server until Ctrl-C", zh: "在前台运行 ZooKeeper 服务器，直到 Ctrl-C" },
+  description: {
+    en:
+      "Reads zoo.cfg as ZooKeeper does: one server, or a member of an ensemble when it lists several servers (then myid in " +
+      "dataDir says which). Clients, other servers and data folders of Apache ZooKeeper 3.8 work with it.",
+    zh: "和 ZooKeeper 一样读取 zoo.cfg：一台单独的服务器；列出多台时则是集群的一员（由 dataDir 里的 myid 说明是哪一台）。Apache ZooKeeper 3.8 的客户端、其他服务器和数据文件夹都能一起使用。",
+  },
+  options: [
+    { flags: "--config <file>", summary: { en: "the configuration to read", zh: "要读取的配置" }, default: "zoo.cfg" },
+    pidFileOption,
+    apacheOption,
+  ],
+  run: (context, input): Promise<void> => run(context, input),
+  subcommands: [ensembleCommand],
+});
+
+async function run(context: CommandContext, input: CommandInput<typeof zookeeperCommand>): Promise<void> {
+  if (input.options.apache !== undefined) return execApacheDaemon(context, input, "zookeeper", input.options.apache);
+  const { loadZooKeeperServer } = await import("../../../zookeeper/index.ts");
+  const { readZooConfig, startServer } = await loadZooKeeperServer();
+  const runtime = context.openRuntime({
+    name: "zookeeper",
+    keepsFilesPrivate: true,
+    allowList: findAllowList(input.options.config),
+  });
+  const config = await readZooConfig(runtime, input.options.config);
+  return withPidFile(runtime, input, async () => {
+    const running = await unlessInterrupted(context, startServer(runtime, config, context.interrupted));
+    if (running === null) return;
+    printStarted(context, runtime, running);
+    releaseMemoryWhenIdle(runtime, releaseMemory, false);
+    try {
+      await Promise.race([running.failed, waitForAbort(context.interrupted)]);
+    } finally {
+      await running.stop();
+    }
+  });
+}
+
+function printStarted(
+  context: CommandContext,
+  runtime: Runtime,
+  { clientPort, adminPort, server }: RunningServer,
+): void {
+  const t = getCommandTranslator(context);
+  let message: string;
+  if (clientPort === null) message = t("servesNobody");
+  else if (server.role === null) message = t("looksForEnsemble", { id: server.serverId, port: clientPort });
+  else message = t("serves", { port: clientPort });
+  printResult(
+    context,
+    { clientPort, adminPort, serverId: server.serverId, pid: runtime.processes.pid },
+    `${message}\n`,
+  );
+}

@@ -1,0 +1,52 @@
+/** The common types of options and arguments, and the error for a bad value. */
+
+import { commandValueError, padLatinStart, type StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import type { ValueType } from "../../command.ts";
+
+/** Both bounds are included. */
+export function integer(min: number, max?: number): ValueType<number> {
+  return { parse: (text, name) => parseInteger(name, text, min, max) };
+}
+
+/** Checks a range that depends on another option. Throws SL-COMMAND-VALUE. */
+export function requireInRange(name: string, value: number, min: number, max: number): number {
+  return parseInteger(name, String(value), min, max);
+}
+
+export const positiveNumber: ValueType<number> = {
+  parse(text, name) {
+    if (Number(text) > 0) return Number(text);
+    throw badOptionError(name, text, { en: "a number above 0", zh: "大于 0 的数" });
+  },
+};
+
+/** A comma-separated list. Empty items are dropped. */
+export const commaList: ValueType<readonly string[]> = {
+  parse: (text) => text.split(",").filter((item) => item !== ""),
+};
+
+function parseInteger(option: string, value: string, min: number, max?: number): number {
+  const number = Number(value);
+  const fits = Number.isInteger(number) && number >= min && number <= (max ?? Number.MAX_SAFE_INTEGER);
+  if (fits && value.trim() !== "") return number;
+  throw badOptionError(
+    option,
+    value,
+    max === undefined
+      ? { en: `a whole number, ${min} or more`, zh: `不小于 ${min} 的整数` }
+      : { en: `a whole number, ${min} to ${max}`, zh: `${min} 到 ${max} 的整数` },
+  );
+}
+
+/** `wants` describes the expected value, in words or as a pattern such as COMPONENT=COUNT. */
+export function badOptionError(option: string, value: string, wants: Text): StormLabError {
+  return commandValueError({
+    what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },
+    why: { en: `${option} must be ${wants.en}`, zh: `${option} 必须是${padLatinStart(wants.zh)}` },
+    hint: {
+      en: "correct this value, and run the command again; add --help to see examples",
+      zh: "改正这个值后再运行；加上 --help 可以看到示例",
+    },
+  });
+}

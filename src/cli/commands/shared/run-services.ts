@@ -1,0 +1,94 @@
+/** Starts the `--with` services for `local` and `dev`, and prints their status. */
+
+import { escapeControls } from "../../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import { getLabHome, type Runtime, Scope } from "../../../runtime/index.ts";
+import { getServiceAddress, serviceTitles } from "../../../services/index.ts";
+import {
+  chooseDatabase,
+  createServiceClient,
+  listLoadedDatabases,
+  readSqlFiles,
+  type ServiceClient,
+  type ServiceEvent,
+  type SqlFile,
+  startServices,
+} from "../../../services/servers.ts";
+import type { CommandContext } from "../../command.ts";
+import { printBuildEvent } from "./java-output.ts";
+import type { ServiceRequest } from "./service-options.ts";
+import { getCommandTranslator, warn } from "./texts.ts";
+
+const texts = {
+  starting: {
+    en: "Starting {title} at {address}. It ends with this command, and its data are not kept.",
+    zh: "正在 {address} 启动 {title}。它随这条命令一起结束，数据不会保留。",
+  },
+  found: {
+    en: "{title} already runs at {address}. The topology uses its existing data, and it keeps running afterwards.",
+    zh: "{title} 已经在 {address} 运行。topology 会使用它和它已有的数据，之后它继续运行。",
+  },
+  ended: { en: "{title} has ended. Its last message: {lastError}", zh: "{title} 退出了。它最后的消息：{lastError}" },
+  loaded: { en: "Loaded {file} into the database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
+} as const satisfies Catalogue;
+
+/** Resolves when the services are ready. Disposing stops them. For `databases`, see `prepareDatabases`. */
+export async function startRunServices(
+  context: CommandContext,
+  { services, sqlFiles }: ServiceRequest,
+  databases: readonly string[] = [],
+): Promise<AsyncDisposable> {
+  const runtime = context.openRuntime({ name: "services", level: "error" });
+  const files = await readSqlFiles(runtime, sqlFiles);
+  const scope = new Scope(runtime);
+  await scope.start(async () => {
+    const onEvent = (event: ServiceEvent) => printServiceEvent(context, event);
+    await startServices({ runtime, labHome: getLabHome(), onEvent }, scope, services, context.interrupted);
+    if (services.includes("mysql")) await prepareDatabases(context, createServiceClient(runtime), files, databases);
+  });
+  return scope;
+}
+
+/** Creates the `databases` that a program uses, and loads each SQL file into the one that `chooseDatabase` selects. */
+export async function prepareDatabases(
+  context: CommandContext,
+  client: ServiceClient,
+  files: readonly SqlFile[],
+  databases: readonly string[],
+): Promise<void> {
+  if (databases.length > 0) await client.createDatabases(databases);
+  for (const file of files) {
+    const database = chooseDatabase(file, databases);
+    const errors = await client.loadSql(file, database);
+    const names = escapeControls(listLoadedDatabases(file, database).join(", "));
+    for (const error of errors) warn(context, escapeControls(`${file.path}: ${error}`));
+    context.stderr.write(
+      `${createTranslator(texts, context.globals.language)("loaded", { file: file.path, names })}\n`,
+    );
+  }
+}
+
+/** Like `prepareDatabases`, for runs that share a server: loads the files only if their database is new. */
+export async function prepareDatabasesOnce(
+  context: CommandContext,
+  runtime: Runtime,
+  paths: readonly string[],
+  databases: readonly string[],
+): Promise<void> {
+  const client = createServiceClient(runtime);
+  const files = await readSqlFiles(runtime, paths);
+  const [first] = files;
+  const isLoaded = first === undefined || (await client.hasDatabase(chooseDatabase(first, databases)));
+  await prepareDatabases(context, client, isLoaded ? [] : files, databases);
+}
+
+function printServiceEvent(context: CommandContext, event: ServiceEvent): void {
+  const t = createTranslator(texts, context.globals.language);
+  if (event.type === "serviceEnded") warn(context, escapeControls(t("ended", event)));
+  else if (event.type === "serviceStarting" || event.type === "serviceFound") {
+    const values = { title: serviceTitles[event.service], address: getServiceAddress(event.service) };
+    const isNew = event.type === "serviceStarting";
+    context.stderr.write(`${t(isNew ? "starting" : "found", values)}\n`);
+    if (isNew && event.service === "mysql") context.stderr.write(`${getCommandTranslator(context)("anyPassword")}\n`);
+  } else printBuildEvent(context, event);
+}

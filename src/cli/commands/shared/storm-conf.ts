@@ -1,0 +1,273 @@
+/** Handles `--config` and `-c`, the options by which every Storm command finds its configuration. */
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { type StormLabError, wrongUsageError } from "../../../platform/base/index.ts";
+import { basename, dirname, join, resolve } from "../../../platform/base/paths.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { getHomeFolder, getLabHome, type Runtime } from "../../../runtime/index.ts";
+import type { CheckedConf, ReadConf, StormConf } from "../../../storm/conf/index.ts";
+import type { CommandContext, OptionSpec } from "../../command.ts";
+import type { OptionValues } from "../../define-command.ts";
+import { createProvisionContext, resolveCluster, resolveClusterName } from "../cluster/provision-context.ts";
+import { warn } from "./texts.ts";
+
+export const fileOption = {
+  flags: "--config <file>",
+  summary: {
+    en: "the storm.yaml to read. Default: the one in $STORM_CONF_DIR, or in conf/",
+    zh: "要读取的 storm.yaml；默认用 $STORM_CONF_DIR 或当前文件夹 conf/ 里的",
+  },
+} as const satisfies OptionSpec;
+
+const clusterOption = {
+  flags: "--cluster <name>",
+  summary: {
+    en: "the name of a cluster on this machine (env: STORM_LAB_CLUSTER)",
+    zh: "本机集群的名字（环境变量 STORM_LAB_CLUSTER）",
+  },
+  completes: "cluster",
+} as const satisfies OptionSpec;
+
+export const confOptions = [
+  fileOption,
+  {
+    flags: "-c, --conf <key=value>",
+    summary: {
+      en: "override a key of storm.yaml with JSON or a string; repeat it for several keys",
+      zh: "覆盖 storm.yaml 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
+    },
+    repeatable: true,
+  },
+] as const satisfies readonly OptionSpec[];
+
+/** The options of commands that connect to a cluster. The cluster's name is optional if there is only one. */
+export const clientOptions = [...confOptions, clusterOption] as const satisfies readonly OptionSpec[];
+
+/** The options of commands that only need to locate a cluster. */
+export const clusterSelectionOptions = [fileOption, clusterOption] as const satisfies readonly OptionSpec[];
+
+/** The input of a command that has some of `clientOptions`. */
+export interface ConfInput {
+  readonly options: Partial<OptionValues<(typeof clientOptions)[number]>> & { readonly dryRun?: boolean };
+}
+
+/** Where a configuration comes from. */
+export interface ConfSource {
+  /** The storm.yaml that the user has named. */
+  readonly file?: string | undefined;
+  /** The cluster that the user named. Default: STORM_LAB_CLUSTER. */
+  readonly cluster?: string | undefined;
+  /** `key=value` settings that override the file. */
+  readonly overrides?: readonly string[];
+  /** Skips the cluster lookup. */
+  readonly dryRun?: boolean;
+}
+
+export function parseConfSource({ options: { config, cluster, conf = [], dryRun = false } }: ConfInput): ConfSource {
+  return {
+    file: config,
+    cluster,
+    overrides: conf,
+    dryRun,
+  };
+}
+
+/** A `standalone` command reads only a file that the user names. */
+type ConfReaderKind = "daemon" | "client" | "standalone";
+
+/**
+ * Reads the configuration of a daemon or client, and prints warnings to standard error. For a daemon, checks that
+ * storm-lab's engine supports the keys that start with `family`.
+ */
+export async function readConf(
+  context: CommandContext,
+  runtime: Runtime,
+  source: ConfSource,
+  role: ConfReaderKind,
+  family = "",
+): Promise<StormConf> {
+  const read = await readConfFile(context, runtime, source, role);
+  if (role !== "client") reportConfProblems(context, read, family);
+  return read.conf;
+}
+
+/**
+ * Warns about the keys that begin with `family` and have no effect on storm-lab's own engine.
+ * Throws SL-CONF-REFUSED for a key that it cannot honour.
+ */
+export function reportConfProblems(
+  context: CommandContext,
+  { ignored, refusals }: OwnEngineProblems,
+  family = "",
+): void {
+  for (const [key, refusal] of Object.entries(refusals)) if (key.startsWith(family)) throw refusal;
+  for (const [key, warning] of Object.entries(ignored)) if (key.startsWith(family)) warn(context, warning);
+}
+
+/** The problems that a configuration has only on storm-lab's own engine. */
+export type OwnEngineProblems = Pick<CheckedConf, "ignored" | "refusals">;
+
+export interface ClientContext {
+  /** A runtime whose sockets are tunnelled through SSH for a remote cluster. */
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  /** True if the cluster is reachable only through the runtime's sockets, not through Node's own. */
+  readonly isForwarded: boolean;
+  /** The storm.yaml that was read. Null means that there was none. */
+  readonly file: string | null;
+  /** The cluster's display name: its name, or its nimbus hosts. */
+  readonly cluster: string;
+  /** The problems that apply only on storm-lab's engine. `checkConfForEngine` queries the actual engine. */
+  readonly ifOwn: OwnEngineProblems;
+}
+
+/** Creates the context for connecting to a cluster. `name` is the process name in logs. Throws SL-CLUSTER-OTHER. */
+export function openClient(context: CommandContext, input: ConfInput, name: string): Promise<ClientContext> {
+  return openClientFrom(context, parseConfSource(input), name);
+}
+
+/** Like `openClient`, for callers whose own command line does not name the cluster. */
+export async function openClientFrom(
+  context: CommandContext,
+  source: ConfSource,
+  name: string,
+): Promise<ClientContext> {
+  const client = await connectClient(context, source, name);
+  const addressKeys = addressKeysByCommand[name] ?? nimbusAddressKeys;
+  const isAddressGiven = source.overrides?.some((arg) => addressKeys.test(arg)) === true;
+  if (source.dryRun !== true && !isAddressGiven) await checkClusterId(context, client);
+  return client;
+}
+
+/**
+ * Throws SL-CLUSTER-OTHER if a different cluster responds. A manually started nimbus at Storm's default address is
+ * accepted with a warning.
+ */
+async function checkClusterId(context: CommandContext, { runtime, conf, file }: ClientContext): Promise<void> {
+  const { clusterIdKey, fetchClusterId } = await import("../../../network/rpc/index.ts");
+  const id = conf.get(clusterIdKey);
+  if (file !== null && id === null) return;
+  const { listNimbusSeeds } = await import("../../../storm/conf/index.ts");
+  const nimbus = await fetchClusterId(runtime, listNimbusSeeds(conf));
+  if (nimbus === null) return;
+  const { address } = nimbus;
+  if (nimbus.clusterId === id) {
+    if (file === null) warn(context, describeDefaultNimbus(address)[context.globals.language]);
+    return;
+  }
+  const { otherClusterError, unnamedClusterError } = await import("../../../../provision/index.ts");
+  throw file === null ? unnamedClusterError(address) : otherClusterError(address, findClusterByFile(file));
+}
+
+function describeDefaultNimbus(address: string): Text {
+  return {
+    en: `you have no cluster and no storm.yaml, so this command uses the nimbus at ${address}`,
+    zh: `你没有集群，也没有 storm.yaml，所以这个命令使用 ${address} 上的 nimbus`,
+  };
+}
+
+async function connectClient(context: CommandContext, source: ConfSource, name: string): Promise<ClientContext> {
+  const runtime = context.openRuntime({ name, level: "error" });
+  const { conf, file, ...ifOwn } = await readConfFile(context, runtime, source, "client");
+  const own = file === null ? null : findClusterByFile(file);
+  const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
+  const clientContext = { runtime, isForwarded: false, conf, file, ifOwn, cluster };
+  // Only SSH clusters need more setup. The pattern skips comments, which mention ssh in every cluster.yaml.
+  if (own === null || !/^[^#\n]*ssh/m.test(readFileSync(getClusterFilePath(own), "utf8"))) return clientContext;
+  const { loadCluster } = await import("../../../../provision/index.ts");
+  const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+  const { spec } = await loadCluster(provisionContext, own);
+  const isForwarded = await provisionContext.hosts.enter(spec);
+  return { ...clientContext, runtime: provisionContext.runtime, isForwarded };
+}
+
+/** Returns the cluster that owns this storm.yaml, or null if `up` did not create it. */
+export function findClusterByFile(file: string): string | null {
+  const name = basename(dirname(dirname(file)));
+  return file === getClientYamlPath(name) && existsSync(getClusterFilePath(name)) ? name : null;
+}
+
+function getClusterFilePath(cluster: string): string {
+  return join(getLabHome(), "clusters", cluster, "cluster.yaml");
+}
+
+async function readConfFile(
+  context: CommandContext,
+  runtime: Runtime,
+  source: ConfSource,
+  role: ConfReaderKind,
+): Promise<ReadConf> {
+  const { readStormConf } = await import("../../../storm/conf/index.ts");
+  const { file: config, overrides: conf = [] } = source;
+  const found = role === "client" ? await findClientConfFile(context, runtime, source) : null;
+  // If no cluster is configured anywhere, there probably is none, so fail quickly.
+  const isGuess = role === "client" && found === null && config === undefined && conf.length === 0;
+  const read = await readStormConf(runtime, {
+    file: config === undefined ? found : resolve(config),
+    candidates: role === "daemon" ? listDaemonConfFiles(process.env) : [],
+    overrides: isGuess ? ["storm.nimbus.retry.times=0"] : conf,
+  });
+  for (const warning of read.warnings) warn(context, warning);
+  return read;
+}
+
+export function listDaemonConfFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.ProcessEnv): string[] {
+  return [...(confDir === "" ? [] : [resolve(confDir, "storm.yaml")]), resolve("conf/storm.yaml")];
+}
+
+/**
+ * Finds the storm.yaml to use: first the named cluster's, then one on Storm's search path, then the default cluster's.
+ * Returns null if the options contain the address or nothing is found; Storm's defaults then apply. Throws
+ * SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ */
+export async function findClientConfFile(
+  context: CommandContext,
+  runtime: Runtime,
+  source: ConfSource,
+): Promise<string | null> {
+  const { file: config, overrides: conf = [], dryRun, cluster } = source;
+  if (config !== undefined && cluster !== undefined) throw conflictingOptionsError(cluster, config);
+  // A dry run needs no cluster.
+  if (config !== undefined || dryRun === true) return null;
+  const named = resolveClusterName(cluster);
+  const storms = [...listDaemonConfFiles(process.env), resolve(getHomeFolder(), ".storm", "storm.yaml")].find(
+    existsSync,
+  );
+  if (named === null && storms !== undefined) return storms;
+  const clusters = join(getLabHome(), "clusters");
+  const listClusters = () => (existsSync(clusters) ? readdirSync(clusters) : []);
+  const names = named === null ? listClusters() : [named];
+  const [only, ...others] = names.map(getClientYamlPath).filter(existsSync);
+  if (only !== undefined && others.length === 0) return only;
+  if (named === null && (only === undefined || conf.some((arg) => hostKeys.test(arg)))) return null;
+  const { requireCluster } = await import("../../../../provision/index.ts");
+  const provisionContext = createProvisionContext(context, runtime);
+  const name = await resolveCluster(provisionContext, named, null);
+  await requireCluster(provisionContext, name);
+  return getClientYamlPath(name);
+}
+
+function conflictingOptionsError(cluster: string, config: string): StormLabError {
+  return wrongUsageError({
+    what: {
+      en: `--cluster ${cluster} and --config ${config} may name two clusters`,
+      zh: `--cluster ${cluster} 和 --config ${config} 可能指两个集群`,
+    },
+    why: { en: "a command works on one cluster", zh: "一个命令只针对一个集群" },
+    hint: { en: "leave one of the two options out", zh: "去掉其中一个选项" },
+  });
+}
+
+const hostKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
+/** The `--conf` keys that specify the address of the daemon to call, which is nimbus for most commands. */
+const nimbusAddressKeys = /^nimbus\.(seeds|thrift\.port)=/;
+const drpcAddressKeys = /^drpc\.(servers|port)=/;
+const addressKeysByCommand: Readonly<Record<string, RegExp>> = {
+  zk: /^storm\.zookeeper\.(servers|port)=/,
+  "drpc-call": drpcAddressKeys,
+  "drpc-bench": drpcAddressKeys,
+};
+
+function getClientYamlPath(cluster: string): string {
+  return join(getLabHome(), "clusters", cluster, "conf", "storm.yaml");
+}

@@ -1,0 +1,205 @@
+/** Runs the subcommands of `storm-lab blobstore`, and prints their results. */
+import { type FileHandle, open } from "node:fs/promises";
+import { addAbortSignal } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import {
+  commandValueError,
+  escapeControls,
+  getErrorMessage,
+  type StormLabError,
+  verbatim,
+} from "../../../platform/base/index.ts";
+import { createTranslator } from "../../../platform/i18n/index.ts";
+import type { AccessControl, SettableBlobMeta } from "../../../platform/wire/thrift/index.ts";
+import {
+  detectEngine,
+  downloadBlob,
+  hasLocalBlobStore,
+  listBlobs,
+  type NimbusCalls,
+  type NimbusClient,
+  parseAcl,
+  writeBlob,
+} from "../../../storm/client/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { SubcommandInput } from "../../define-command.ts";
+import { withNimbus } from "../daemons/nimbus-call.ts";
+import { badOptionError } from "../shared/option-values.ts";
+import type { ConfInput } from "../shared/storm-conf.ts";
+import { formatTextTable, printResult, warn } from "../shared/texts.ts";
+import type { blobstoreCommand } from "./blobstore.ts";
+
+type Input<Name extends string> = SubcommandInput<typeof blobstoreCommand, Name>;
+
+const texts = {
+  none: { en: "The cluster has no blobs.", zh: "集群里没有 blob。" },
+  versionHead: { en: "version", zh: "版本" },
+  aclHead: { en: "access", zh: "访问列表" },
+  created: { en: "Created the blob {key} ({bytes|byte}).", zh: "已创建 blob {key}（{bytes} 字节）。" },
+  updated: { en: "Updated the blob {key} ({bytes|byte}).", zh: "已更新 blob {key}（{bytes} 字节）。" },
+  deleted: { en: "Deleted the blob {key}.", zh: "已删除 blob {key}。" },
+  aclSet: { en: "The access list of {key} is {acl} now.", zh: "{key} 的访问列表现在是 {acl}。" },
+  aclUnchecked: {
+    en: "storm-lab's nimbus stores the access list, but does not enforce it. Anyone who reaches nimbus can read and change the blob.",
+    zh: "storm-lab 的 nimbus 会保存访问列表，但不检查它。能连上 nimbus 的人都可以读取和修改这个 blob。",
+  },
+  replication: { en: "The replication factor of {key} is {count}.", zh: "{key} 的副本数是 {count}。" },
+} as const;
+
+/** The ACL that Storm substitutes for an empty ACL when authentication is off. */
+const defaultAcl = "o::rwa";
+
+export async function runList(context: CommandContext, input: Input<"list">): Promise<void> {
+  const t = createTranslator(texts, context.globals.language);
+  const blobs = await withClient(context, input, (client) => listBlobs(client, input.args.keys));
+  const rows = blobs.map(({ key, version, acl }) => [key, String(version), acl.join(",")].map(escapeControls));
+  const head = ["key", t("versionHead"), t("aclHead")];
+  printResult(context, blobs, rows.length === 0 ? `${t("none")}\n` : formatTextTable([head, ...rows]));
+}
+
+export async function runCat(context: CommandContext, input: Input<"cat">): Promise<void> {
+  const path = input.options.file;
+  await withClient(context, input, async (client) => {
+    const { chunks } = await downloadBlob(client, input.args.key);
+    // Open the file this late so that an unknown key does not truncate it.
+    await using file = path === undefined ? null : await openFile(path, "w");
+    if (file !== null) await file.writeFile(chunks);
+    else await pipeline(chunks, process.stdout, { end: false }).catch(ignoreClosedPipe);
+  });
+}
+
+export async function runCreate(context: CommandContext, input: Input<"create">): Promise<void> {
+  const { acl, replicationFactor } = input.options;
+  // Nimbus would reject such a key with an AuthorizationException.
+  if (!/^[\p{L}\p{M}\p{N}_ .-]+$/u.test(input.args.key))
+    throw badOptionError("key", input.args.key, {
+      en: "made of letters, digits, spaces, . _ and -",
+      zh: "由字母、数字、空格、. _ 和 - 组成的名字",
+    });
+  const replication = replicationFactor === undefined ? {} : { replication_factor: replicationFactor };
+  await upload(context, input, { acl: requireAcl("--acl", acl ?? defaultAcl), ...replication });
+}
+
+export function runUpdate(context: CommandContext, input: Input<"update">): Promise<void> {
+  return upload(context, input, null);
+}
+
+export async function runDelete(context: CommandContext, input: Input<"delete">): Promise<void> {
+  const t = createTranslator(texts, context.globals.language);
+  await withClient(context, input, async ({ calls }) => {
+    for (const key of input.args.keys) {
+      await calls.deleteBlob({ key });
+      printResult(context, { deleted: key }, `${t("deleted", { key })}\n`);
+    }
+  });
+}
+
+export async function runSetAcl(context: CommandContext, input: Input<"set-acl">): Promise<void> {
+  const { key } = input.args;
+  const acl = requireAcl("--set", input.options.set ?? "");
+  const [blob] = await withClient(context, input, async (client) => {
+    const { settable } = await client.calls.getBlobMeta({ key });
+    await client.calls.setBlobMeta({ key, meta: { ...settable, acl } });
+    await warnOfUncheckedAcl(context, client.calls);
+    // Apache's nimbus may add entries.
+    return listBlobs(client, [key]);
+  });
+  const text = createTranslator(texts, context.globals.language)("aclSet", { key, acl: blob?.acl.join(",") ?? "" });
+  printResult(context, { ...blob }, `${escapeControls(text)}\n`);
+}
+
+export async function runReplication(context: CommandContext, input: Input<"replication">): Promise<void> {
+  const { key } = input.args;
+  const { read, update, replicationFactor: replication } = input.options;
+  if (update !== (replication !== undefined) || (read && update))
+    throw badOptionError("--replication-factor", String(replication ?? ""), {
+      en: "given together with --update, and without --read",
+      zh: "和 --update 一起给出的值，并且不能带 --read",
+    });
+  const count = await withClient(context, input, async ({ calls }) => {
+    if (replication === undefined) return calls.getBlobReplication({ key });
+    if (await hasLocalBlobStore(calls)) throw fixedReplicationError(key);
+    return calls.updateBlobReplication({ key, replication });
+  });
+  const text = createTranslator(texts, context.globals.language)("replication", { key, count });
+  printResult(context, { key, replication: count }, `${text}\n`);
+}
+
+async function upload(
+  context: CommandContext,
+  input: Input<"create" | "update">,
+  meta: SettableBlobMeta | null,
+): Promise<void> {
+  const { key } = input.args;
+  const path = input.options.file;
+  if (path === undefined && process.stdin.isTTY)
+    throw badOptionError("--file", "", {
+      en: "given, unless the content is piped in",
+      zh: "一个文件，除非内容来自管道",
+    });
+  await using file = path === undefined ? null : await openFile(path, "r");
+  const bytes = await withClient(context, input, async (client) => {
+    const content = addAbortSignal(context.interrupted, file?.createReadStream({ autoClose: false }) ?? process.stdin);
+    const size = await writeBlob(client, key, content, meta);
+    if ("acl" in input.options && input.options.acl !== undefined) await warnOfUncheckedAcl(context, client.calls);
+    return size;
+  });
+  const text = createTranslator(texts, context.globals.language)(meta === null ? "updated" : "created", { key, bytes });
+  printResult(context, { key, bytes }, `${text}\n`);
+}
+
+function withClient<T>(
+  context: CommandContext,
+  input: ConfInput,
+  work: (client: NimbusClient) => Promise<T>,
+): Promise<T> {
+  return withNimbus(context, input, "blobstore", (_calls, _runtime, client) => work(client));
+}
+
+async function warnOfUncheckedAcl(context: CommandContext, calls: NimbusCalls): Promise<void> {
+  if ((await detectEngine(calls)) === "storm-lab") warn(context, texts.aclUnchecked[context.globals.language]);
+}
+
+function requireAcl(option: string, text: string): AccessControl[] {
+  const acl = parseAcl(text);
+  if (acl !== null) return acl;
+  throw badOptionError(option, text, {
+    en: "an access list such as u:alice:rwa,o::r",
+    zh: "访问列表，例如 u:alice:rwa,o::r",
+  });
+}
+
+/** A reader such as `head` may stop early. */
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== "EPIPE") throw error;
+}
+
+/** Throws SL-COMMAND-VALUE. */
+async function openFile(path: string, mode: "r" | "w"): Promise<FileHandle> {
+  try {
+    const file = await open(path, mode);
+    if (!(await file.stat()).isDirectory()) return file;
+    await file.close();
+    throw new Error("EISDIR: it is a folder");
+  } catch (error) {
+    throw commandValueError({
+      what: { en: `the file ${path} cannot be opened`, zh: `无法打开文件 ${path}` },
+      why: verbatim(getErrorMessage(error)),
+      hint: {
+        en: "name a file with -f; a folder must be packed first, as a .tar.gz or a .zip",
+        zh: "用 -f 指定一个文件；文件夹要先打包成 .tar.gz 或 .zip",
+      },
+    });
+  }
+}
+
+function fixedReplicationError(key: string): StormLabError {
+  return commandValueError({
+    what: { en: "--update does not work on this cluster", zh: "--update 在这个集群上不起作用" },
+    why: {
+      en: `each nimbus keeps one copy of ${key} on its disk; only a blob store in HDFS can change the number`,
+      zh: `每个 nimbus 在自己的磁盘上保存 ${key} 的一个副本；只有 HDFS 上的 blob store 才能修改副本数`,
+    },
+    hint: { en: "for more copies, run more nimbuses", zh: "要更多副本，请运行更多的 nimbus" },
+  });
+}

@@ -1,0 +1,76 @@
+/** `storm-lab docs` shows the book and all other documents in a browser. It needs no network. */
+
+import {
+  getPackageFolder,
+  isSingleFile,
+  loopbackAddress,
+  readEmbeddedFiles,
+  waitForAbort,
+} from "../../../runtime/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
+import { openBrowser } from "../shared/open-browser.ts";
+import { integer } from "../shared/option-values.ts";
+import { getCommandTranslator, printResult } from "../shared/texts.ts";
+
+export const docsCommand = defineCommand({
+  name: "docs",
+  examples: [
+    ["docs", { en: "the book, the contents and a search", zh: "书、目录和搜索" }],
+    ["docs book/03-acking", { en: "one page", zh: "打开某一页" }],
+    ["docs fields grouping", { en: "searches for these words", zh: "搜索这些词" }],
+    [
+      "docs --no-open --port 8000",
+      { en: "serve on this port without opening a browser", zh: "只在这个端口上提供网页" },
+    ],
+  ],
+  summary: { en: "read the book and all documents in a browser", zh: "在浏览器里阅读书和全部文档" },
+  description: {
+    en: "It serves the documents to this machine until Ctrl-C. It needs neither a network nor a cluster.",
+    zh: "它向本机提供文档，直到你按 Ctrl-C。不需要网络，也不需要集群。",
+  },
+  args: [
+    {
+      name: "[page...]",
+      summary: {
+        en: "the name of a file in docs/, such as book/03-acking, or words to search for",
+        zh: "docs/ 里的文件名，例如 book/03-acking；或者要搜索的词",
+      },
+    },
+  ],
+  options: [
+    {
+      flags: "--port <port>",
+      summary: { en: "the port; 0 is any free one", zh: "端口；0 表示任意空闲端口" },
+      type: integer(0, 65535),
+      default: 0,
+    },
+    { flags: "--no-open", summary: { en: "print the address, and start no browser", zh: "只打印网址，不启动浏览器" } },
+  ],
+  run: (context, input): Promise<void> => run(context, input),
+});
+
+const servingText = {
+  en: "The documents are at this address until you press Ctrl-C. Open another terminal for other commands.",
+  zh: "在你按 Ctrl-C 之前，文档一直在这个网址上。其他命令请另开一个终端输入。",
+};
+
+async function run(context: CommandContext, { args, options }: CommandInput<typeof docsCommand>): Promise<void> {
+  const { collectDocumentFiles, Documents, findPageUrl, serveDocuments } = await import("../../../web/docs/index.ts");
+  const { language } = context.globals;
+  const runtime = context.openRuntime({ name: "docs" });
+  const files = isSingleFile() ? readEmbeddedFiles("docs") : await collectDocumentFiles(runtime.fs, getPackageFolder());
+  const documents = new Documents(files);
+  const page = findPageUrl(documents, args.page.join(" "), language);
+  await using server = await serveDocuments(runtime, documents, { port: options.port, language });
+  const url = `http://${loopbackAddress}:${server.port}${page}`;
+  printResult(context, { v: 1, type: "docs", url }, `${url}\n`);
+  context.stderr.write(`${servingText[language]}\n`);
+  const open = async (): Promise<void> => {
+    const failure = await openBrowser(runtime, url);
+    if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
+  };
+  // Do not wait, because some browsers exit only when their window is closed.
+  if (options.open) void open();
+  await waitForAbort(context.interrupted);
+}

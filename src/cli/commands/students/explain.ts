@@ -1,0 +1,62 @@
+/** `storm-lab explain CODE` prints the long text of an error code. Without a code it lists them all. */
+
+import { defineError, exitCodes, suggest } from "../../../platform/base/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
+import type { Explanations } from "../../error-explanations.ts";
+import { printResult } from "../shared/texts.ts";
+
+export const explainCommand = defineCommand({
+  name: "explain",
+  examples: [
+    ["explain SL-PORT-BUSY", { en: "what the error means, and how to fix it", zh: "它的意思和解决办法" }],
+    ["explain", { en: "every code", zh: "所有错误码" }],
+  ],
+  summary: {
+    en: "explain an error code, such as SL-USAGE, or list them all",
+    zh: "解释一个错误码，例如 SL-USAGE，或列出全部",
+  },
+  args: [
+    {
+      name: "[code]",
+      summary: { en: "the code of an error; you may leave out SL-", zh: "错误信息里显示的错误码；SL- 可以省略" },
+      completes: "error-code",
+    },
+  ],
+  run: async (context, { args }) => {
+    const codes = (await import("../../error-explanations.ts")).getErrorExplanations(context.globals.language);
+    if (args.code === undefined) listCodes(context, codes);
+    else explainCode(context, codes, args.code);
+  },
+});
+
+function listCodes(context: CommandContext, entries: Explanations): void {
+  const width = Math.max(...Object.keys(entries).map((code) => code.length));
+  const lines = Object.entries(entries).map(([code, { meaning }]) => `${code.padEnd(width)}  ${meaning}\n`);
+  printResult(context, entries, lines.join(""));
+}
+
+function explainCode(context: CommandContext, entries: Explanations, query: string): void {
+  const upper = query.toUpperCase();
+  const code = upper.startsWith("SL-") ? upper : `SL-${upper}`;
+  const known = entries[code];
+  if (known === undefined) {
+    throw explainUnknownError(query);
+  }
+  const hintLabel = { en: "try ", zh: "办法" }[context.globals.language];
+  printResult(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${hintLabel} ${known.hint}\n`);
+}
+
+const explainUnknownError = defineError({
+  code: "SL-EXPLAIN-UNKNOWN",
+  meaning: { en: "No error has the code that you gave to explain.", zh: "没有这个错误码。" },
+  hint: suggest({ en: "{0}   lists them all", zh: "{0}   会列出全部" }, "storm-lab explain"),
+  exitCode: exitCodes.usage,
+  describe: (query: string) => ({
+    what: { en: `no error has the code "${query}"`, zh: `没有错误码 “${query}”` },
+    why: {
+      en: "it is misspelt; a code looks like SL-PORT-BUSY",
+      zh: "可能写错了；错误码形如 SL-PORT-BUSY",
+    },
+  }),
+});

@@ -1,0 +1,55 @@
+/** What `lab start` must do about a lab's folder if the class keeps its files. */
+import { defineError, exitCodes, suggest } from "../../../../platform/base/index.ts";
+import { getProfileFolder, isSourcePath, readSyncState } from "../../../../teaching/classroom/index.ts";
+import { installFiles, installTypes, type LabSession, readLabFiles } from "../../../../teaching/lab-engine/index.ts";
+import { getComputer } from "./current-student.ts";
+import type { LabContext } from "./lab-context.ts";
+
+/** Throws SL-CLASS-FOLDER if the folder of a lab that the student has handed in is missing. */
+export async function requireHandedInFolder(
+  { runtime, student }: LabContext,
+  { lab, progress }: LabSession,
+): Promise<void> {
+  if (student === null || progress === null || (await runtime.fs.stat(progress.folder)) !== null) return;
+  const { receipts } = await readSyncState(runtime, getProfileFolder(getComputer(runtime), student));
+  if (receipts.some((each) => each.lab === lab.id)) throw lostFolderError(progress.folder, lab.id);
+}
+
+/** Adds inputs and libraries, which a lab lacks if it was restored before the student accepted it. */
+export async function addMissingData(
+  { runtime, root, student }: LabContext,
+  { lab, progress }: LabSession,
+): Promise<void> {
+  if (student === null || progress === null) return;
+  const starter = await readLabFiles(runtime, root, lab, "starter", progress.move);
+  const missing = new Map<string, Uint8Array>();
+  for (const [path, bytes] of starter)
+    if (!isSourcePath(path) && (await runtime.fs.stat(`${progress.folder}/${path}`)) === null) missing.set(path, bytes);
+  await installFiles(runtime, missing, progress.folder);
+  await installTypes(runtime, root, starter, progress.folder);
+}
+
+const lostFolderError = defineError({
+  code: "SL-CLASS-FOLDER",
+  meaning: {
+    en: "The folder of a lab that you have handed in was moved or deleted.",
+    zh: "已提交的实验的文件夹被移动或删除了。",
+  },
+  hint: {
+    en: "Move it back, or restore it with storm-lab class join.",
+    zh: "把它移回原处，或用 storm-lab class join 恢复。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (folder: string, lab: string) => ({
+    what: { en: `${folder} was moved or deleted`, zh: `${folder} 被移动或删除了` },
+    why: {
+      en: "starting over would replace the steps and files that you have handed in",
+      zh: "重新开始会替换你已提交的步骤和文件",
+    },
+    hint: suggest(
+      { en: "{0}   restores it; to start over: {1}", zh: "{0}   可以恢复它；要重新开始：{1}" },
+      "storm-lab class join",
+      `storm-lab lab start ${lab} --folder lab-${lab}-again`,
+    ),
+  }),
+});

@@ -1,0 +1,195 @@
+/** `storm-lab lab list|reset|undo|solution` lists the labs, undoes a student's changes, and shows solutions. */
+
+import {
+  defineError,
+  exitCodes,
+  type StormLabError,
+  suggest,
+  suggestCommand,
+} from "../../../../platform/base/index.ts";
+import { formatLeftTable } from "../../../../platform/i18n/index.ts";
+import {
+  healCluster,
+  installFiles,
+  isStudentCopy,
+  type LabCluster,
+  type LabSession,
+  labLanguageNames,
+  listLabLanguages,
+  movePorts,
+  readLabFiles,
+  resetLab,
+} from "../../../../teaching/lab-engine/index.ts";
+import {
+  createMutedContext,
+  createSession,
+  findNextUnfinishedLab,
+  getCurrentSession,
+  type LabContext,
+  loadLabTexts,
+  loadPage,
+  openCluster,
+  printLabResult,
+} from "./lab-context.ts";
+import { stepPage } from "./pages.ts";
+import { renderAction } from "./render-action.ts";
+import { describeNextAction, stepData } from "./step-commands.ts";
+
+export async function runList(labContext: LabContext): Promise<void> {
+  const { t, context, file } = labContext;
+  const rows = await Promise.all(
+    labContext.catalog.labs.map(async (lab) => {
+      const { title } = (await loadLabTexts(labContext, lab))[context.globals.language];
+      const { state, number } = createSession(labContext, lab);
+      return { lab, title, step: number, steps: lab.steps.length, state };
+    }),
+  );
+  const stateLabels = { finished: t("stateDone"), new: t("stateNew"), working: "" } as const;
+  const lines = formatLeftTable(
+    rows.map(({ lab, title, step, steps, state }) => [
+      String(lab.number),
+      title,
+      lab.id,
+      t("minutes", { minutes: lab.minutes }),
+      listLabLanguages(lab)
+        .map((language) => labLanguageNames[language])
+        .sort()
+        .join(", ") || t("noCode"),
+      state === "working" ? t("stateWorking", { step, steps }) : stateLabels[state as keyof typeof stateLabels],
+    ]),
+  );
+  const open = findNextUnfinishedLab(labContext, 0)?.number;
+  const next = open === undefined ? "" : `\n${open === 1 ? t("start") : t("another", { number: open })}\n`;
+  const text = `${lines.map((line) => line.trimEnd()).join("\n")}\n${next}`;
+  const labs = rows.map(({ lab, title, step, steps, state }) => ({
+    id: lab.id,
+    number: lab.number,
+    title,
+    minutes: lab.minutes,
+    languages: listLabLanguages(lab),
+    step,
+    steps,
+    state,
+  }));
+  printLabResult(labContext, text, { type: "lab-list", current: file.progress.current, labs });
+}
+
+/**
+ * Resets a `step` or the whole `lab`: it restores the files and repairs the faults.
+ * Resetting the whole lab also kills its topologies and removes its scheduler.
+ */
+export async function runReset(
+  labContext: LabContext,
+  input: { readonly args: { readonly what: string | undefined } },
+): Promise<void> {
+  const { t, runtime, root } = labContext;
+  const session = getCurrentSession(labContext);
+  const isEntireLab = input.args.what === "lab";
+  const { healed, killed, schedulerRemoved, kept } = await resetLab(runtime, session, {
+    scope: isEntireLab ? "lab" : "step",
+    root,
+    openCluster: createClusterOpener(labContext, session),
+    up: (await import("../../cluster/up-output.ts")).createUpCallbacks(createMutedContext(labContext)),
+  });
+  const page = await loadPage(labContext, session.lab);
+  const lines = [
+    ...healed.map((what) => t("healed", { what })),
+    ...killed.map((name) => t("killedTopology", { name })),
+    ...(schedulerRemoved ? [t("schedulerRemoved")] : []),
+    ...(kept.length === 0 ? [] : [t("kept", { files: kept.join(", ") })]),
+    t(isEntireLab ? "resetLab" : "resetStep"),
+  ];
+  printLabResult(
+    labContext,
+    `${lines.join("\n")}\n${stepPage(page, session)}\n${describeNextAction(page, session)}\n`,
+    {
+      ...stepData(page, session),
+      type: "lab-reset",
+      healed,
+      killed,
+      schedulerRemoved,
+      kept,
+    },
+  );
+}
+
+/** Heals the faults that the student has injected. */
+export async function runUndo(labContext: LabContext): Promise<void> {
+  const { t } = labContext;
+  const session = getCurrentSession(labContext);
+  const healed = await healCluster(session.lab, createClusterOpener(labContext, session));
+  const text = healed.length === 0 ? t("nothingToHeal") : healed.map((what) => t("healed", { what })).join("\n");
+  printLabResult(labContext, `${text}\n`, { type: "lab-undo", healed });
+}
+
+/** Writes the solution into `solution/` next to the student's own files, and prints the commands of this step. */
+export async function runSolution(
+  labContext: LabContext,
+  input: { readonly options: { readonly anyway: boolean } },
+): Promise<void> {
+  const { t, runtime, root, context } = labContext;
+  const session = getCurrentSession(labContext);
+  const { lab, step, progress, isDone, isUnlocked } = session;
+  const files = await readLabFiles(runtime, root, lab, "solution", progress?.move);
+  if (lab.folder !== undefined && (files.size === 0 || (await isStudentCopy(runtime.fs, lab.folder))))
+    throw noSolutionError();
+  if (!isDone && !isUnlocked && !input.options.anyway) throw tooEarlyError();
+  const folder = `${progress?.folder}/solution`;
+  await installFiles(runtime, files, folder);
+  await session.showSolution();
+  const commands = (step.proof?.solution ?? []).flatMap((action) =>
+    renderAction(action, t, context.globals.language).map((line) => movePorts(line, lab, progress?.move ?? 0)),
+  );
+  const lines = [
+    t("solutionLaid", { folder }),
+    ...(commands.length === 0 ? [] : [t("solutionActs")]),
+    ...commands.map((line) => `    ${line}`),
+  ];
+  printLabResult(labContext, `${lines.join("\n")}\n`, {
+    type: "lab-solution",
+    lab: lab.id,
+    step: step.id,
+    folder,
+    commands,
+  });
+}
+
+function createClusterOpener(context: LabContext, { lab }: LabSession): () => Promise<LabCluster> {
+  return () => openCluster(context, lab);
+}
+
+const labSolutionError = defineError({
+  code: "SL-LAB-SOLUTION",
+  meaning: {
+    en: "You asked for the solution, but the step is not done yet, or your teacher has withheld the solution.",
+    zh: "这一步还没有完成，或者答案在老师那里，所以不显示答案。",
+  },
+  hint: {
+    en: "Try `storm-lab lab hint` first. `storm-lab lab solution --anyway` shows the solution now.",
+    zh: "先试试 storm-lab lab hint；storm-lab lab solution --anyway 可以直接看答案。",
+  },
+  exitCode: exitCodes.usage,
+});
+
+function noSolutionError(): StormLabError {
+  return labSolutionError({
+    what: { en: "this lab comes without a solution", zh: "这个实验不附带答案" },
+    why: { en: "only your teacher has the solution", zh: "答案在老师那里" },
+    hint: suggestCommand("storm-lab lab hint"),
+  });
+}
+
+function tooEarlyError(): StormLabError {
+  return labSolutionError({
+    what: { en: "this step is not done yet", zh: "这一步还没有完成" },
+    why: {
+      en: "you learn more if you try first; each step has three hints",
+      zh: "先试一试，答案才更有用；可以看三条提示",
+    },
+    hint: suggest(
+      { en: "{0}   or   {1}", zh: "{0}   或   {1}" },
+      "storm-lab lab hint",
+      "storm-lab lab solution --anyway",
+    ),
+  });
+}

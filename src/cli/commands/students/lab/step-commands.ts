@@ -1,0 +1,173 @@
+/** `storm-lab lab show|check|next|predict|hint` guides the student through a lab, one command at a time. */
+
+import { labReadings } from "../../../../../labs/lab-table.ts";
+import { defineError, exitCodes, suggest, suggestCommand } from "../../../../platform/base/index.ts";
+import type { Text } from "../../../../platform/i18n/index.ts";
+import {
+  type Evidence,
+  getLabFolderName,
+  hintsPerStep,
+  type LabSession,
+} from "../../../../teaching/lab-engine/index.ts";
+import {
+  buildShellSetup,
+  findNextUnfinishedLab,
+  getCurrentSession,
+  type LabContext,
+  loadPage,
+  printLabResult,
+} from "./lab-context.ts";
+import { type Page, renderEvidence, renderExplanation, renderHint, renderIntroPage, stepPage } from "./pages.ts";
+
+export async function runShow(labContext: LabContext): Promise<void> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
+  const intro = renderIntroPage(page, session, await buildShellSetup(labContext, session));
+  printLabResult(
+    labContext,
+    `${intro}${stepPage(page, session)}\n${describeNextAction(page, session)}\n`,
+    stepData(page, session),
+  );
+}
+
+export async function runCheck(labContext: LabContext): Promise<number> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
+  const evidence = await session.check();
+  if (evidence === null) {
+    printLabResult(
+      labContext,
+      `${stepPage(page, session)}\n${describeNextAction(page, session)}\n`,
+      stepData(page, session),
+    );
+    return exitCodes.done;
+  }
+  return printEvidence(labContext, page, session, evidence);
+}
+
+/** Checks the step if necessary, and advances to the next step if it is solved. */
+export async function runNext(labContext: LabContext): Promise<number> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
+  const evidence = session.isDone ? null : await session.check();
+  if (evidence !== null && !session.canAdvance) return printEvidence(labContext, page, session, evidence);
+  if (evidence !== null && labContext.context.globals.output === "text")
+    printEvidence(labContext, page, session, evidence);
+  const result = await session.advance();
+  if (result === "needs-prediction") throw invalidAnswerError("", session);
+  const text =
+    result === "moved"
+      ? `${stepPage(page, session)}\n${describeNextAction(page, session)}\n`
+      : `${endText(labContext, session)}\n`;
+  printLabResult(labContext, text, stepData(page, session));
+  return exitCodes.done;
+}
+
+export async function runPredict(
+  labContext: LabContext,
+  input: { readonly args: { readonly answer: string } },
+): Promise<void> {
+  const session = getCurrentSession(labContext);
+  const answer = input.args.answer;
+  if (!(await session.predict(answer))) throw invalidAnswerError(answer, session);
+  const page = await loadPage(labContext, session.lab);
+  const text = `${page.t("predicted", { answer })}\n${page.t("nextStepHint")}\n`;
+  printLabResult(labContext, text, { ...stepData(page, session), prediction: answer });
+}
+
+export async function runHint(labContext: LabContext): Promise<void> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
+  const hint = await session.takeHint();
+  const text = page.text.steps.get(session.step.id)?.hints[hint - 1] ?? "";
+  printLabResult(labContext, renderHint(page, session, hint, hintsPerStep), { ...stepData(page, session), hint, text });
+}
+
+/** Tells the student what to type now. */
+export function describeNextAction({ t }: Page, session: LabSession): string {
+  const { step } = session;
+  if (step.kind === "predict" && !session.isDone) return t("answer", { choices: (step.choices ?? []).join("|") });
+  return step.check === undefined || session.isDone ? t("nextStepHint") : t("doIt");
+}
+
+export function endText(labContext: LabContext, { lab }: LabSession): string {
+  const { t } = labContext;
+  const number = findNextUnfinishedLab(labContext, lab.number)?.number;
+  const next = number === undefined ? t("last") : t("another", { number });
+  const reading = labReadings[getLabFolderName(lab)];
+  const readingLines = reading === undefined ? "" : `${t("reading", { ...reading })}\n`;
+  return `\n${t("finished", { number: lab.number })}\n${readingLines}${next}`;
+}
+
+/** The student's position in the lab, for `-o json`. */
+export function stepData(page: Page, session: LabSession) {
+  const { lab, step, number, progress, isDone, isFinished } = session;
+  const title = page.text.steps.get(step.id)?.title ?? step.id;
+  const { folder = null, cluster = null } = progress ?? {};
+  return {
+    type: "lab-step",
+    lab: lab.id,
+    number: lab.number,
+    step: step.id,
+    stepNumber: number,
+    steps: lab.steps.length,
+    kind: step.kind,
+    title,
+    done: isDone,
+    finished: isFinished,
+    folder,
+    cluster,
+  };
+}
+
+function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: Evidence): number {
+  const { met } = evidence;
+  const after = met ? `${renderExplanation(page, session)}\n${page.t("nextStepHint")}\n` : "";
+  const { prediction } = session;
+  printLabResult(labContext, `${renderEvidence(page, evidence)}${after}`, {
+    ...stepData(page, session),
+    type: "lab-check",
+    ...evidence,
+    ...(prediction === null ? {} : { prediction: prediction.answer }),
+  });
+  return met ? exitCodes.done : exitCodes.labNotMet;
+}
+
+const invalidAnswerError = defineError({
+  code: "SL-LAB-ANSWER",
+  meaning: {
+    en: "Your prediction is not one of the choices, or this step asks for none.",
+    zh: "给出的预测不是可选项之一，或这一步不需要预测。",
+  },
+  hint: {
+    en: "`storm-lab lab show` prints the step and its choices.",
+    zh: "storm-lab lab show 显示这一步和它的选项。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (answer: string, { step }: LabSession) => {
+    const choices = (step.choices ?? []).join(", ");
+    return {
+      what: describeInvalidAnswer(answer, choices),
+      why:
+        choices === ""
+          ? { en: "only some steps of a lab ask for one", zh: "实验里只有部分步骤需要预测" }
+          : {
+              en: "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
+              zh: "你先说出预期，实验再展示结果；猜错了也没关系",
+            },
+      hint:
+        choices === ""
+          ? suggestCommand("storm-lab lab show")
+          : suggest(
+              { en: `{0}   or another of ${choices}`, zh: `{0}   或 ${choices} 中的另一个` },
+              `storm-lab lab predict ${step.choices?.[0]}`,
+            ),
+    };
+  },
+});
+
+function describeInvalidAnswer(answer: string, choices: string): Text {
+  if (choices === "") return { en: "this step asks for no prediction", zh: "这一步不需要预测" };
+  if (answer === "") return { en: "this step asks for your prediction", zh: "这一步需要你的预测" };
+  return { en: `"${answer}" is not one of the answers ${choices}`, zh: `“${answer}”不是可选的答案 ${choices} 之一` };
+}

@@ -1,0 +1,139 @@
+/** The texts of the lab commands. The labs have texts of their own. */
+
+import type { Catalogue, Translator } from "../../../../platform/i18n/index.ts";
+import { stepMessages } from "../../../../teaching/lab-engine/index.ts";
+
+export type LabTranslator = Translator<typeof labMessages>;
+
+export const labMessages = {
+  ...stepMessages,
+  lab: { en: "Lab {number}: {title}", zh: "实验 {number}：{title}" },
+  position: { en: "step {step} of {steps}, {kind}", zh: "第 {step} 步，共 {steps} 步，{kind}" },
+  read: { en: "read", zh: "阅读" },
+  do: { en: "do", zh: "动手" },
+  predict: { en: "predict", zh: "预测" },
+  break: { en: "break", zh: "破坏" },
+  observe: { en: "observe", zh: "观察" },
+  goals: { en: "You will", zh: "你将学会" },
+  minutes: { en: "{minutes|minute}", zh: "{minutes} 分钟" },
+  folder: { en: "folder   {folder}", zh: "文件夹   {folder}" },
+  cluster: { en: "cluster  {cluster}", zh: "集群     {cluster}" },
+  terminal: {
+    en: "First run this in the terminal that you will use for the lab:",
+    zh: "在输入命令的终端里，先输入：",
+  },
+  ports: {
+    en: "ports    {moved} instead of {port}, and so on, because the usual ports are in use",
+    zh: "端口     {port} 等端口在这台机器上已被占用，本实验改用 {moved} 等",
+  },
+  resumed: { en: "Continuing where you left off.", zh: "接着上次的地方继续。" },
+  checking: { en: "checking …", zh: "正在检查……" },
+  languages: {
+    en: `You can write the labs' programs in two languages. Later labs follow your answer; lab start --in changes it.
+  1  Java         Storm's own API; needs JDK 17 or later, and no Maven
+  2  TypeScript   needs nothing else, and starts faster`,
+    zh: `实验里的程序可以用两种语言来写。后面的实验会沿用你的选择；用 lab start --in 可以更改。
+  1  Java         使用 Storm 自己的 API；需要 JDK 17 或更高版本，不需要 Maven
+  2  TypeScript   不需要别的软件，启动更快`,
+  },
+  whichLanguage: { en: "Which language?", zh: "用哪种语言？" },
+  language: { en: "the language", zh: "语言" },
+  alsoInJava: {
+    en: "This lab begins in TypeScript. For Java, here and in later labs: storm-lab lab start {number} --in java",
+    zh: "这个实验以 TypeScript 开始。要在这个实验和后面的实验里用 Java：storm-lab lab start {number} --in java",
+  },
+  sources: {
+    en: "sources  src/main/java/org/example   (in IntelliJ IDEA, open the folder above, with JDK 17)",
+    zh: "源文件   src/main/java/org/example   （在 IntelliJ IDEA 里打开上面的文件夹，并选择 JDK 17）",
+  },
+  noCode: { en: "no code", zh: "不写代码" },
+  keysFailure: {
+    en: "{step} of {steps}   Enter: next   b: back   e: end   q: quit",
+    zh: "第 {step} 步，共 {steps} 步   回车：下一步   b：后退   e：末尾   q：退出",
+  },
+  notYet: { en: "not yet", zh: "未通过" },
+  met: { en: "done", zh: "完成" },
+  finished: { en: "Lab {number} is finished.", zh: "实验 {number} 完成了。" },
+  reading: {
+    en: "read     storm-lab docs book/{chapter}\nsource   storm-lab docs {source}   (storm-lab's own implementation)",
+    zh: "阅读     storm-lab docs book/{chapter}\n源码     storm-lab docs {source}   （storm-lab 自己的实现）",
+  },
+  another: {
+    en: "next     storm-lab lab start {number}   or   storm-lab lab report",
+    zh: "接下来   storm-lab lab start {number}   或   storm-lab lab report",
+  },
+  last: {
+    en: "next     storm-lab lab report   storm-lab lab list",
+    zh: "接下来   storm-lab lab report   storm-lab lab list",
+  },
+  nextStepHint: { en: "next     storm-lab lab next", zh: "接下来   storm-lab lab next" },
+  doIt: {
+    en: "then     storm-lab lab check   (stuck? storm-lab lab hint)",
+    zh: "然后     storm-lab lab check   （卡住了？storm-lab lab hint）",
+  },
+  answer: { en: "then     storm-lab lab predict {choices}", zh: "然后     storm-lab lab predict {choices}" },
+  keysDone: { en: "Enter next · q quit", zh: "回车 下一步 · q 退出" },
+  keysWait: { en: "h hint · q quit · checked automatically", zh: "h 提示 · q 退出 · 自动检查" },
+  keysPredict: { en: "{choices} your prediction · h hint · q quit", zh: "{choices} 你的预测 · h 提示 · q 退出" },
+  left: {
+    en: "Your progress is saved; storm-lab lab start resumes here. Nothing was stopped.",
+    zh: "进度已保存，storm-lab lab start 从这里继续。集群仍在运行。",
+  },
+  kept: { en: "your own files are kept: {files}", zh: "你自己的文件已保留：{files}" },
+  resetStep: { en: "The step begins again.", zh: "这一步重新开始。" },
+  resetLab: { en: "The lab begins again.", zh: "实验重新开始。" },
+  killedTopology: { en: "killed {name}", zh: "已终止 {name}" },
+  schedulerRemoved: { en: "nimbus uses Storm's scheduler again", zh: "nimbus 已换回 Storm 的调度器" },
+  healed: { en: "healed: {what}", zh: "已修复：{what}" },
+  nothingToHeal: { en: "nothing is broken", zh: "没有需要修复的" },
+  solutionLaid: { en: "The solution is in {folder}", zh: "答案在 {folder}" },
+  solutionActs: { en: "and then", zh: "然后" },
+  goesOn: { en: "(keeps running in terminal “{name}”)", zh: "（一直运行：终端“{name}”）" },
+  stops: { en: "Ctrl-C in terminal “{name}”", zh: "在终端“{name}”里按 Ctrl-C" },
+  writes: { en: "the file {file}:", zh: "文件 {file}：" },
+  edits: { en: "in {file}:", zh: "在 {file} 里：" },
+  byHand: { en: "by hand: {what}", zh: "动手：{what}" },
+  wrote: { en: "wrote {file}", zh: "已写入 {file}" },
+  noHint: { en: "This step has no further hint.", zh: "这一步没有更多提示了。" },
+  exported: {
+    en: "wrote {file}. It has only: {paths}\nStudents type: storm-lab lab start {name}",
+    zh: "已写入 {file}。里面只有：{paths}\n学生输入：storm-lab lab start {name}",
+  },
+  verified: { en: "{count} stages came out as intended", zh: "{count} 个阶段的结果都符合预期" },
+  undecidedSolution: {
+    en: `check cannot tell whether your own solution is right. So no student could finish this step, and grade refuses the lab. \
+Remove the reason above from the solution or the task, or leave this check out of lab.yaml.`,
+    zh: `check 无法判断你自己的答案是否正确。所以没有学生能完成这一步，grade 也会拒绝这个实验。\
+请修改答案或题目，消除上面的原因；或者从 lab.yaml 里去掉这项检查。`,
+  },
+  undecidedAnswer: {
+    en: "check cannot tell that this answer is wrong. grade would leave it to you, with the status review.",
+    zh: "check 无法判断这份答案是错的。grade 会把它标为 review，交给你决定。",
+  },
+  unproven: {
+    en: "{lab} was not proven: it needs {needs}, and proves itself when it is named",
+    zh: "没有验证 {lab}：它需要 {needs}，指明它的名字才会验证",
+  },
+  teacherNow: { en: "Your teacher: {text}", zh: "老师：{text}" },
+  teacherAgo: { en: "Your teacher, {minutes} min ago: {text}", zh: "老师（{minutes} 分钟前）：{text}" },
+  unlocked: {
+    en: "you may skip step {step}, {title}: Enter, or storm-lab lab next",
+    zh: "第 {step} 步“{title}”可以直接跳过：按回车，或输入 storm-lab lab next",
+  },
+  faultBrought: {
+    en: "{command} was just run on your cluster. What do you see? storm-lab lab undo heals it.",
+    zh: "刚刚在你的集群上执行了 {command}。你看到了什么？storm-lab lab undo 可以修复。",
+  },
+  faultFailed: {
+    en: "{command} could not run on your cluster: {reason}",
+    zh: "本想在你的集群上执行 {command}，但没有成功：{reason}",
+  },
+  faultNowhere: {
+    en: "{command} was for everyone; you have no cluster now.",
+    zh: "{command} 面向全班；你现在没有集群。",
+  },
+  stateNew: { en: "not begun", zh: "未开始" },
+  stateWorking: { en: "step {step} of {steps}", zh: "第 {step}/{steps} 步" },
+  stateDone: { en: "finished", zh: "已完成" },
+  start: { en: "start    storm-lab lab start 1", zh: "开始     storm-lab lab start 1" },
+} as const satisfies Catalogue;

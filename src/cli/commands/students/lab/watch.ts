@@ -1,0 +1,149 @@
+/** Runs a lab in watch mode: checks the step every two seconds and on each save, and advances on a key press. */
+
+import { pause } from "../../../../runtime/index.ts";
+import { diagramColumns } from "../../../../teaching/checker/index.ts";
+import {
+  type Evidence,
+  findLastChangeMs,
+  findLastEditMs,
+  hintsPerStep,
+  type LabSession,
+} from "../../../../teaching/lab-engine/index.ts";
+import { KeyReader } from "../../../key-reader.ts";
+import { ClassLink } from "./class-link.ts";
+import type { LabContext } from "./lab-context.ts";
+import {
+  type Page,
+  renderDiagram,
+  renderEvidence,
+  renderEvidenceStatus,
+  renderExplanation,
+  renderHint,
+  stepPage,
+} from "./pages.ts";
+import { endText } from "./step-commands.ts";
+
+const checkMs = 2000;
+const filePollMs = 300;
+const clearLine = "\r\u001b[K";
+
+/** Returns the escape codes that erase `lines`. The cursor must be on the last of them. */
+function eraseLines(lines: string): string {
+  const above = lines.split("\n").length - 1;
+  return above === 0 ? clearLine : `\u001b[${above}A\r\u001b[J`;
+}
+
+interface WatchContext {
+  readonly labContext: LabContext;
+  readonly page: Page;
+  readonly session: LabSession;
+  readonly keys: KeyReader;
+  readonly classLink: ClassLink;
+}
+
+/** Runs until the lab is finished, or until q or Ctrl-C. */
+export async function watchLab(labContext: LabContext, page: Page, session: LabSession): Promise<void> {
+  const { stdout } = labContext.context;
+  await using classLink = new ClassLink(labContext);
+  using keys = new KeyReader(labContext.context.interrupted);
+  const watching = { labContext, page, session, keys, classLink };
+  for (;;) {
+    const goesOn = await watchStep(watching);
+    if (!goesOn) break;
+    if ((await session.advance()) === "finished") {
+      stdout.write(`${clearLine}${endText(labContext, session)}\n`);
+      return;
+    }
+    stdout.write(`${clearLine}${stepPage(page, session)}`);
+  }
+  stdout.write(`${clearLine}${page.t("left")}\n`);
+}
+
+/** Watches one step. Returns true if the student asks for the next step and is allowed to advance. */
+async function watchStep({ labContext, page, session, keys, classLink }: WatchContext): Promise<boolean> {
+  const { context, runtime } = labContext;
+  const { stdout, interrupted } = context;
+  let checkedMs = Number.NEGATIVE_INFINITY;
+  let changeMs = 0;
+  let editMs: number | null = null;
+  /** The check result that completed the step, and the result after a later save. */
+  let first: Evidence | null = null;
+  let later: Evidence | null = null;
+  const { status, print, show } = createFooter(page);
+  const asksToWait = session.step.check !== undefined && !session.isDone;
+  stdout.write(asksToWait ? `\n${stdout.style("dim", page.t("keysWait"))}\n` : "\n");
+  for (;;) {
+    const key = keys.take();
+    if (key === "q" || interrupted.aborted || classLink.hasEnded) {
+      print("");
+      return false;
+    }
+    if (key === "h") {
+      const hint = await session.takeHint();
+      print(`${renderHint(page, session, hint, hintsPerStep)}\n`);
+    }
+    if (key === "next" && session.canAdvance) {
+      print("");
+      return true;
+    }
+    if (key !== null && !session.isDone && (await session.predict(key)))
+      print(`${page.t("predicted", { answer: key })}\n`);
+    const note = classLink.take();
+    if (note !== null) print(`${note}\n`);
+    const change = await findLastChangeMs(runtime, session.progress?.folder ?? "");
+    const isDue = change !== changeMs || runtime.clock.monotonicMs() - checkedMs >= checkMs;
+    if (session.isWatched && isDue) {
+      const edit = await findLastEditMs(runtime, session.progress?.folder ?? "");
+      // A check may take a minute, and the verdict on the screen refers to the previous version of the file.
+      if (edit !== editMs) status(stdout.style("dim", page.t("checking")));
+      editMs = edit;
+      changeMs = change;
+      const wasDone = session.isDone;
+      const evidence = await session.check();
+      checkedMs = runtime.clock.monotonicMs();
+      // Unchanged files return the same evidence object.
+      if (wasDone) later = evidence === first ? null : evidence;
+      else if (evidence?.met === true) {
+        first = evidence;
+        print(`${renderEvidence(page, evidence)}${renderExplanation(page, session)}\n`);
+      } else if (evidence !== null) show(evidence);
+    }
+    if (later !== null) show(later, `\n${renderKeyHelp(page, session)}`);
+    else if (session.isDone || session.step.check === undefined) status(renderKeyHelp(page, session));
+    await keys.wait(() => pause(runtime.timers, filePollMs, interrupted));
+  }
+}
+
+/** Creates the area below the step's text. Each `status` replaces the previous one; other messages remain. */
+function createFooter(page: Page) {
+  const { stdout } = page.context;
+  let shown = "";
+  let diagram = "";
+  const setStatus = (text: string) => {
+    if (text !== shown) stdout.write(`${eraseLines(shown)}${text}`);
+    shown = text;
+  };
+  const print = (text: string) => {
+    stdout.write(`${eraseLines(shown)}${text}`);
+    shown = "";
+  };
+  const show = (evidence: Evidence, foot = "") => {
+    const drawn = renderDiagram(page.context, evidence);
+    const sentence = `${renderEvidenceStatus(page, evidence)}${foot}`;
+    // Lines that wrap or have scrolled off the screen cannot be erased.
+    const fits = stdout.columns > diagramColumns && `${drawn}${sentence}`.split("\n").length <= stdout.rows;
+    if (!fits && drawn !== diagram) print(drawn);
+    setStatus(fits ? `${drawn}${sentence}` : sentence);
+    diagram = drawn;
+  };
+  return { status: setStatus, print, show };
+}
+
+function renderKeyHelp({ context, t }: Page, session: LabSession): string {
+  const { step, isDone } = session;
+  const asks = step.kind === "predict" && !isDone;
+  return context.stdout.style(
+    "dim",
+    asks ? t("keysPredict", { choices: (step.choices ?? []).join(" ") }) : t("keysDone"),
+  );
+}

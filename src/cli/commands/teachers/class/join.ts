@@ -1,0 +1,131 @@
+/** `storm-lab class join` signs a student in, and restores their labs on this computer. */
+
+import { resolve } from "../../../../platform/base/paths.ts";
+import type { Runtime } from "../../../../runtime/index.ts";
+import {
+  derivePinProof,
+  formatStudent,
+  isStudentNumber,
+  type JoinResult,
+  joinClass,
+  type Lookup,
+  lookUpStudent,
+  parseClassAddress,
+  readSession,
+  type Starter,
+} from "../../../../teaching/classroom/index.ts";
+import {
+  getWorkFolderName,
+  installTypes,
+  type LabProgress,
+  readLabFiles,
+} from "../../../../teaching/lab-engine/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import type { SubcommandInput } from "../../../define-command.ts";
+import { isInDashboard } from "../../../shell.ts";
+import { confirm, needsYesError } from "../../cluster/confirm.ts";
+import { canRunWizard } from "../../cluster/wizard.ts";
+import { badOptionError } from "../../shared/option-values.ts";
+import { printResult, printText } from "../../shared/texts.ts";
+import { getComputer } from "../../students/lab/current-student.ts";
+import { getLabsRoot, openLabCatalog } from "../../students/lab/open-catalog.ts";
+import type { classCommand } from "../class.ts";
+import { openClassRuntime } from "./class-context.ts";
+import { fetchNewLabs } from "./fetch-lab.ts";
+import { formatDelivery } from "./membership.ts";
+import { askFor, askForPin, askYesNo, cancelledError } from "./questions.ts";
+import { getClassTranslator } from "./texts.ts";
+
+type JoinInput = SubcommandInput<typeof classCommand, "join">;
+
+export async function runJoin(context: CommandContext, { args, options }: JoinInput): Promise<void> {
+  const t = getClassTranslator(context.globals.language);
+  const runtime = openClassRuntime(context);
+  const computer = getComputer(runtime);
+  const previous = await readSession(computer);
+  const owner = previous?.isShared === false ? previous.number : "";
+  const address = parseClassAddress((args.code ?? (await askFor(context, t("askCode"), "CODE"))).normalize("NFKC"));
+  // A Chinese input method types full-width digits.
+  const number = (options.number ?? (await askFor(context, t("askNumber"), "--number", owner))).normalize("NFKC");
+  if (!isStudentNumber(number))
+    throw badOptionError(t("askNumber"), number, { en: "up to 40 digits and letters", zh: "最多 40 个数字或英文字母" });
+  const lookup = await lookUpStudent(computer, address, number);
+  const name = lookup.name || (options.name ?? (await askFor(context, t("askName"), "--name")));
+  printText(context, `${t("youAre", { who: formatStudent({ ...lookup, name }), class: lookup.className })}\n`);
+  if (lookup.state === "new") await requireConsent(context, options);
+  const pin = await askForPin(context, lookup.state !== "claimed");
+  const result = await joinClass(computer, lookup, {
+    name,
+    pinProof: derivePinProof(lookup.classId, lookup.number, pin),
+    ...(await askForSettings(context, options, lookup, owner === lookup.number)),
+    workingDirectory: resolve(),
+    confirmOwnWork: async (folders) => {
+      printText(context, `${t("foundWork")}\n${folders.map((folder) => `  ${folder}\n`).join("")}`);
+      const isOwn = options.bringWork || (await askYesNo(context, options, t("askOwnWork")));
+      if (!isOwn) printText(context, `${t("workLeft")}\n`);
+      return isOwn;
+    },
+    confirmUnsent: (labs) => askYesNo(context, options, t("askUnsent", { labs: labs.join(", ") }), true),
+    onSignedIn: async (member) => {
+      const { declined } = await fetchNewLabs(context, member, false);
+      if (declined > 0) printText(context, `${t("notFetched")}\n`);
+    },
+    findStarter: (id, form) => findStarter(runtime, id, form),
+  });
+  printJoined(context, result);
+}
+
+async function requireConsent(context: CommandContext, options: JoinInput["options"]): Promise<void> {
+  const t = getClassTranslator(context.globals.language);
+  printText(context, `${t("joinNotice")}\n`);
+  if (options.yes) return;
+  if (!canRunWizard(context)) throw needsYesError([{ en: "send your work to the class", zh: "把你的实验发送给课堂" }]);
+  if (!(await confirm(context, t("askConsent")))) throw cancelledError();
+}
+
+async function askForSettings(
+  context: CommandContext,
+  options: JoinInput["options"],
+  { state }: Lookup,
+  wasOwner: boolean,
+) {
+  const t = getClassTranslator(context.globals.language);
+  const takesFaults =
+    options.faults ?? (state === "new" && (await askYesNo(context, options, t("askFaults"))) ? "yes" : null);
+  const isOwn = options.ownComputer || (await askYesNo(context, options, t("askOwnComputer"), wasOwner));
+  return { takesFaults: takesFaults === null ? null : takesFaults === "yes", isShared: !isOwn };
+}
+
+async function findStarter(
+  runtime: Runtime,
+  id: string,
+  { isJava, move }: Pick<LabProgress, "isJava" | "move">,
+): Promise<Starter | null> {
+  const found = (await openLabCatalog(runtime)).labs.find((each) => each.id === id);
+  if (found === undefined) return null;
+  const lab = isJava ? (found.java ?? found) : found;
+  const root = getLabsRoot();
+  const files = await readLabFiles(runtime, root, lab, "starter", move);
+  return {
+    folderName: getWorkFolderName(lab),
+    files,
+    installTypes: (folder) => installTypes(runtime, root, files, folder),
+  };
+}
+
+function printJoined(context: CommandContext, { session, restored, delivery }: JoinResult): void {
+  const t = getClassTranslator(context.globals.language);
+  const { number, name, className, takesFaults, isShared, workFolder } = session;
+  const lines = [
+    t("welcome", { who: formatStudent(session), folder: workFolder }),
+    ...restored.flatMap(({ folder, conflicts, backup }) => [
+      t("restored", { folder }),
+      ...(backup === null ? [] : [t("backup", { backup })]),
+      ...conflicts.map((path) => context.stdout.style("yellow", t("conflict", { path }))),
+    ]),
+    formatDelivery(context, session, delivery),
+    ...(isShared ? [t(isInDashboard() ? "leaveByKey" : "leaveByCommand")] : []),
+  ];
+  const data = { number, name, class: className, takesFaults, isShared, workFolder, restored, ...delivery };
+  printResult(context, { v: 1, type: "class-joined", ...data }, `\n${lines.join("\n")}\n`);
+}

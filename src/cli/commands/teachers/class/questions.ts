@@ -1,0 +1,61 @@
+/** Asks a student for the values that joining needs. Without a terminal, they come from options and the environment. */
+
+import { type StormLabError, wrongUsageError } from "../../../../platform/base/index.ts";
+import { pinLengthMin } from "../../../../teaching/classroom/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { confirm, notConfirmedError, promptLine, promptSecret } from "../../cluster/confirm.ts";
+import { canRunWizard } from "../../cluster/wizard.ts";
+import { getClassTranslator } from "./texts.ts";
+
+const pinTriesMax = 3;
+
+/** `source` names the option that replaces the question. `usual` is the default answer. */
+export async function askFor(context: CommandContext, question: string, source: string, usual = ""): Promise<string> {
+  const canAsk = canRunWizard(context);
+  const answer = canAsk ? await promptLine(context, usual === "" ? `${question}:` : question, usual) : usual;
+  if (!answer) throw canAsk ? cancelledError() : missingValueError(source);
+  return answer;
+}
+
+/** Returns `usual` without a terminal, or with `--yes`. Ctrl-C cancels the command. */
+export async function askYesNo(
+  context: CommandContext,
+  options: { readonly yes: boolean },
+  question: string,
+  usual = false,
+): Promise<boolean> {
+  const answer = canRunWizard(context, options) ? await confirm(context, question, usual) : usual;
+  if (context.interrupted.aborted) throw cancelledError();
+  return answer;
+}
+
+/** A new PIN is typed twice. */
+export async function askForPin(context: CommandContext, isNew: boolean): Promise<string> {
+  const t = getClassTranslator(context.globals.language);
+  const given = process.env.STORM_LAB_PIN ?? "";
+  if (given.length >= pinLengthMin) return given;
+  if (!canRunWizard(context)) throw missingValueError(t("pinVariable", { length: pinLengthMin }));
+  for (let tries = 0; tries < pinTriesMax; tries++) {
+    const pin = await promptSecret(context, isNew ? t("askNewPin", { length: pinLengthMin }) : t("askPin"));
+    if (pin === null) break;
+    const isShort = pin.length < pinLengthMin;
+    if (!isShort && (!isNew || pin === (await promptSecret(context, t("askPinAgain"))))) return pin;
+    context.stdout.write(`${isShort ? t("pinTooShort", { length: pinLengthMin }) : t("pinsDiffer")}\n`);
+  }
+  throw cancelledError();
+}
+
+export function cancelledError(): StormLabError {
+  return notConfirmedError({
+    en: "run the command again, and answer its questions",
+    zh: "再运行一次，并回答其中的问题",
+  });
+}
+
+function missingValueError(source: string): StormLabError {
+  return wrongUsageError({
+    what: { en: `${source} is missing`, zh: `缺少 ${source}` },
+    why: { en: "without a terminal, storm-lab cannot ask for it", zh: "这里没有终端，storm-lab 无法询问" },
+    hint: { en: `run the command in a terminal, or provide ${source}`, zh: `在终端里运行这条命令，或提供 ${source}` },
+  });
+}

@@ -1,0 +1,120 @@
+/** `storm-lab class serve` shows the join code and the students who join, until Ctrl-C. */
+
+import { networkInterfaces } from "node:os";
+import { escapeControls } from "../../../../platform/base/index.ts";
+import { basename, extname, resolve } from "../../../../platform/base/paths.ts";
+import type { Runtime } from "../../../../runtime/index.ts";
+import { findDefaultAddress } from "../../../../runtime/real/machine.ts";
+import {
+  type ClassAccess,
+  findByNumber,
+  formatFingerprint,
+  formatStudent,
+  isStudentNumber,
+  serveClass,
+} from "../../../../teaching/classroom/index.ts";
+import { packHandout } from "../../../../teaching/homework/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import type { SubcommandInput } from "../../../define-command.ts";
+import { badOptionError } from "../../shared/option-values.ts";
+import { printResult, printText } from "../../shared/texts.ts";
+import { openLabCatalog } from "../../students/lab/open-catalog.ts";
+import type { classCommand } from "../class.ts";
+import { getClassesHome, openClassRuntime } from "./class-context.ts";
+import { renderQrCode } from "./qr.ts";
+import { type ClassTranslator, getClassTranslator } from "./texts.ts";
+
+export async function runServe(
+  context: CommandContext,
+  { args, options }: SubcommandInput<typeof classCommand, "serve">,
+): Promise<void> {
+  const t = getClassTranslator(context.globals.language);
+  const runtime = openClassRuntime(context);
+  const name = chooseName(args.name, options.roster);
+  const roster = options.roster === undefined ? null : await loadRoster(runtime, resolve(options.roster));
+  const labs = [];
+  for (const folder of options.lab) labs.push(await prepareLab(runtime, folder));
+  for (const { title, paths } of labs) printText(context, `${t("labFiles", { title, paths: paths.join(", ") })}\n`);
+  await serveClass(runtime, {
+    home: getClassesHome(),
+    name,
+    roster,
+    labs,
+    port: options.port ?? null,
+    address: options.address ?? null,
+    perAddress: options.perAddress,
+    networkInterfaces,
+    findDefaultAddress,
+    signal: context.interrupted,
+    onOpen: (access) => {
+      const { joinCodes: words, port, isAlone } = access;
+      const offers = access.labs.map((lab) => ({ id: lab.id, title: lab.title, fingerprint: formatFingerprint(lab) }));
+      const event = { v: 1, type: "class-open", word: words[0], words, port, isAlone, name: access.name, labs: offers };
+      printResult(context, event, formatAccess(context, t, access));
+    },
+    onJoin: (student) => {
+      const time = new Date(runtime.clock.nowMs()).toTimeString().slice(0, 5);
+      printResult(
+        context,
+        { v: 1, type: "class-joined", ...student },
+        `${t("joined", { time, who: formatStudent(student) })}\n`,
+      );
+    },
+  });
+  printResult(context, { v: 1, type: "class-closed" }, `${t("closed")}\n`);
+}
+
+/** The name defaults to that of the roster's file, so that one class's roster never replaces another's by accident. */
+function chooseName(named: string | undefined, roster: string | undefined): string | undefined {
+  const file = roster === undefined ? undefined : basename(resolve(roster));
+  const name = named ?? file?.slice(0, file.length - extname(file).length).replaceAll(/[^\p{L}\d_-]+/gu, "-");
+  if (name === undefined || /^[\p{L}\d][\p{L}\d_-]{0,39}$/u.test(name)) return name;
+  throw badOptionError("NAME", name, {
+    en: "up to 40 letters, digits, - and _",
+    zh: "最多 40 个汉字、字母、数字、- 或 _",
+  });
+}
+
+async function loadRoster({ fs }: Runtime, path: string) {
+  const { readRoster, rosterError } = await import("../../../../teaching/homework/grading/index.ts");
+  const roster = await readRoster(fs, path);
+  const bad = roster.find((entry) => !isStudentNumber(entry.number) || findByNumber(roster, entry.number) !== entry);
+  if (bad === undefined) return roster;
+  const number = escapeControls(bad.number);
+  throw rosterError(path, {
+    en: `the number ${number} is repeated, or does not consist of digits and letters`,
+    zh: `学号 ${number} 重复了，或者不是由数字和字母组成的`,
+  });
+}
+
+/** Adds the lab to this computer's catalog, so that the board knows its steps. */
+async function prepareLab(runtime: Runtime, folder: string) {
+  const catalog = await openLabCatalog(runtime);
+  const lab = await catalog.resolve(folder);
+  const handout = await packHandout(runtime, lab);
+  await catalog.add(lab);
+  return { ...handout, id: lab.id };
+}
+
+function formatAccess(
+  { stdout, globals }: CommandContext,
+  t: ClassTranslator,
+  { name, studentCount, labs, otherClasses, joinCodes, isAlone, hasMoved }: ClassAccess,
+): string {
+  const [joinCode = "", ...others] = joinCodes;
+  const command = `storm-lab class join ${joinCode}`;
+  const code = stdout.interactive && !globals.ascii ? ["", ...renderQrCode(command).map((line) => `    ${line}`)] : [];
+  return [
+    ...(isAlone || hasMoved ? [stdout.style("yellow", t(isAlone ? "alone" : "moved")), ""] : []),
+    t("open", { name, count: studentCount }),
+    "",
+    `    ${stdout.style("bold", command)}`,
+    ...code,
+    "",
+    ...(others.length === 0 ? [] : [`${t("others")}: ${others.join("  ")}`]),
+    ...labs.map((lab) => t("handsOut", { title: lab.title, fingerprint: formatFingerprint(lab) })),
+    ...(otherClasses.length === 0 ? [] : [t("otherClasses", { names: otherClasses.join(", ") })]),
+    t("plain"),
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,161 @@
+/** The texts of the class commands. */
+import { type Catalogue, createTranslator, type Language, type Translator } from "../../../../platform/i18n/index.ts";
+
+export type ClassTranslator = Translator<typeof classMessages>;
+
+const classMessages = {
+  open: {
+    en: "The class {name} is open, with {count|student}.\nStudents press J in the dashboard, or type",
+    zh: "课堂 {name} 已开放，共 {count} 名学生。学生在仪表盘里按 J，或输入",
+  },
+  others: { en: "Join codes for this computer's other networks", zh: "本机其他网络的口令" },
+  otherClasses: {
+    en: "Your other classes: {names}. To open one instead: storm-lab class serve NAME",
+    zh: "你的其他课堂：{names}。要改为开放其中一个：storm-lab class serve NAME",
+  },
+  moved: {
+    en: "This computer's address has changed. No work arrives until students join again with the new code.",
+    zh: "本机地址变了。学生用新的口令重新加入之后，才能继续收到他们的实验。",
+  },
+  alone: {
+    en: "This machine has no network, so this join code works only on this machine. Connect to one, and a new code will appear.",
+    zh: "本机没有连接网络，所以这个口令只能在本机使用。请连接网络，新的口令会显示在这里。",
+  },
+  askForget: {
+    en: "Delete these classes, with all students' files and marks?",
+    zh: "删除这些课堂，以及其中全部学生的文件和成绩？",
+  },
+  nothingKept: { en: "This computer has no classes.", zh: "本机没有保存任何课堂。" },
+  allForgotten: {
+    en: "Deleted {count|class|classes}. Exported tables were not touched.",
+    zh: "已删除 {count} 个课堂。你导出的表格还在原处。",
+  },
+  plain: {
+    en: "Students' steps and source files arrive here unencrypted.\nTo follow them: storm-lab class board",
+    zh: "学生的步骤和源文件以明文传到这里。查看：storm-lab class board",
+  },
+  joined: { en: "{time} {who} joined", zh: "{time} {who} 已加入" },
+  closed: {
+    en: "The class is closed and saved. storm-lab class serve reopens it; storm-lab class export writes its table.",
+    zh: "课堂已关闭，内容已保存。storm-lab class serve 重新开放；storm-lab class export 导出表格。",
+  },
+  askCode: { en: "Join code on the teacher's screen", zh: "老师屏幕上的口令" },
+  askNumber: { en: "Student number", zh: "学号" },
+  askName: { en: "Your name", zh: "姓名" },
+  youAre: { en: "Class {class}: {who}", zh: "课堂 {class}：{who}" },
+  joinNotice: {
+    en: `Your teacher will receive, and keep for you:
+  - your number, your name and this computer's address
+  - your steps, checks, hints, predictions and times, and cluster errors
+  - your labs' source files whenever you save them, and your runs' results
+This is how you hand in. It is sent unencrypted over this network.`,
+    zh: `老师会收到并为你保存：
+  - 你的学号、姓名和这台电脑的地址
+  - 你的步骤、检查、提示、预测、用时，以及集群的错误
+  - 实验文件夹里的源文件（每次保存后），以及运行结果
+作业也是这样提交的。这些内容在本网络里以明文传输。`,
+  },
+  askConsent: { en: "Is this you, and do you agree?", zh: "是你本人，并且同意吗？" },
+  askPin: { en: "PIN (hidden):", zh: "PIN（不显示）：" },
+  askNewPin: {
+    en: "Choose a PIN that you use nowhere else ({length}+ characters, hidden):",
+    zh: "设置一个别处没用过的 PIN（至少 {length} 位，不显示）：",
+  },
+  askPinAgain: { en: "Repeat the PIN:", zh: "再输入一次：" },
+  pinTooShort: { en: "A PIN has at least {length} characters.", zh: "PIN 至少要有 {length} 位。" },
+  pinsDiffer: { en: "The two PINs differ.", zh: "两次输入的 PIN 不一样。" },
+  pinVariable: { en: "STORM_LAB_PIN (at least {length} characters)", zh: "环境变量 STORM_LAB_PIN（至少 {length} 位）" },
+  askFaults: {
+    en: "May your teacher inject faults into your cluster, as an exercise?",
+    zh: "允许老师在你的集群上制造故障，作为练习吗？",
+  },
+  askOwnComputer: {
+    en: "Is this your own computer, which no other student uses?",
+    zh: "这是你自己的电脑，没有其他同学使用吗？",
+  },
+  foundWork: {
+    en: "These labs on this computer belong to nobody in the class:",
+    zh: "这台电脑上的这些实验不属于课堂里的任何人：",
+  },
+  askOwnWork: {
+    en: "Are they your own work, to be handed in under your number?",
+    zh: "它们是你自己做的，要用你的学号提交吗？",
+  },
+  askUnsent: {
+    en: "Your labs here have changes that were never sent ({labs}).\nDid you make them?",
+    zh: "你在这台电脑上的实验有从未提交的改动（{labs}）。是你自己改的吗？",
+  },
+  workLeft: {
+    en: "They are not sent. If they are yours: storm-lab class join --bring-work",
+    zh: "它们不会被发送。如果是你做的：storm-lab class join --bring-work",
+  },
+  welcome: { en: "You are signed in as {who}.\nYour folder is {folder}", zh: "已加入：{who}。你的文件夹是 {folder}" },
+  restored: { en: "Restored {folder}", zh: "已恢复 {folder}" },
+  backup: { en: "  The older files were moved to {backup}", zh: "  较旧的文件已移到 {backup}" },
+  conflict: {
+    en: "  A file was changed on two computers. The newer version is in use; the other is {path}",
+    zh: "  有个文件在两台电脑上都改过。现在用的是较新的版本，另一个版本是 {path}",
+  },
+  leaveByKey: { en: "Before you leave this computer, press L to sign out.", zh: "离开这台电脑之前，请按 L 退出课堂。" },
+  leaveByCommand: {
+    en: "Before you leave this computer, sign out: storm-lab class leave",
+    zh: "离开这台电脑之前，请退出课堂：storm-lab class leave",
+  },
+  labFiles: {
+    en: 'Students get only these files of "{title}": {paths}',
+    zh: "学生只会收到“{title}”的这些文件：{paths}",
+  },
+  handsOut: {
+    en: 'The class hands out the lab "{title}". The fingerprint is {fingerprint}',
+    zh: "课堂在分发实验“{title}”。它的指纹是 {fingerprint}",
+  },
+  hasAllLabs: { en: "You already have all labs of the class.", zh: "你已经有课堂的全部实验了。" },
+  offer: {
+    en: `The class hands out the lab "{title}". It contains code that will run on your computer.
+Accept it only if your teacher's screen shows the same fingerprint: {fingerprint}`,
+    zh: "课堂在分发实验“{title}”。其中的代码会在你的电脑上运行。\n只有老师的屏幕上显示同样的指纹时才接收：{fingerprint}",
+  },
+  askLab: { en: "Accept this lab?", zh: "接收这个实验吗？" },
+  notFetched: {
+    en: "To accept it later: storm-lab class fetch",
+    zh: "你还没有接收它。要接收：storm-lab class fetch",
+  },
+  fetched: {
+    en: "Lab received. To start it: storm-lab lab start {id}",
+    zh: "已收到实验。开始：storm-lab lab start {id}",
+  },
+  left: {
+    en: "You are signed out. You can keep working: new work is sent when you next join.",
+    zh: "你已退出课堂。可以继续做实验，下次加入时会补交。",
+  },
+  leftShared: {
+    en: `You are signed out. Other users of this computer can still open {folder}
+You may delete that folder: your source files are restored when you next join.
+First copy any other files that you need, such as documents, pictures and jars.`,
+    zh: `你已退出课堂。这台电脑的其他用户仍能打开 {folder}
+你可以删除这个文件夹：下次加入时会恢复你的源文件。
+文档、图片和 jar 等其他文件不会恢复，请先自己备份。`,
+  },
+  leftUnsent: {
+    en: "You are signed out. Join again on this computer to send the rest, or take a copy of {folder}",
+    zh: "你已退出课堂。请在这台电脑上重新加入以补交其余内容，或者自己备份 {folder}",
+  },
+  forgetNotice: {
+    en: "The class will delete your steps and everything that you have handed in. Your PIN confirms this.",
+    zh: "课堂将删除你的步骤和你提交过的全部文件。输入 PIN 即表示确认。",
+  },
+  forgotten: {
+    en: "You have left the class, and it has deleted your steps and files.",
+    zh: "你已离开课堂，课堂也删除了你的步骤和文件。",
+  },
+  broadcastSent: { en: "Sent to {count|student}.", zh: "已发送给 {count} 名学生。" },
+  broadcastQueued: {
+    en: "Saved for {count|student}. It is delivered once storm-lab class serve is running.",
+    zh: "已为 {count} 名学生保存：storm-lab class serve 运行后他们就会看到。",
+  },
+  wrote: { en: "wrote {file} for the class {class}", zh: "已写入 {file}（课堂 {class}）" },
+} as const satisfies Catalogue;
+
+export function getClassTranslator(language: Language): ClassTranslator {
+  return createTranslator(classMessages, language);
+}

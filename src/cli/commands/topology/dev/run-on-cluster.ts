@@ -1,0 +1,80 @@
+/** One run of `storm-lab dev --cluster`: it replaces the topology, and shows its results until the next save. */
+
+import { isStormLabError, StormLabError, toErrorData } from "../../../../platform/base/index.ts";
+import { resolve } from "../../../../platform/base/paths.ts";
+import { NimbusClient } from "../../../../storm/client/index.ts";
+import { devSessionKey, parseOverrides } from "../../../../storm/conf/index.ts";
+import { createSessionFilter, killSessionTopologies } from "../../../../storm/dev/index.ts";
+import { type SubmittedTopology, submitFile } from "../../../../storm/submit/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { findOwnExecutable } from "../../cluster/provision-context.ts";
+import { createRetryReporter } from "../../daemons/nimbus-call.ts";
+import { type ClientContext, type ConfSource, openClientFrom } from "../../shared/storm-conf.ts";
+import { createProvider } from "../kafka-sources.ts";
+import type { ProgramSettings } from "../program-options.ts";
+import { createResultsClient, watchResults } from "../results-run.ts";
+import { submitJavaProgram } from "../submit/submit-jar.ts";
+import { printSubmitEvent } from "../submit/submit-output.ts";
+
+export interface ClusterRun {
+  readonly source: ConfSource;
+  readonly sessionId: string;
+  readonly file: string;
+  readonly args: readonly string[];
+  readonly isJava: boolean;
+  readonly settings: ProgramSettings;
+  /** Also replaces a topology of the same name that this session did not submit. */
+  readonly replacesAny: boolean;
+}
+
+export async function runOnCluster(context: CommandContext, run: ClusterRun): Promise<void> {
+  const opened = await openClientFrom(context, run.source, "dev");
+  const { runtime, conf } = opened;
+  const signal = context.interrupted;
+  await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const names = (await submit(context, opened, client, run).catch(rethrowWithDevHint)).map(({ name }) => name);
+  const [first] = names;
+  if (first === undefined) return;
+  // The user may have changed the topology's name.
+  await killSessionTopologies(client, run.sessionId, names);
+  await watchResults(context, runtime, createResultsClient(context, opened, client), first);
+}
+
+/** Replaces the hint of `submit`, because it suggests --name, which `dev` would pass on to the topology. */
+function rethrowWithDevHint(error: unknown): never {
+  if (!isStormLabError(error, "SL-TOPOLOGY-NAME-TAKEN")) throw error;
+  throw new StormLabError({
+    ...toErrorData(error),
+    hint: {
+      en: "press Ctrl-C and add --replace to the same command, which kills the old one; or give the topology another name in its file",
+      zh: "按 Ctrl-C，再在同一条命令后加上 --replace，它会终止旧的；或在文件里给 topology 换个名字",
+    },
+  });
+}
+
+async function submit(
+  context: CommandContext,
+  opened: ClientContext,
+  client: NimbusClient,
+  { sessionId, file, args, isJava, replacesAny, settings }: ClusterRun,
+): Promise<readonly SubmittedTopology[]> {
+  const { runtime, cluster } = opened;
+  const overrides = [...settings.overrides, `${devSessionKey}=${sessionId}`];
+  const replace = replacesAny ? () => true : createSessionFilter(sessionId);
+  if (isJava)
+    return submitJavaProgram(context, opened, client, {
+      path: file,
+      argv: args,
+      overrides,
+      replace,
+      ...settings.libraries,
+      allowedHosts: settings.request.allowedHosts,
+    });
+  return submitFile(
+    { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, cluster, event) },
+    {
+      ...{ path: resolve(file), args, workingDirectory: resolve(), executable: findOwnExecutable() },
+      ...{ conf: parseOverrides(overrides), replace, fresh: true, provide: createProvider(context, opened) },
+    },
+  );
+}

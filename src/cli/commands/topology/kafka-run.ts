@@ -1,0 +1,109 @@
+/** Runs the subcommands of `storm-lab kafka`. Standard output has only records and results. */
+import { addAbortSignal } from "node:stream";
+import { openKafkaServices } from "../../../../provision/index.ts";
+import { decodeText, escapeControls, splitLines } from "../../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import { type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
+import { isTopicName, type TopicRecord } from "../../../services/servers.ts";
+import type { CommandContext } from "../../command.ts";
+import type { SubcommandInput } from "../../define-command.ts";
+import { openProvisionContext, resolveClusterName } from "../cluster/provision-context.ts";
+import { badOptionError } from "../shared/option-values.ts";
+import { formatTextTable, printResult } from "../shared/texts.ts";
+import type { kafkaCommand } from "./kafka.ts";
+
+type KafkaInput<Name extends string> = SubcommandInput<typeof kafkaCommand, Name>;
+
+const texts = {
+  created: { en: "Created the topic {topic}.", zh: "已创建 topic {topic}。" },
+  others: { en: "Kafka also has: {topics}", zh: "Kafka 里还有：{topics}" },
+  type: {
+    en: "Each line that you type goes to the topic {topic}. Ctrl-C ends this command.",
+    zh: "你输入的每一行都会发送到 topic {topic}。按 Ctrl-C 结束这条命令。",
+  },
+  sent: { en: "Sent {records|record} to {topic}.", zh: "已向 {topic} 发送 {records} 条记录。" },
+  empty: { en: "The topic {topic} has no records.", zh: "topic {topic} 里没有记录。" },
+  follows: { en: "Reading {topic} until Ctrl-C.", zh: "正在读取 {topic}，直到 Ctrl-C。" },
+  noTopics: { en: "Kafka has no topics. {command}   creates one", zh: "Kafka 里还没有 topic。用 {command}   创建一个" },
+  partitions: { en: "partitions", zh: "分区数" },
+  records: { en: "records", zh: "记录数" },
+} as const satisfies Catalogue;
+
+export async function runSend(context: CommandContext, { args, options }: KafkaInput<"send">): Promise<void> {
+  const { stderr, interrupted: signal } = context;
+  const { runtime, client, t } = await open(context, options.cluster);
+  const { topic, file } = args;
+  if (!isTopicName(topic))
+    throw badOptionError("topic", topic, {
+      en: "made of English letters, digits, dots, hyphens and underscores",
+      zh: "由英文字母、数字、点、连字符和下划线组成的名字",
+    });
+  const input = file === undefined ? readInput(signal) : [await readFileLines(runtime, file)];
+  const known = await client.listTopics();
+  if (!known.includes(topic)) {
+    await client.createTopics([topic]);
+    // List the existing topics, to help the user spot a typo.
+    const others = known.length === 0 ? "" : ` ${t("others", { topics: known.join(", ") })}`;
+    stderr.write(`${t("created", { topic })}${others}\n`);
+  }
+  if (file === undefined && process.stdin.isTTY) stderr.write(`${t("type", { topic })}\n`);
+  const records = await client.sendLines(input, { topic, rate: options.rate ?? null, signal });
+  printResult(context, { topic, records }, `${t("sent", { topic, records })}\n`);
+}
+
+export async function runRead(context: CommandContext, { args, options }: KafkaInput<"read">): Promise<void> {
+  const { client, t } = await open(context, options.cluster);
+  const { topic } = args;
+  await client.requireTopic(topic);
+  if (options.follow) context.stderr.write(`${t("follows", { topic })}\n`);
+  let count = 0;
+  await client.readRecords({ topic, follow: options.follow, signal: context.interrupted }, (records) => {
+    count += records.length;
+    context.stdout.write(records.map((record) => `${formatRecord(context, record)}\n`).join(""));
+  });
+  if (count === 0 && !options.follow) context.stderr.write(`${t("empty", { topic })}\n`);
+}
+
+export async function runTopics(context: CommandContext, { options }: KafkaInput<"topics">): Promise<void> {
+  const { client, t } = await open(context, options.cluster);
+  const topics = await client.summarizeTopics();
+  const rows = topics.map(({ topic, partitions, records }) => [topic, String(partitions), String(records)]);
+  const none = `${t("noTopics", { command: context.formatCommand("storm-lab kafka send lines") })}\n`;
+  const table = formatTextTable([["topic", t("partitions"), t("records")], ...rows]);
+  printResult(context, topics, topics.length === 0 ? none : table);
+}
+
+async function open(context: CommandContext, cluster: string | undefined) {
+  const provisionContext = openProvisionContext(context, "kafka");
+  const client = await openKafkaServices(provisionContext, resolveClusterName(cluster));
+  return { runtime: provisionContext.runtime, client, t: createTranslator(texts, context.globals.language) };
+}
+
+/** Formats a record as key, tab, value, like Kafka's console consumer. */
+function formatRecord({ globals, stdout }: CommandContext, record: TopicRecord): string {
+  if (globals.output !== "text") return JSON.stringify(record);
+  const parts = [...(record.key === null ? [] : [record.key]), record.value ?? "null"];
+  return parts.map((part) => (stdout.interactive ? escapeControls(part) : part)).join("\t");
+}
+
+async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
+  const bytes = (await fs.stat(file))?.kind === "directory" ? null : await readBytesIfExists(fs, file);
+  if (bytes === null) throw badOptionError("file", file, { en: "a file that can be read", zh: "一个能读取的文件" });
+  return splitLines(decodeText(bytes));
+}
+
+/** Yields complete lines as they arrive. Splits before decoding, because a pipe on Windows may deliver GBK. */
+async function* readInput(signal: AbortSignal): AsyncGenerator<string[]> {
+  let rest = Buffer.alloc(0);
+  try {
+    for await (const chunk of addAbortSignal(signal, process.stdin)) {
+      const bytes = Buffer.concat([rest, chunk as Buffer]);
+      const end = bytes.lastIndexOf("\n") + 1;
+      rest = bytes.subarray(end);
+      yield splitLines(decodeText(bytes.subarray(0, end)));
+    }
+    yield splitLines(decodeText(rest));
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  }
+}

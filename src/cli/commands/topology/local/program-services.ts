@@ -1,0 +1,135 @@
+/** Reports a Java program's requirements, offers missing services, and starts them before the JVM. */
+
+import { checkNeeds, type Mapping, type Needs } from "../../../../java/index.ts";
+import { escapeControls, quoteTypedArg } from "../../../../platform/base/index.ts";
+import { relative } from "../../../../platform/base/paths.ts";
+import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
+import type { Runtime } from "../../../../runtime/index.ts";
+import { allServices, getLocalEndpoint, isService, type Service, serviceTitles } from "../../../../services/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { getShellCommand } from "../../../shell.ts";
+import { canPromptAtKeyboard, confirm } from "../../cluster/confirm.ts";
+import type { ServiceRequest } from "../../shared/service-options.ts";
+import { formatProgramWords, listSettingWords } from "../program-options.ts";
+import type { LocalArgs } from "./run-local.ts";
+import type { Screen } from "./screen.ts";
+
+const texts = {
+  uses: { en: "The program uses {titles}.", zh: "程序用到了 {titles}。" },
+  offer: {
+    en: "Start {titles} on this machine for this run? Answer no if the program has a server of its own.",
+    zh: "要为这次运行在本机启动 {titles} 吗？如果程序有自己的服务器，请回答否。",
+  },
+  command: {
+    en: "This command starts {titles} on this machine, and redirects the program's connections:",
+    zh: "下面的命令会在本机启动 {titles}，并把程序引到那里：",
+  },
+  nextTime: { en: "Next time, type:", zh: "下次可以直接输入：" },
+} as const satisfies Catalogue;
+
+export interface ProvisionJob {
+  readonly runtime: Runtime;
+  readonly screen: Screen;
+  readonly needs: Needs;
+  /** The project folder, or null if there is no project. */
+  readonly folder: string | null;
+  /** Called before prompting the user or starting services. */
+  readonly onBusy: () => void;
+}
+
+/** The services of one run. Disposing stops them. */
+export class ProgramServices implements AsyncDisposable {
+  readonly #context: CommandContext;
+  readonly #args: LocalArgs;
+  #started: Promise<AsyncDisposable> | null = null;
+  /** True if `storm-lab kafka send` reaches the Kafka that the program reads. */
+  isKafkaHere = false;
+
+  constructor(context: CommandContext, args: LocalArgs) {
+    this.#context = context;
+    this.#args = args;
+  }
+
+  async provide({ runtime, screen, needs, folder, onBusy }: ProvisionJob): Promise<Mapping> {
+    const { language } = screen.t;
+    const t = createTranslator(texts, language);
+    let { request } = this.#args;
+    const running = await listRunning(runtime, needs.servers.filter(isService));
+    const report = await checkNeeds(runtime, needs, [...request.services, ...running], folder);
+    const { warnings } = report;
+    for (const text of warnings) screen.printNote(`! ${escapeControls(text[language])}`);
+    const found = request.sqlFiles.length > 0 ? [] : report.sqlFiles.map((path) => relative(".", path));
+    if (report.wanted.length > 0) {
+      const services = allServices.filter((each) => [...request.services, ...running, ...report.wanted].includes(each));
+      const loaded = services.includes("mysql") && found.length === 1 ? found : [];
+      const offered = { ...request, services, sqlFiles: [...request.sqlFiles, ...loaded] };
+      const titles = report.wanted.map((each) => serviceTitles[each]).join(", ");
+      screen.printNote(t("uses", { titles }));
+      const isAccepted = this.#canAsk && (await this.#ask(t("offer", { titles }), onBusy));
+      if (this.#context.interrupted.aborted) return { ...request, ownsMysql: false };
+      screen.printNote(isAccepted ? t("nextTime") : t("command", { titles }));
+      screen.printNote(`    ${escapeControls(this.#formatCommand(offered))}`);
+      if (isAccepted) request = offered;
+    }
+    const { services } = request;
+    if (services.includes("mysql") && request.sqlFiles.length === 0)
+      for (const file of found) screen.printNote(escapeControls(screen.t("hasSqlFile", { file: quoteTypedArg(file) })));
+    if (services.length > 0) {
+      onBusy();
+      await this.#start(runtime, request, needs.databases);
+    }
+    this.isKafkaHere = [...services, ...running].includes("kafka");
+    // Best effort: the user's own MySQL may require an authentication method that the client does not support.
+    const ownsMysql =
+      services.includes("mysql") &&
+      (await (await loadServices()).isOwnMysql(runtime, getLocalEndpoint("mysql")).catch(() => false));
+    return { ...request, ownsMysql };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    // Startup may have been interrupted by Ctrl-C. Its error was already thrown to the caller.
+    await (await this.#started?.catch(() => null))?.[Symbol.asyncDispose]();
+  }
+
+  /** A child process of `dev` cannot read the keyboard. */
+  get #canAsk(): boolean {
+    return this.#args.isDev !== true && canPromptAtKeyboard(this.#context);
+  }
+
+  #ask(question: string, onBusy: () => void): Promise<boolean> {
+    onBusy();
+    return confirm(this.#context, question, true);
+  }
+
+  /** Starts the services, except under `dev`, which has already started them for all runs. */
+  async #start(runtime: Runtime, request: ServiceRequest, databases: readonly string[]): Promise<void> {
+    if (this.#args.isDev !== true) {
+      this.#started = import("../../shared/run-services.ts").then((each) =>
+        each.startRunServices(this.#context, request, databases),
+      );
+      await this.#started;
+    } else if (request.services.includes("mysql")) {
+      const { prepareDatabasesOnce } = await import("../../shared/run-services.ts");
+      await prepareDatabasesOnce(this.#context, runtime, request.sqlFiles, databases);
+    }
+  }
+
+  #formatCommand(request: ServiceRequest): string {
+    const { file, args, words, until, isDev } = this.#args;
+    const ours = [file, ...listSettingWords({ request, words }), ...(until === undefined ? [] : ["--until", until])];
+    return `${getShellCommand()} ${isDev === true ? "dev" : "local"} ${formatProgramWords(ours, args)}`;
+  }
+}
+
+/** Imports the service code lazily, because most programs use no service. */
+function loadServices() {
+  return import("../../../../services/servers.ts");
+}
+
+/** Returns the services that are listening on this machine. */
+async function listRunning(runtime: Runtime, services: readonly Service[]): Promise<Service[]> {
+  const answers = await Promise.all(
+    services.map(async (each) => (await loadServices()).isListening(runtime, getLocalEndpoint(each))),
+  );
+  return services.filter((_, index) => answers[index]);
+}

@@ -1,0 +1,266 @@
+/**
+ * Runs a topology and shows it: as a live table on a terminal, else as plain lines.
+ * With JSON output it prints one object at the end.
+ */
+
+import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../../platform/base/index.ts";
+import { type Runtime, type Timer, waitForAbort } from "../../../../runtime/index.ts";
+import { debuggerConf, parseOverrides } from "../../../../storm/conf/index.ts";
+import {
+  type LocalRun,
+  loadLocalRun,
+  type ProgressOptions,
+  runToCompletion,
+  type Until,
+} from "../../../../storm/local/index.ts";
+import { lossKinds } from "../../../../storm/topology/index.ts";
+import { createZeromqLinks } from "../../../../storm/transport/index.ts";
+import { waitForLocalRun } from "../../../../storm/user-code/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { getShellCommand, isInDashboard } from "../../../shell.ts";
+import { captureOutput } from "../../../user-code-output.ts";
+import type { CommandTranslator } from "../../shared/texts.ts";
+import { listOwnTopics } from "../kafka-sources.ts";
+import { type ProgramSettings, workersMax } from "../program-options.ts";
+import { showHang, watchLocalRun } from "./blocked-loop.ts";
+import { waitForNodeDebugger } from "./local-debugger.ts";
+import { warnOfLoss } from "./losses.ts";
+import { toNamedRun } from "./named-run.ts";
+import { renderProgress, renderWatermarks } from "./report-text.ts";
+import { endRun, Screen } from "./screen.ts";
+import { UserCodeGuard } from "./user-code-guard.ts";
+import { printStayEvent } from "./waiting.ts";
+
+export interface LocalArgs extends ProgramSettings {
+  readonly file: string;
+  readonly args: readonly string[];
+  /** True means that `file` is a jar, a Java source or a folder of them. Default: false. */
+  readonly isJava?: boolean;
+  /** Resets the states that are stored in a database. Default: false. */
+  readonly fresh?: boolean;
+  /** True for a run started by `dev`, which suggests no further commands at the end. Default: false. */
+  readonly isDev?: boolean;
+  /** When the run ends. By default, a topology that reads Kafka keeps running. */
+  readonly until?: Until | undefined;
+  /** True means that the run first waits for a debugger. Default: false. */
+  readonly opensDebugger?: boolean;
+}
+
+/** Starts the run, or returns null if it has already ended. Calling `onBusy` suppresses the slow-start notice. */
+export type RunLoader = (screen: Screen, runtime: Runtime, onBusy: () => void) => Promise<LocalRun | null>;
+
+const redrawMs = 500;
+/** The interval between reads of the results, which may be large. */
+const resultsMs = 2000;
+/** The maximum entries per task for which the final table is exact. JSON output contains all entries. */
+const finalEntriesMax = 100_000;
+const plainLineMs = 2000;
+/** The delay before a run is announced as ready, because Trident reads its topics' end offsets just after `open`. */
+const readyMs = 500;
+/** The delay before the slow-start notice. It is longer for Java. */
+const slowMs = 5000;
+const slowJavaMs = 20_000;
+
+/** Runs a topology locally. `load` starts programs that are not topology files. */
+export async function runLocal(context: CommandContext, localArgs: LocalArgs, load?: RunLoader): Promise<void> {
+  const runtime = context.openRuntime({
+    name: "local",
+    ...(!localArgs.isJava && countWorkers(localArgs) > 1 ? { links: createZeromqLinks() } : {}),
+  });
+  const screen = new Screen(context, runtime.timers);
+  if (load === undefined && localArgs.opensDebugger)
+    await waitForNodeDebugger(runtime, screen, countWorkers(localArgs));
+  const userCodeGuard = new UserCodeGuard<LocalRun>(context, () => screen.restore());
+  const { globals, stdout } = context;
+  // Only a topology file runs in this process.
+  if (load === undefined && (globals.output !== "text" || stdout.interactive))
+    userCodeGuard.releasePrints = captureOutput(process, screen.printed);
+  if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
+  const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
+  const slow = warnWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
+  // A program that controls its own LocalCluster counts as loaded, although its top-level code is still running.
+  void waitForLocalRun().then(() => slow.cancel());
+  // The module's top-level code may wait for something that never comes.
+  // Without this timer, Node would then end the process.
+  const alive = runtime.timers.every(slowMs, () => {});
+  try {
+    const run = await Promise.race([
+      (load ?? loadFile(context, localArgs))(screen, runtime, () => slow.cancel()),
+      userCodeGuard.failed,
+      waitForAbort(context.interrupted).then(() => null),
+    ]);
+    if (run === null) {
+      if (context.interrupted.aborted) screen.printNote(screen.t("stoppedBeforeLoaded"));
+      return;
+    }
+    slow.cancel();
+    userCodeGuard.run = run;
+    run.completed.catch(() => {
+      userCodeGuard.hasFailed = true;
+    });
+    const shown = context.globals.output === "text" ? toNamedRun(run) : run;
+    screen.begin(shown);
+    await runToItsEnd(context, { runtime, run: shown, screen, localArgs });
+  } catch (error) {
+    // The program has already run its topology itself.
+    if (isStormLabError(error, "SL-PROGRAM-RAN-ITSELF")) return;
+    throw error;
+  } finally {
+    slow.cancel();
+    alive.cancel();
+    userCodeGuard.release();
+  }
+}
+
+function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
+  return async (screen, runtime) => {
+    const conf = parseOverrides(localArgs.overrides);
+    const run = await loadLocalRun({
+      runtime,
+      ...localArgs,
+      ...(localArgs.opensDebugger
+        ? { workers: 1, conf: { ...conf, ...debuggerConf } }
+        : { workers: countWorkers(localArgs), conf }),
+      workerCommand: "local-worker",
+      onError: (error) => screen.printError(error),
+      onOutput: screen.printed,
+      onHang: (hang) => showHang(context, screen, hang),
+    });
+    const topics = localArgs.request.services.includes("kafka") === true ? listOwnTopics(run.kafkaSources ?? []) : [];
+    try {
+      if (topics.length > 0)
+        await (await import("../../../../services/servers.ts")).createServiceClient(runtime).createTopics(topics);
+    } catch (error) {
+      await run.stop();
+      throw error;
+    }
+    return run;
+  };
+}
+
+interface LocalRunContext {
+  readonly runtime: Runtime;
+  readonly run: LocalRun;
+  readonly screen: Screen;
+  readonly localArgs: LocalArgs;
+}
+
+async function runToItsEnd(context: CommandContext, runContext: LocalRunContext): Promise<void> {
+  const { globals, interrupted } = context;
+  const { runtime, run, screen, localArgs } = runContext;
+  const slow = warnWhenSlow(runtime, screen, slowMs, () =>
+    screen.t("toOpen", { components: run.describePending()[screen.t.language] }),
+  );
+  void waitForAbort(interrupted).then(() => slow.cancel());
+  let announcement = null as Timer | null;
+  const abandon = () => {
+    slow.cancel();
+    announcement?.cancel();
+    screen.restore();
+  };
+  const { report, seconds, closeError } = await runToCompletion(runtime, run, {
+    signal: interrupted,
+    progress: globals.output === "text" ? showProgress(run, screen) : null,
+    ...(globals.output === "text" ? { entriesMax: finalEntriesMax } : {}),
+    onOpen: () => {
+      slow.cancel();
+      // Do not announce a run as ready if a component failed in `open`.
+      announcement = runtime.timers.after(readyMs, () => announceWaiting(run, screen));
+    },
+    onFailure: abandon,
+  });
+  announcement?.cancel();
+  try {
+    if (report === null) screen.printNote(screen.t("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
+    else {
+      const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
+      // A run that ends by itself has closed all windows, except in Java.
+      const watermarks = interrupted.aborted || localArgs.isJava ? renderWatermarks(report.components, screen.t) : [];
+      endRun(context, { live: screen.live, flow: run.flow }, report, seconds, [...watermarks, ...last]);
+      for (const [component, { counters }] of Object.entries(report.components))
+        for (const kind of lossKinds) warnOfLoss(context, { kind, component, count: counters[kind] ?? 0 });
+    }
+    if (closeError === null) return;
+    // Errors are normally suppressed after an interruption, but this one comes from user code, so print it.
+    if (interrupted.aborted) screen.printError(closeError);
+    throw closeError;
+  } catch (error) {
+    abandon();
+    throw error;
+  }
+}
+
+function announceWaiting({ stays, kafkaSources = [] }: LocalRun, screen: Screen): void {
+  const topics = [...new Set(kafkaSources.flatMap((source) => source.topics))];
+  if (stays !== true || topics.length === 0) return;
+  printStayEvent(screen, { type: "waiting", topics, startingTasks: 0 }, listOwnTopics(kafkaSources).length > 0);
+}
+
+function warnWhenSlow(runtime: Runtime, screen: Screen, afterMs: number, what: () => string): Timer {
+  return runtime.timers.after(afterMs, () =>
+    screen.printNote(`! ${screen.t("stillWaiting", { seconds: afterMs / 1000, what: escapeControls(what()) })}`),
+  );
+}
+
+function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
+  const { live } = screen;
+  if (live !== null)
+    return {
+      intervalMs: redrawMs,
+      resultsIntervalMs: resultsMs,
+      onProgress: (report, seconds) => live.draw(report, seconds),
+    };
+  let lastCounts = "";
+  let lastWatermarks: readonly string[] = [];
+  return {
+    intervalMs: plainLineMs,
+    resultsIntervalMs: null,
+    onProgress: ({ components }, seconds) => {
+      const counts = renderProgress(components, flow, 0, screen.t);
+      // Repeating an unchanged line would scroll away the command that the user must type.
+      if (!screen.isWaiting || counts !== lastCounts)
+        screen.printNote(renderProgress(components, flow, seconds, screen.t));
+      lastCounts = counts;
+      const watermarks = renderWatermarks(components, screen.t);
+      for (const line of watermarks) if (!lastWatermarks.includes(line)) screen.printNote(line);
+      lastWatermarks = watermarks;
+    },
+  };
+}
+
+function renderSummary(localArgs: LocalArgs, seconds: number, isStopped: boolean, t: CommandTranslator): string[] {
+  const lines = [t(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
+  if (isStopped || localArgs.isDev === true || isInDashboard()) return lines;
+  return [
+    ...lines,
+    `${t("next")}:`,
+    ...nextCommands(localArgs, t).flatMap(([what, command]) => [`  ${what}`, `    ${command}`]),
+  ];
+}
+
+/** Returns the number of workers that the user has asked for, or 1. */
+export function countWorkers({ overrides }: LocalArgs): number {
+  const given = parseOverrides(overrides)["topology.workers"];
+  return typeof given === "number" ? Math.min(given, workersMax) : 1;
+}
+
+function nextCommands(localArgs: LocalArgs, t: CommandTranslator): Array<readonly [string, string]> {
+  const { file, args, isJava, words, request } = localArgs;
+  const program = getShellCommand();
+  const line = [...words, file, ...args].map(quoteTypedArg).join(" ");
+  const services = request.services.length > 0 ? ` --with ${request.services.join(",")}` : "";
+  const sql = request.sqlFiles.map((path) => ` --sql ${quoteTypedArg(path)}`).join("");
+  if (isJava) {
+    const hosts = request.allowedHosts.map((host) => ` --allow-host ${host}`).join("");
+    const commands = [`${program} up${services}`, `${program} submit${sql}${hosts} ${line}`];
+    return [[t("onCluster"), joinCommands(commands, process.env)]];
+  }
+  const again = `${program} local${services}${sql} ${line}`;
+  const next: Array<readonly [string, string]> = [];
+  if (countWorkers(localArgs) === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
+  next.push([t("asJson"), `${again} --output json`]);
+  const starter = file.replace(/(?<=^|\/)solution(?=\/topology\.ts$)/, "starter");
+  // The starter runs with its own short text, since it prints too much for a long one.
+  if (starter !== file) next.push([t("beginners"), `${program} local ${quoteTypedArg(starter)}`]);
+  return next;
+}

@@ -1,0 +1,106 @@
+/**
+ * Prints the lines of a run: above the live table, to standard output, or to standard error if
+ * standard output is for JSON.
+ */
+import { escapeControls, type StormLabError, sanitizeOutputLine } from "../../../../platform/base/index.ts";
+import type { Timers } from "../../../../runtime/index.ts";
+import type { LocalRun, TopologyReport } from "../../../../storm/local/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { renderError } from "../../../render-error.ts";
+import { type CommandTranslator, getCommandTranslator } from "../../shared/texts.ts";
+import { LiveTable } from "./live-table.ts";
+import { countHandled, renderComponentTable, renderMetrics, renderResults } from "./report-text.ts";
+
+/** The maximum number of times that the same error is printed. */
+const sameErrorMax = 3;
+
+export class Screen {
+  readonly #context: CommandContext;
+  readonly #timers: Timers;
+  readonly #seen = new Map<string, number>();
+  readonly t: CommandTranslator;
+  live: LiveTable | null = null;
+  /** True once the run is waiting for the user to send records. */
+  isWaiting = false;
+
+  constructor(context: CommandContext, timers: Timers) {
+    this.#context = context;
+    this.#timers = timers;
+    this.t = getCommandTranslator(context);
+  }
+
+  begin(run: LocalRun): void {
+    const { globals, stdout } = this.#context;
+    for (const warning of run.warnings) this.printNote(`! ${escapeControls(warning[globals.language])}`);
+    if (globals.output !== "text") return;
+    const { name, flow, workers } = run;
+    this.printNote(this.t(workers === 1 ? "runsHere" : "runsInWorkers", { name: escapeControls(name), workers }));
+    if (stdout.interactive)
+      this.live = new LiveTable({ terminal: stdout, timers: this.#timers, name, flow, t: this.t });
+  }
+
+  /** Prints a line of storm-lab itself. */
+  printNote(line: string): void {
+    const { globals, stdout, stderr } = this.#context;
+    if (this.live !== null) this.live.print(`${line}\n`);
+    else (globals.output === "text" ? stdout : stderr).write(`${line}\n`);
+  }
+
+  /** Prints a line of user code. It stays unchanged unless it goes to a terminal. */
+  printed = (stream: "stdout" | "stderr", line: string): void => {
+    const { globals, stdout, stderr } = this.#context;
+    const to = stream === "stdout" && globals.output === "text" ? stdout : stderr;
+    if (this.live !== null) this.live.print(`${renderPrintedLine(line)}\n`);
+    else to.write(`${to.interactive ? renderPrintedLine(line) : line}\n`);
+  };
+
+  printError(error: StormLabError): void {
+    const { globals, stderr } = this.#context;
+    const count = (this.#seen.get(error.message) ?? 0) + 1;
+    this.#seen.set(error.message, count);
+    if (count > sameErrorMax) return;
+    const text = renderError(error, globals, stderr);
+    if (this.live !== null) this.live.print(text);
+    else stderr.write(text);
+  }
+
+  restore(): void {
+    this.live?.restore();
+    this.live = null;
+  }
+}
+
+/**
+ * A progress bar, such as that of StormSubmitter, redraws its line after each carriage return.
+ * Only its last state is shown.
+ */
+function renderPrintedLine(line: string): string {
+  return sanitizeOutputLine(line.split("\r").findLast((part) => part !== "") ?? "");
+}
+
+/** Prints the final table, the results, the metrics and `lastLines`, or a single object for JSON output. */
+export function endRun(
+  context: CommandContext,
+  { live, flow }: { readonly live: LiveTable | null; readonly flow: readonly string[] },
+  report: TopologyReport,
+  seconds: number,
+  lastLines: readonly string[],
+): void {
+  const { components, results } = report;
+  if (context.globals.output !== "text") {
+    context.stdout.write(`${JSON.stringify({ ...results, components, seconds: Number(seconds.toFixed(3)) })}\n`);
+    return;
+  }
+  const t = getCommandTranslator(context);
+  let lines = [...renderMetrics(components, flow, t), ...lastLines];
+  const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
+  if (live !== null) live.end(report, seconds);
+  else
+    lines = [
+      ...renderComponentTable(components, flow, getRate, context.stdout.columns, t),
+      "",
+      ...renderResults(report, t),
+      ...lines,
+    ];
+  context.stdout.write(`${lines.join("\n")}\n`);
+}

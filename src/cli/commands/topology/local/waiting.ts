@@ -1,0 +1,45 @@
+/** Explains why a run keeps waiting for input, and how to send it a record. */
+import { escapeControls } from "../../../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
+import type { StayEvent } from "../../../../storm/java/local/index.ts";
+import { getShellCommand } from "../../../shell.ts";
+import type { Screen } from "./screen.ts";
+
+const texts = {
+  waits: {
+    en: "The topology is ready, and waits for records of {topics}. It runs until Ctrl-C.",
+    zh: "topology 已就绪，正在等待 {topics} 里的记录。它会一直运行，直到你按 Ctrl-C。",
+  },
+  starting: {
+    en: "! The topology reads {topics}, but open or prepare has not returned in {count|task}. It runs until Ctrl-C.",
+    zh: "! topology 读取 {topics}，但有 {count} 个 task 的 open 或 prepare 还没有返回。它会一直运行，直到你按 Ctrl-C。",
+  },
+  topic: { en: "the topic {names}", zh: "topic {names}" },
+  topics: { en: "the topics {names}", zh: "topic {names}" },
+  send: {
+    en: "In another terminal, run this, and type a record on each line:",
+    zh: "在另一个终端里运行下面的命令，然后每行输入一条记录：",
+  },
+  held: {
+    en: "The program wants to end its topology now. It waits until Ctrl-C instead; --until idle lets it continue.",
+    zh: "程序现在要结束它的 topology。storm-lab 让它等到你按 Ctrl-C 为止；加上 --until idle 就不再等。",
+  },
+} as const satisfies Catalogue;
+
+/** `isKafkaHere`: `storm-lab kafka send` reaches the broker that the topology reads. */
+export function printStayEvent(screen: Screen, event: StayEvent, isKafkaHere: boolean): void {
+  const t = createTranslator(texts, screen.t.language);
+  if (event.type === "held") {
+    screen.printNote(t("held"));
+    return;
+  }
+  const { topics: list, startingTasks: count } = event;
+  const names = escapeControls(list.join(", "));
+  const topics = list.length === 0 ? "Kafka" : t(list.length === 1 ? "topic" : "topics", { names });
+  screen.isWaiting = true;
+  screen.printNote(count === 0 ? t("waits", { topics }) : t("starting", { topics, count }));
+  if (!isKafkaHere) return;
+  screen.printNote(t("send"));
+  for (const topic of list.length === 0 ? ["TOPIC"] : list)
+    screen.printNote(`    ${getShellCommand()} kafka send ${escapeControls(topic)}`);
+}

@@ -1,0 +1,126 @@
+/**
+ * `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it
+ * is; `new lab` a lab.
+ */
+
+import { formatCdCommand, quoteTypedArg } from "../../../platform/base/index.ts";
+import { join } from "../../../platform/base/paths.ts";
+import { localize } from "../../../platform/i18n/index.ts";
+import { getPackageFolder, realFileSystem } from "../../../runtime/index.ts";
+import type { CommandContext, CommandSpec } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
+import { isUserCommand } from "../../shell.ts";
+import { badOptionError } from "../shared/option-values.ts";
+import { getCommandTranslator, printResult } from "../shared/texts.ts";
+import { requireNewFile } from "./new-file.ts";
+
+/** The project names that Maven accepts. */
+const namePattern = /^[a-z0-9][a-z0-9._-]*$/;
+
+export const newCommand = defineCommand({
+  name: "new",
+  summary: {
+    en: "create a starter project with a word count, a test and a README, or create a lab",
+    zh: "生成一个可以直接使用的项目：词频统计、测试和 README；或一个实验",
+  },
+  subcommands: [
+    createProjectCommand("java", {
+      en: "a Maven project; needs JDK 17 and Maven",
+      zh: "Maven 项目；需要 JDK 17 和 Maven",
+    }),
+    createProjectCommand("typescript", {
+      en: "a project in TypeScript; needs nothing else",
+      zh: "TypeScript 项目；不需要别的软件",
+    }),
+    defineCommand({
+      name: "lab",
+      summary: {
+        en: "for teachers: a small lab with text, starter, solution, inputs and checks",
+        zh: "供老师使用：一个小实验，有文本、起始代码、答案、输入和检查",
+      },
+      examples: [
+        ["new lab my-lab", { en: "in a new folder my-lab", zh: "放在新文件夹 my-lab 里" }],
+        ["new lab my-lab --in java", { en: "the same task in Java", zh: "同一道题的 Java 版" }],
+      ],
+      args: [{ name: "<folder>", summary: { en: "a new folder", zh: "一个新文件夹" } }],
+      options: [
+        {
+          flags: "--in <language>",
+          choices: ["typescript", "java"],
+          default: "typescript",
+          summary: { en: "the language in which students answer", zh: "学生用哪种语言作答" },
+        },
+        { flags: "--project", summary: { en: "begin with a copy of lab 20", zh: "以实验 20 的副本为起点" } },
+      ],
+      run: (context, { args, options }) =>
+        writeLab(context, args.folder, listLabTemplates(options.in, options.project)),
+    }),
+  ],
+});
+
+/** Returns folders of `labs`. The lab in Java takes its inputs from the one in TypeScript. */
+function listLabTemplates(language: "java" | "typescript", isProject: boolean): string[] {
+  if (language === "typescript") return [isProject ? "20-project" : "projects/lab"];
+  if (!isProject) return ["projects/java-lab", "projects/lab"];
+  throw badOptionError("--in", language, {
+    en: "typescript, if --project is given",
+    zh: "typescript（使用 --project 时）",
+  });
+}
+
+async function writeLab(context: CommandContext, folder: string, templates: readonly string[]): Promise<void> {
+  await requireNewFile(folder);
+  const { createLab } = await import("../../../teaching/homework/index.ts");
+  const { getLabsRoot, openLabCatalog } = await import("../students/lab/open-catalog.ts");
+  const { builtIn } = await openLabCatalog(context.openRuntime({ name: "new" }));
+  const id = await createLab(
+    realFileSystem,
+    templates.map((template) => join(getLabsRoot(), template)),
+    folder,
+    builtIn.map((lab) => lab.id),
+  );
+  const message = localize(context.globals.language, {
+    en: `wrote the lab ${folder}. lab.yaml explains its files. Prove it after each change:`,
+    zh: `已生成实验 ${folder}。各个文件的作用见其中的 lab.yaml。每次修改后请验证：`,
+  });
+  printResult(
+    context,
+    { folder, id },
+    `${message}\n\n  ${context.formatCommand(`storm-lab lab verify ${quoteTypedArg(folder)}`)}\n`,
+  );
+}
+
+function createProjectCommand(language: "java" | "typescript", summary: CommandSpec["summary"]): CommandSpec {
+  return defineCommand({
+    name: language,
+    summary,
+    examples: [
+      [`new ${language} my-topology`, { en: "in a new folder my-topology", zh: "放在新文件夹 my-topology 里" }],
+    ],
+    args: [{ name: "<name>", summary: { en: "the project's name, and its folder", zh: "项目名，也是文件夹名" } }],
+    run: (context, input) => writeProject(context, input.args.name, language),
+  });
+}
+
+async function writeProject(context: CommandContext, name: string, language: "java" | "typescript"): Promise<void> {
+  if (!namePattern.test(name))
+    throw badOptionError("<name>", name, {
+      en: "lowercase letters, digits, dots, - and _, with a letter or digit first",
+      zh: "小写字母、数字、点、- 和 _，并以字母或数字开头",
+    });
+  await requireNewFile(name);
+  const { createProject } = await import("../../../teaching/lab-engine/new-project.ts");
+  await createProject(realFileSystem, getPackageFolder(), { language, name, locale: context.globals.language });
+  if (language === "typescript" && !isUserCommand()) {
+    // npm looks for the commands of its scripts in this folder, too.
+    const { addStormLabToPath } = await import("../../../tools/index.ts");
+    await addStormLabToPath(context.openRuntime({ name: "new" }), join(name, "node_modules", ".bin"));
+  }
+  const first = language === "java" ? "storm-lab local ." : "storm-lab local topology.ts";
+  const message = getCommandTranslator(context)("wroteProject", { folder: name });
+  printResult(
+    context,
+    { folder: name },
+    `${message}\n\n  ${formatCdCommand(name)}\n  ${context.formatCommand(first)}\n`,
+  );
+}

@@ -1,0 +1,119 @@
+/**
+ * The options that `local`, `dev`, `submit` and `check` share. Each command supports or explicitly rejects every option
+ * (docs/design/java.md).
+ */
+import { quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
+import { basename, resolve } from "../../../platform/base/paths.ts";
+import type { OptionSpec } from "../../command.ts";
+import type { OptionValues } from "../../define-command.ts";
+import { refusedOptionError } from "../../refused-options.ts";
+import { fetchJdkOption } from "../shared/fetch-jdk-option.ts";
+import { integer } from "../shared/option-values.ts";
+import {
+  allowHostOption,
+  listRequestWords,
+  parseServiceRequest,
+  type ServiceRequest,
+} from "../shared/service-options.ts";
+import { fluxOptions } from "./flux-options.ts";
+import { type ArtifactsOptions, jarOptions, parseArtifactsOptions } from "./jar-options.ts";
+
+/** A local run in TypeScript starts a process for each worker. */
+export const workersMax = 64;
+
+export const workersOption = {
+  flags: "-w, --workers <count>",
+  type: integer(1, workersMax),
+  summary: {
+    en: "the number of workers. Without a cluster, the default for TypeScript is 1, and Java workers share one process",
+    zh: "worker 的数量；不使用集群时，TypeScript 默认是 1 个，Java 的 worker 都在一个进程里",
+  },
+} as const satisfies OptionSpec;
+
+/** The shared options, except `--with` and `--sql`, which each command declares with its own help text. */
+export const programOptions = [
+  {
+    flags: "-c, --conf <key=value>",
+    summary: {
+      en: "override a key of the topology's conf or of storm.yaml with JSON or a string; repeat it for several keys",
+      zh: "覆盖 topology 或 storm.yaml 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
+    },
+    repeatable: true,
+  },
+  allowHostOption,
+  ...jarOptions,
+  fetchJdkOption,
+  ...fluxOptions,
+] as const satisfies readonly OptionSpec[];
+
+type ProgramValues = OptionValues<(typeof programOptions)[number]> & {
+  readonly sql: readonly string[];
+  readonly with?: readonly (readonly string[])[];
+  readonly workers?: number | undefined;
+};
+
+/** The parsed values of `programOptions`. */
+export interface ProgramSettings {
+  /** The values of `--conf` and `--workers`, each `KEY=VALUE`. */
+  readonly overrides: readonly string[];
+  readonly request: ServiceRequest;
+  readonly libraries: ArtifactsOptions & {
+    /** Absolute paths. */
+    readonly jars: readonly string[];
+    readonly stormHome: string | undefined;
+  };
+  /** The command-line arguments that reproduce `overrides` and `libraries`. */
+  readonly words: readonly string[];
+}
+
+/** Throws SL-COMMAND-VALUE for an invalid value, or for an option that does not apply to `file`. */
+export function readProgramSettings(
+  input: { readonly options: ProgramValues },
+  file: string,
+  isJava: boolean,
+): ProgramSettings {
+  const { options } = input;
+  const { conf, workers, jars = [] } = options;
+  const libraryWords = listWords({
+    "--jars": options.jars?.join(","),
+    "--artifacts": options.artifacts,
+    "--artifactRepositories": options.artifactRepositories,
+    "--storm-home": options.stormHome,
+  });
+  const [onlyForJava] = [...libraryWords, ...listWords({ "--allow-host": options.allowHost[0] })];
+  if (!isJava && onlyForJava !== undefined) throw onlyForJavaError(onlyForJava, file);
+  return {
+    overrides: [...conf, ...(workers === undefined ? [] : [`topology.workers=${workers}`])],
+    request: parseServiceRequest(input),
+    libraries: {
+      ...parseArtifactsOptions(options),
+      jars: jars.map((path) => resolve(path)),
+      stormHome: options.stormHome ?? process.env.STORM_HOME,
+    },
+    words: [...conf.flatMap((each) => ["--conf", each]), ...listWords({ "--workers": workers }), ...libraryWords],
+  };
+}
+
+/** Returns the arguments that reproduce these settings, for a command in a hint. */
+export function listSettingWords({ request, words }: Pick<ProgramSettings, "request" | "words">): string[] {
+  return [...listRequestWords(request), ...words];
+}
+
+/** Quotes a command line. `args` belong to the user's program, whose options may clash with storm-lab's. */
+export function formatProgramWords(ours: readonly string[], args: readonly string[]): string {
+  return [...ours, ...(args.some((arg) => arg.startsWith("-")) ? ["--"] : []), ...args].map(quoteTypedArg).join(" ");
+}
+
+export function onlyForJavaError(flag: string, file: string): StormLabError {
+  const name = basename(file);
+  return refusedOptionError(name, flag, {
+    why: {
+      en: `it is only for Java, and ${name} is not a Java topology`,
+      zh: `它只用于 Java，而 ${name} 不是 Java topology`,
+    },
+  });
+}
+
+function listWords(values: Readonly<Record<string, string | number | undefined>>): string[] {
+  return Object.entries(values).flatMap(([flag, value]) => (value === undefined ? [] : [flag, `${value}`]));
+}

@@ -1,0 +1,168 @@
+/** Runs `storm-lab results`: it prints the results once, or again at each change. */
+
+import {
+  commandValueError,
+  escapeControls,
+  quoteTypedArg,
+  type StormLabError,
+  suggestCommand,
+} from "../../../platform/base/index.ts";
+import { displayWidth, truncateLine, wrapText } from "../../../platform/i18n/index.ts";
+import { pause, type Runtime } from "../../../runtime/index.ts";
+import { NimbusClient, requireOnlyTopology } from "../../../storm/client/index.ts";
+import {
+  formatResults,
+  ResultsClient,
+  type ResultsClientOptions,
+  type TopologyResults,
+} from "../../../storm/results/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
+import { createProvisionContext } from "../cluster/provision-context.ts";
+import { checkNames, createRetryReporter } from "../daemons/nimbus-call.ts";
+import { openServices } from "../shared/cluster-services.ts";
+import { type ClientContext, openClient } from "../shared/storm-conf.ts";
+import { getCommandTranslator } from "../shared/texts.ts";
+import type { resultsCommand } from "./results.ts";
+
+/** The update interval without a terminal, where each update is appended instead of redrawn. */
+const appendMs = 1000;
+const linesPerTaskMax = 10;
+/** The maximum entries of each task's value in JSON output, unless the user requests all. */
+const jsonEntriesMax = 10_000;
+
+export async function runResults(context: CommandContext, input: CommandInput<typeof resultsCommand>): Promise<void> {
+  const { args, options } = input;
+  const names = args.name === undefined ? [] : [args.name];
+  await checkNames(names);
+  if (options.all && options.watch) throw watchAllError(names);
+  const opened = await openClient(context, input, "results");
+  const { runtime, conf } = opened;
+  const signal = context.interrupted;
+  await using nimbus = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const name = args.name ?? (await requireOnlyTopology(nimbus.calls));
+  const isText = context.globals.output === "text";
+  const entriesMax = isText ? options.rows : jsonEntriesMax;
+  const client = createResultsClient(context, opened, nimbus, options.all ? "all" : entriesMax);
+  if (options.watch) return await watchResults(context, runtime, client, name, options.rows);
+  const results = await client.fetch(name);
+  const rowsMax = options.all ? Number.POSITIVE_INFINITY : options.rows;
+  printLines(context, isText ? renderResults(context, results, rowsMax) : [toJson(name, results)]);
+}
+
+function watchAllError(names: readonly string[]): StormLabError {
+  return commandValueError({
+    what: { en: "--all and --watch cannot be used together", zh: "--all 和 --watch 不能一起用" },
+    why: {
+      en: "the workers would copy all their entries again and again",
+      zh: "那样 worker 会一遍又一遍地复制所有条目",
+    },
+    hint: suggestCommand(["storm-lab results", ...names.map(quoteTypedArg), "--all"].join(" ")),
+  });
+}
+
+/** The client also finds the files of Apache Storm's workers, if their cluster is on this machine. */
+export function createResultsClient(
+  context: CommandContext,
+  { runtime, cluster }: Pick<ClientContext, "runtime" | "cluster">,
+  { calls }: Pick<NimbusClient, "calls">,
+  entriesMax?: ResultsClientOptions["entriesMax"],
+): ResultsClient {
+  const loadLocalLayout = async () => {
+    const { createSite, listClusterNames, loadCluster } = await import("../../../../provision/index.ts");
+    const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+    if (!(await listClusterNames(provisionContext)).includes(cluster)) return null;
+    return createSite(provisionContext, await loadCluster(provisionContext, cluster)).localLayout;
+  };
+  let layout: ReturnType<typeof loadLocalLayout> | null = null;
+  const getLayout = () => {
+    layout ??= loadLocalLayout();
+    return layout;
+  };
+  const services = openServices(runtime, async () => (await getLayout())?.spec.services ?? []);
+  const findLogDir = async (host: string) => {
+    const node = (await getLayout())?.nodes.find(({ address }) => address === host);
+    return node === undefined ? null : `${node.folder}/logs`;
+  };
+  return new ResultsClient({
+    runtime,
+    calls,
+    findLogDir,
+    services,
+    ...(entriesMax === undefined ? {} : { entriesMax }),
+  });
+}
+
+/** Prints the results again at each change, until the command is interrupted. */
+export async function watchResults(
+  context: CommandContext,
+  { timers }: Runtime,
+  client: ResultsClient,
+  name: string,
+  rowsMax?: number,
+): Promise<void> {
+  const { globals, stdout, interrupted } = context;
+  const t = getCommandTranslator(context);
+  const render = (results: TopologyResults | null, linesMax?: number) =>
+    results === null
+      ? [t("resultsAwaited", { name: escapeControls(name) })]
+      : [
+          t("resultsWatched", { id: escapeControls(results.id) }),
+          "",
+          ...renderResults(context, results, rowsMax, linesMax),
+        ];
+  let drawnRows = 0;
+  for await (const results of client.watch(name, interrupted)) {
+    if (globals.output !== "text") printLines(context, [toJson(name, results)]);
+    else if (!stdout.interactive) {
+      printLines(context, [...render(results), ""]);
+      await pause(timers, appendMs, interrupted);
+    } else {
+      const lines = fitScreen(context, (linesMax) => render(results, linesMax));
+      stdout.hideCursor();
+      stdout.write(`${drawnRows === 0 ? "" : `\u001b[${drawnRows}A\r\u001b[J`}${lines.join("\n")}\n`);
+      drawnRows = lines.length;
+    }
+  }
+}
+
+/** Lines that have scrolled off the screen cannot be replaced. So each task gets as many lines as fit. */
+function fitScreen({ stdout }: CommandContext, render: (linesMax: number) => string[]): string[] {
+  const rows = Math.max(2, stdout.rows - 1);
+  const columns = Math.max(1, stdout.columns - 1);
+  // Only notes and titles are not indented.
+  const fit = (line: string) =>
+    line.startsWith(" ") || displayWidth(line) <= columns ? [truncateLine(line, columns)] : wrapText(line, columns);
+  let lines: string[] = [];
+  for (let linesMax = linesPerTaskMax; linesMax > 0; linesMax--) {
+    lines = render(linesMax).flatMap(fit);
+    if (lines.length <= rows) return lines;
+  }
+  return [...lines.slice(0, rows - 1), "…"];
+}
+
+function renderResults(
+  context: CommandContext,
+  results: TopologyResults,
+  rowsMax?: number,
+  linesMax = linesPerTaskMax,
+) {
+  const { globals, stdout } = context;
+  return formatResults(results, {
+    language: globals.language,
+    ascii: globals.ascii,
+    ...(stdout.interactive ? { columns: stdout.columns } : {}),
+    rowsMax,
+    linesMax,
+    formatCommand: (command) => context.formatCommand(command),
+  });
+}
+
+/** `results` is null if there is no topology with this name. */
+function toJson(name: string, results: TopologyResults | null): string {
+  return JSON.stringify({ v: 1, type: "results", ...(results ?? { id: null, name }) });
+}
+
+function printLines({ stdout }: CommandContext, lines: readonly string[]): void {
+  stdout.write(`${lines.join("\n")}\n`);
+}

@@ -1,0 +1,36 @@
+/** Runs `storm-lab run` for a program in Java. */
+
+import { exitCodes } from "../../../platform/base/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
+import { getLabHome } from "../../../runtime/index.ts";
+import { runJavaClient } from "../../../storm/java/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { findClientConfFile } from "../shared/storm-conf.ts";
+import { askForProgram, prepareJavaProgram } from "./java-build.ts";
+import { withJavaOutput } from "./java-traces.ts";
+
+/** `path`: a jar, a source file or a folder. Returns the program's exit code. */
+export async function runJava(context: CommandContext, path: string, argv: readonly string[]): Promise<number> {
+  const runtime = context.openRuntime({ name: "run", level: "error" });
+  const stormHome = process.env.STORM_HOME;
+  const name = await askForProgram(context, { command: "run", path, argv });
+  const program = await prepareJavaProgram(context, runtime, { ...name, stormHome });
+  // Many client programs need no cluster, so an ambiguous cluster is not an error.
+  const confFile = await findClientConfFile(context, runtime, {}).catch(() => null);
+  const code = await withJavaOutput(context, "", program.argv, (onEvent) =>
+    runJavaClient(
+      {
+        runtime,
+        labHome: getLabHome(),
+        signal: context.interrupted,
+        onEvent,
+      },
+      {
+        ...program,
+        jar: resolve(program.jar),
+        confFile,
+      },
+    ),
+  );
+  return code ?? exitCodes.interrupted;
+}

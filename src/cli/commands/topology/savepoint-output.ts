@@ -1,0 +1,74 @@
+/** Prints the progress of writing or restoring a savepoint. */
+import { escapeControls } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import type { SavepointProgress } from "../../../storm/submit/index.ts";
+import type { CommandContext } from "../../command.ts";
+
+const megabyte = 1024 * 1024;
+
+/** Updates a single line on a terminal. Otherwise prints a line at the start of each step. */
+export class SavepointProgressLine implements Disposable {
+  readonly #context: CommandContext;
+  #step: SavepointProgress["step"] | null = null;
+
+  constructor(context: CommandContext) {
+    this.#context = context;
+  }
+
+  show(progress: SavepointProgress): void {
+    const { stderr, globals } = this.#context;
+    if (globals.output !== "text") return;
+    const { step, detail } = describe(progress);
+    const { language } = globals;
+    if (stderr.interactive)
+      stderr.write(`\r\u001b[K${escapeControls(`${step[language]} ${detail[language]}`).slice(0, 78)}`);
+    else if (progress.step !== this.#step) stderr.write(`${step[language]}\n`);
+    this.#step = progress.step;
+  }
+
+  [Symbol.dispose](): void {
+    this.clear();
+  }
+
+  /** Removes the line from a terminal. */
+  clear(): void {
+    if (this.#step !== null && this.#context.stderr.interactive) this.#context.stderr.write("\r\u001b[K");
+    this.#step = null;
+  }
+}
+
+function describe(progress: SavepointProgress): { readonly step: Text; readonly detail: Text } {
+  switch (progress.step) {
+    case "pausing": {
+      const components = progress.components.join(", ");
+      return {
+        step: { en: "Waiting until the topology is at rest…", zh: "等待 topology 静止…" },
+        detail: { en: components, zh: components },
+      };
+    }
+    case "saving":
+      return {
+        step: { en: "The tasks are saving their states…", zh: "task 正在保存状态…" },
+        detail: formatEntries(progress.entries),
+      };
+    case "loading":
+      return {
+        step: { en: "The tasks are loading their states…", zh: "task 正在加载状态…" },
+        detail: formatEntries(progress.entries),
+      };
+    case "downloading":
+      return { step: { en: "Writing the file…", zh: "正在写文件…" }, detail: formatBytes(progress) };
+    case "uploading":
+      return { step: { en: "Uploading the savepoint…", zh: "正在上传 savepoint…" }, detail: formatBytes(progress) };
+  }
+}
+
+export function formatEntries(entries: number): Text {
+  const count = entries.toLocaleString("en-US");
+  return { en: `${count} ${entries === 1 ? "key" : "keys"}`, zh: `${count} 个 key` };
+}
+
+function formatBytes({ bytes, totalBytes }: { readonly bytes: number; readonly totalBytes: number }): Text {
+  const text = `${(bytes / megabyte).toFixed(1)} / ${(totalBytes / megabyte).toFixed(1)} MB`;
+  return { en: text, zh: text };
+}

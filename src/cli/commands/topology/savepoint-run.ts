@@ -1,0 +1,70 @@
+/** Runs `storm-lab savepoint`. */
+import { escapeControls, quoteTypedArg } from "../../../platform/base/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { NimbusClient } from "../../../storm/client/index.ts";
+import { openSavepointContext, type TakenSavepoint, takeSavepoint } from "../../../storm/submit/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
+import { checkConfForEngine, checkNames, createRetryReporter } from "../daemons/nimbus-call.ts";
+import { openClient } from "../shared/storm-conf.ts";
+import { printResult, warn } from "../shared/texts.ts";
+import type { savepointCommand } from "./savepoint.ts";
+import { formatEntries, SavepointProgressLine } from "./savepoint-output.ts";
+
+export async function runSavepoint(
+  context: CommandContext,
+  input: CommandInput<typeof savepointCommand>,
+): Promise<void> {
+  const { name } = input.args;
+  const { to = `${name}.savepoint`, kill, timeout } = input.options;
+  await checkNames([name]);
+  const { runtime, conf, ifOwn } = await openClient(context, input, "savepoint");
+  // Ctrl-C must not cancel the calls that resume the topology.
+  await using client = new NimbusClient({ runtime, conf, onRetry: createRetryReporter(context) });
+  await checkConfForEngine(context, ifOwn, client.calls);
+  const path = resolve(to);
+  const take = async () => {
+    using line = new SavepointProgressLine(context);
+    const signal = context.interrupted;
+    await using savepoints = openSavepointContext(
+      { runtime, client, signal, onProgress: (progress) => line.show(progress) },
+      conf,
+    );
+    return await takeSavepoint(savepoints, { name, path, kill, timeoutSecs: timeout });
+  };
+  const taken = await take();
+  const { language } = context.globals;
+  const foreign = taken.foreignComponents.join(", ");
+  if (foreign !== "") {
+    const text = {
+      en: `The savepoint lacks the states of ${foreign}, because they use your own classes. Back up their databases yourself.`,
+      zh: `savepoint 里没有 ${foreign} 的状态，因为它们是你自己的类。请自行备份它们的数据库。`,
+    };
+    warn(context, text[language]);
+  }
+  const lines = describe(name, to, taken, kill).map((text) => `${escapeControls(text[language])}\n`);
+  printResult(context, { name, path, isKilled: kill, ...taken }, lines.join(""));
+}
+
+function describe(name: string, file: string, { sections, bytes }: TakenSavepoint, isKilled: boolean): Text[] {
+  const size = `${Math.ceil(bytes / 1024).toLocaleString("en-US")} KB`;
+  const groups = Map.groupBy(sections, ({ component, kind, name: state }) =>
+    kind !== "trident" ? component : `${component} (${state})`,
+  );
+  const parts = [...groups].map(([title, own]): Text => {
+    const isPosition = own.every(({ kind }) => kind !== "bolt" && kind !== "trident");
+    const keys = formatEntries(own.reduce((sum, { entries }) => sum + entries, 0));
+    const content = isPosition ? { en: "its position", zh: "它的位置" } : keys;
+    return { en: `  ${title}: ${content.en}`, zh: `  ${title}：${content.zh}` };
+  });
+  const option = `${isKilled ? "" : "--replace "}--from ${quoteTypedArg(file)}`;
+  return [
+    { en: `Saved ${name} in ${file} (${size}).`, zh: `已把 ${name} 保存到 ${file}（${size}）。` },
+    ...parts,
+    isKilled
+      ? { en: `${name} is killed.`, zh: `${name} 已终止。` }
+      : { en: `${name} keeps running.`, zh: `${name} 继续运行。` },
+    { en: `To restore it, add ${option} when you submit it.`, zh: `要恢复它，请在提交时加上 ${option}。` },
+  ];
+}

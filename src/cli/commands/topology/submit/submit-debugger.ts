@@ -1,0 +1,121 @@
+/** Checks that a cluster supports `submit --debugger`, and prints the workers' debugger ports. */
+import { type ClusterLayout, getTraits, listClusterNames, loadCluster } from "../../../../../provision/index.ts";
+import {
+  commandValueError,
+  escapeControls,
+  quoteTypedArg,
+  type StormLabError,
+} from "../../../../platform/base/index.ts";
+import { createTranslator, type Text } from "../../../../platform/i18n/index.ts";
+import { detectEngine, type NimbusClient } from "../../../../storm/client/index.ts";
+import { debuggerKey, getDebuggerPort } from "../../../../storm/conf/index.ts";
+import type { SubmittedTopology } from "../../../../storm/submit/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { createProvisionContext } from "../../cluster/provision-context.ts";
+import type { ClientContext } from "../../shared/storm-conf.ts";
+import { describeAttaching } from "../debugger-option.ts";
+
+export interface DebuggerSubmission {
+  /** Additional `--conf` values. */
+  readonly overrides: readonly string[];
+  printPorts(topologies: readonly SubmittedTopology[], isJava: boolean): void;
+}
+
+interface Slot {
+  readonly host: string;
+  readonly port: number;
+}
+
+const texts = {
+  waiting: {
+    en: "worker {slot} waits for a debugger at 127.0.0.1:{port}",
+    zh: "worker {slot} 正在 127.0.0.1:{port} 等待调试器",
+  },
+  tunnel: { en: "first, in another terminal: {command}", zh: "先在另一个终端里运行：{command}" },
+  all: {
+    en: "tuples flow once you have attached to each worker; with -c topology.workers=1 there is only one",
+    zh: "连接过每个 worker 之后，tuple 才会流动；加上 -c topology.workers=1 就只有一个 worker",
+  },
+  unplaced: {
+    en: "each worker will wait for a debugger at 127.0.0.1 of its node: slot 6700 at port {port}, and so on",
+    zh: "每个 worker 都会在所在节点的 127.0.0.1 上等待调试器：slot 6700 对应端口 {port}，依此类推",
+  },
+} as const;
+
+/** Throws SL-COMMAND-VALUE for Apache's nimbus, and for a cluster in containers. */
+export async function prepareDebugger(
+  context: CommandContext,
+  { runtime, cluster }: ClientContext,
+  client: NimbusClient,
+): Promise<DebuggerSubmission> {
+  const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+  const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
+  const layout = isOwn ? await loadCluster(provisionContext, cluster) : null;
+  if (layout !== null && getTraits(layout.spec).createsMachines)
+    throw noDebuggerError({
+      en: "an IDE cannot connect to a container's loopback address",
+      zh: "IDE 连不上容器里的 loopback",
+    });
+  if ((await detectEngine(client.calls)) !== "storm-lab")
+    throw noDebuggerError({
+      en: "Apache's supervisor kills a worker that waits for a debugger",
+      zh: "Apache 的 supervisor 会结束等待调试器的 worker",
+    });
+  const { language, output } = context.globals;
+  return {
+    overrides: [`${debuggerKey}=true`],
+    printPorts: (topologies, isJava) => {
+      const slots = topologies.flatMap(({ info }) => info?.executors ?? []);
+      for (const line of describeDebuggerPorts(slots, layout, isJava, language))
+        (output === "text" ? context.stdout : context.stderr).write(`${escapeControls(line)}\n`);
+    },
+  };
+}
+
+/** `layout` is null for a cluster that `up` has not made. */
+function describeDebuggerPorts(
+  slots: readonly Slot[],
+  layout: ClusterLayout | null,
+  isJava: boolean,
+  language: keyof Text,
+): string[] {
+  const t = createTranslator(texts, language);
+  const byName = new Map(slots.map((slot) => [`${slot.host}:${slot.port}`, slot]));
+  if (byName.size === 0) return [t("unplaced", { port: String(getDebuggerPort(6700)) })];
+  const taken = new Set<number>();
+  const lines = [...byName].flatMap(([name, slot]) => {
+    const login = findSshArgs(layout, slot.host);
+    const remotePort = getDebuggerPort(slot.port);
+    // Each tunnel needs a distinct local port, because all hosts use the same slot ports.
+    let port = remotePort;
+    while (login !== null && taken.has(port)) port++;
+    taken.add(port);
+    const command = `ssh -N -L ${port}:127.0.0.1:${remotePort} ${login?.map(quoteTypedArg).join(" ")}`;
+    return [
+      t("waiting", { slot: name, port: String(port) }),
+      ...(login === null ? [] : [`  ${t("tunnel", { command })}`]),
+      `  ${describeAttaching(port, isJava)[language]}`,
+    ];
+  });
+  return byName.size > 1 ? [...lines, t("all")] : lines;
+}
+
+/** Returns null for a node on this machine. */
+function findSshArgs(layout: ClusterLayout | null, host: string): string[] | null {
+  if (layout === null ? /^(localhost$|127\.)/.test(host) : getTraits(layout.spec).sharesMachine) return null;
+  const spec = layout?.spec.hosts[layout.nodes.findIndex(({ name, address }) => host === name || host === address)];
+  if (spec === undefined) return [host];
+  const options = Object.entries({ "-p": spec.port, "-i": spec.identityFile, "-J": spec.proxyJump });
+  return [
+    ...options.flatMap(([flag, value]) => (value === undefined ? [] : [flag, String(value)])),
+    spec.user === undefined ? spec.host : `${spec.user}@${spec.host}`,
+  ];
+}
+
+function noDebuggerError(why: Text): StormLabError {
+  return commandValueError({
+    what: { en: "--debugger does not work on this cluster", zh: "这个集群不能使用 --debugger" },
+    why,
+    hint: { en: "debug the topology with local in place of submit", zh: "把 submit 换成 local 来调试这个 topology" },
+  });
+}

@@ -1,0 +1,145 @@
+/** Runs `storm-lab submit APP.jar CLASS`: it reads the options, and prints what `submitJar` reports. */
+
+import { createSite, listClusterNames, loadCluster } from "../../../../../provision/index.ts";
+import type { BuildOptions } from "../../../../java/build/index.ts";
+import { exitCodes } from "../../../../platform/base/index.ts";
+import { NimbusClient } from "../../../../storm/client/index.ts";
+import { type SubmitJarOptions, submitJar } from "../../../../storm/java/index.ts";
+import type { SubmittedTopology } from "../../../../storm/submit/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import type { CommandInput } from "../../../define-command.ts";
+import { refusedOptionError } from "../../../refused-options.ts";
+import { createProvisionContext } from "../../cluster/provision-context.ts";
+import { createRetryReporter } from "../../daemons/nimbus-call.ts";
+import { offerJdkIfMissing } from "../../shared/node-jdk-offer.ts";
+import { type ClientContext, openClient } from "../../shared/storm-conf.ts";
+import { getCommandTranslator, warn } from "../../shared/texts.ts";
+import { askForProgram, prepareJavaProgram } from "../java-build.ts";
+import { withJavaOutput } from "../java-traces.ts";
+import { readProgramSettings } from "../program-options.ts";
+import type { submitCommand } from "../submit.ts";
+import { prepareDebugger } from "./submit-debugger.ts";
+import { printNextCommands } from "./submit-output.ts";
+import { provideForJava, requireMysql } from "./submit-services.ts";
+
+/** `storm jar` handles these options itself. */
+const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxyUsername", "--proxyPassword"];
+
+const submitsItself = {
+  en: "a Java program names its topology, and submits it by itself",
+  zh: "Java 程序自己给 topology 取名并提交",
+};
+
+export async function runSubmitJar(
+  context: CommandContext,
+  input: CommandInput<typeof submitCommand>,
+  path: string,
+): Promise<number> {
+  const { options, rest } = input;
+  const notForJava = {
+    "--name": options.name,
+    "--inactive": options.inactive,
+    "--dry-run": options.dryRun,
+    "--fresh": options.fresh,
+    "--from": options.from,
+    "--accept-state-loss": options.acceptStateLoss,
+  };
+  for (const [flag, value] of Object.entries(notForJava))
+    if (value !== undefined && value !== false) throw refusedOptionError("Java", flag, { why: submitsItself });
+  for (const option of mavensOptions) {
+    if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
+  }
+  const { overrides, libraries } = readProgramSettings(input, path, true);
+  const program = await askForProgram(context, { command: "submit", path, argv: rest });
+  const opened = await openClient(context, input, "submit");
+  const { runtime, conf } = opened;
+  const signal = context.interrupted;
+  await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const debugging = options.debugger ? await prepareDebugger(context, opened, client) : null;
+  const topologies = await submitJavaProgram(context, opened, client, {
+    ...libraries,
+    path: program.path,
+    argv: program.argv,
+    overrides: [...overrides, ...(debugging?.overrides ?? [])],
+    wait: options.wait,
+    replace: options.replace ? () => true : undefined,
+    fetchJdk: options.fetchJdk,
+    sqlFiles: options.sql,
+    allowedHosts: options.allowHost,
+  });
+  if (signal.aborted) return exitCodes.interrupted;
+  const [first] = topologies;
+  if (first === undefined) return exitCodes.done;
+  debugging?.printPorts(topologies, true);
+  printNextCommands(context, first.name, options);
+  return exitCodes.done;
+}
+
+/** `path`: a jar, a source file or a folder. */
+export interface JavaSubmission
+  extends Omit<BuildOptions, "command">,
+    Pick<SubmitJarOptions, "overrides" | "replace" | "wait"> {
+  /** SQL files to load into the cluster's MySQL. Default: none. */
+  readonly sqlFiles?: readonly string[];
+  /** On a cluster with services, the program may connect to these other machines. Default: none. */
+  readonly allowedHosts?: readonly string[];
+  /** Installs a JDK on nodes without a suitable Java, without prompting. Default: false. */
+  readonly fetchJdk?: boolean;
+}
+
+/**
+ * Builds the program if need be, runs it, and prints what it reports.
+ * Returns its topologies; none after an interruption.
+ */
+export async function submitJavaProgram(
+  context: CommandContext,
+  opened: ClientContext,
+  client: NimbusClient,
+  submission: JavaSubmission,
+): Promise<readonly SubmittedTopology[]> {
+  const { runtime, cluster, file, isForwarded } = opened;
+  const nodesWithJdk = await offerJdkIfMissing(context, opened, client, { isAgreed: submission.fetchJdk === true });
+  const program = await prepareJavaProgram(context, runtime, { ...submission, command: "submit" });
+  const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+  const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
+  const layout = isOwn ? await loadCluster(provisionContext, cluster) : null;
+  const site = layout && createSite(provisionContext, layout);
+  const { sqlFiles = [], allowedHosts = [] } = submission;
+  requireMysql(layout, sqlFiles);
+  const result = await withJavaOutput(context, cluster, program.argv, (onEvent) =>
+    submitJar(
+      {
+        runtime,
+        client,
+        signal: context.interrupted,
+        labHome: provisionContext.home,
+        confFile: file,
+        isForwarded,
+        site,
+        nodesWithJdk,
+        openPrivateRuntime: () => context.openRuntime({ name: "submit", level: "error", keepsFilesPrivate: true }),
+        onEvent,
+      },
+      {
+        ...submission,
+        ...program,
+        provide:
+          layout === null || site === null
+            ? undefined
+            : (needs) =>
+                provideForJava(
+                  context,
+                  runtime,
+                  { layout, site },
+                  { needs, folder: program.workingFolder, sqlFiles, allowedHosts },
+                ),
+        // With JSON, standard output is only for the list of submitted topologies.
+        inheritStdout: context.globals.output === "text",
+      },
+    ),
+  );
+  if (result.status === "interrupted") return [];
+  if (result.topologies.length === 0)
+    warn(context, getCommandTranslator(context)("nothingSubmitted", { program: result.mainClass }));
+  return result.topologies;
+}

@@ -1,0 +1,195 @@
+/** Prints the progress of a submission, its worker assignment, and suggested next commands. */
+
+import { escapeControls, quoteTypedArg } from "../../../../platform/base/index.ts";
+import { createTranslator } from "../../../../platform/i18n/index.ts";
+import { describeScheduling } from "../../../../platform/i18n/storm-texts.ts";
+import type { ExecutorSummary } from "../../../../platform/wire/thrift/index.ts";
+import type { SubmitEvent, SubmittedTopology, TupleFlow } from "../../../../storm/submit/index.ts";
+import type { ComponentNames } from "../../../../storm/topology/index.ts";
+import type { ForeignAddon } from "../../../../storm/user-code/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { isInDashboard } from "../../../shell.ts";
+import type { ConfInput } from "../../shared/storm-conf.ts";
+import { getCommandTranslator, printText, warn } from "../../shared/texts.ts";
+import { printDryRun } from "./submit-dry-run.ts";
+import { printStateEvent } from "./submit-state.ts";
+
+const uploadBarColumns = 30;
+
+const flowTexts = {
+  awaitsTuples: {
+    en: "waiting until Storm reports the first tuples of {name}; this can take a minute",
+    zh: "正在等待 Storm 报告 {name} 的第一批 tuple；这可能需要一分钟",
+  },
+  tuplesFlow: { en: "tuples flow in {name}", zh: "{name} 里已有 tuple 在流动" },
+  tuplesIdle: {
+    en: "{name} runs without an error; Storm has counted no tuple yet",
+    zh: "{name} 正在运行，没有错误；Storm 还没有统计到 tuple",
+  },
+  tuplesUnknown: {
+    en: "not all workers of {name} have reported yet; look again with: storm-lab get-errors {name}",
+    zh: "{name} 还有 worker 没有报告；请稍后查看：storm-lab get-errors {name}",
+  },
+} as const;
+
+const firstBatchTexts = {
+  awaited: { en: "waiting for the first batch of {name}", zh: "正在等待 {name} 的第一个 batch" },
+  committed: {
+    en: "{name} has committed its first batch, so DRPC calls can query it",
+    zh: "{name} 已提交第一个 batch，可以用 DRPC 查询了",
+  },
+  missing: {
+    en: "{name} has committed no batch yet, so a DRPC call may find nothing; see: storm-lab status",
+    zh: "{name} 还没有提交任何 batch，DRPC 调用可能查不到数据；请查看：storm-lab status",
+  },
+} as const;
+
+/** `cluster` is the cluster's display name. */
+export function printSubmitEvent(context: CommandContext, cluster: string, event: SubmitEvent): void {
+  const translate = getCommandTranslator(context);
+  const { language } = context.globals;
+  switch (event.type) {
+    case "warning":
+      warn(context, event.text);
+      break;
+    case "featureLimited":
+      warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
+      break;
+    case "killed":
+      printText(context, `${translate("killedOld", { name: escapeControls(event.name) })}\n`);
+      break;
+    case "packageIncomplete":
+      warn(context, translate("packageIncomplete", { name: event.packageName }));
+      break;
+    case "foreignAddons":
+      warnAboutAddons(context, event.addons);
+      break;
+    case "waitingForName":
+      context.stderr.write(`${describeWaitForName(context, event.name)}\n`);
+      break;
+    case "uploadProgress":
+      drawUploadBar(context, event.sentBytes, event.totalBytes);
+      break;
+    case "programUploaded":
+      printText(context, `${translate("programCarried", { key: event.key })}\n`);
+      break;
+    case "programUnavailable":
+      warn(context, translate("programNotCarried"));
+      break;
+    case "waitingForTuples":
+      printText(
+        context,
+        `${createTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) })}\n`,
+      );
+      break;
+    case "firstBatch":
+      printText(
+        context,
+        `${createTranslator(firstBatchTexts, language)(event.state, { name: escapeControls(event.name) })}\n`,
+      );
+      break;
+    case "tupleFlow":
+      printTupleFlow(context, event.name, event.flow);
+      break;
+    case "dryRun":
+      printDryRun(context, event.topology);
+      break;
+    case "submitted":
+      printSubmitted(context, cluster, event.topology, event.names);
+      break;
+    default:
+      printStateEvent(context, event);
+  }
+}
+
+function printTupleFlow(context: CommandContext, name: string, flow: TupleFlow): void {
+  const translate = createTranslator(flowTexts, context.globals.language);
+  const values = { name: quoteTypedArg(name) };
+  if (flow === "unknown") warn(context, translate("tuplesUnknown", values));
+  else if (flow === "idle") printText(context, `${translate("tuplesIdle", values)}\n`);
+  else printText(context, `${context.globals.ascii ? "ok" : "✓"} ${translate("tuplesFlow", values)}\n`);
+}
+
+function printSubmitted(
+  context: CommandContext,
+  cluster: string,
+  { name, codeBytes: bytes, info }: SubmittedTopology,
+  names: ComponentNames,
+): void {
+  const { globals, stdout } = context;
+  const workers =
+    info === null ? [] : groupByWorker(info.executors, (id) => (globals.output === "text" ? names.getName(id) : id));
+  if (globals.output !== "text") {
+    const { id = null, status = null, sched_status: scheduling = null } = info ?? {};
+    stdout.write(`${JSON.stringify({ name, cluster, id, status, scheduling, codeBytes: bytes, workers })}\n`);
+    return;
+  }
+  const t = getCommandTranslator(context);
+  const size = Math.ceil(bytes / 1024);
+  stdout.write(
+    `${info === null ? t("submitted", { name, size, cluster }) : t("submittedAs", { name, size, cluster, id: info.id })}\n`,
+  );
+  for (const { place, executors } of workers) stdout.write(`  ${place}  ${executors.join("  ")}\n`);
+  const detail = info?.sched_detail;
+  const scheduling = describeScheduling(info?.sched_status, detail)[context.globals.language];
+  if (info !== null && workers.length === 0)
+    stdout.write(`  ${t("noWorkers", { reason: scheduling || t("notPlaced") })}\n`);
+  else if (detail?.isWithheld === true || detail?.failure !== undefined)
+    stdout.write(`  ! ${escapeControls(scheduling)}\n`);
+}
+
+function groupByWorker(
+  executors: readonly ExecutorSummary[],
+  getName: (id: string) => string,
+): { readonly place: string; readonly executors: string[] }[] {
+  const sorted = executors.toSorted((a, b) => a.executor_info.task_start - b.executor_info.task_start);
+  const formatExecutor = ({ component_id, executor_info: { task_start, task_end } }: ExecutorSummary) =>
+    `${getName(component_id)}[${task_start}-${task_end}]`;
+  const byAddress = [...Map.groupBy(sorted, ({ host, port }) => `${host}:${port}`)];
+  return byAddress
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([place, own]) => ({ place, executors: own.map(formatExecutor) }));
+}
+
+export function printNextCommands(context: CommandContext, topology: string, { config }: ConfInput["options"]): void {
+  if (isInDashboard()) return;
+  // `status` works only for a cluster that `up` created.
+  const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteTypedArg(topology)} -w 0`];
+  const commands = suggestions.map((suggestion) => context.formatCommand(`storm-lab ${suggestion}`));
+  const t = getCommandTranslator(context);
+  printText(context, `\n${t("next")}  ${commands.join("   ")}\n`);
+  const command = context.formatCommand(`storm-lab results ${quoteTypedArg(topology)} --watch`);
+  printText(context, `${t("resultsHint", { command })}\n`);
+}
+
+function describeWaitForName(context: CommandContext, topology: string): string {
+  const name = quoteTypedArg(topology);
+  const command = context.formatCommand(`storm-lab kill ${name} -w 0`);
+  return getCommandTranslator(context)("awaitsEnd", { name, command });
+}
+
+export function renderBar({ globals }: CommandContext, done: number, total: number): string {
+  const full = Math.round((total === 0 ? 1 : Math.min(1, done / total)) * uploadBarColumns);
+  return (globals.ascii ? "#" : "█").repeat(full).padEnd(uploadBarColumns);
+}
+
+/** Draws a progress bar on a terminal, and removes it when everything is sent. Elsewhere it prints nothing. */
+function drawUploadBar(context: CommandContext, sent: number, total: number): void {
+  const { globals, stderr } = context;
+  const t = getCommandTranslator(context);
+  if (!stderr.interactive || globals.output !== "text") return;
+  const bar = renderBar(context, sent, total);
+  const text = t("uploading", { bar, sent: Math.ceil(sent / 1024), total: Math.ceil(total / 1024) });
+  stderr.write(sent === total ? "\r\u001b[K" : `\r${text}`);
+}
+
+function warnAboutAddons(context: CommandContext, addons: readonly ForeignAddon[]): void {
+  const translate = getCommandTranslator(context);
+  for (const { name, systems, nodeSystem, install } of addons) {
+    warn(context, translate("foreignAddon", { name, systems: systems.join(", "), nodeSystem }));
+    if (install.length === 0) context.stderr.write(`  ${translate("addonBuild", { nodeSystem })}\n`);
+  }
+  // One command names all packages, since npm removes those that an earlier command has not saved.
+  const packages = addons.flatMap(({ install }) => install.map(quoteTypedArg)).join(" ");
+  if (packages !== "") context.stderr.write(`  ${translate("addonInstall", { packages })}\n`);
+}

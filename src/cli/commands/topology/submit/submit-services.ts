@@ -1,0 +1,175 @@
+/** Reports the services that a submitted topology needs, and prepares them on the cluster. */
+import {
+  type ClusterLayout,
+  createSite,
+  getClusterServices,
+  loadCluster,
+  type Site,
+} from "../../../../../provision/index.ts";
+import type { Mapping, Needs } from "../../../../java/index.ts";
+import { escapeControls, quoteTypedArg, suggestCommand, wrongUsageError } from "../../../../platform/base/index.ts";
+import { relative } from "../../../../platform/base/paths.ts";
+import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
+import type { Runtime } from "../../../../runtime/index.ts";
+import {
+  allServices,
+  getServiceAddress,
+  hasService,
+  listExternalServers,
+  type Service,
+  serviceTitles,
+} from "../../../../services/index.ts";
+import type { CommandContext } from "../../../command.ts";
+import { createProvisionContext } from "../../cluster/provision-context.ts";
+import { type ClientContext, findClusterByFile } from "../../shared/storm-conf.ts";
+import { getCommandTranslator, warn } from "../../shared/texts.ts";
+
+const texts = {
+  add: {
+    en: "To give the cluster what is missing, run {command}; then submit again with --replace.",
+    zh: "要给集群加上缺少的服务，请运行 {command}，再加上 --replace 重新提交。",
+  },
+  absent: {
+    en: "The program uses {titles}, which the cluster does not have. That is fine if the program has a server of its own.",
+    zh: "程序用到了 {titles}，而集群没有这些服务。如果程序有自己的服务器，这就没有问题。",
+  },
+  mapped: {
+    en: "The program's connections to {titles} are redirected to the cluster. Other hosts need --allow-host. Workers log each address.",
+    zh: "程序到 {titles} 的连接会被引到集群自己的服务。连接别的机器需要 --allow-host。worker 的日志会记下每个地址。",
+  },
+  external: {
+    en: "The program's connections to {title} on localhost are redirected to your own server at {address}.",
+    zh: "程序到 localhost 上 {title} 的连接会被引到你自己的服务器 {address}。",
+  },
+  unmapped: {
+    en: "On Apache Storm, the program's addresses are not redirected. The cluster's services are at {addresses}.",
+    zh: "在 Apache Storm 上，程序里的地址保持不变。集群的服务在 {addresses}。",
+  },
+} as const satisfies Catalogue;
+
+/** A cluster that `up` created. */
+interface OwnCluster {
+  readonly layout: ClusterLayout;
+  readonly site: Site;
+}
+
+export interface JavaNeeds {
+  readonly needs: Needs;
+  /** The project folder, or null if there is no project. */
+  readonly folder: string | null;
+  readonly sqlFiles: readonly string[];
+  readonly allowedHosts: readonly string[];
+}
+
+/** Prepares the cluster for a Java program, and returns the redirections for the program's server addresses. */
+export async function provideForJava(
+  context: CommandContext,
+  runtime: Runtime,
+  { layout, site }: OwnCluster,
+  { needs, folder, sqlFiles, allowedHosts }: JavaNeeds,
+): Promise<Mapping> {
+  const own = getClusterServices(layout).services;
+  const external = listExternalServers(layout.spec.services).map(({ name, address }) => ({ name, address }));
+  const present = [...own, ...external.map(({ name }) => name)];
+  const { checkNeeds } = await import("../../../../java/index.ts");
+  const { language } = context.globals;
+  const t = createTranslator(texts, language);
+  const print = (line: string) => context.stderr.write(`${escapeControls(line)}\n`);
+  const formatTitles = (services: readonly Service[]) => services.map((each) => serviceTitles[each]).join(", ");
+  // Files on other machines cannot be checked.
+  const report = await checkNeeds(runtime, site.sharesDownloads ? needs : { ...needs, files: [] }, present, folder);
+  for (const text of report.warnings) warn(context, escapeControls(text[language]));
+  if (report.wanted.length > 0) {
+    print(t("absent", { titles: formatTitles(report.wanted) }));
+    print(t("add", { command: context.formatCommand(`storm-lab ${formatUp([...own, ...report.wanted])}`) }));
+  }
+  const [database] = needs.databases;
+  if (own.includes("mysql") && (database !== undefined || sqlFiles.length > 0)) {
+    const client = await site.openServices();
+    const unloaded = sqlFiles.length === 0 ? report.sqlFiles : [];
+    if (unloaded.length > 0 && database !== undefined && !(await client.hasDatabase(database)))
+      for (const path of unloaded)
+        print(getCommandTranslator(context)("hasSqlFile", { file: quoteTypedArg(relative(".", path)) }));
+    await loadFiles(context, runtime, site, sqlFiles, needs.databases);
+  }
+  // Apache's supervisors do not start the agent.
+  const canMap = layout.spec.engine === "storm-lab";
+  if (canMap) {
+    if (own.length > 0) print(t("mapped", { titles: formatTitles(own) }));
+    for (const { name, address } of external) print(t("external", { title: serviceTitles[name], address }));
+  } else if (present.length > 0 && needs.servers.length > 0) {
+    const addresses = [...own.map(getServiceAddress), ...external.map(({ address }) => address)];
+    print(t("unmapped", { addresses: addresses.join(", ") }));
+  }
+  const [zooKeeper] = layout.zooKeepers.map(({ host, clientPort }) => `${host}:${clientPort}`);
+  return {
+    services: canMap ? own : [],
+    external: canMap ? external : [],
+    zooKeeper,
+    allowedHosts,
+    ownsMysql: own.includes("mysql"),
+  };
+}
+
+/** Prepares the cluster for a TypeScript topology. `topics` are the topics that it reads from Kafka on loopback. */
+export async function provideForTypeScript(
+  context: CommandContext,
+  opened: ClientContext,
+  topics: readonly string[],
+  sqlFiles: readonly string[],
+): Promise<void> {
+  const { runtime } = opened;
+  const cluster = await findOwnCluster(context, opened);
+  requireMysql(cluster?.layout ?? null, sqlFiles);
+  if (cluster === null) return;
+  const { layout, site } = cluster;
+  await loadFiles(context, runtime, site, sqlFiles, []);
+  if (getClusterServices(layout).services.includes("kafka")) await (await site.openServices()).createTopics(topics);
+}
+
+/** Throws SL-USAGE if SQL files are given but the cluster has no MySQL. `layout` is null unless `up` created it. */
+export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly string[]): void {
+  const services = layout === null ? [] : getClusterServices(layout).services;
+  if (sqlFiles.length === 0 || services.includes("mysql")) return;
+  throw wrongUsageError({
+    what: {
+      en: "--sql needs a cluster with MySQL, and storm-lab runs none for this one",
+      zh: "--sql 需要带 MySQL 的集群，而 storm-lab 没有为这个集群运行 MySQL",
+    },
+    why: {
+      en: "storm-lab loads files only into a MySQL that up has started with --with",
+      zh: "storm-lab 只把文件载入由 up 的 --with 启动的 MySQL",
+    },
+    hint:
+      layout === null || hasService(layout.spec.services, "mysql")
+        ? {
+            en: "load the file with your server's own client, and leave --sql out",
+            zh: "用你的服务器自己的客户端载入文件，并去掉 --sql",
+          }
+        : suggestCommand(`storm-lab ${formatUp([...services, "mysql"])}`),
+  });
+}
+
+async function findOwnCluster(context: CommandContext, { runtime, file }: ClientContext): Promise<OwnCluster | null> {
+  const name = file === null ? null : findClusterByFile(file);
+  if (name === null) return null;
+  const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+  const layout = await loadCluster(provisionContext, name);
+  return { layout, site: createSite(provisionContext, layout) };
+}
+
+async function loadFiles(
+  context: CommandContext,
+  runtime: Runtime,
+  site: Site,
+  paths: readonly string[],
+  databases: readonly string[],
+): Promise<void> {
+  const { readSqlFiles } = await import("../../../../services/servers.ts");
+  const { prepareDatabases } = await import("../../shared/run-services.ts");
+  await prepareDatabases(context, await site.openServices(), await readSqlFiles(runtime, paths), databases);
+}
+
+function formatUp(services: readonly Service[]): string {
+  return `up --with ${allServices.filter((each) => services.includes(each)).join(",")}`;
+}

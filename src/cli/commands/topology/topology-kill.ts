@@ -1,0 +1,67 @@
+/** `storm-lab kill NAME…` kills topologies, with Storm's options. */
+
+import { exitCodes, getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
+import { defineCommand } from "../../define-command.ts";
+import { checkNames, withNimbus } from "../daemons/nimbus-call.ts";
+import { integer } from "../shared/option-values.ts";
+import { clientOptions } from "../shared/storm-conf.ts";
+import { printText } from "../shared/texts.ts";
+
+export const killCommand = defineCommand({
+  name: "kill",
+  examples: [
+    ["kill word-count", { en: "after the message timeout", zh: "等消息超时之后" }],
+    ["kill word-count -w 0", { en: "at once", zh: "立即" }],
+  ],
+  summary: {
+    en: "kill topologies: their spouts stop, pending tuples finish, then their workers end",
+    zh: "终止 topology：spout 先停，处理完在途的 tuple，再结束 worker",
+  },
+  description: {
+    en: "Without --wait-time-secs the wait is the topology's message timeout.",
+    zh: "没有 --wait-time-secs 时，等待时间为 topology 的消息超时。",
+  },
+  args: [
+    { name: "<names...>", summary: { en: "the topologies' names", zh: "topology 的名字" }, completes: "topology" },
+  ],
+  options: [
+    ...clientOptions,
+    {
+      flags: "-w, --wait-time-secs <seconds>",
+      type: integer(0),
+      summary: {
+        en: "how long the workers run after the spouts have stopped",
+        zh: "从 spout 停止到 worker 结束的秒数",
+      },
+    },
+    {
+      flags: "-i, --ignore-errors",
+      summary: { en: "continue with the next topology if one cannot be killed", zh: "某一个无法终止时，继续下一个" },
+    },
+  ],
+  run: async (context, input) => {
+    const names = input.args.names;
+    await checkNames(names);
+    const wait = input.options.waitTimeSecs;
+    const killed: string[] = [];
+    await withNimbus(context, input, "kill", async (calls) => {
+      for (const name of names) {
+        try {
+          await calls.killTopologyWithOpts({ name, options: { wait_secs: wait } });
+          killed.push(name);
+          printText(
+            context,
+            { en: `Killed topology: ${name}\n`, zh: `已终止 topology：${name}\n` }[context.globals.language],
+          );
+        } catch (error) {
+          if (!input.options.ignoreErrors) throw error;
+          const code = isStormLabError(error) ? `${error.code} ` : "";
+          const what = isStormLabError(error) ? error.messages.what[context.globals.language] : getErrorMessage(error);
+          context.stderr.write(`${code}${what}\n`);
+        }
+      }
+    });
+    if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify({ killed })}\n`);
+    return killed.length === names.length ? exitCodes.done : exitCodes.partlyDone;
+  },
+});
