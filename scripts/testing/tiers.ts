@@ -58,7 +58,11 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   // Labs, classes and `check`.
   [
     "full",
-    ["interop/labs/java-forms", "interop/labs/java-homework", ...inFolder("e2e", "part-labs class check-command")],
+    [
+      "interop/check/java-corpus",
+      ...inFolder("interop/labs", "java-forms java-homework"),
+      ...inFolder("e2e", "part-labs class check-command"),
+    ],
   ],
   // Local runs, the diagnosis and the daemons.
   ["full", ["web/one-diagnosis", "sim/storm/health/healthy-cluster"]],
