@@ -8,21 +8,27 @@ import { getLineNumber, type Rule, walk } from "../rule.ts";
 const ownLimitMaxMs = 9999;
 
 /** The index of the limit among the arguments of each function and method that waits in real time. */
-const functions: Readonly<Record<string, number>> = { deadline: 1, eventually: 1, outputOf: 1 };
-const methods: Readonly<Record<string, number>> = { line: 1, exit: 0, assertExit: 1, timeout: 0, setDefaultTimeout: 0 };
+const functions: Readonly<Record<string, number>> = { withDeadline: 1, eventually: 1, waitForOutput: 1 };
+const methods: Readonly<Record<string, number>> = {
+  waitForLine: 1,
+  exit: 0,
+  assertExit: 1,
+  timeout: 0,
+  setDefaultTimeout: 0,
+};
 
 export const testRules: readonly Rule[] = [
   {
     name: "takes its time limits from test/kit/timeouts.ts, if it is a test",
     check: (file) => (file.path.startsWith("test/") ? findOwnLimits(file) : []),
     bad: [
-      ["test/e2e/a.test.ts", 'deadline(done, 10_000, "the end");'],
+      ["test/e2e/a.test.ts", 'withDeadline(done, 10_000, "the end");'],
       ["test/e2e/a.test.ts", "const stepMs = 60_000;\nchild.assertExit(0, 2 * stepMs);"],
       ["test/e2e/a.test.ts", 'it("x", { timeout: seconds * 1000 + 300_000 }, f);'],
       ["test/e2e/a.test.ts", "child.exit(2 * timeouts.command);"],
     ],
     good: [
-      ["test/e2e/a.test.ts", 'deadline(done, timeouts.command, "the end");\ndeadline(never, 50, "nothing");'],
+      ["test/e2e/a.test.ts", 'withDeadline(done, timeouts.command, "the end");\nwithDeadline(never, 50, "nothing");'],
       ["test/e2e/a.test.ts", 'it("x", { timeout: seconds * 1000 + timeouts.job }, f);'],
       ["test/sim/storm/nimbus/a.test.ts", 'stage.eventually(isGone, 10_000, "virtual time");'],
     ],
