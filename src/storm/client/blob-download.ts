@@ -4,7 +4,10 @@ import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
 export type BlobDownload = Awaited<ReturnType<typeof downloadBlob>>;
 
-/** Rejects with KeyNotFoundException if the blob is missing. Reading may stop early: nimbus drops the session. */
+/**
+ * Starts the download of a blob. Rejects with KeyNotFoundException if the blob is missing. The caller need not read all
+ * chunks, because nimbus expires idle download sessions.
+ */
 export async function downloadBlob(client: NimbusClient, key: string) {
   const calls = await client.getPinnedCalls();
   const { version, session, data_size } = await calls.beginBlobDownload({ key });

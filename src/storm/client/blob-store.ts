@@ -94,13 +94,13 @@ export async function hasLocalBlobStore(calls: NimbusCalls): Promise<boolean> {
 }
 
 /**
- * Reads entries such as `u:alice:rw,o::r`. Returns null if the text has another form.
- * Source: BlobStoreAclHandler.parseAccessControl.
+ * Parses ACL entries such as `u:alice:rw,o::r`. Returns null if the text has another form. Source:
+ * BlobStoreAclHandler.parseAccessControl.
  */
 export function parseAcl(text: string): AccessControl[] | null {
   const acl: AccessControl[] = [];
   for (const entry of text.split(",")) {
-    // Storm also takes `NAME:ACCESS` for a user, and `ACCESS` for everybody.
+    // Storm also accepts two short forms: `NAME:ACCESS` for a user, and `ACCESS` for everyone.
     const parts = entry.trim().split(":");
     const [letters = "", name = "", type = parts.length === 1 ? "o" : "u"] = parts.toReversed();
     const isUser = /^u(ser)?$/i.test(type);

@@ -31,7 +31,7 @@ export async function keepBlob(
 
 async function isBlobComplete(calls: NimbusCalls, key: string): Promise<boolean> {
   try {
-    // Try a download, because a blob's metadata exists before its content does.
+    // Test for the blob by starting a download, because its metadata exists before its content does.
     await calls.beginBlobDownload({ key });
     return true;
   } catch (error) {

@@ -169,7 +169,7 @@ function getSeriesColour(index: number): string {
   return curveColours[index % curveColours.length] ?? "";
 }
 
-/** Returns the next number that is easy to read on an axis. */
+/** Rounds a value up to a number that makes a good axis label, such as 137 to 150. */
 export function roundUpForAxis(value: number): number {
   const unit = 10 ** Math.floor(Math.log10(value));
   return unit * ([1, 1.5, 2, 2.5, 3, 4, 5, 7.5].find((factor) => factor * unit >= value) ?? 10);

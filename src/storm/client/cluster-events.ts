@@ -30,7 +30,10 @@ export const clusterEventTexts = {
   error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
 } as const;
 
-/** An unknown event is shown by its name. For a supervisor, `formatAddress` is called without a port. */
+/**
+ * Describes an event in one sentence. An unknown event is shown by its name. `formatAddress` gets a null port for the
+ * address of a supervisor.
+ */
 export function formatClusterEvent(
   clusterEvent: UiClusterEvent,
   t: (

@@ -13,7 +13,7 @@ export interface DRPCCounts {
 
 const timeoutMs = 5000;
 
-/** `port`: `drpc.http.port`. Rejects with NetError when the server does not respond. */
+/** Fetches the counts from the server's `drpc.http.port`. Rejects with NetError if the server does not respond. */
 export async function fetchDrpcCounts(
   runtime: Runtime,
   host: string,

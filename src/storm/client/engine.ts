@@ -20,7 +20,7 @@ export async function fetchJavaEngineInfo(calls: NimbusCalls) {
   const conf = JSON.parse(await calls.getNimbusConf()) as Readonly<Record<string, string | null>>;
   return {
     engine: Object.hasOwn(conf, ownNimbusKey) ? "storm-lab" : "apache-storm",
-    /** Lists the Java version of each node if no node can run Java topologies. */
+    /** If no node can run Java topologies, a text that lists each node's Java version. Otherwise null. */
     whyNoJava: conf[noJavaReasonKey] ?? null,
     hostsWithoutJava: [conf[hostsWithoutJavaKey] ?? []].flat(),
     oldestJava: Number(conf[oldestJavaKey]) || null,
@@ -34,7 +34,10 @@ export async function fetchNodeSystems(calls: NimbusCalls): Promise<readonly str
   return (JSON.parse(await calls.getNimbusConf()) as { readonly [nodeSystemsKey]?: string[] })[nodeSystemsKey] ?? [];
 }
 
-/** `conf` is the topology's configuration as nimbus reports it. All of Apache Storm's workers are Java processes. */
+/**
+ * Returns true if a topology's workers are Java processes, which is always the case on Apache Storm. `conf` is the
+ * topology's configuration as nimbus reports it.
+ */
 export function hasJavaWorkers(conf: Readonly<Record<string, unknown>>): boolean {
   return conf[workerKindKey] !== "Node";
 }

@@ -69,7 +69,7 @@ export async function exchangeHttp(runtime: Runtime, exchange: HttpExchange): Pr
   }
 }
 
-/** A function, so that TypeScript does not narrow `aborted`, which can change during an await. */
+/** This check is a function so that TypeScript does not narrow `aborted`, which can change during an await. */
 function hasEnded(signal: AbortSignal | undefined): boolean {
   return signal?.aborted === true;
 }

@@ -28,8 +28,9 @@ export function labelLinearBolt(bytes: Uint8Array): string | undefined {
 }
 
 /**
- * Labels a Trident source after its stream or DRPC function, and a bolt after its user-given name, state, classes or
- * last field, in that order. Returns an empty string for other components.
+ * Returns a readable label for a Trident component, or an empty string if none is found. A source is named after its
+ * stream or DRPC function. A bolt is named after the first of these that exists: the name that the user gave it, its
+ * state, the classes of its operations, or its last output field.
  */
 export function labelTridentComponent(bytes: Uint8Array): string {
   const root = parseJavaObject(bytes);

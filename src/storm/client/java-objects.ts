@@ -31,7 +31,7 @@ const tags = {
 } as const;
 const header = 0xaced0005;
 const firstHandle = 0x7e0000;
-/** SC_WRITE_METHOD and SC_BLOCK_DATA. */
+/** The class descriptor flags SC_WRITE_METHOD and SC_BLOCK_DATA, which mean that a class writes custom data. */
 const hasItems = 0x01 | 0x08;
 const primitiveBytes: Readonly<Record<string, number>> = { B: 1, Z: 1, C: 2, S: 2, F: 4, I: 4, D: 8, J: 8 };
 /** Bounds the time and the memory for a component that carries much data. */
@@ -42,7 +42,7 @@ export function parseJavaObject(bytes: Uint8Array): JavaValue {
   try {
     return new ObjectReader(Buffer.from(bytes)).read();
   } catch {
-    // Best effort: the graph then shows Storm's id.
+    // Best effort: without the parsed object, the graph labels the component with its Storm id.
     return null;
   }
 }

@@ -4,7 +4,10 @@ import { ComponentNames, readComponentLabel } from "../topology/index.ts";
 import { labelLinearBolt, labelTridentComponent } from "./java-labels.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
-/** Takes the result of `getTopology` or `getUserTopology`. An id that the user chose is used as the name. Pure. */
+/**
+ * Derives the component names from the result of `getTopology` or `getUserTopology`. If the user chose a component's
+ * id, that id is its name.
+ */
 export function nameComponents({ spouts, bolts }: Pick<StormTopology, "spouts" | "bolts">): ComponentNames {
   const labelJava = (id: string, bytes: Uint8Array | undefined) => {
     if (bytes === undefined) return undefined;

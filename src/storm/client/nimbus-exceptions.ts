@@ -30,7 +30,7 @@ export function translateException(error: unknown, method: string, args: NamingA
     return KeyAlreadyExistsException.error(error.value, {
       what: { en: `the blob "${key}" already exists`, zh: `blob "${key}" 已经存在` },
     });
-  // In this method, `id` is a supervisor id.
+  // The `id` argument is a topology id, except in `getSupervisorPageInfo`, where it is a supervisor id.
   const topology = method === "getSupervisorPageInfo" ? undefined : (args.name ?? args.id);
   if (topology !== undefined && NotAliveException.is(error))
     return NotAliveException.error(error.value, {

@@ -25,10 +25,13 @@ export function isHiddenId(id: string): boolean {
   return isSystemId(id) || (isCoordinationId(id) && !isBatchCoordinatorId(id));
 }
 
-/** Omits the system's components and streams. Trident runs a source in a bolt, which becomes a spout here. */
+/**
+ * Returns the graph without system components and streams. Trident runs each source inside a bolt; such a bolt is shown
+ * as a spout.
+ */
 export function toUserGraph(graph: UiGraph): UiGraph {
   const isOwn = (id: string) => !isSystemId(id) && !isCoordinationId(id);
-  // LinearDRPCTopologyBuilder announces each request to its last bolt, so that the bolt responds even without input.
+  // The `id` stream of LinearDRPCTopologyBuilder carries no data. It only announces each request to the last bolt.
   const isData = (from: string, stream: string) =>
     isOwn(from) && isOwn(stream) && !(from === "prepare-request" && stream === "id");
   const nodes = Object.entries(graph)
@@ -75,7 +78,9 @@ export function describeNode(pipeline: UiPipeline | null, id: string, language: 
   return { label, details: details.filter((line) => line !== "") };
 }
 
-/** Shortens Thrift's name of a grouping, and marks an edge whose rate counts partial results. */
+/**
+ * Returns the label of an edge: the grouping's name, plus a note if the sender combines records into partial results.
+ */
 export function describeGrouping(
   pipeline: UiPipeline | null,
   from: string,

@@ -9,9 +9,9 @@ interface Step {
 }
 
 interface Sample extends Step {
-  /** True for the first value, which was seen at some time between two steps. */
+  /** True for a counter's first sample. Its time is when polling began, and not when the counter increased. */
   readonly isFirst?: boolean;
-  /** Null if no whole step has been seen yet. */
+  /** The rate per second, or null until a full interval between two increases has been observed. */
   readonly rate: number | null;
   /** The earlier steps, oldest first. */
   readonly earlier: readonly Step[];
@@ -29,7 +29,10 @@ const windowMs = 7500;
 export class Rates {
   readonly #seen = new Map<string, Sample>();
 
-  /** Records a counter's current value, and returns its rate. Returns null until a whole step has been seen. */
+  /**
+   * Records a counter's current value, and returns its rate. Returns null until a full interval between two increases
+   * has been observed.
+   */
   add(key: string, value: number, nowMs: number): number | null {
     const before = this.#seen.get(key);
     if (before === undefined || value < before.value) {

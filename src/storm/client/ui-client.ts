@@ -33,7 +33,7 @@ export interface UiClientOptions {
   readonly runtime: Runtime;
   /** The daemon's address, such as `http://127.0.0.1:8080`. */
   readonly url: string;
-  /** `storm-lab.ui.token`. A daemon that listens beyond this machine requires it for every change. */
+  /** The value of `storm-lab.ui.token`. A daemon that is reachable from other machines requires it for all changes. */
   readonly token?: string | null;
   /** The response timeout. Default: 10 s, because the daemon has to call nimbus. */
   readonly timeoutMs?: number;
@@ -134,10 +134,7 @@ export class UiClient {
     return JSON.parse((await this.#exchange("POST", buildTarget(path, {}), { ...sent, signal })).text);
   }
 
-  /**
-   * Returns a part of a log: `log` or `daemonlog` with `file`, `host`, `start`, `length` and `grep`.
-   * Rejects like `get`.
-   */
+  /** Fetches a part of a log. The query accepts `file`, `host`, `start`, `length` and `grep`. Rejects like `get`. */
   async log(path: "log" | "daemonlog", { query = {}, signal }: UiRequestOptions): Promise<UiLogText> {
     const { text, head } = await this.#exchange("GET", buildTarget(path, query), { signal });
     const getNumberHeader = (name: string) => Number(head.headers.get(name) ?? 0);

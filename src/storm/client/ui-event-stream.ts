@@ -25,7 +25,7 @@ export interface UiEventStream extends AsyncDisposable {
 const firstRetryMs = 1000;
 /** The maximum delay between attempts to reconnect. */
 const retryMsMax = 5000;
-/** Large enough for the snapshot of any classroom cluster. */
+/** The maximum length of one event. It is large enough for the snapshot of any classroom cluster. */
 const eventLengthMax = 32 * 1024 * 1024;
 
 export function subscribeToUiEvents(

@@ -5,21 +5,21 @@ import { stormDistFiles } from "./node-paths.ts";
 
 const buckets = 1024;
 
-/** Everybody may read and write, like Storm's BlobStoreAclHandler.DEFAULT where security is off. */
+/** The default ACL, which lets everyone read and write, like Storm's BlobStoreAclHandler.DEFAULT without security. */
 export const defaultBlobMeta: SettableBlobMeta = {
   acl: [{ type: "OTHER", name: "", access: 7 }],
   replication_factor: 1,
 };
 
 /**
- * Returns the folder with a blob's file `data`. `root`: the store's folder.
- * `name`: `data_KEY` for the bytes, or `meta_KEY`.
+ * Returns the folder that contains a blob's `data` file. `root` is the blob store's folder. `name` is `data_KEY` for
+ * the blob's content, or `meta_KEY` for its metadata.
  */
 export function getBlobFolder(root: string, name: string): string {
   return `${root}/${Math.abs(hashString(name)) % buckets}/${name}`;
 }
 
-/** Returns Storm's name for the blob with one of a topology's `stormDistFiles`. */
+/** Returns the blob key under which Storm stores a topology's file. `file` is one of `stormDistFiles`. */
 export function getTopologyBlobKey(topologyId: string, file: string): string {
   return `${topologyId}-${file}`;
 }

@@ -45,8 +45,8 @@ export async function readSupervisorNodes(client: ZooKeeperClient, root: string)
 }
 
 /**
- * Returns the time of ZooKeeper's leader, by creating a node and deleting it again.
- * Returns null if there is no such root. Throws SL-ZK-NO-AUTH.
+ * Reads the clock of ZooKeeper's leader from the creation time of a temporary znode. Returns null if `root` does not
+ * exist. Throws SL-ZK-NO-AUTH.
  */
 export async function readZooKeeperTime(client: ZooKeeperClient, root: string): Promise<number | null> {
   const path = new Paths(root).root;

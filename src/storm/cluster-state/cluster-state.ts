@@ -47,7 +47,10 @@ export interface ClusterStateOptions {
   readonly connectionTimeoutMs: number;
   /** See `ZooKeeperClientOptions`. Default: false. */
   readonly skipsSlowServers?: boolean;
-  /** The credentials that own new nodes, which are read-only for others. If the list is empty, anyone may write. */
+  /**
+   * The credentials of this client. Other clients can only read the nodes that it creates. If the list is empty, anyone
+   * may write to them.
+   */
   readonly auth?: readonly AuthInfo[];
   /**
    * If true, an unreadable node throws SL-STATE-VALUE, so that callers can keep their previous value. Default: skip it.
@@ -70,7 +73,7 @@ export interface BlobHolder {
 
 /** How many errors of a component are kept, as in Storm. */
 const errorsKept = 10;
-/** How often a node that this process maintains is checked, in addition to each change of its value. */
+/** The interval at which this process checks its ephemeral nodes, and restores them if necessary. */
 const keptEveryMs = 10_000;
 
 /** Starts connecting immediately. If no server is reachable, later calls fail after `connectionTimeoutMs`. */
@@ -130,7 +133,10 @@ export class ClusterState implements AsyncDisposable {
     for (const name of [...baseNodes, ...otherNodes]) await this.#znodes.deleteTree(this.#paths.base(name));
   }
 
-  /** Deletes a topology whose code is lost, because no nimbus can become leader to kill it. Its state is kept. */
+  /**
+   * Deletes a topology whose code is lost, but keeps its state. A normal kill is impossible in this case, because a
+   * nimbus becomes the leader only if it has the code of every topology.
+   */
   async forgetTopology(id: string, blobKeys: readonly string[]): Promise<void> {
     const writes = new LeaderWrites(this.#znodes, this.#paths);
     await writes.removeStorm(id);
@@ -334,7 +340,7 @@ export class ClusterState implements AsyncDisposable {
     return this.#kept.keep(this.#paths.nimbus(nimbusId), keptEveryMs, () => encodeValue(NimbusSummary, summary));
   }
 
-  /** Announces that a nimbus has this version of a blob, and no other. */
+  /** Announces that a nimbus has this version of a blob, and withdraws its announcements of other versions. */
   async keepBlob(key: string, nimbusId: string, version: number): Promise<PersistentNode> {
     const path = this.#paths.blobHolder(key, nimbusId, version);
     for (const holder of await this.listBlobHolders(key)) {

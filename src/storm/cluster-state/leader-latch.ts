@@ -150,8 +150,8 @@ export class LeaderLatch {
   }
 
   /**
-   * Watches the predecessor of the last candidate in the list. The leader watches its own node, in case someone deletes
-   * it. Returns null if the queue has changed.
+   * Sets a watch on the candidate ahead of this nimbus, whose own node is last in `queue`. The leader has no such
+   * candidate, so it watches its own node for deletion. Returns the watched node, or null if the queue has changed.
    */
   async #watchBefore(session: ZooKeeperSession, queue: readonly string[]): Promise<string | null> {
     for (const [index, name] of [...queue.slice(0, -1).reverse(), ...queue.slice(-1)].entries()) {
@@ -260,8 +260,8 @@ export class Leadership {
   readonly #session: ZooKeeperSession;
   readonly #lost = new AbortController();
   /**
-   * `AbortSignal.any` is not used: Node would keep its signals and their listeners until they are aborted,
-   * which in a simulated crash never happens.
+   * This listener replaces `AbortSignal.any`, which would leak memory: Node keeps such signals and their listeners
+   * until they are aborted, and a simulated crash never aborts them.
    */
   readonly #sessionEnded = () => this.#lost.abort();
 

@@ -106,7 +106,7 @@ export class LeaderWrites {
       const both = await this.#znodes.transact([base, assignment]);
       if (both === null) return;
       if (both.error === "SL-ZK-NOT-EMPTY") {
-        // Neither node normally has children, so someone must have created them manually.
+        // Neither node normally has children. Delete the children that someone created manually, and retry.
         await this.#znodes.deleteBelow(both.failed === 0 ? base.path : assignment.path);
         continue;
       }

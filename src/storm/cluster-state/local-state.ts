@@ -25,9 +25,9 @@ export class LocalState {
   readonly #directory: string;
   readonly #synced: boolean;
   #made = false;
-  /** The result of the last successful `put`. Only this process writes, so it need not read its own files again. */
+  /** The result of the last successful `put`. It saves rereading the files, which no other process writes. */
   #written: StoredState | null = null;
-  /** A complete version never changes, so a reader that polls need not read it again. */
+  /** Caches the last version that was read. This is safe because a complete version never changes. */
   #lastRead: { readonly version: number; readonly parts: Parts } | null = null;
   /** Serializes updates, because each version contains all keys. */
   readonly #queue = new SerialQueue();

@@ -67,13 +67,13 @@ export class NodePaths {
     return `${this.worker(workerId)}/heartbeats`;
   }
 
-  /** The logs of every worker that has had the slot. */
+  /** Returns the log folder of a slot, which all of the topology's workers on that port share. */
   artifacts(topologyId: string, port: number): string {
     return getArtifactsPath(this.logs, topologyId, port);
   }
 }
 
-/** The folder with the logs of every worker that has had the slot. `logDir`: `storm.log.dir`. */
+/** Returns the log folder that all of a topology's workers on one port share. `logDir` is `storm.log.dir`. */
 export function getArtifactsPath(logDir: string, topologyId: string, port: number): string {
   return `${logDir}/workers-artifacts/${topologyId}/${port}`;
 }

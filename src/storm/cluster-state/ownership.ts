@@ -19,9 +19,9 @@ export function getOwnerAclOptions({ auth = [] }: { readonly auth?: readonly Aut
 }
 
 /**
- * Revokes write access from other clients: first on the folders, then on nimbus's nodes below them, and last on the
- * root, so that a protected root implies that the job is complete. Skips ephemeral nodes, and the nodes of workers,
- * which may lack the password.
+ * Revokes other clients' write access to Storm's top-level znodes, and to the nodes that nimbus writes below them. The
+ * root is changed last, so a protected root shows that the job is complete. Ephemeral nodes are skipped, and so are the
+ * nodes of workers, because workers may lack the password.
  */
 export async function takeOver(client: ZooKeeperClient, paths: Paths): Promise<void> {
   if (paths.root === "" || (await isClosed(client, paths.root))) return;

@@ -114,7 +114,7 @@ export class Paths {
     return `${this.base("profilerconfigs")}/${topologyId}`;
   }
 
-  /** Each request has its node; a later request for the same action replaces it. */
+  /** Returns the znode of a profiling request. A later request for the same worker and action replaces it. */
   profilerConfig(topologyId: string, { nodeInfo, action }: ProfileRequestKey): string {
     return `${this.profilerConfigs(topologyId)}/${nodeInfo.node}_${[...nodeInfo.port][0]}_${action}`;
   }

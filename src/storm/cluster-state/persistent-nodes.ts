@@ -8,7 +8,7 @@ import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts
 import { stateContendedError } from "./state-errors.ts";
 import { getParentPath, isSame, type Znodes } from "./znodes.ts";
 
-/** A write is retried if an older session expires concurrently or the response is lost. */
+/** The maximum attempts per write. A write is retried if its response is lost or an older session expires meanwhile. */
 const attemptsMax = 8;
 const errorRetryMs = 1000;
 

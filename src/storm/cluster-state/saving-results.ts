@@ -6,8 +6,8 @@ import { savingFile } from "./node-paths.ts";
 export const savingTimeoutMs = 60_000;
 
 /**
- * Returns the milliseconds to add to the shutdown timeout of the worker whose folder is `home`: `savingTimeoutMs` while
- * it saves, then the time that this took, and 0 if it has not begun.
+ * Returns the milliseconds to add to a worker's shutdown timeout: 0 before it starts saving results, `savingTimeoutMs`
+ * while it saves, and the actual duration afterwards. `home` is the worker's folder.
  */
 export async function readSavingMs({ fs, timers }: Runtime, home: string): Promise<number> {
   const text = await readTextIfExists(fs, `${home}/${savingFile}`);

@@ -16,7 +16,7 @@ export interface FoundStruct<T> {
   readonly version: number;
 }
 
-/** How many logged nodes are remembered; the oldest is forgotten first. */
+/** The maximum number of unreadable nodes that are remembered as already logged. The oldest is forgotten first. */
 const namedMax = 1000;
 
 export class StructNodes {

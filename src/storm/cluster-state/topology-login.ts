@@ -65,7 +65,7 @@ export async function admit(
     .filter((name) => components.has(`spout-${name}`))
     .map((name) => `${transactionalRoot}/${name}`);
   await Promise.all([
-    // Apache's nimbus removes read access from the root, and that ACL survives a migration.
+    // The root may be unreadable if Apache's nimbus ran on this cluster earlier, because it restricts the root's ACL.
     grant(paths.root || "/", permission.read, false),
     grant(paths.credentials(topologyId), permission.read, false),
     grant(transactionalRoot, permission.read | permission.create, false),

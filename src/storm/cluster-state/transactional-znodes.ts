@@ -10,7 +10,7 @@ import { getOwnerAclOptions } from "./ownership.ts";
 import { stateContendedError } from "./state-errors.ts";
 import { Znodes } from "./znodes.ts";
 
-/** A call is retried because its response can be lost. */
+/** The maximum number of attempts per call. A call is retried if its response is lost. */
 const attemptsMax = 8;
 
 export class TransactionalZnodes {
@@ -18,7 +18,7 @@ export class TransactionalZnodes {
   readonly #options: ClusterStateOptions;
   #opened: { readonly client: ZooKeeperClient; readonly znodes: Znodes } | null = null;
 
-  /** `root`: `transactional.zookeeper.root`. */
+  /** `options.root` must be the value of `transactional.zookeeper.root`. */
   constructor(runtime: Runtime, options: ClusterStateOptions) {
     this.#runtime = runtime;
     this.#options = options;

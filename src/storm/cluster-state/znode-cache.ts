@@ -9,7 +9,10 @@ import type { Znodes } from "./znodes.ts";
 
 type Watch = () => void;
 
-/** A no-op watch that enables caching for pollers. It is not set on a missing node, where it might never fire. */
+/**
+ * Pass this no-op watch to cache a read without being notified of changes. It is not registered on a missing node,
+ * where it might never fire.
+ */
 export const cacheOnly: Watch = () => {};
 
 /** The maximum age of a cached value, in case a watch is lost. Equals Storm's default `task.refresh.poll.secs`. */

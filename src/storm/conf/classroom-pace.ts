@@ -11,7 +11,7 @@ export const classroomTimeouts = {
   "supervisor.monitor.frequency.secs": 1,
   "supervisor.localizer.update.blob.interval.secs": 5,
   "supervisor.worker.timeout.secs": 5,
-  // Keep the 30 seconds that a subprocess gets on Storm. Otherwise it would inherit the shortened worker timeout.
+  // Keep Storm's 30-second timeout for subprocesses. By default they would inherit the shortened worker timeout.
   "topology.subprocess.timeout.secs": 30,
   "supervisor.worker.start.timeout.secs": 30,
   "executor.metrics.frequency.secs": 2,
@@ -25,7 +25,8 @@ export const classroomTimeouts = {
 export const javaStartSecs = 120;
 
 /**
- * Storm blacklists a missing node for 30 minutes, which could leave a topology in a small cluster short of a worker.
+ * Shortens blacklisting to 30 seconds. Storm blacklists a missing node for 30 minutes, during which a small cluster may
+ * not have enough slots.
  */
 export const shortBlacklist = {
   // Tolerates ten seconds of absence, so that a node that restarts quickly can be scheduled immediately.

@@ -18,7 +18,7 @@ export const debuggerConf: Conf = {
   "storm-lab.worker.threads": 1,
 };
 
-/** Debugger ports are below the slot ports, because the ports above are used for metrics. */
+/** A worker's debugger port is its slot port minus this offset. The ports above the slots are used for metrics. */
 const portsBelowSlot = 1000;
 
 /** Returns the port on which the worker of a slot waits for its debugger: 5700 for 6700. */

@@ -20,9 +20,9 @@ export interface KeySpec {
   readonly why: Text;
   /** True if the value must be hidden from every process that does not need it. */
   readonly isSecret?: true;
-  /** True if a Java topology may set this otherwise refused key when it is submitted. */
+  /** True if the key is refused in storm.yaml, but allowed in the conf of a submitted Java topology. */
   readonly isForJava?: true;
-  /** True if any topology may set this otherwise refused key when it is submitted. */
+  /** True if the key is refused in storm.yaml, but allowed in the conf of any submitted topology. */
   readonly isForSubmit?: true;
 }
 

@@ -120,7 +120,10 @@ export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(
   return checked;
 }
 
-/** Returns the keys of a Java topology's conf that storm-lab refuses in storm.yaml and Storm ignores in a topology. */
+/**
+ * Returns the unsupported daemon keys in a Java topology's conf. They would be errors in storm.yaml, but are harmless
+ * in a topology, where Storm ignores them too.
+ */
 export function findIgnoredKeys(conf: Conf): string[] {
   const ofDaemons = Object.entries(conf).filter(([key]) => isDaemonKey(key) && !connectionKeys.has(key));
   return Object.keys(checkConf(Object.fromEntries(ofDaemons), () => "").refusals);

@@ -64,8 +64,8 @@ export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): numb
 }
 
 /**
- * Returns the option that sets V8's heap limit above the worker's limit, so that the worker fails first with its own
- * error, which names the largest state.
+ * Returns the option that sets V8's heap limit somewhat above the worker's memory limit. The worker then reports its
+ * own error, which names the largest state, before V8 aborts the process.
  */
 export function toHeapOption(limitMb: number | null): { readonly heapMbMax?: number } {
   return limitMb === null ? {} : { heapMbMax: Math.ceil(1.25 * limitMb + 64) };

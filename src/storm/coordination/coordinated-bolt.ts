@@ -104,7 +104,7 @@ export class CoordinatedBolt extends WrappingBolt {
       tracking.reports++;
       tracking.expected += tuple.getNumber(1);
     }
-    // The tuple that completes the batch is acked last.
+    // Hold the id tuple (or, without an id stream, the count reports) unacked until the batch has finished.
     if (kind === (this.spec.idStream === null ? "coordination" : "id")) tracking.held.push(tuple);
     else this.collector.ack(tuple);
     return this.check(id, tracking, tuple);
@@ -196,7 +196,8 @@ export class CoordinatedBolt extends WrappingBolt {
 
   private finish(id: unknown, tracking: Tracking, anchor: Tuple): void {
     if (tracking.pendingEmits > 0) {
-      // Waiting here would deadlock: the worker's response is queued behind tuples that wait for this execution.
+      // Finish in a callback. Awaiting the emits' task ids would deadlock, because the worker's response is queued
+      // behind tuples that wait for this execution.
       tracking.onEmitsResolved = () => this.finish(id, tracking, anchor);
       return;
     }

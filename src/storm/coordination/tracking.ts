@@ -15,8 +15,8 @@ export class Tracking {
   /** How many tuples this task has emitted to each task. */
   readonly emitted = new Map<number, number>();
   /**
-   * The number of emits whose target tasks are not known yet. Briefly −1 for a direct emit, which is resolved before it
-   * is counted.
+   * The number of emits whose target tasks are not known yet. It is briefly −1 during a direct emit, whose target is
+   * reported before the emit is counted.
    */
   pendingEmits = 0;
   /** Called when the target tasks of all emits are known. */

@@ -9,7 +9,7 @@ const pollMs = 50;
 const pollMsPerFile = 2;
 /** An editor may save in several steps. A change is reported once the files have been stable for this long. */
 const settleMs = 15;
-/** Listing may have to read files, so new files are looked for less often. */
+/** The interval for finding new files. It is longer than the poll interval, because listing may read files. */
 const listMs = 1000;
 const missing = "missing";
 
@@ -68,7 +68,7 @@ export class FileWatcher {
       const stat = stats[at] ?? null;
       const version = stat === null ? missing : `${stat.size} ${stat.modifiedMs} ${stat.inode}`;
       this.#versions.set(path, version);
-      // A file that is seen for the first time may have been saved after the run has read it.
+      // A newly watched file counts as changed if it was saved since the last report: the run may have read it earlier.
       return before.has(path) ? before.get(path) !== version : stat !== null && stat.modifiedMs > this.#reportedMs;
     });
   }

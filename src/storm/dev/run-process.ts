@@ -18,7 +18,7 @@ import {
 
 interface Run {
   start(): void;
-  /** Returns when the run begins to stop. */
+  /** Asks the run to stop. Returns without waiting for it to finish. */
   stop(): void;
 }
 

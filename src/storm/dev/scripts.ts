@@ -1,4 +1,4 @@
-/** Lists the scripts of multilang components for the file watcher. Runs only report imported files. */
+/** Lists the scripts of multilang components for the file watcher, because a run reports only the files it imports. */
 import { dirname, join } from "../../platform/base/paths.ts";
 import { type FileSystem, listFiles } from "../../runtime/index.ts";
 

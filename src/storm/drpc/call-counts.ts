@@ -26,7 +26,7 @@ export class CallCounts {
     return counts;
   }
 
-  /** `oldestMs` is how long the oldest call has waited for a topology. */
+  /** Returns the counts as Prometheus metrics. `oldestMs` is how long each function's oldest queued call has waited. */
   toFamilies(oldestMs: ReadonlyMap<FunctionCounts, number> = new Map()): MetricFamily[] {
     const all = [...this.#functions.values(), ...(this.#others.executed > 0 ? [this.#others] : [])];
     const mapCounts = (number: (counts: FunctionCounts) => number) =>

@@ -102,6 +102,9 @@ async function openHttp(
 
 /** The limit is high because Storm's own clients open a connection for each call. */
 const connectionsMax = 20_000;
-/** Limits on buffered calls. Above the first, new calls are rejected. Above the second, the server stops reading. */
+/**
+ * Limits on the size of buffered calls. Above `heldCharactersMax`, new calls are rejected. Above `heldBytesMax`, the
+ * server stops reading.
+ */
 const heldCharactersMax = 128 * 1024 * 1024;
 const heldBytesMax = 256 * 1024 * 1024;

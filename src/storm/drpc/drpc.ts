@@ -35,7 +35,7 @@ export interface DRPCLimits {
 
 /** A call fails after this many spouts have disconnected while holding it, because the call may be crashing them. */
 const deliveriesMax = 3;
-/** The maximum number of calls and characters per push. A longer call is pushed alone. */
+/** The maximum number of calls and characters in one response to a poll. A longer call is sent alone. */
 const pushMax = 1024;
 const pushCharactersMax = 256 * 1024;
 

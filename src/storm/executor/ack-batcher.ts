@@ -56,7 +56,7 @@ export class AckBatcher {
     const index = chooseAcker(hi, lo, length);
     if (this.#ackers[index]?.queue !== null) return lo;
     const hash = hashRoot(hi, lo) - index + (near[index % near.length] as number);
-    // The hash has 32 bits, and an id must never be 0.
+    // Keep the hash within 32 bits, and the id nonzero. Shifting the hash by `length` selects the same acker.
     if (hash > 0xffffffff) return hi ^ (hash - length);
     return hi ^ (hash === 0 ? length : hash);
   }
@@ -93,7 +93,7 @@ export class AckBatcher {
   }
 
   fail(tuple: TaskTuple, taskId: number): void {
-    // Flush first, because the earlier acks may complete the tree without a tuple that was anchored too late.
+    // If the tuple was anchored after its anchor's ack, send that ack first: as in Storm, it may complete the tree.
     if (hasLateRoot(tuple)) this.flush();
     this.#sendForEachRoot(tuple, taskId, "fail");
   }

@@ -45,10 +45,7 @@ export interface PendingRoot {
 
 const bucketCount = 3;
 
-/**
- * The stream declares only integers. They are read by index, because destructuring would cost more than
- * the rest of the work.
- */
+/** The values of a message to the acker. They are read by index, because destructuring is too slow on this path. */
 type Values = readonly [hi: number, lo: number, xorHi: number, xorLo: number, spoutTask: number];
 
 export class Acker extends BaseRichBolt {

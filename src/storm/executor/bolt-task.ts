@@ -35,7 +35,7 @@ export class BoltTask {
   /** The stream of the last tuple, and its counters. Most tasks read only one stream. */
   #stream: StreamInfo | null = null;
   #stats = new InputStats();
-  /** The tuple being executed, if it is sampled. The next field records whether it was acked during the execution. */
+  /** The tuple being executed, if it is sampled. `#ackedWithin` records whether it was acked during the execution. */
   #sampled: TaskTuple | null = null;
   #ackedWithin = false;
   /** Called with true when the task reaches its limit of concurrent executions, and with false when one settles. */
@@ -149,8 +149,9 @@ export class BoltTask {
   }
 
   /**
-   * Flushes the early ack, so that the new tuple's ack from another worker cannot overtake it and keep the tree open.
-   * This matches Storm, where the early ack completes the tree, and a lost new tuple is not replayed.
+   * Called when a bolt emits with an anchor that it has already acked. Sends that ack now, so that the new tuple's ack
+   * from another worker cannot overtake it. As in Storm, the tree then completes without the new tuple, which is not
+   * replayed if it is lost.
    */
   #onEmitAfterAck(): void {
     this.emitsAfterAck++;
@@ -208,8 +209,8 @@ export class BoltTask {
   }
 
   /**
-   * Starts timing a tuple. Reading the clock costs as much as a small bolt, so an ack during the execution reuses the
-   * end time, unless there are hooks.
+   * Starts timing a tuple. If the bolt acks during `execute` and has no hooks, the ack is timed at the end of
+   * `execute`. That saves a clock read, which costs as much as a small bolt's whole execution.
    */
   #sample(tuple: TaskTuple): void {
     this.#sampled = this.#hooked ? null : tuple;

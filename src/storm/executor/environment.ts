@@ -56,8 +56,8 @@ export function elapsedUsSince(environment: TaskEnvironment, startUs: number): n
 }
 
 /**
- * An arrow function may return the value of its last call, such as the task ids of an `emit`.
- * Only a promise is waited for.
+ * Tests whether user code returned a promise. Other values are ignored, because an arrow function may return the result
+ * of its last call by accident, such as the task ids from `emit`.
  */
 export function isPromise(returned: void | Promise<void>): returned is Promise<void> {
   return returned !== undefined && typeof (returned as Partial<Promise<void>> | null)?.then === "function";

@@ -38,7 +38,7 @@ export class IdleCheck {
     return this.#checkAll((executor) => executor.resting);
   }
 
-  /** The smallest depth of any component that is buffering tuples, or null if there is none. */
+  /** The smallest depth (distance from the spouts) of a component that buffers tuples, or null if there is none. */
   get keptAt(): number | null {
     const keeping = this.#listComponents().filter((executor) => executor.kept > 0);
     return keeping.length === 0 ? null : findMin(keeping.map((executor) => this.#getDepth(executor)));
@@ -55,7 +55,7 @@ export class IdleCheck {
         }
   }
 
-  /** The lowest depth of a bolt whose last tick is due, or null if there is none. */
+  /** The smallest depth (distance from the spouts) of a bolt that needs a final tick, or null if there is none. */
   get tickAt(): number | null {
     const due = this.#listDue();
     return due.length === 0 ? null : findMin(due.map((bolt) => this.#getDepth(bolt)));

@@ -14,7 +14,8 @@ export class LastTicks {
   }
 
   /**
-   * A bolt that receives input after its last tick needs another tick, except on a cycle, where that might never end.
+   * Returns true if the bolt needs a final tick. A bolt that receives more input afterwards needs another, unless it is
+   * on a cycle, where the ticks might never end.
    */
   isDue(bolt: BoltExecutor): boolean {
     if (this.#getSeconds(bolt) === null) return false;

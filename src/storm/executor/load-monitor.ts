@@ -38,7 +38,10 @@ export class LoadMonitor {
     this.#timer?.cancel();
   }
 
-  /** Caps the busy share at the process's CPU time, because waiting for a CPU would affect other workers too. */
+  /**
+   * Returns the fraction of the last interval in which this thread was busy, capped by the CPU time of the process.
+   * Time spent waiting for a CPU does not count, because sending tuples to other workers would not reduce it.
+   */
   #takeBusyShare(): number {
     const { processes } = this.#options.runtime;
     const before = this.#cpuMs;

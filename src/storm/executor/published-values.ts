@@ -22,8 +22,8 @@ export interface PublishedPart {
 const wholeEntriesMax = 10_000;
 
 /**
- * Reads a value in one pass. A map with more than `entriesMax` entries, and more than 10,000, keeps its `entriesMax`
- * largest numbers. Any other such map or list keeps its first entries.
+ * Reads a published value in one pass. A map or list is truncated to `entriesMax` entries if its size exceeds both
+ * `entriesMax` and 10,000. A map of numbers keeps its largest values; other maps and lists keep their first entries.
  */
 export function readPublished(source: PublishedSource, entriesMax: number): PublishedPart {
   if (typeof source !== "object" || source === null) return { value: source, omission: null };
@@ -117,7 +117,10 @@ function selectLargest(entries: PublishedEntries, entriesMax: number): { kept: C
   return { kept, omission };
 }
 
-/** Non-numeric values rank highest, so that a truncated map is all numbers only if the full map is. */
+/**
+ * Returns the sort key for truncation. Non-numeric values rank highest, so that truncation never makes a mixed map look
+ * like a map of numbers.
+ */
 function toRank(value: unknown): number {
   if (typeof value === "number") return Number.isNaN(value) ? Number.NEGATIVE_INFINITY : value;
   return typeof value === "bigint" ? Number(value) : Number.POSITIVE_INFINITY;

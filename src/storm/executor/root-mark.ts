@@ -1,4 +1,6 @@
-/** A spout marks a traced root in the high half of its id, so that every worker recognizes it without extra data. */
+/**
+ * Marks a tuple tree as traced with a bit pattern in its root id, so that workers need no extra data to recognize it.
+ */
 
 /** The mark has 20 bits, so one in a million roots of a spout that is not being debugged is traced by chance. */
 export const markMask = 0xfffff;

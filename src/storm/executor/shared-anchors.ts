@@ -30,7 +30,9 @@ export class SharedAnchors {
   /** The hidden tuples, by the roots of their results. */
   readonly #hidden = new RotatingMap<TaskTuple>(bucketCount);
   #rotatedMs: number;
-  /** The anchor list that emits currently share, and its substitute, which the first such emit creates. */
+  /**
+   * The anchors that the current emits share. `#resolved` is the list used in their place, created on the first emit.
+   */
   #list: readonly TaskTuple[] | null = null;
   #resolved: readonly TaskTuple[] | null = null;
   /** The first tuple of the results' tree. The tree stays open until it is acked. */
@@ -105,7 +107,10 @@ export class SharedAnchors {
     return [this.#parent, ...own];
   }
 
-  /** Expires old trees, because a lost result produces no acker message. The spouts time out the window's tuples. */
+  /**
+   * Forgets timed-out trees, because the acker sends no message if a result is lost. The window's tuples need not be
+   * failed here, because their spouts time them out.
+   */
   #forgetTimedOut(): void {
     const nowMs = this.#environment.nowMs();
     if (nowMs - this.#rotatedMs < this.#timeoutMs) return;
@@ -115,8 +120,8 @@ export class SharedAnchors {
 }
 
 /**
- * True for a traced anchor, so that its results appear in the trace, and for an anchor that is already acked or failed,
- * so that this mistake behaves as in Storm.
+ * Returns true if an anchor cannot be shared. A traced anchor needs its own edge so that the results appear in its
+ * trace. An anchor that is already acked or failed needs one so that emitting after the ack behaves as in Storm.
  */
 function needsOwnEdge(anchor: TaskTuple): boolean {
   const isFollowed = anchor.root?.isMarked === true || anchor.more?.some(({ root }) => root.isMarked) === true;

@@ -121,7 +121,7 @@ export class SpoutTask {
     return true;
   }
 
-  /** Called for a tree that was complete without an acker. */
+  /** Called when a tuple tree completes in this thread before the acker was told of it. */
   onCompleted(root: Root): void {
     this.#onEnded(this.#pending.take(root.hi, root.lo), root.hi, root.lo, "completed");
   }

@@ -100,7 +100,7 @@ export class SpoutStats {
   readonly complete = new Latency();
 }
 
-/** A higher rate would not improve accuracy, and reading the clock costs as much as a small bolt. */
+/** Limits sampling, because more samples would not improve accuracy and each one reads the clock, which is slow. */
 const samplesPerSecondMax = 2000;
 
 /**
@@ -110,7 +110,7 @@ const samplesPerSecondMax = 2000;
 export class Sampler {
   #everyMin: number;
   #every: number;
-  /** The number of tuples until the next sample. The next field is the number left in the round after that sample. */
+  /** The number of tuples until the next sample. `#after` is the rest of the sampling interval after that sample. */
   #until: number;
   #after: number;
   #samples = 0;

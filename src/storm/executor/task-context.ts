@@ -245,7 +245,10 @@ export class TaskContext implements SystemContext {
   }
 }
 
-/** A task that runs as a process has only its own component's conf in its plan. */
+/**
+ * Returns true if the topology is stateful. The topology's conf is checked too, because a task in a subprocess does not
+ * know the confs of other components.
+ */
 function keepsState({ conf, components }: TopologyPlan): boolean {
   return conf[savepointKeys.isEnabled] === true || [...components.values()].some((each) => stateKeys.kind in each.conf);
 }

@@ -9,7 +9,10 @@ import { getComponent, type TopologyPlan } from "./plan.ts";
 import { isMarked, mark, markMask, removeMark } from "./root-mark.ts";
 import type { ExtraAnchor, Root, TaskTuple } from "./tuple.ts";
 
-/** The debugging rate is low because users inspect trees one at a time, and each tree takes several kilobytes. */
+/**
+ * The maximum number of trees that a spout task traces per second for debugging. It is low because users inspect trees
+ * one at a time, and each takes several kilobytes.
+ */
 const rootsPerSecondMax = 2;
 /** The maximum number of roots that a spout task traces per second, regardless of the sampling ratio. */
 const tracedPerSecondMax = 100;
@@ -38,8 +41,9 @@ export interface TupleTracerOptions {
 }
 
 /**
- * `traceEmit` and `traceTuple` accept any tuple but allocate, so hot paths check `root.isMarked` and `more` first. That
- * check is repeated at each call site, because extracting it into a function changes what V8 inlines.
+ * Reports the steps of traced tuple trees. `traceEmit` and `traceTuple` allocate even for untraced tuples, so hot paths
+ * first check the tuple's `root.isMarked` and `more`. That check is repeated at each call site, because extracting it
+ * into a function changes what V8 inlines.
  */
 export class TupleTracer {
   readonly #options: TupleTracerOptions;

@@ -48,7 +48,10 @@ export class Root {
   }
 }
 
-/** An edge id with this high half tells other workers that its root `isLate`. A random match only costs a message. */
+/**
+ * An edge id with this high half tells other workers that the tuple's root `isLate`. If a random id has this value by
+ * chance, the only cost is one extra message.
+ */
 export const lateEdgeHi = 0;
 
 /** An additional tree of a tuple that belongs to several trees. */
@@ -61,9 +64,9 @@ export interface ExtraAnchor {
 export interface TaskTuple extends Omit<NamedValues, "values" | "getFields"> {}
 
 /**
- * A worker creates millions of tuples per second, so the constructor does all the work. The fields are only declared,
- * and the class gets the methods of `NamedValues` without `extends`: V8 does not inline `super()` inside a `try`. This
- * speeds up a word count by about 6%.
+ * One delivered tuple. A worker creates millions per second, so construction must be cheap. The fields use `declare`
+ * and have no initializers. The class gets the methods of `NamedValues` without `extends`, because V8 does not inline
+ * `super()` inside a `try`. This speeds up a word count by about 6%.
  */
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: the statement below the class supplies the interface's methods.
 export class TaskTuple implements Tuple {

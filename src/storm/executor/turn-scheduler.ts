@@ -93,7 +93,10 @@ export class TurnScheduler {
     return busyMs;
   }
 
-  /** The step size grows slowly, because a step may have been fast only for lack of tuples. */
+  /**
+   * Adjusts the number of tuples per step so that a step fits into a turn. It grows by at most one at a time, because
+   * the last step may have been fast only because few tuples were queued.
+   */
   #adaptStepSize(tookMs: number): void {
     const fitting = Math.floor((this.#stepTuples * turnMsMax) / Math.max(tookMs, Number.EPSILON));
     this.#stepTuples = Math.max(1, Math.min(fitting, this.#stepTuples + 1, stepTuplesMax));

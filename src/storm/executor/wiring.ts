@@ -102,8 +102,8 @@ export class Wiring {
   }
 
   /**
-   * All tasks of a component share a route.
-   * Otherwise thousands of tasks that feed thousands would hold millions of targets.
+   * Returns the route that all tasks of a component share. With a route per task, thousands of senders and thousands of
+   * receivers would need millions of target entries.
    */
   #getSharedRoute(name: string, make: () => Route): Route {
     const route = this.#shared.get(name) ?? make();

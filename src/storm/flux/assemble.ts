@@ -43,8 +43,8 @@ export function assemble(
 }
 
 /**
- * Returns the component or stream that reproduces the error in isolation, with a known valid spout. Returns null if
- * only a combination causes the error.
+ * Finds the component or stream that causes `fullError`, by building a minimal topology from each one in turn. Returns
+ * null if none of them reproduces the error alone.
  */
 export function findFailingPart(
   parts: readonly Part[],

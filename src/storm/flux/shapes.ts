@@ -88,7 +88,7 @@ export function record<T extends object>(
       if (!known.includes(key)) faults.push(unknownKey(at, key, name, known));
       else if (each !== null) made[key] = shapes[key as keyof T](each, at);
     }
-    // A misspelt key was already reported.
+    // Do not report a required key as missing if its misspelling was already reported above.
     const meant = Object.keys(value).flatMap((key) => (known.includes(key) ? [] : (nearestKey(key, known) ?? [])));
     const missing = required.find((key) => (value[key] ?? null) === null && !meant.includes(key));
     if (missing !== undefined)

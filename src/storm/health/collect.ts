@@ -47,7 +47,9 @@ export async function collectFacts(runtime: Runtime, source: HealthSource): Prom
   };
 }
 
-/** Probes an unresponsive daemon again, unless the state of its process explains the missing response. */
+/**
+ * Probes all daemons. A daemon that does not respond is probed again, unless its process is known not to be running.
+ */
 async function probeDaemons(
   runtime: Runtime,
   source: HealthSource,
@@ -91,7 +93,7 @@ async function fetchTopologies(
         });
         found.set(topology.id, facts);
       }
-      // The rules report each topology that is still missing.
+      // Ignore the error, because the health rules report each topology whose details could not be fetched.
     }).catch(() => {});
   if (summary.topologies.length > 0) await retryProbe(fetchMissing, () => listMissing().length > 0);
   return {
@@ -108,7 +110,7 @@ function matchSupervisors(daemons: readonly DaemonFacts[], { supervisors }: Clus
     [...unmatched].some((each) => fits(each) && unmatched.delete(each));
   const foreign = supervisors
     .filter(({ host }) => !match((each) => each.host === host) && !expected.some((each) => each.host === host))
-    // The user may have changed `storm.local.hostname` of a node.
+    // Match the rest with any running supervisor, because the user may have changed a node's `storm.local.hostname`.
     .filter(() => !match(({ process }) => process === "running"))
     .map(({ host }) => ({ host, port: 0 }));
   return [

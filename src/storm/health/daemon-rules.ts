@@ -6,7 +6,7 @@ import type { Subject } from "./report.ts";
 export function findDaemonProblems(facts: HealthFacts): Problem[] {
   const { daemons, otherNimbus: address } = facts;
   const halted = daemons.filter(isHalted).map(reportHalted);
-  // Skip the checks that rely on responses, because all of them may have come from the other cluster.
+  // If another cluster's nimbus has responded, the other responses may be that cluster's too, so skip their checks.
   if (address !== null)
     return [
       createProblem("error", "SL-DOCTOR-OTHER-CLUSTER", { role: "nimbus" }, { address }, "up --ports free"),
@@ -86,7 +86,7 @@ function checkQuorum(facts: HealthFacts): Problem[] {
     : [];
 }
 
-/** If no nimbus responds, that is already reported for each nimbus. */
+/** Reports that no nimbus is the leader. Unresponsive nimbuses are reported separately, and not here. */
 function checkLeader({ daemons, summary }: HealthFacts): Problem[] {
   const nimbuses = daemons.filter(({ role }) => role === "nimbus");
   if (hasLeader(summary) || !nimbuses.some(({ mode }) => mode === "looking")) return [];

@@ -19,7 +19,10 @@ export interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
   readonly headline: string;
 }
 
-/** An ongoing error is reported again within `topology.error.throttle.interval.secs`, which is 10. */
+/**
+ * An error older than this counts as resolved, because an ongoing error is reported again every
+ * `topology.error.throttle.interval.secs` (10 by default).
+ */
 const recoveredSecs = 15;
 /** A worker in a crash loop reports its error at least this often. */
 const restartSecs = 60;
@@ -76,7 +79,10 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, getErrors);
 }
 
-/** Nimbus moves a worker that cannot start, so its error may name an earlier slot. */
+/**
+ * Returns true if the error is recent and none of the topology's workers has reported statistics. The error's slot is
+ * not compared, because nimbus moves a worker that cannot start to another slot.
+ */
 function isFreshWithoutWorker({ secondsAgo }: RecentError, { info }: TopologyFacts): boolean {
   const isSinceRebalance = secondsAgo <= (info.rebalance_age_secs ?? secondsAgo);
   return secondsAgo < restartSecs && isSinceRebalance && info.executors.every(({ stats }) => stats === undefined);

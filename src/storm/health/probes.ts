@@ -12,7 +12,9 @@ export interface ProbeResult extends Pick<DaemonFacts, "responds" | "mode" | "wa
   readonly summary?: ClusterSummary;
 }
 
-/** Kept short, because a starting daemon is probed repeatedly and a missing response must not delay the next probe. */
+/**
+ * The timeout of a probe. It is short so that one missing response does not delay the next probe of a starting daemon.
+ */
 const responseTimeoutMs = 2000;
 /** Daemons reject unknown Host headers, but always accept localhost. */
 const metricsRequest = "GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";

@@ -45,8 +45,8 @@ export function isLasting({ kind, error }: Pick<ErrorInfo, "kind" | "error">): b
 }
 
 /**
- * A topology that continues an earlier submission's state, including in-memory state restored by `--replace`, inherits
- * its lasting errors. Apache's nimbus does not report whether this is the case.
+ * Returns true if the topology continues the state of an earlier submission, and so inherits its lasting errors. This
+ * includes in-memory state restored by `--replace`. Apache's nimbus does not report it, so there it is assumed.
  */
 function continuesState({ conf, info }: TopologyFacts): boolean {
   const hasRunBefore = [conf[stateKeys.earlierComponents] ?? []].flat().length > 0;

@@ -10,7 +10,10 @@ import { findLastingProblems } from "./result-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 import { findWorkerProblems, isStarting } from "./worker-rules.ts";
 
-/** A DRPC call that waits longer is a problem. Fetching takes milliseconds, or seconds while a worker is replaced. */
+/**
+ * A DRPC call is reported as a problem if no topology fetches it within this time. Fetching normally takes
+ * milliseconds, or a few seconds while a worker is replaced.
+ */
 const callWaitSecsMax = 5;
 
 /** Returns the problems, most severe first, omitting those that are only a consequence of another problem. */

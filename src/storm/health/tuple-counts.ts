@@ -20,7 +20,7 @@ export interface TupleCounts {
   readonly seconds: number;
 }
 
-/** Two of the windows of Storm's statistics. Ten minutes are the shortest. */
+/** The statistics windows that the rules use: the last ten minutes (Storm's shortest window), and all time. */
 type StatsWindow = "600" | ":all-time";
 
 /** Omits Storm's own components and streams, such as ackers and ticks. */

@@ -14,9 +14,9 @@ interface Cause {
   readonly bolt?: TupleCounts | undefined;
 }
 
-/** After a single worker loss, replayed tuples are acked within this time. */
+/** A spout is stuck if it has had only failures for this long. After a single worker loss, acks resume sooner. */
 const failingSecsMin = 4;
-/** A spout without an ack or a failure for two of Storm's default timeouts is idle. */
+/** A spout counts as idle after this long without an ack or a failure: twice Storm's default message timeout. */
 const idleSecs = 60;
 /** Java samples one tuple in 20, so two counts of the same tuples differ by up to this much for each executor. */
 const samplingErrorMax = 40;
@@ -24,7 +24,10 @@ const samplingErrorMax = 40;
 const fullCapacity = 0.8;
 /** Workers that were started together come up within this time of each other. */
 const sameStartSecs = 15;
-/** Java workers do not report when a tuple last failed. A restart explains at most this share of failures. */
+/**
+ * The largest share of failed tuples that is attributed to a worker restart. It is used for Java workers, which do not
+ * report when a tuple last failed.
+ */
 const restartShareMax = 0.25;
 
 export function findTupleProblems(topology: TopologyFacts): Problem[] {
@@ -106,7 +109,10 @@ function isWindowed({ id }: TupleCounts, { windowedBolts }: TopologyFacts): bool
   return windowedBolts.includes(id);
 }
 
-/** The tuples that were in a worker when it exited fail within two timeouts, as Storm's RotatingMap expires them. */
+/**
+ * Returns true if a worker restart explains the spout's failures. The tuples that were lost with the worker fail within
+ * two message timeouts of the restart.
+ */
 function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   const restartSecs = Math.min(...topology.info.executors.map(({ uptime_secs }) => uptime_secs));
   if (spout.acked === 0 || restartSecs + sameStartSecs >= spout.seconds) return false;
@@ -115,7 +121,10 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   return restartSecs - ageSecs <= 2 * getTimeoutSecs(topology);
 }
 
-/** Replayed tuples may be counted twice, so failures are harmless only if a restart made them unavoidable. */
+/**
+ * Returns the severity of a spout's failures. Even failures that have stopped remain a warning, because replayed tuples
+ * may have been counted twice. Failures caused by a restart were unavoidable, and count as resolved.
+ */
 function rateFailures(spout: TupleCounts, { kind }: Cause, topology: TopologyFacts): Severity {
   if (spout.acked === 0 || spout.executors.some(hasOnlyFailures)) return "error";
   if (kind === "restart") return "resolved";
@@ -140,7 +149,7 @@ function checkLatency(spout: TupleCounts, topology: TopologyFacts): Problem[] {
   return [createProblem("warning", "SL-DOCTOR-TUPLES-LATE", subject, values, { text, commands: [] })];
 }
 
-/** If the mean is above half of the timeout, some tuples take longer than the timeout. */
+/** Returns true if the mean latency exceeds half the message timeout, which suggests that some tuples time out. */
 function isNearTimeout({ latencyMs }: TupleCounts, topology: TopologyFacts): boolean {
   return latencyMs > (getTimeoutSecs(topology) * 1000) / 2;
 }

@@ -6,7 +6,7 @@ import { findAwaitedFiles, formatRecoveryOptions, formatSqliteFile, topologyHost
 import type { HealthFacts, TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 
-/** Nimbus schedules every `nimbus.monitor.freq.secs`, which is 10 in Storm. */
+/** The time allowed for scheduling. Nimbus schedules every `nimbus.monitor.freq.secs`, which is 10 in Storm. */
 const schedulingSecsMax = 30;
 
 export function findWorkerProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {

@@ -44,7 +44,7 @@ function computeState(progress: readonly LocalProgress[], sendsLastTicks: boolea
   const isQuiet = progress.every((worker) => worker.quiet);
   const keptAt = findMin(progress.flatMap((worker) => worker.keptAt ?? []));
   const tickAt = findMin(progress.flatMap((worker) => worker.tickAt ?? []));
-  // Other pending tuples may still be replayed, or acked later from a timer. A tick now would not be the last.
+  // Pending tuples delay the final tick, because they may still be replayed, unless a component is buffering them.
   const isAtEnd = isQuiet || Number.isFinite(keptAt) || progress.some((worker) => worker.waitsForTick);
   if (sendsLastTicks && isAtEnd && Number.isFinite(tickAt) && tickAt <= keptAt) return { tickAt };
   if (isQuiet) return "over";

@@ -52,7 +52,7 @@ export class ProcessesTopology {
   readonly #completion = Promise.withResolvers<void>();
   /** Closed when the topology has completed, failed or stopped. */
   readonly #running: Scope;
-  /** The last memory warning of each worker. The next field lists the workers whose V8 heap ran out. */
+  /** The last memory warning of each worker. `#heapFull` lists the workers whose V8 heap ran out. */
   readonly #warned = new Map<number, MemoryProblem>();
   readonly #heapFull = new Set<number>();
   readonly #absent = new Set<number>();

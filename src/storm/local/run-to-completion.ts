@@ -20,7 +20,7 @@ export interface CompletionOptions {
   readonly signal: AbortSignal;
   /** Null disables progress reports. */
   readonly progress: ProgressOptions | null;
-  /** The maximum number of entries per large value and task in the final report. Default: all. */
+  /** How many entries of a large published value each task includes in the final report. Default: all. */
   readonly entriesMax?: number;
   /** Called when the components are open. */
   readonly onOpen?: () => void;
@@ -37,7 +37,7 @@ export interface RunOutcome {
   readonly closeError: StormLabError | null;
 }
 
-/** The maximum number of entries per large value and task in a progress report. */
+/** How many entries of a large published value each task includes in a progress report. */
 const progressEntriesMax = 100;
 
 /** Always stops the run. Rejects with the run's own error, even if closing also fails. */

@@ -70,7 +70,7 @@ export interface LocalRun {
   describePending(): Text;
   /**
    * Returns the counters and, if `results` is true, the published values, which can be slow to read. `entriesMax`
-   * limits the entries per large value and task. Default: all.
+   * limits how many entries of a large value each task returns. Default: all.
    */
   report(results: boolean, entriesMax?: number): TopologyReport | Promise<TopologyReport>;
   /** Fails the run with an uncaught error from user code, as if a component had thrown it. */

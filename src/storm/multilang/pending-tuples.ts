@@ -1,7 +1,7 @@
 /** Tracks the tuples that a bolt's process has received but neither acked nor failed. */
 import type { Tuple } from "../topology/index.ts";
 
-/** This many pending tuples keep a process busy. With thousands, Storm's Node adapter becomes ten times slower. */
+/** The limit on pending tuples. It keeps a process busy, whereas thousands slow Storm's Node adapter down tenfold. */
 const givenMax = 400;
 
 export class PendingTuples {

@@ -51,7 +51,7 @@ export class ShellBolt extends BaseRichBolt {
   /** True if another heartbeat must be sent after the pending one. */
   private needsHeartbeat = false;
   private heartbeatId = 0;
-  /** A local run waits only for the pending tuples with a higher id. `unfinished` counts them. */
+  /** A local run waits only for pending tuples whose id is greater than this. `unfinished` counts those tuples. */
   private finishedId = 0;
   private unfinished = 0;
   private hasTicks = false;

@@ -153,7 +153,8 @@ export class NimbusDaemon {
   }
 
   /**
-   * Rejoins as soon as the code is complete. Storm waits `nimbus.code.sync.freq.secs` (two minutes), delaying failover.
+   * Rejoins the leader election as soon as this nimbus has the code of all topologies. Storm instead waits for
+   * `nimbus.code.sync.freq.secs` (two minutes), which delays failover.
    */
   async #rejoinElection(): Promise<void> {
     const { leader, blobs } = this.#context;
@@ -170,7 +171,10 @@ export class NimbusDaemon {
     this.#armDelays(term);
   }
 
-  /** Retries until it succeeds, because a killed topology whose removal is not rescheduled would run forever. */
+  /**
+   * Restarts the timers of pending kills and rebalances. Retries until it succeeds, because otherwise a killed topology
+   * would never be removed.
+   */
   #armDelays(term: Term): void {
     this.#context.actions.begin(term).catch((error: unknown) => {
       if (term.over.aborted) return;

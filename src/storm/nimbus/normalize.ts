@@ -71,7 +71,10 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   return hasDebugger(normalized) ? { ...normalized, ...debuggerConf } : normalized;
 }
 
-/** The stored conf overrides a worker's storm.yaml, so a wait strategy is stored only if the user chose it. */
+/**
+ * Returns true for a wait strategy that has its default value. Such a key is not stored with the topology, because it
+ * would override the tuned strategy in the worker's storm.yaml.
+ */
 function isLeftToNode(key: string, value: unknown): boolean {
   return key in blockingWaitStrategies && value === knownKeys[key]?.default;
 }

@@ -59,7 +59,8 @@ export async function assignStateGeneration(
 }
 
 /**
- * A topology with a database stream stays in generation 0. Only a restore resets its offsets, along with its states.
+ * Returns true if a Trident stream writes to a database. Such a topology stays in generation 0, so that its offsets are
+ * reset only by a restore, together with its states.
  */
 function hasDatabaseStream(conf: ConfObject, topology: StormTopology): boolean {
   return [...getAllComponents(topology)].some(

@@ -179,7 +179,7 @@ export class Submissions {
     }
   }
 
-  /** The counter in topology ids restarts with each leader, so an id may already be in use. */
+  /** Returns an unused topology id. The counter in the ids restarts with each leader, so the next id may be taken. */
   async #findFreeId(name: string, second: number): Promise<string> {
     const { blobs, state } = this.#context;
     const known = new Set([...blobs.topologyIds, ...(await state.listIdsWithData())]);

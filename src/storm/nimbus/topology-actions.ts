@@ -102,7 +102,7 @@ export class TopologyActions {
       try {
         await this.#execute(term, id, transition, read, options);
       } catch (error) {
-        // The write may have succeeded although its response was lost, and no other call would then start the delay.
+        // The write may have succeeded despite the error, so reread the status soon and start any pending delay.
         if (byUser) this.#arm(term, id, "GAIN_LEADERSHIP", retryMs / 1000);
         throw error;
       }

@@ -18,7 +18,8 @@ export interface StoredTopology {
 /** The maximum size of a decompressed conf. */
 const confBytesMax = 16 * 1024 * 1024;
 /**
- * The cache must hold all topologies: each scheduling round reads them all, so one too many makes every read a miss.
+ * The cache size. It must exceed the number of topologies, because each scheduling round reads all of them in order, so
+ * every read from a smaller cache would miss.
  */
 const cachedMax = 10_000;
 

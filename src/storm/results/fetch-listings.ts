@@ -1,4 +1,7 @@
-/** Replaces truncated results with complete ones, by fetching the listings of all workers in parallel, in chunks. */
+/**
+ * Replaces truncated results with complete ones. It fetches each worker's listing, a JSON snapshot of all its published
+ * values, in chunks and in parallel.
+ */
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { ListingRequest, NodeResults, WorkerResults } from "./types.ts";
 import { mergeSaved, type SavedReport } from "./values.ts";

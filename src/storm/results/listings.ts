@@ -6,7 +6,7 @@ import type { ListingPart, ListingRequest } from "./types.ts";
 
 /** A listing expires if it is not read for this long. */
 const keptMs = 30_000;
-/** The limit is low because each listing is a full copy of the worker's values. The oldest is evicted. */
+/** The maximum number of listings kept. It is low because each is a full copy of the worker's values. */
 const listingsMax = 2;
 
 export class Listings {

@@ -87,7 +87,10 @@ export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
   return [...outputs.filter(({ tasks }) => tasks !== null).sort((a, b) => getOrder(a) - getOrder(b)), ...joined];
 }
 
-/** True for user output. In storm-lab's workers, components share the worker's logger, whose errors are excluded. */
+/**
+ * Returns true if a log entry comes from user code. In storm-lab's workers, components use the `worker` logger, so its
+ * entries count if a task wrote them and they are not errors.
+ */
 function isUserOutput(logger: string, level: string, isInTask: boolean): boolean {
   if (level === "INFO" && chattyLogger.test(logger)) return false;
   return logger === "worker" ? isInTask && level !== "ERROR" : !stormLogger.test(logger);

@@ -26,7 +26,7 @@ export interface ResultsClientOptions {
   /** The services that are reachable from this machine. Used only for Apache Storm. Default: none. */
   readonly services?: ClusterServices | undefined;
   /**
-   * The number of entries to fetch per large value and task, up to 10,000. `all`: every entry; a fetch then rejects
+   * How many entries of a large value to fetch from each task, up to 10,000. `all` fetches every entry, and rejects
    * with SL-RESULTS-TOO-LARGE if there are more than 5 million. Default: 100.
    */
   readonly entriesMax?: number | "all";
@@ -34,18 +34,18 @@ export interface ResultsClientOptions {
 
 type Executors = TopologyInfo["executors"];
 
-/** The default number of entries per large value and task, which is enough to fill a screen. */
+/** How many entries of a large value each task returns by default. That is enough to fill a screen. */
 const defaultEntriesMax = 100;
 /**
- * V8 becomes very slow with an object of more than about 8 million keys, and each worker must hold a copy of its
- * entries.
+ * The maximum number of entries in a complete fetch. V8 becomes very slow with an object of more than about 8 million
+ * keys, and each worker must hold a copy of its entries.
  */
 const listedEntriesMax = 5_000_000;
 /** The poll interval of `watch`. */
 const pollMs = 100;
 /** `watch` polls faster during its first second, when `dev` is waiting for the first result. */
 const firstPolls = { pollMs: 25, forMs: 1000 } as const;
-/** More than twice the time that nimbus waits for its supervisors. */
+/** The timeout of a call to nimbus: more than twice as long as nimbus waits for its supervisors. */
 const timeoutMs = 20_000;
 
 export class ResultsClient {

@@ -25,9 +25,9 @@ export interface TaskOutput {
 
 /** A client sends this as JSON, through nimbus and the supervisors to the workers. */
 export interface ResultsRequest {
-  /** The number of entries to return per large value and task: the largest numbers, or else the first entries. */
+  /** The number of entries that each task returns of a large value: the largest numbers, or else the first entries. */
   readonly entriesMax: number;
-  /** Asks for a part of each worker's listing, instead of values. */
+  /** Requests one chunk of each worker's complete values (see listings.ts), instead of the truncated values. */
   readonly listing?: ListingRequest;
   /** Asks for the states in databases, too. Each is read on the host that has the first task of its component. */
   readonly states?: StatesRequest | undefined;

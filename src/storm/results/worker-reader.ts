@@ -81,7 +81,7 @@ function createReader(runtime: Runtime, query: WorkerQuery): Reader {
   };
   return async ({ entriesMax, listing }) => {
     if (listing !== undefined) return readListing(listing);
-    // Only Apache Storm's worker has this log.
+    // A `.metrics` log identifies a Java worker, because only Apache Storm's worker writes one.
     const [metrics, response, printed] = await Promise.all([
       runtime.fs.stat(`${log}.metrics`),
       fetchPublished(runtime, address, entriesMax),

@@ -145,7 +145,7 @@ function selectToRelease(
   for (const node of cluster.nodes) if (!avoided.includes(node.id)) short -= node.free.length;
   const present = avoided.filter((id) => hostById.has(id));
   for (const topology of cluster.topologies) {
-    // Free slots do not help a topology that cannot run on their nodes.
+    // If a topology can run only on certain nodes, release those, because free slots elsewhere do not help it.
     if (topology.details.closedNodes === undefined || cluster.listUnassigned(topology).length === 0) continue;
     const usable = cluster.listUsableNodes(topology);
     if (cluster.countFreeSlots(usable.filter(({ id }) => !avoided.includes(id))) > 0) continue;

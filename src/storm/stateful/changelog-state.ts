@@ -22,7 +22,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   readonly #log: Changelog<SavedValue>;
   /** The changes of the log's open transaction. */
   readonly #open = new Changes<SavedValue>();
-  /** The changes since the last `prepare`. The next field holds the prepared changes. */
+  /** The changes since the last `prepare`. `#prepared` holds those that are prepared but not committed. */
   #changed: Uncommitted<V> = new Map();
   #prepared: Uncommitted<V> = new Map();
   /** Caches the committed objects that were returned to user code, so that each `get` returns the same object. */
@@ -135,7 +135,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     this.#prepared = new Map();
   }
 
-  /** User code may have changed any object that it has seen, so each is deserialized again. */
+  /** Drops the uncommitted changes. Cached objects are dropped too, because user code may have mutated them. */
   #forgetUncommitted(): void {
     this.#changed = new Map();
     this.#prepared = new Map();

@@ -39,7 +39,8 @@ function toNewestKey({ topologyName }: Task): string {
 }
 
 /**
- * On a cluster, the topology id ends with the submission time in seconds. A local run cannot be replaced at startup.
+ * Returns the submission time, which is the last part of the topology id. A local run returns Infinity, so that it
+ * always uses the newest generation.
  */
 function getSubmitTimeMs(task: Task): number {
   if (isLocalRun(task)) return Number.POSITIVE_INFINITY;

@@ -46,7 +46,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   private foreignStateError: ReportableError | null = null;
   /** Tuples that arrived before the state was loaded. */
   private early: Tuple[] = [];
-  /** The tuples that the bolt has acked since the last checkpoint. The next field holds those of the prepared one. */
+  /** The tuples that the bolt has acked since the last checkpoint. `prepared` holds those that await a commit. */
   private acked: Tuple[] = [];
   private prepared: Tuple[] = [];
 
@@ -142,7 +142,8 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   }
 
   /**
-   * Restores a savepoint into a new generation, so the state is either empty or a partial copy of the same savepoint.
+   * Loads the task's savepoint entries, if any. The state need not be cleared first: a restore starts a new generation,
+   * so it is either empty or holds part of the same savepoint.
    */
   private async restore(): Promise<void> {
     const restored = this.savepoints.findRestored("bolt");

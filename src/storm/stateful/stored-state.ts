@@ -98,7 +98,7 @@ export class StoredState<V> implements CheckpointedState<V> {
     if (prepared?.txid !== txid) return;
     const changes = prepared.changes.map(([key, value]) => [key, value ?? undefined] as const);
     await this.#store.write(new Map([...changes, [this.#preparedAt, undefined]]));
-    // The commit covers only the changes of the last `prepare`.
+    // Remove the two key sets that the last `prepare` added, because the commit covers only those changes.
     this.#uncommitted?.splice(-2);
   }
 

@@ -5,8 +5,8 @@ import { computePollMs } from "./assignment.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
 
 /**
- * A killed topology drains its tuples for `topology.message.timeout.secs` by default. nimbus then needs some seconds
- * more.
+ * How long to wait for a killed topology to disappear. By default it drains its tuples for
+ * `topology.message.timeout.secs`, and nimbus then needs a few more seconds.
  */
 const goneWithinMs = 60_000;
 /** The delay before the user is told that the command is waiting. */

@@ -24,7 +24,8 @@ export interface MissingState {
 }
 
 /**
- * `conf` is the new topology's conf. A fresh submit needs no state, but it still waits for the host of its file. Pure.
+ * Returns the SQLite files that are lost, or on a host that the new topology cannot use. `conf` is the new topology's
+ * conf. A fresh submit does not need the old data, so only files whose host is unavailable count: they block its start.
  */
 export function findMissingStates(
   { files, supervisorHosts }: EarlierFiles,

@@ -29,7 +29,7 @@ export async function readMemoryError(
   const path = `${artifacts}/worker.log.err`;
   const size = (await fs.stat(path))?.size ?? 0;
   const lines = splitLines(await readFrom(fs, path, Math.max(0, size - tailBytes)));
-  // Earlier workers of the slot have written to the same file, and Node prints a stack at each abort.
+  // Look only at the last abort, which ends with a native stack trace. Earlier workers wrote to this file too.
   const stackAt = lines.findLastIndex((line) => line.includes("Native stack trace"));
   if (!lines.slice(Math.max(0, stackAt - 2)).some(isHeapFullLine)) return null;
   const warning = await readTextIfExists(fs, `${home}/${memoryWarningFile}`);

@@ -11,7 +11,7 @@ export type SlotState =
   | { readonly name: "WAITING_FOR_BLOB_LOCALIZATION"; readonly assignment: LocalAssignment }
   | { readonly name: "WAITING_FOR_WORKER_START"; readonly worker: SlotWorker }
   | { readonly name: "RUNNING"; readonly worker: SlotWorker }
-  /** `relaunch` true is Storm's KILL_AND_RELAUNCH, false is KILL. */
+  /** The worker is being stopped. In KILL_AND_RELAUNCH, a new worker is launched afterwards. */
   | {
       readonly name: "KILL" | "KILL_AND_RELAUNCH";
       readonly worker: SlotWorker;

@@ -165,11 +165,14 @@ export class Slot {
       await this.#perform(action);
     }
     if (actions.length > 0 || state.name !== before.name) this.#again = true;
-    // The CPU time is read only while heartbeats are missing.
+    // Look for a hang report only while heartbeats are missing, which is when `cpuMs` is set.
     if ("worker" in state && this.#seen?.cpuMs != null) await this.#reportHang(state.worker);
   }
 
-  /** Some workers get longer startup or shutdown timeouts. Their files are read only after the default has expired. */
+  /**
+   * Returns the slot's timeouts, extended if this worker needs longer to start or stop. Finding that out takes file
+   * reads, so it happens only after the default timeout has expired.
+   */
   async #readTimes(state: SlotState, { alive, nowMs }: SlotFacts): Promise<SlotTimes> {
     const { runtime, code, times, files } = this.#context;
     if (!alive) return times;

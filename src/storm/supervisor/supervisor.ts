@@ -269,7 +269,7 @@ class SupervisorDaemon {
       runtime,
       deferStoredReader({ runtime, loadTopology, signal: this.#scope.signal }),
     );
-    // The states are listed in the topology's code. Until it is downloaded, the worker counts as starting.
+    // Skip the stored states until the topology's code is downloaded, because the code lists them.
     const hasCode = this.#code.getState(topologyId) === "present";
     const asked = { ...parseRequest(request), ...(!hasCode && { states: undefined }) };
     const reader = this.#results;

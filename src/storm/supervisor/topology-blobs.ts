@@ -40,7 +40,7 @@ export async function localizeBlob(
     await context.download(key, file);
     if (unpack !== null) await tools[unpack](file, folder);
     await fs.link(versioned, link);
-    // A supervisor may have died between the two renames.
+    // Remove any copy that is left from a supervisor that died between the two renames below.
     await fs.remove(`${directory}/${versioned}`);
     await fs.rename(unpack === null ? file : folder, `${directory}/${versioned}`);
     await fs.rename(link, `${directory}/${name}`);

@@ -19,7 +19,7 @@ export interface WorkerPid {
 const heartbeatKey = "worker-heartbeat";
 /**
  * The extra shutdown time for a Java worker, which needs about four seconds to close Netty before it runs its hooks.
- * Together with Storm's three seconds, this equals the ten that `storm-lab down` waits.
+ * With Storm's default of three seconds, the total matches the ten-second timeout of `storm-lab down`.
  */
 export const javaShutdownSecs = 7;
 
@@ -88,8 +88,8 @@ export class WorkerFiles {
   }
 
   /**
-   * Returns null when there is no readable heartbeat yet. Storm's own worker also lists the executor of `__system`,
-   * which nimbus never assigns.
+   * Returns the worker's heartbeat, or null if there is no readable one yet. The `__system` executor, which Apache's
+   * worker lists but nimbus never assigns, is removed.
    */
   async readHeartbeat(workerId: string): Promise<LSWorkerHeartbeat | null> {
     const state =
@@ -101,7 +101,7 @@ export class WorkerFiles {
       : { ...heartbeat, executors: heartbeat.executors.filter(({ task_start }) => task_start > 0) };
   }
 
-  /** Only a Java worker has a storm.yaml of its own. */
+  /** Detects a Java worker by the storm.yaml in its folder, which other workers do not have. */
   async isJava(workerId: string): Promise<boolean> {
     return (await this.#runtime.fs.stat(`${this.getHome(workerId)}/storm.yaml`)) !== null;
   }

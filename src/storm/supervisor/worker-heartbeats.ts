@@ -8,7 +8,7 @@ import type { Slot } from "./slot.ts";
 import type { SlotWorker } from "./slot-state.ts";
 import type { WorkerFiles } from "./worker-files.ts";
 
-/** Heartbeats are sent every second, so an unanswered call must not delay the following ones for long. */
+/** The timeout of a heartbeat call. It is short because an unanswered call delays the following heartbeats. */
 const responseTimeoutMs = 5000;
 
 export class WorkerHeartbeats {

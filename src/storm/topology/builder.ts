@@ -159,7 +159,7 @@ function toTaskComponent(component: ComponentArg): AnyComponent {
   return isHosted ? (component as HostedBolt).executor() : (component as AnyComponent);
 }
 
-/** The first task gets the user's own object, so a component with one task need not be copyable. */
+/** Returns the original object first, and copies afterwards, so a component with one task need not be copyable. */
 function copyOnSecondUse<T extends AnyComponent | CustomStreamGrouping>(
   object: T,
   owner: string,
@@ -171,7 +171,7 @@ function copyOnSecondUse<T extends AnyComponent | CustomStreamGrouping>(
   return object;
 }
 
-/** A user may write `setSpout("a", MySpout)` instead of `new MySpout()`. Calling the class would throw. */
+/** Detects a class that was passed instead of a factory function, as in `setSpout("a", MySpout)` without `new`. */
 function isClass(made: () => unknown): boolean {
   return Function.prototype.toString.call(made).startsWith("class");
 }
@@ -411,7 +411,7 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     const { inputs, groupings, replaced } = this.draft;
     const componentId = typeof source === "string" ? source : source.id;
     if (componentId === Constants.SYSTEM_COMPONENT_ID && streamId === Constants.SYSTEM_TICK_STREAM_ID) {
-      // Drop a subscription to ticks: they arrive anyway, and it crashes Apache Storm's worker if a subprocess has one.
+      // Ticks arrive without a subscription. Drop it, because on a subprocess it would crash Apache Storm's worker.
       this.draft.namesTicks = true;
       return this;
     }

@@ -29,9 +29,9 @@ export function isSameMachine(a: string, b: string): boolean {
 }
 
 /**
- * Call when `path` was last used on another machine, `dataHost`. Throws SL-DATA-ELSEWHERE, after which the worker asks
- * nimbus to move the topology there. If the topology is pinned to the current host, it returns instead, and reports
- * SL-DATA-LEFT unless the submission replaced the state.
+ * Handles a file that was last used on another machine, `dataHost`. Normally it throws SL-DATA-ELSEWHERE, and the
+ * worker then asks nimbus to move the topology there. If the topology is pinned to the current host, the task continues
+ * without the old data, and reports SL-DATA-LEFT unless the submission replaced the state.
  */
 export function requireDataHost(task: Task, path: string, dataHost: string): void {
   const { host, conf, topologyName, reportError } = task;
@@ -45,7 +45,10 @@ export function requireDataHost(task: Task, path: string, dataHost: string): voi
   if (!replacesState(conf)) reportError(dataLeftError(path, dataHost, host));
 }
 
-/** Like `requireDataHost`, but a state may be abandoned only if the user pinned the host, not by an automatic move. */
+/**
+ * Like `requireDataHost`, for a state. It also throws if an automatic move pinned the topology to this host, because
+ * only the user may decide to leave a state behind.
+ */
 export function requireStateHost(task: Task, path: string, dataHost: string): void {
   const { host, conf } = task;
   if (conf[automaticHostKey] === host) throw dataElsewhereError(host, path, dataHost, getCopyHint(host, dataHost));

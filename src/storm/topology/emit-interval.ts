@@ -1,6 +1,6 @@
 /**
- * Distinguishes a user-set Trident batch interval from Storm's default, even if both are 500 ms. A source may override
- * only the default.
+ * Distinguishes a user-set Trident batch interval from Storm's default, even if both are 500 ms. A source may choose
+ * its own interval only if the user has not set one.
  */
 import { type Conf, topologyDefaults } from "./config.ts";
 

@@ -30,7 +30,7 @@ interface GroupingProperties {
 }
 
 /**
- * Use this table instead of ad hoc lists of groupings, so that the compiler forces every decision for a new grouping.
+ * The properties of each grouping. They are in one table so that the compiler requires all of them for a new grouping.
  */
 export const groupingProperties: Readonly<Record<GroupingSpec["type"], GroupingProperties>> = {
   shuffle: { routing: "scattered", isPerTask: false, isChosenBySource: false, inJava: "yes" },

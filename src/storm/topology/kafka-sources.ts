@@ -6,7 +6,7 @@ export interface KafkaSource {
   readonly topics: readonly string[];
 }
 
-/** Its value is a list of `KafkaSource`, because one component of Trident may have several spouts. */
+/** The conf key for a list of `KafkaSource`. It is a list because one Trident component may have several spouts. */
 export const kafkaSourcesKey = "storm-lab.kafka.sources";
 
 export function createKafkaSourceConf({ bootstrapServers, topics }: KafkaSource): Conf {

@@ -86,7 +86,10 @@ function encodeEach(items: Iterable<unknown>, depth: number): string[] {
   return Array.from(items, (item) => encode(item, depth));
 }
 
-/** An object and a Map are both a Map in Java. An object with its own key `$` would look like a tag. */
+/**
+ * Encodes objects and Maps alike, because both are a Map in Java. The plain object form is used only if all keys are
+ * strings other than `$`, which would be mistaken for a tag.
+ */
 function encodeEntries(entries: readonly (readonly [unknown, unknown])[], depth: number): string {
   const isObject = entries.every(([key]) => typeof key === "string" && key !== "$");
   const separator = isObject ? ":" : ",";
@@ -102,7 +105,10 @@ function isJsonScalar(value: unknown): boolean {
   return typeof value === "string" || Number.isFinite(value);
 }
 
-/** A `number` outside the safe integer range is a Double in Java, which never equals a Long. */
+/**
+ * Returns true if a bigint equals the `number` of the same value as a key. Outside the safe integer range it does not,
+ * because that `number` is a Double in Java, which never equals a Long.
+ */
 function isSafe(value: bigint): boolean {
   return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER;
 }

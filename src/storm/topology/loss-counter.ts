@@ -1,6 +1,6 @@
 /**
- * Counts the data that a topology has lost. A count outlives its worker, and ends with its topology.
- * docs/design/connectors.md says why it is not an error.
+ * Counts the data that a topology has lost. The counts survive worker restarts, and are removed with the topology.
+ * docs/design/connectors.md explains why losses are counted rather than reported as errors.
  */
 import type { SystemContext } from "./system-context.ts";
 

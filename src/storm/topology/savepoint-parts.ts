@@ -3,8 +3,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 
 export const savepointKeys = {
   /**
-   * In a component's conf: set if it writes Trident states.
-   * It lists the names of those that storm-lab keeps in a database.
+   * In the conf of a component that writes Trident states: the names of the states that storm-lab keeps in a database.
    */
   states: "storm-lab.savepoint.states",
   /**

@@ -20,8 +20,8 @@ export interface SqliteFileRecord extends SqliteFile {
 }
 
 /**
- * The node has the children `host`, `topology` and `lost`.
- * The last holds the id of the topology whose file was deleted.
+ * Returns the znode that describes a SQLite file. Its children are `host`, `topology` and `lost`. `lost` holds the id
+ * of the topology whose file was deleted.
  */
 export function getSqliteFilePath(key: string): string {
   return `${root}/${encodeURIComponent(key)}`;
@@ -72,13 +72,16 @@ export function findAwaitedFiles(
   return files.filter((file) => isOwn(file) && isHostAway(file, supervisorHosts));
 }
 
-/** Returns the `submit` options that abandon a file. They include a host, which tasks require as the user's consent. */
+/**
+ * Returns the `submit` options for running a topology without its SQLite file, either fresh or from a savepoint. Both
+ * pin the topology to a host, because tasks take that as the user's consent to abandon the file.
+ */
 export function formatRecoveryOptions(
   { host }: SqliteFile,
   supervisorHosts: readonly string[],
 ): Readonly<Record<"fresh" | "restore", string>> {
   const target = supervisorHosts.includes(host) ? host : (supervisorHosts.toSorted()[0] ?? "HOST");
-  // After the topology's file, `submit` takes only the long form of its options.
+  // Use `--conf` and not `-c`, because short options after the file name are passed to the user's program.
   const conf = `--conf ${topologyHostKey}=${target}`;
   return { fresh: `--replace --fresh ${conf}`, restore: `--replace --from FILE ${conf}` };
 }

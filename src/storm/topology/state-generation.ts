@@ -24,16 +24,18 @@ export const stateKeys = {
   tridentStates: "storm-lab.state.trident",
   /** In a component's conf: the patterns of the files that it reads. */
   files: "storm-lab.state.files",
-  /** True if the user passed `--fresh`. A restore also starts a new generation, but keeps the Kafka consumer group. */
+  /** True if the user passed `--fresh`, which also resets Kafka offsets. A restore keeps the Kafka consumer group. */
   resetsOffsets: "storm-lab.state.resets.offsets",
   /** Set by nimbus: the ids of the components that have run in this generation before. */
   earlierComponents: "storm-lab.state.earlier.components",
 } as const;
 
 /**
- * The kind of state that outlives a component's topology. `position`: its read position, in ZooKeeper. `keyed`: a
- * `KeyValueState` for each task. `kafka`: the offsets of a consumer group. `database`: a Trident stream's position,
- * which must fit a state in the user's database.
+ * The kinds of state that outlive a topology:
+ * - `position`: a spout's read position, in ZooKeeper.
+ * - `keyed`: a `KeyValueState` for each task.
+ * - `kafka`: the offsets of a consumer group.
+ * - `database`: a Trident stream's position, which must stay consistent with a state in the user's database.
  */
 type StateKind = "position" | "keyed" | "kafka" | "database";
 

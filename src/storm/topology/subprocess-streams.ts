@@ -1,8 +1,7 @@
 /**
- * On Apache Storm each component is a subprocess, and Java's worker would group its tuples. Where the result depends
- * on the grouping, the subprocess chooses the tasks itself, and Storm sees a direct grouping
- * (docs/design/multilang.md).
- * This code is pure.
+ * Adapts a topology's groupings for Apache Storm, where each component is a subprocess and the Java worker normally
+ * routes its tuples. If the choice of task affects the result, the subprocess routes the tuples itself, and Storm sees
+ * a direct grouping (docs/design/multilang.md). This code is pure.
  */
 import type { Conf } from "./config.ts";
 import { type GroupingSpec, groupingProperties, type StreamId } from "./groupings.ts";

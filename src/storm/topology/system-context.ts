@@ -38,7 +38,7 @@ export interface SystemContext extends TopologyContext {
    * A local run does not end before it is 0.
    */
   unfinished: number;
-  /** Like `publish` with a `Map`, for a state that has no `Map` to show. */
+  /** Like `publish`, for a state whose entries are not stored in a `Map`. */
   publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void;
   /** Registers a state, so that memory warnings can identify it. */
   registerState(state: RegisteredState): void;
@@ -52,8 +52,9 @@ export interface SystemContext extends TopologyContext {
   /** Set by a component that has a watermark or partial results. It is called when the metrics are read. */
   readProgress: (() => TaskProgress) | null;
   /**
-   * For a windowed bolt: until the next call, all emits whose anchors are this exact list object share one node in the
-   * tuple trees. The guarantee stays the same. Null ends the sharing, and no tree of the list is complete before that.
+   * Makes a windowed bolt's emits cheaper without weakening the guarantee. Until the next call, all emits anchored to
+   * this exact list object share one node in the tuple trees. Pass null to end the sharing; the anchors' trees cannot
+   * complete until then.
    */
   shareAnchors(anchors: readonly Tuple[] | null): void;
   /** The topology's `resources` directory, which is the working directory of subprocess components. */

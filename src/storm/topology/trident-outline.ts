@@ -2,7 +2,7 @@
 import type { KafkaSource } from "./kafka-sources.ts";
 
 export interface TridentOutline {
-  /** Only an ordinary spout has a `groupId`. Otherwise the coordinator of the stream keeps the offsets. */
+  /** `groupId` is set only for a non-Trident spout. For a Trident spout, the stream's coordinator keeps the offsets. */
   readonly sources: readonly (KafkaSource & { readonly stream: string; readonly groupId?: string })[];
 }
 

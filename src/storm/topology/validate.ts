@@ -80,7 +80,8 @@ function listWarnings({ id, conf }: ComponentSpec, replaced: ReadonlyMap<string,
 }
 
 /**
- * Storm refuses / . : and \ in a name. It refuses most other punctuation in the key of a blob, which contains the name.
+ * Matches a valid topology name. Storm rejects `/`, `.`, `:` and `\` in names. Most other punctuation fails too,
+ * because the name becomes part of blob keys.
  */
 const nameRule = /^(?=.*\S)[\p{L}\p{M}\p{N}_ \t-]+$/u;
 /** The topology name becomes part of a file name, which is limited to 255 bytes including prefixes and suffixes. */

@@ -11,7 +11,7 @@ export interface WatermarkStatus {
   readonly hasTuples?: boolean | undefined;
   /** Only for session windows: the number of open sessions across all keys. */
   readonly sessions?: number | undefined;
-  /** The number of late tuples that the component dropped, or null if unknown. If absent, its counter applies. */
+  /** The number of late tuples dropped, or null if unknown. If absent, use the component's `late-tuples` counter. */
   readonly late?: number | null;
 }
 
@@ -33,7 +33,7 @@ export interface TaskProgress {
 
 export const windowEndsMax = 1000;
 
-/** Lists the end times of all windows in these ranges. Each range starts at a window's end and is inclusive. */
+/** Lists the window end times, `slideMs` apart, in these inclusive ranges. Each `firstMs` must be a window's end. */
 export function listWindowEnds(
   ranges: Iterable<readonly [firstMs: number, lastMs: number]>,
   slideMs: number,
@@ -58,8 +58,8 @@ export function mergeWatermarks(tasks: readonly TaskProgress[]): WatermarkStatus
 }
 
 /**
- * Java counts the late tuples of all windowed bolts together. Returns the count for one bolt, or null if that is
- * unknown.
+ * Returns one Java bolt's number of late tuples, or null if it is unknown. Java reports only the total over all
+ * windowed bolts, which is conclusive only if it is 0 or there is just one such bolt.
  */
 export function attributeLateTuples(total: number, isOnlyBolt: boolean): number | null {
   return total === 0 || isOnlyBolt ? total : null;

@@ -26,8 +26,8 @@ export interface ComponentWorker extends AsyncDisposable {
 }
 
 /**
- * Much longer than the classroom timeout of three seconds, because all subprocesses of a worker start at once and load
- * the machine, and one timeout restarts them all.
+ * The ZooKeeper timeout of a subprocess. It is far above the classroom setting of three seconds, because all of a
+ * worker's subprocesses start at once and slow the machine down, and a single timeout restarts them all.
  */
 const zooKeeperTimeoutMs = 60_000;
 

@@ -122,7 +122,8 @@ function sumBytes(memory: readonly ThreadMemory[]): number {
 }
 
 /**
- * Ignores the heaps of additional threads, which fail cleanly by themselves, and machine memory, which the OS enforces.
+ * Checks whether the configured limit or the main thread's heap is exhausted. Other limits need no check: an additional
+ * thread with a full heap fails cleanly, and the OS enforces the machine's limit.
  */
 function findFull(memory: readonly ThreadMemory[], limitMb: number | null): MemoryProblem | null {
   return (

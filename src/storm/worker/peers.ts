@@ -219,7 +219,8 @@ export class Peers implements RemoteOutlet, TransportHandlers {
 const noValues: readonly unknown[] = [];
 
 /**
- * Sends an acker message, whose four integers fit in the root and edge fields. An init's spout task is its source task.
+ * Sends an acker message without values: the root id and the XOR travel in the tuple's root and edge fields. For an
+ * init, the spout's task id is the tuple's source task.
  */
 function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, stream, values }: TaskTuple): void {
   const numbers = values as readonly number[];

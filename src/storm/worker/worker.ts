@@ -273,7 +273,10 @@ export class Worker {
     return { quiet, sent, received };
   }
 
-  /** Uses the additional threads' responses to the previous call. Until those arrive, the worker counts as busy. */
+  /**
+   * The worker's progress. Each read polls the additional threads, and uses their responses to the previous poll. The
+   * worker counts as busy while one of those responses is missing.
+   */
   get localProgress(): LocalProgress {
     const progress = this.#readProgress();
     return this.#threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
@@ -322,7 +325,8 @@ export class Worker {
   }
 
   /**
-   * `entriesMax` limits the entries per large value and task. If user code throws, notifies the listener and rethrows.
+   * Returns the counters and, if `results` is true, the published values, with large values truncated to `entriesMax`
+   * entries per task. If user code throws, notifies the listener and rethrows.
    */
   report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): WorkerReport {
     const own = createWorkerReport(results ? this.runner.results(entriesMax) : [], this.runner.metrics());

@@ -21,12 +21,13 @@ export const resultsShape = z.strictObject({
   tables: z.array(
     z.strictObject({
       name: z.string(),
-      /** The whole value in one line. Null means that the value has rows. */
+      /** The value formatted as one line, or null if the value is shown as `rows`. */
       text: z.string().nullable(),
       /** The sum of the values in a map of numbers. Null for any other kind of value. */
       total: z.string().nullable(),
       /**
-       * The number of entries, including those not in `rows`. If the value is truncated, a key may count once per task.
+       * The number of entries, including those not in `rows`. For a truncated value this may be too high, because a key
+       * that several tasks have may be counted once per task.
        */
       size: z.number(),
       /** True if only a part of the value was sent. */

@@ -209,14 +209,19 @@ export const topologyMetricsShape = z.strictObject({
       executors: z.record(z.string(), integer),
     }),
   ),
-  /** The bolts that are limited by one core. `command` fixes that, and is null if the bolt needs more tasks. */
+  /**
+   * The bolts whose throughput is limited by one CPU core. `command` is a command line that removes the limit, or null
+   * if the bolt first needs more tasks.
+   */
   heldBack: z.array(z.strictObject({ component: z.string(), command: z.string().nullable() })),
 });
 
 const componentShape = z.strictObject({
   ":type": z.enum(["spout", "bolt"]),
   ":capacity": z.number(),
-  /** Milliseconds until a tuple is acked: as a whole tree for a spout, by the bolt itself for a bolt. */
+  /**
+   * The latency in milliseconds: until the tuple tree completes for a spout, or until the input is acked for a bolt.
+   */
   ":latency": z.number(),
   ":transferred": integer,
   ":stats": z.array(
@@ -249,7 +254,7 @@ export const visualizationInitShape = z.strictObject({
 /** One value for each of `timesMs`. A value is null if nimbus did not respond or there was nothing to measure. */
 const curve = z.array(z.number().nullable());
 
-/** Null if no such topology has run within the last hour. */
+/** A topology's chart data. `curves` is null if the topology has not run within the last hour. */
 export const curvesShape = z.strictObject({
   curves: z
     .strictObject({

@@ -60,7 +60,7 @@ export function toJsonSchema(schema: z.ZodType): JsonSchema {
   return converted;
 }
 
-/** Returns the words that follow "must be". */
+/** Describes the expected value, to complete an error message of the form "X must be ...". */
 function describeExpected(issue: z.core.$ZodRawIssue): string | undefined {
   if (issue.code === "invalid_value") return issue.values.map((value) => JSON.stringify(value)).join(" or ");
   return issue.code === "invalid_type" ? typeNames[issue.expected] : undefined;

@@ -199,7 +199,7 @@ export const securityKeys: Keys = {
   ),
 };
 
-/** Keys that Storm's defaults do not set. */
+/** Defines unsupported keys that have no default value in Storm. */
 function unsetKeys(names: readonly string[], meaning: Text, why: Text): Keys {
   return Object.fromEntries(names.map((name) => [name, unsupported(undefined, anything, meaning, why)]));
 }

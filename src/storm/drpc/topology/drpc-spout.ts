@@ -42,7 +42,7 @@ interface Fetched {
   readonly source: Source;
 }
 
-/** Debugging and tracing show a call's message id as the id alone. */
+/** Serializes a call's message id as just the request id, for debug output and traces. */
 function toJSON(this: { readonly id: string }): string {
   return this.id;
 }

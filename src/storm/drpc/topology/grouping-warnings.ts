@@ -5,10 +5,13 @@ import { prepareStreams } from "./prepare-request.ts";
 
 type Warning = TopologyDescription["warnings"][number];
 
-/** These groupings are not checked, because they may well deliver all tuples of a request to the right task. */
+/** These groupings cause no warning, because they may route all tuples of a request correctly. */
 const uncheckedTypes: ReadonlySet<string> = new Set(["all", "direct", "custom"]);
 
-/** If the last bolt is a batch bolt, only one task responds: the one chosen by a fields grouping on the request id. */
+/**
+ * Checks the grouping of a final batch bolt. Only one of its tasks responds to a request, so that task must get all of
+ * the request's tuples. The task is chosen by a fields grouping on the request id.
+ */
 export function listLastBoltWarnings(
   functionName: string,
   { components }: TopologyDescription,

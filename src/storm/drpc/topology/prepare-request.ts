@@ -32,7 +32,7 @@ export class PrepareRequest extends BaseBasicBolt {
 
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
     if (isTick(tuple)) return;
-    // As in Storm, the id is random, so a redelivered call is a new request. A JavaScript number holds 53 bits.
+    // As in Storm, the id is random, so a redelivered call is a new request. It has 53 bits, to be a safe integer.
     const request = this.random.below(2 ** 21) * 2 ** 32 + this.random.uint32();
     collector.emit(prepareStreams.args, [request, tuple.getString(0)]);
     collector.emit(prepareStreams.return, [request, tuple.getString(1)]);

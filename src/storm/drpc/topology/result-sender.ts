@@ -10,7 +10,7 @@ export interface ResultSender {
   send(result: DRPCResult): Promise<void>;
 }
 
-/** The sender rejects once the LocalDRPC has shut down, because no caller is waiting. */
+/** Creates a sender for a LocalDRPC. Sending rejects once that LocalDRPC has shut down. */
 export function createLocalSender(serviceId: string): ResultSender {
   return {
     send: async ({ request_id, result = "", failure }) => {
@@ -35,7 +35,7 @@ const attemptsMax = 3;
 const retryMs = 100;
 const connectTimeoutMs = 5000;
 const responseTimeoutMs = 10_000;
-/** The maximum number of results in one message. The rest of the frame is for ids and lengths. */
+/** The maximum number of results per message, and the share of a frame they may fill. Ids and lengths need the rest. */
 const batchMax = 1024;
 const batchShare = 0.85;
 

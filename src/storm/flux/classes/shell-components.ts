@@ -22,8 +22,8 @@ export class FluxShellBolt extends ShellBolt {
 }
 
 /**
- * Returns the methods with which YAML declares a component's streams and conf, and the component methods that report
- * them.
+ * Returns the setters that a YAML file calls to declare a component's streams and conf, together with the component
+ * methods that pass those declarations to the topology builder.
  */
 function createYamlMethods(outputFields?: Names) {
   const streams = new Map(outputFields === undefined ? [] : [[defaultStreamId, outputFields]]);

@@ -52,7 +52,7 @@ async function buildStormProcess(
   runtime: Runtime,
   { daemon, home, config, overrides }: Exclude<ApacheDaemonOptions, { daemon: "zookeeper" }>,
 ) {
-  // The warnings about keys that only Java supports do not apply here.
+  // Ignore the warnings about keys that storm-lab does not support, because Apache's daemon reads this file.
   const { conf } = await readStormConf(runtime, { file: config, candidates: [], overrides });
   const { args, env } = describeStormProcess(daemon, {
     home,

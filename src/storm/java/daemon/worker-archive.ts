@@ -12,8 +12,8 @@ const wait = { what: "the first worker", intervalMs: 1000, timeoutMs: 120_000 };
 const tuplesMs = 3000;
 
 /**
- * Returns a function that provides the JVM options for the next worker. `storm`: the folder of Apache Storm. `front`:
- * the jars before Storm's on that worker's class path.
+ * Returns a function that provides the JVM options for the next worker. `storm` is Apache Storm's folder, and `front`
+ * lists the jars that precede Storm's on the worker's class path.
  */
 export function createWorkerArchive(
   runtime: Runtime,

@@ -4,8 +4,8 @@
 const nameCacheSecs = 4;
 
 /**
- * `address`: the loopback address on which workers listen.
- * Null means that they listen on every address, and follow the cluster's allow list.
+ * Returns the JVM options. Workers listen on the loopback `address`. If it is null, they listen on all interfaces and
+ * enforce the cluster's allow list.
  */
 export function listListenOptions(address: string | null): string[] {
   return [

@@ -16,14 +16,15 @@ const daemonConf = {
  */
 export function planDebugging({ conf = {}, jvmOptions = [] }: Options, port: number | null): Options | null {
   const ofWorkers = findJdwpOption(conf["topology.worker.childopts"]);
-  // A variable such as %ID% has a value only on a cluster.
+  // Skip a worker option that contains a variable such as %ID%, because only a cluster's supervisor substitutes it.
   const own = findJdwpOption(jvmOptions) ?? (ofWorkers?.includes("%") ? undefined : ofWorkers);
   const agent = port === null ? own : formatJdwpOption(port);
   if (agent === undefined) return null;
   return {
     conf: { ...conf, ...debuggerConf, ...daemonConf },
     jvmOptions: [...jvmOptions.filter((option) => findJdwpOption(option) === undefined), agent],
-    // A spout at a breakpoint looks idle, and a `main` that sleeps would kill the topology as soon as it resumes.
+    // Run until Ctrl-C. Otherwise a breakpoint could end the run, because a paused spout looks idle, and the sleep
+    // after which `main` kills the topology keeps elapsing.
     until: "ctrl-c",
   };
 }

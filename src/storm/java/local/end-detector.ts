@@ -6,7 +6,9 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import type { Activity } from "./activity.ts";
 import { type BoltOutline, TickEmits } from "./tick-emits.ts";
 
-/** `hurry` and `ticks` are requests to LocalLauncher.java. */
+/**
+ * The next action of the run. `hurry` asks the JVM to poll spouts without sleeping, and `ticks` to send final ticks.
+ */
 export type Step = { readonly kind: "wait" | "hurry" | "ticks" } | Ending;
 
 export interface Ending {
@@ -20,11 +22,14 @@ export interface Ending {
 
 /** A topology that has been idle for this long is considered finished. */
 export const idleMs = 5000;
-/** Roughly how many times Storm polls an idle spout in `idleMs`. Replaces that time for programs that use no clock. */
+/**
+ * If a program does not depend on time, a spout counts as finished after this many empty `nextTuple` calls, without
+ * waiting for `idleMs`. Storm makes about this many calls in that time.
+ */
 export const emptyCallsMin = 5000;
-/** A source may need several seconds to connect or respond. */
+/** How long to wait for a source, which may need several seconds to connect or respond. */
 export const sourceMs = 15_000;
-/** Waits for pending tuples, which may be replayed after Storm's timeout of 30 s. Also limits executor startup. */
+/** The timeout for executor startup and for pending tuples, which may be replayed after Storm's timeout of 30 s. */
 const unfinishedMs = 40_000;
 /** Activity within this time after the last ticks is attributed to those ticks. */
 const afterTicksMs = 2000;
@@ -85,13 +90,13 @@ export class EndDetector {
     let hasWorked = counts !== this.#counts && !this.#isAfterTicks(nowMs);
     if (hasInput || hasWorked) this.#tickedMs = null;
     if (hasInput) this.#batches = batches;
-    // Bolts downstream of a bolt that emits on every tick appear active while the launcher drains their queues.
+    // During the final ticks, changed counts mean work only while tuples are still in flight.
     if (isTicking) hasWorked = hasChanged && activity.inFlight > 0;
-    // An aggregate emits a tuple even for an empty batch.
+    // In Trident, changed counts alone do not mean work, because an aggregate emits a tuple even for an empty batch.
     if (batches.length > 0) hasWorked = hasChanged && this.#hasOpenBatch(activity);
     this.#last = activity;
     this.#counts = counts;
-    // A `nextTuple` call that emits resets the count only when it returns.
+    // Lower the baseline if a count has dropped. An emit resets the count only later, when `nextTuple` returns.
     this.#emptyCalls = emptyCalls.map((count, index) => Math.min(count, this.#emptyCalls[index] ?? 0));
     if (!hasInput && !hasWorked) return false;
     this.#movedMs = nowMs;

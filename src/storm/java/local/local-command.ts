@@ -37,7 +37,7 @@ export interface LocalCommand {
 
 /** Storm samples its counts by default. Detecting the end of a run needs exact counts, so this cannot be overridden. */
 const exactCounts = { "topology.stats.sample.rate": 1 };
-/** By default, the counts that a program can query from nimbus are updated only once a minute. */
+/** Updates the counts that a program can query from nimbus every second, instead of once a minute. */
 const promptCounts = "executor.metrics.frequency.secs=1";
 /** Only daemons read these keys. */
 const daemonKey = /^(nimbus|supervisor|storm\.(scheduler|local\.mode))\b/;
@@ -63,7 +63,7 @@ export async function prepareLocalCommand(
   const isAsked =
     runtime.processes.environment.STORM_LAB_LOCAL_DAEMONS === "1" ||
     Object.keys(conf).some((key) => daemonKey.test(key));
-  // The replacements for the daemons support only the Storm version whose classes can be rewritten.
+  // Running without daemons requires rewritten Storm classes, which are not available for every Storm version.
   const hasDaemons = needsDaemons || isAsked || rewritten === null;
   const cluster = hasDaemons
     ? rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter))

@@ -69,7 +69,7 @@ async function prepareRun(scope: Scope, opened: Program, options: LocalJarOption
   const { flags, staying } = await prepareServices(opened, options);
   const resources = await unpackResources(runtime, linked.paths[0] ?? options.jar, code);
   if (resources !== null) scope.use(resources);
-  // `getResource("/")` returns the first entry of the search path, and entries cannot be prepended in a running JVM.
+  // Use the boot class path so that the folder is searched first, because `getResource("/")` returns the first entry.
   const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
   const ownFlags = [...opened.jvmOptions, ...resourceFlags, ...flags];
   const standby = ownFlags.length === 0 ? options.standby : null;

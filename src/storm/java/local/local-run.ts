@@ -51,9 +51,7 @@ export interface JavaRunOptions {
   readonly workingFolder: string | null;
   /** True if Java runs nimbus and supervisors. */
   readonly hasDaemons: boolean;
-  /**
-   * A function, because a standby JVM starts before its program is known. It is called only once there is a program.
-   */
+  /** Describes the program. This is a function because a standby JVM starts before its program is known. */
   readonly describeProgram: () => { readonly program: Program; readonly isSelfContained: boolean };
   /** Called once for each address that the program uses, if the Java agent is loaded. */
   readonly onConnection?: (text: Text) => void;
@@ -74,7 +72,7 @@ export interface JavaRunOptions {
   readonly onStopped: () => PromiseLike<void>;
 }
 
-/** Effectively unlimited, because this process stops the program itself. */
+/** The time limit for Storm's local mode. It is effectively infinite, because storm-lab stops the program itself. */
 const ttlSecs = 10 ** 7;
 /** The timeout for `close` and `cleanup` of all components. */
 const closeMs = 15_000;
@@ -233,7 +231,10 @@ export class JavaProgram {
     return this.#closeError;
   }
 
-  /** A daemon, or another thread of the program, may start a worker after `main` has returned. */
+  /**
+   * Waits until a topology has a worker. The wait continues for a while after `main` returns, because a daemon or
+   * another thread of the program may still start one.
+   */
   async #waitForTopology(): Promise<void> {
     const { runtime, hasDaemons, describeProgram } = this.#options;
     const threadMs = describeProgram().isSelfContained ? 0 : idleMs;

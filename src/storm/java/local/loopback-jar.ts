@@ -63,7 +63,10 @@ export async function writeLoopbackJar(
   return file;
 }
 
-/** A method whose first parameter has the type `owner` replaces the method of the same name in `owner`. */
+/**
+ * Pairs methods of the class `owner` with their replacements in `localMode`. A replacement has the same name, and takes
+ * the `owner` object as its first parameter.
+ */
 function listRedirects(localMode: ClassFile, owner: string): Array<[string, Reference]> {
   const start = `(L${owner};`;
   const methods = [...localMode.members.values()].filter(({ descriptor }) => descriptor.startsWith(start));
@@ -73,7 +76,10 @@ function listRedirects(localMode: ClassFile, owner: string): Array<[string, Refe
   ]);
 }
 
-/** The Storm version is arbitrary, so check that the class uses only the constructor that LoopbackAddress replaces. */
+/**
+ * Returns true if the class uses InetSocketAddress only through the constructor that LoopbackAddress replaces. An
+ * unknown Storm version may use it in other ways.
+ */
 function fitsLoopback(file: ClassFile): boolean {
   const uses = [...file.members.values()]
     .flatMap((member) => file.listInstructions(member))

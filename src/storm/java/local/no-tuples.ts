@@ -31,7 +31,7 @@ export const noTuplesError = defineError({
   }),
 });
 
-/** This is not an error, because a project may have a `main` that only generates data. */
+/** Says that no topology was submitted. That is not an error, because a `main` may only generate data. */
 export function describeNoTopology(mainClass: string): Text {
   return {
     en: `${mainClass} has submitted no topology. It may need an argument, such as a name. A client runs with storm-lab run`,

@@ -18,7 +18,7 @@ const daemonCalls = [
 ];
 const reflectiveCall = /^java\/lang\/reflect\/Method\.invoke/;
 
-/** Any call that is not listed here might use a clock, a thread or an unbounded source. */
+/** The library calls that are considered self-contained. Any other might use a clock, a thread or an endless source. */
 const plainCalls = [
   /^(\[|stormlab\/|org\/slf4j\/|org\/apache\/(log4j|logging)\/|org\/apache\/commons\/lang3?\/StringUtils\.)/,
   /^java\/(lang|lang\/invoke|io|math|text|nio\/(file|charset)|util|util\/(function|regex|stream|logging|concurrent\/atomic))\/[\w$]+\./,

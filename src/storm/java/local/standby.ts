@@ -54,7 +54,8 @@ export async function startLocalStandby(
   await waiting.start();
   return {
     rehearse: () => {
-      // Skip the warm-up if the user has settings, which might refer to the program's classes or log the warm-up.
+      // Skip the warm-up if the user has custom settings. They might name classes that are not loaded yet, or make the
+      // warm-up appear in the log.
       if (Object.keys(conf ?? {}).length === 0 && jvmOptions.length === 0) waiting.rehearse();
     },
     take: async (program, options) => {

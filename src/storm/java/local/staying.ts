@@ -58,7 +58,8 @@ export class Staying {
     if (!isOpen) for (const stage of ["open", "polling"] as const) this.#seenMs.delete(stage);
     this.#isReady =
       hasLasted("polling", isOpen && isPolling, joinMs) || hasLasted("open", isOpen && !isPolling, blockedMs);
-    // A spout may read inside `open`, or subscribe by pattern. Tell the user anyway why the run continues.
+    // A spout that reads inside `open` or subscribes by pattern may never look ready. After a timeout, tell the user
+    // anyway that the run is waiting for records.
     const becomesLate = hasLasted("reading", true, sourceMs) && !isOpen && !this.#isLate;
     this.#isLate ||= becomesLate;
     const topics = kafkaTopics.split(",").filter((topic) => topic !== "");

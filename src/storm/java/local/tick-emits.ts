@@ -24,12 +24,15 @@ export class TickEmits {
   readonly #observations = new Map<string, Observation>();
   readonly #emitting = new Set<string>();
 
-  /** An emit at least `idleMs` after the last input of a bolt with ticks is attributed to a tick. */
+  /** If a bolt with ticks emits `idleMs` or more after its last input, the emit is attributed to a tick. */
   constructor(idleMs: number) {
     this.#idleMs = idleMs;
   }
 
-  /** Call with each successive set of counts. Omits the emits of tick-driven bolts, and their downstream bolts. */
+  /**
+   * Returns the counts without tick-driven activity: a bolt that emits on ticks gets an emit count of 0, and the bolts
+   * downstream of it are removed. Call it with each successive set of counts.
+   */
   omitFrom(counts: ComponentCounts, bolts: readonly BoltOutline[], nowMs: number): ComponentCounts {
     for (const { id, hasTicks } of bolts) if (hasTicks) this.#observe(id, counts, nowMs);
     const components = { ...counts };

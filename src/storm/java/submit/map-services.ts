@@ -31,8 +31,9 @@ const mainInWorker = {
 export type Provide = (needs: Needs) => Promise<Mapping>;
 
 /**
- * Returns options for the submitting JVM, and settings for its topologies. `isLocal`: the cluster and its services are
- * on this machine. Otherwise only the workers get the agent. `hasWorkerAgent` is false for Apache's supervisors.
+ * Returns options for the submitting JVM, and settings for its topologies. If `isLocal` is false, the cluster is on
+ * other machines, and only the workers get the redirecting agent. `hasWorkerAgent` is false for Apache's supervisors,
+ * which cannot add that agent.
  */
 export async function mapServices(
   { onEvent }: JavaContext<JavaEvent>,

@@ -41,7 +41,7 @@ interface SubmitterListener {
   onIdle(): void;
 }
 
-/** A program that has uploaded its jar has loaded nearly all classes that a submission needs. */
+/** This class is loaded when the jar upload ends. By then, nearly all classes that a submission needs are loaded. */
 const uploadedClass = "org/apache/storm/generated/Nimbus$finishFileUpload_result";
 
 export async function runProgram(

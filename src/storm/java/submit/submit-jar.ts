@@ -110,7 +110,8 @@ async function inspectCluster(context: SubmitJarContext) {
     nodes.engine === "storm-lab"
       ? (nodes.stormVersion ?? apacheStormVersion)
       : (await client.calls.getLeader()).version;
-  // Apache's nimbus needs a client of the same version. The cluster's software has one even if Maven Central does not.
+  // Apache's nimbus needs a client of the same version. Prefer the distribution that the cluster was installed from,
+  // because Maven Central may not have that version.
   const stormSource = site?.software.find(({ program }) => program === "apache-storm")?.source ?? stormVersion;
   return { ...nodes, stormVersion, stormSource, isLocal: site?.sharesDownloads === true };
 }

@@ -125,7 +125,7 @@ export function buildJavaWorkerConf({ conf, localDir, assignment, tuning }: Java
   const own = Object.entries(conf.values).filter(
     ([key, value]) => value !== knownKeys[key]?.default && !key.startsWith("storm.zookeeper.auth."),
   );
-  // Storm has one port for all servers, and appends it to the last server.
+  // Split off the last server's port. Storm has a single port setting, and will append it to this string again.
   const [, servers, port] = /^(.*):(\d+)$/.exec(getConnectString(conf)) ?? [];
   const login = findLogin(conf, assignment.topology_id);
   const proof = {
@@ -180,7 +180,7 @@ export function buildJavaCommand(
     ...(worker.tuning === null ? [] : [worker.tuning.jar]),
     `${storm}/${worker.library}/*`,
     `${codeDirectory}/stormjar.jar`,
-    // A wildcard would lose the order of the program's class path. Windows limits the length of a command.
+    // List each jar, because a wildcard has no defined order. Relative paths fit Windows' limit on command length.
     ...Array.from(
       { length: worker.dependencyCount },
       (_, index) => `${relative(home, codeDirectory)}/${dependenciesFolder}/${index}.jar`,

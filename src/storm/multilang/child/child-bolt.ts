@@ -54,7 +54,9 @@ export class ChildBolt implements ChildTask {
     this.#executor = new BoltExecutor(context.thisComponentId, [this.#task], queueTuplesMax, environment, loop);
   }
 
-  /** Heartbeats are not read while the queue is full. */
+  /**
+   * True while tuples are queued. The worker's heartbeats may then go unanswered, because a full queue stops reading.
+   */
   get isBehind(): boolean {
     return this.#executor.queue.first !== undefined;
   }
@@ -126,7 +128,8 @@ class ChildBoltTask extends BoltTask {
   }
 
   /**
-   * An untracked tuple is acked only after its execution, so that Storm sees any explicit fail and the real latency.
+   * Sends the deferred acks. Untracked tuples are acked only once no execution is in progress, so that Storm sees any
+   * explicit fail, and measures the real latency.
    */
   releaseTuples(): void {
     this.#held.flushAcks();

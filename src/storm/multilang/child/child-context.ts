@@ -73,7 +73,10 @@ export class ChildContext extends TaskContext {
     if (!isKnown) this.#checkOwn(componentId, "streams");
   }
 
-  /** Throws for any other component of the topology. An unknown id is left to the base class to reject. */
+  /**
+   * Throws if `componentId` is another component, whose details the handshake lacks. The base class rejects unknown
+   * ids.
+   */
   #checkOwn(componentId: string, what: string): void {
     if (componentId === this.thisComponentId || this.getComponentTasks(componentId).length === 0) return;
     throw this.#notInHandshakeError({ en: `the ${what} of "${componentId}"`, zh: `“${componentId}”的 ${what}` });

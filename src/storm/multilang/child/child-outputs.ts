@@ -155,7 +155,7 @@ export class ChildOutputs extends TaskOutputs {
     const { streamId: stream } = out.info;
     out.countEmit(outTasks.length);
     if (tracked.id !== undefined) this.copies.add(tracked.id as number, outTasks.length);
-    // Storm drops a tuple for a task that does not read the stream, such as the spout itself, and acks it at once.
+    // If a tracked tuple has no target, address it to the spout itself. Storm then drops it and acks it at once.
     const tasks = outTasks.length === 0 && tracked.id !== undefined ? [this.taskId] : outTasks;
     for (const task of tasks)
       this.#send({ command: "emit", need_task_ids: false, stream, task: task + aboveInt, ...tracked, tuple });

@@ -45,7 +45,7 @@ export class ChildSpout implements ChildTask {
     const { thisComponentId: componentId, thisTaskId } = context;
     this.#parts = parts;
     this.outputs = createOutputs(parts);
-    // Without ackers, ack locally and send no ids, because ShellSpout would send each ack during another command.
+    // Without ackers, this process acks tuples itself. ShellSpout would send each ack in the middle of another command.
     this.#hasAckers = hasAckers(parts.plan);
     const numbers = new RootNumbers(runtime.random);
     this.#task = new SpoutTask(component, context, this.outputs, this.#hasAckers, numbers, environment);

@@ -17,8 +17,8 @@ export class HeldTuples {
   /** The tuples that may belong to a tree. The newest bucket is the first. */
   readonly #buckets = Array.from({ length: bucketCount }, () => new Set<ChildTuple>());
   /**
-   * Deferred acks. These tuples have children, so their acks cannot complete a tree, and a second ack or fail can still
-   * change the outcome.
+   * Tuples whose acks are held back, so that a later second ack or fail can still take effect. Only tuples with
+   * children are held back, because their acks alone cannot complete a tree.
    */
   readonly #unsentAcks = new Set<ChildTuple>();
 

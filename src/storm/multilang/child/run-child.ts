@@ -48,7 +48,10 @@ export interface ErrorFormatter {
 const turnMsMax = 2;
 /** How long `cleanup` and `close` may take when the worker has exited. */
 const closeMsMax = 5000;
-/** A quarter of Storm's shortest timeout (1 s), because its spout executor reads acks only on every fourth command. */
+/**
+ * The timer interval: a quarter of Storm's shortest timeout (1 s), because Storm's spout executor reads acks only on
+ * every fourth command.
+ */
 const timerMs = 250;
 const msPerSecond = 1000;
 /** Storm's default for `topology.builtin.metrics.bucket.size.secs`. */

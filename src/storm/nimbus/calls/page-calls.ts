@@ -136,7 +136,7 @@ function getDeclaredTotals(component: Parameters<typeof getParallelismHint>[0]) 
   };
 }
 
-/** Executors have no shared memory in storm-lab, except what the resource-aware scheduler counts per worker. */
+/** Computes the memory fields of a topology's page. Shared memory is summed from the assignment. */
 function computeMemoryUse(
   { resources }: TopologyView,
   assignment: TopologyView["assignment"],

@@ -12,7 +12,7 @@ import type { NimbusCalls } from "../readiness.ts";
 import { requireStored } from "./topology-calls.ts";
 
 const connectTimeoutMs = 2000;
-/** Twice the time that a supervisor waits for its workers. */
+/** The timeout of a call to a supervisor: twice as long as the supervisor waits for its workers. */
 const timeoutMs = 4000;
 /** The response must fit in a 16 MB Thrift frame. */
 const bytesMax = 15_000_000;
@@ -24,7 +24,8 @@ export function createResultsCalls(context: NimbusContext, services: ClusterServ
   const openStored = deferStoredReader({ runtime: context.runtime, services, loadTopology, signal });
   return {
     async getServiceResults({ id, rows_max: rowsMax }) {
-      // Check first, because the reader caches removed topologies. Do not fail: the workers may still have results.
+      // Check that the topology still exists, because the reader's cache may outlive it. Return an empty list instead
+      // of an error, because its workers may still have results to show.
       if ((await context.store.read(id)) === null) return "[]";
       return JSON.stringify(await (await openStored()).readServices(id, rowsMax));
     },

@@ -15,7 +15,7 @@ import { buildTopologyFamilies, type MeasuredTopology } from "./topology-familie
 
 type Sources = Pick<NimbusContext, "runtime" | "conf" | "state" | "store" | "leader">;
 
-/** Below Prometheus's default scrape timeout of ten seconds. */
+/** The timeout for reading the cluster. It is below Prometheus's default scrape timeout of ten seconds. */
 const timeoutMs = 5000;
 
 export class ClusterCollector {

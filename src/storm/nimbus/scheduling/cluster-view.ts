@@ -110,7 +110,7 @@ export function buildSnapshot(
     topologies: view.topologies.map((topology) => ({
       ...toTopologyDetails(topology),
       ...findClosedNodes(topology.shape, view.supervisors, withoutJava),
-      // A Java worker takes four seconds to exit, so a replacement topology avoids waiting for its predecessor's slot.
+      // A new Java topology avoids ports that still have a worker, because a Java worker takes four seconds to exit.
       ...(topology.shape.isJava && topology.assignment === null ? { avoidedPorts: usedPorts } : {}),
     })),
     assignments,

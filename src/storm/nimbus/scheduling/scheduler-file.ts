@@ -34,7 +34,7 @@ export interface SchedulerListener {
 type SchedulerResponse = { readonly output: unknown } | { readonly fault: string };
 
 const heapMbMax = 128;
-/** Catches code that awaits forever. The thread itself reports an infinite loop sooner, even with 5% of a core. */
+/** The timeout for a scheduler that awaits forever. An infinite loop is reported sooner, by the thread itself. */
 const responseTimeoutMs = 60_000;
 /** A failure is cached only this long, because it may have been caused by a busy machine. */
 const faultKeptMs = 60_000;

@@ -38,7 +38,9 @@ function computeShares(values: readonly (number | null)[]): (number | null)[] {
   return values.map((value) => (value !== null && longest > 0 ? value / longest : null));
 }
 
-/** Returns null if a key has two values at one time, or if no key has values at two times. */
+/**
+ * Builds one series per key. Returns null if a key has two values for the same time, or if no series has two points.
+ */
 function buildCurve(table: ResultTable, order: Timeline): UiResultCurve | null {
   const groups = [...Map.groupBy(listPoints(table, order), ({ key }) => key)];
   const isAmbiguous = groups.some(([, own]) => own.some(({ ms }, at) => ms === own[at - 1]?.ms));

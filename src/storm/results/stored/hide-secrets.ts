@@ -5,10 +5,11 @@ import { hiddenText, isPasswordName, isSecretName, redactSecrets } from "../../.
 import { parseNumber, type ResultTable } from "../../../services/tables/index.ts";
 
 /**
- * Redacts a cell if its column name or key looks like a secret's, and redacts secrets inside text such as JSON. A
- * cell's keys are the preceding cells, plus the table name for the last cell. A charted number is redacted by key only
- * if the key means a password, so that a word count keeps "secret" and "pass". Call this before charting, because a bar
- * would reveal the number.
+ * Redacts secrets in a table. A cell is hidden if its column name or its key suggests a secret. A cell's key consists
+ * of the cells to its left, plus the table name for the last cell. Secrets inside text such as JSON are hidden too.
+ *
+ * A charted number is hidden by key only if the key means "password", so that a word count still shows the counts of
+ * "secret" and "pass". Call this before charting, because the length of a bar would reveal a hidden number.
  */
 export function hideSecrets({ total, ...table }: ResultTable): ResultTable {
   const { name, head, order } = table;

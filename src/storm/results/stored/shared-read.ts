@@ -7,11 +7,14 @@ import type { StoredResult } from "../types.ts";
 /** The maximum fraction of time spent reading, subject to the limits of `pauseMs`. */
 const timeShareMax = 0.02;
 const pauseMs = { min: 1000, max: 10_000 } as const;
-/** Unlike a scan, a query cannot be split, so after two consecutive slow reads the pause may exceed `pauseMs.max`. */
+/**
+ * After two slow reads in a row, the pause is `factor` times the read time, even if that exceeds `pauseMs.max`. This
+ * limits the load from slow queries, which cannot be split into steps as scans can.
+ */
 const slowPause = { factor: 10, maxMs: 60_000 } as const;
 /** Limits on one read's scan time, which is `timeShareMax` of the time since the previous read. */
 const scanMs = { min: timeShareMax * pauseMs.max, max: 1000 } as const;
-/** Half the time that nimbus waits for a supervisor. */
+/** How long a caller waits for a read: half as long as nimbus waits for a supervisor. */
 const responseMsMax = 2000;
 const late = { en: "it has not answered yet", zh: "它还没有应答" };
 

@@ -70,7 +70,10 @@ function parseServiceUrl(text: string): ServiceAddress[] {
   return [{ service, host, port: Number(port ?? servicePorts[service]), database }];
 }
 
-/** Excludes open windows, and changelogs, which cannot be read partially and whose tasks have all values in memory. */
+/**
+ * Returns true if a state should be read from its database for display. Window states hold unfinished work. Changelogs
+ * cannot be read in part, and their tasks have all values in memory anyway.
+ */
 function isResult({ name, form, component: { conf } }: StateSpec): boolean {
   const isInternal = listTridentStates(conf).some((state) => state.name === name && state.isInternal === true);
   return form === "rows" && !isInternal && !isWindowed(conf);

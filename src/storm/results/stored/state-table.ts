@@ -42,7 +42,7 @@ export async function readStateTable(
   }
 }
 
-/** See `toRowsPrefix` of Trident, and `findState` of stateful bolts. */
+/** Returns the prefix of the state's keys. It must match Trident's `toRowsPrefix`, and `findState` for bolts. */
 async function findPrefix(database: Database, { kind, name, topologyName }: StateSource): Promise<string> {
   if (kind === "trident") return `${name}:`;
   const [generation] = await database.get([`${topologyName}/__generation`]);
@@ -63,7 +63,7 @@ function startScan(state: StateSource, prefix: string, limits: ReadLimits): Scan
     if (cursor !== null) return null;
     const table = collector.finish(formatStateTitle(state));
     if (table.order.kind !== "ranking") return table;
-    // Several tasks may each have a value for the same key, in which case no single bar represents that key.
+    // Draw no bars if a key occurs in several rows, which happens when several tasks each have a value for it.
     const keys = new Set(table.rows.map((row) => JSON.stringify(row.slice(0, -1))));
     return keys.size < table.rows.length
       ? { ...table, order: { kind: "unknown" } }

@@ -104,7 +104,7 @@ export class Search {
   #listSlots(node: string): readonly Slot[] {
     const known = this.#slots.get(node);
     if (known !== undefined) return known;
-    // Caching the free slots is safe: only this search assigns slots, and it calls this method first.
+    // Caching is safe, because only this search assigns slots, and it lists a node's slots before using any.
     const isClosed = this.#topology.details.closedNodes?.has(node) === true;
     const slots = isClosed ? [] : this.#cluster.getNode(node).free.map((port) => ({ node, port }));
     this.#slots.set(node, slots);
@@ -132,7 +132,7 @@ export class Search {
   #canEverFit({ open, supervisor, available }: Node, executor: PlannedExecutor): boolean {
     if (!open || supervisor === undefined) return false;
     const request = toOffer(this.#topology.getRequest(executor));
-    // An existing worker may be using less than its minimum CPU, which leaves room for the executor.
+    // Each worker reserves a minimum of CPU, so the executor may fit into the unused part of that reservation.
     const cpu = Math.max(0, request.cpu - this.#cluster.minWorkerCpu);
     return canHold(available, { ...request, cpu });
   }

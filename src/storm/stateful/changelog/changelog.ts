@@ -28,11 +28,11 @@ import {
 } from "./stored-log.ts";
 import type { Changes, ValueTable } from "./value-table.ts";
 
-/** A write counts as at least this many entries, so that many small records are compacted, too. */
+/** For scheduling compaction, each write counts as at least this many entries, so that tiny records do not pile up. */
 const writeEntriesMin = 32;
 /** The maximum number of keys that a write scans per value that it may copy. */
 const visitsPerCopy = 16;
-/** The maximum number of records that a write removes beyond those it adds. */
+/** Limits cleanup: a write removes at most this many more records than it adds. */
 const removalsMax = 64;
 
 /** The effect of the open transaction on the compaction round, applied when the transaction becomes final. */

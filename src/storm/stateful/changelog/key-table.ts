@@ -121,7 +121,7 @@ export class KeyTable {
     return this.#insert(slot, hash, to);
   }
 
-  /** Packs the key after the last stored key, where it remains if it is added. */
+  /** Looks up a key. It is first packed into the free space after the last stored key, so adding it needs no copy. */
   #lookUp(key: MapKey, isAdded: boolean): number {
     const text = typeof key === "string" ? key : String(key);
     const start = this.#reserve(3 * text.length + 2);

@@ -26,7 +26,7 @@ export async function claimState(
   const own = createIdentity(context, state, generation);
   if (own.isLocal) return store === null ? undefined : claimLocally(context, state, store, own);
   const path = resolveStatePath(context, state.identityPath);
-  // Tasks write in the opposite order, so a concurrent task's identity is never seen in ZooKeeper alone.
+  // Read ZooKeeper first. Tasks write the database first, so `stored` cannot then appear older than `recorded`.
   const recorded = parseIdentity(await transactional.get(path));
   const stored = await readStored(store, state);
   const isReplaced = savepoints.isRestoring(state.kind, state.kind === "trident" ? state.name : undefined);
@@ -35,9 +35,10 @@ export async function claimState(
     const verdict = compareIdentities({ ...own, state, stored, recorded: isClaimed ? stored : recorded });
     if (verdict.outcome === "mismatch") throw stateMismatchError(context.topologyName, state, own.tasks, verdict);
   }
-  // A worker of a replaced topology may start late.
+  // A worker of a replaced topology may start late. It must not overwrite the newer topology's identity.
   if (stored !== null && (stored.generation > generation || (!isClaimed && stored.previousId === topologyId))) return;
-  // If the first task dies between its two writes, the state must not appear to have lost its source positions.
+  // For a new state, first write a placeholder to ZooKeeper. Otherwise a crash after the database write would leave a
+  // state that appears to have lost its source positions.
   if (recorded === null && store !== null && (stored === null || stored.generation < generation))
     await transactional.replace(path, null, JSON.stringify({ ...own, address: null, database: null }));
   const text = JSON.stringify({ ...own, previousId: isReplaced ? null : (recorded?.topologyId ?? topologyId) });
@@ -45,7 +46,10 @@ export async function claimState(
   if (recorded?.topologyId !== topologyId || recorded.database !== own.database) await transactional.set(path, text);
 }
 
-/** A local run stores no positions, so a bolt warns about state from an earlier run. Trident detects that by itself. */
+/**
+ * Records the identity in a local run. Such a run reads its sources from the start, so a bolt that finds state from an
+ * earlier run warns that tuples are counted again. Trident has its own check for this.
+ */
 async function claimLocally(context: SystemContext, state: StateSpec, store: StateStore, own: StateIdentity) {
   const stored = await readStored(store, state);
   if (stored?.isLocal === false) throw clusterStateError(state);

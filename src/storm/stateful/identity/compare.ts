@@ -103,7 +103,10 @@ export function parseIdentity(text: string | null | undefined): StateIdentity | 
   return identity;
 }
 
-/** Adding or removing a source is allowed. Doing both looks like a rename, which would reread all input. */
+/**
+ * Returns true if one source was removed and another added. That is probably a rename, after which the source would
+ * read all of its input again.
+ */
 function isRenamed(before: readonly string[], now: readonly string[]): boolean {
   return before.some((path) => !now.includes(path)) && now.some((path) => !before.includes(path));
 }

@@ -31,7 +31,7 @@ export function stateMismatchError(
   mismatch: StateMismatch,
 ): StormLabError {
   const { name, kind } = state;
-  // Other programs may read a Trident state, so --fresh empties one only with consent.
+  // Other programs may read a Trident state, so emptying one also requires `--accept-state-loss`.
   const fresh = kind === "trident" && mismatch.reason !== "missing" ? "--fresh --accept-state-loss" : "--fresh";
   const why = explainMismatch(state, tasks, mismatch);
   const undo = isChangedByUser(state, mismatch)

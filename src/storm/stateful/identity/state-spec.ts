@@ -118,7 +118,7 @@ function describeTridentState(state: TridentStateSpec, component: Component, ups
     address,
     database: address === null ? null : replaceSqliteAddress(address, component.conf),
     form,
-    // Other streams only query the state.
+    // Keep only the stream that writes the state. Any other upstream Trident stream just queries it.
     sources: upstream.filter((source) => (getStreamName(source.component) ?? stream) === stream),
     identityPath: `${toStreamFolder(stream)}/${encodeURIComponent(name)}#${index}`,
     identityKey: isShared ? `${name}/identity/${stream}` : `${name}/identity`,

@@ -50,7 +50,8 @@ function listSubscriptions(context: TopologyContext, selector: JoinSelector): re
 }
 
 /**
- * Only warns about a grouping that scatters keys: Storm allows it, and it works if the other inputs reach every task.
+ * Warns if a grouping sends equal keys to different tasks of the join. It is not an error, because Storm allows it.
+ * There is no warning if all other inputs use `allGrouping`, because the join is then correct.
  */
 function warnOfScattering(context: TopologyContext, subscriptions: readonly Subscription[]): void {
   const { thisComponentId } = context;

@@ -21,12 +21,12 @@ import {
 } from "./join-errors.ts";
 
 /**
- * Joins the tuples of several inputs that are in the same window and have equal keys, like Storm's `JoinBolt`.
- * Keys are compared by value, and null equals nothing. Each result is anchored to the tuples that it is made of. The
- * bolt needs a window, such as `withTumblingWindow`. With several tasks, each input needs a fields grouping on its key.
+ * Joins the tuples of several inputs that are in the same window and have equal keys, like Storm's `JoinBolt`. Keys are
+ * compared by value, and null equals nothing. Each result is anchored to the tuples that it is made of. The bolt needs
+ * a window, such as `withTumblingWindow`. With several tasks, each input needs a fields grouping on its key.
  *
- * When a task starts, it throws SL-JOIN if the bolt's groupings name other inputs than the join,
- * and SL-JOIN-FIELD if no input has a field.
+ * When a task starts, it throws SL-JOIN if the bolt's groupings do not match the join's inputs, and SL-JOIN-FIELD if
+ * the join uses a field that no input has.
  *
  * @example
  * // select item, users.name from orders join users on users.id = orders.userId

@@ -18,8 +18,8 @@ import { WindowedBoltExecutor } from "./windowed-bolt-executor.ts";
  * `withTimestampExtractor` selects event time.
  *
  * Each result is anchored to all tuples of its window, as in Storm. So an emit costs time in proportion to the window's
- * length. `collector.emit(window.getNew(), values)` costs only the slide. But a lost result then replays only the new
- * tuples, and none if the window has no new ones.
+ * length. `collector.emit(window.getNew(), values)` is cheaper, because it anchors only to the window's new tuples. If
+ * that result is lost, only those tuples are replayed.
  *
  * @example
  * class Sum extends BaseWindowedBolt {

@@ -59,7 +59,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   /** Throws SL-WINDOW and SL-WINDOW-LIMIT. */
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
-    // Apache Storm omits some keys of a component's own conf.
+    // Merge the component's own conf back in, because Apache Storm drops some of its keys.
     this.settings = { ...this.getComponentConfiguration(), ...conf };
     this.context = toSystemContext(context);
     this.collector = new WindowedCollector(collector, this.context);

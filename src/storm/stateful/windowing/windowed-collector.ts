@@ -24,7 +24,9 @@ export class WindowedCollector implements OutputCollector {
     this.isExecuting = true;
   }
 
-  /** Called when the bolt has processed the current window. A later emit is anchored to each of its tuples. */
+  /**
+   * Called when the bolt has processed the window. Ends anchor sharing, so later emits anchor to each tuple directly.
+   */
   finish(): void {
     this.isExecuting = false;
     this.context.shareAnchors(null);

@@ -198,7 +198,7 @@ export class Windows<T> {
   /** Releases the items that cannot be in the next window, no matter how soon it ends. */
   #release(nowMs: number): void {
     if (this.#lengthMs === null) {
-      // A count-based window contains the last items before its end, which is known if the slide is a count too.
+      // Find the earliest index at which the next window can end. It is exact if the slide is a count too.
       const end = this.#slideMs === null ? this.#fresh + this.#slideCount : this.#entered;
       this.#dropUntil(end - this.#lengthCount);
     } else {

@@ -32,7 +32,7 @@ import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { canSave } from "./take-savepoint.ts";
 import { waitUntilLoaded } from "./wait-until-loaded.ts";
 
-/** Workers of a replaced topology may still overwrite the positions, so they must remain unchanged for this long. */
+/** How long the restored positions must stay unchanged, because old workers may still be overwriting them. */
 const settleMs = 1000;
 const settleAttemptsMax = 30;
 
@@ -162,7 +162,7 @@ export class Restore {
     const { name } = this.#topology;
     const unfinished = getUnfinishedPath(name);
     const earlierId = await transactional.get(unfinished);
-    // Nimbus may have accepted an interrupted submission, so the unfinished-restore marker must stay once it is sent.
+    // Once the submission is sent, keep the unfinished-restore marker even on failure: nimbus may have accepted it.
     let isSent = false;
     let isSubmitted = false;
     try {

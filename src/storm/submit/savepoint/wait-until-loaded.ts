@@ -13,7 +13,8 @@ const pollMs = 250;
 /** An error fails the restore only after this long without progress, because open tasks may report unrelated errors. */
 const quietMs = 5000;
 /**
- * An error that occurs this many times is permanent. One crash can be normal, as when a topology moves to its files.
+ * An error that occurs this many times counts as permanent. One crash can be normal, for example when a topology is
+ * moved to the host that has its files.
  */
 const failuresMax = 3;
 /** The timeout without progress for a topology that has an error or no slots. */

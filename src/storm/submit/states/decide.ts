@@ -130,7 +130,8 @@ export function decideStates(
 }
 
 /**
- * Returns the stored states that the topology dropped while keeping their sources. They can never be consistent again.
+ * Returns the stored states that the new topology no longer has, although it still has their sources. The sources will
+ * advance without them, so these states can never be used again.
  */
 export function listDroppedStates({ records, states, positions }: SubmitFacts): RecordedState[] {
   return [...(records?.states ?? [])]
@@ -159,7 +160,7 @@ function listMemoryLosses({ running, states }: SubmitFacts, records: StateRecord
     if (old.database !== null) return [];
     const next = states.find(({ state }) => state.identityPath === old.identityPath)?.state;
     if (next === undefined) return [toLoss("dropped", old)];
-    // A topology that was never active has not opened its tasks.
+    // A topology that was never active has not opened its tasks, so it has no state to lose.
     const isOpen = running.isActive || records.states.get(old.identityPath)?.identity.topologyId === running.id;
     return isOpen ? [toLoss("empty", next)] : [];
   });

@@ -19,7 +19,7 @@ export interface Inspection extends SubmitFacts {
   readonly states: readonly (InspectedState & ProbedState)[];
 }
 
-/** Needed because a client that can reach nimbus may be unable to reach ZooKeeper. */
+/** The timeout for reading from ZooKeeper, which a client may be unable to reach even though it reaches nimbus. */
 const recordsTimeoutMs = 10_000;
 
 /** Read-only. Throws SL-STATE-MISMATCH, SL-STATEFUL-PROVIDER, SL-DATABASE-ADDRESS and the errors of nimbus. */

@@ -23,7 +23,7 @@ export class Ring {
   readonly #cells: Int32Array;
   readonly #bytes: Uint8Array;
   readonly #heads: Int32Array;
-  /** The frame that the reader is reassembling. The next field is the number of bytes received. */
+  /** The frame that the reader is reassembling. `#filled` is the number of its bytes received so far. */
   #frame: Uint8Array | null = null;
   #filled = 0;
 

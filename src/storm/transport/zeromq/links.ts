@@ -24,9 +24,9 @@ type Library = typeof import("./library.ts");
 const highWaterMark = 16;
 
 /**
- * Over ipc the receiving side holds more: when a pusher closes while the puller's queue is full, libzmq drops what it
- * has not yet read from the socket, lingering or not (libzmq issue 4660). A longer queue limits that loss to stalled
- * readers.
+ * The receive queue is longer for ipc. If a sender closes while this queue is full, libzmq drops the data that is still
+ * in the socket, regardless of the linger setting (libzmq issue 4660). With a longer queue, that happens only if the
+ * reader has stalled.
  */
 const ipcReceiveHighWaterMark = 128;
 
@@ -320,9 +320,8 @@ async function bindSocket(socket: Pull | Router, address: string): Promise<strin
 }
 
 /**
- * Closes the socket, and waits until the library has freed its address, which happens in the background.
- * The library's `unbind` would work on the socket in another thread while this one receives; libzmq then fails an
- * assertion now and then.
+ * Closes the socket, and waits until the library has freed its address in the background. `unbind` is avoided because
+ * it uses the socket from another thread during a receive, which sometimes fails an assertion in libzmq.
  */
 async function closeSocket(socket: Pull | Push | Router): Promise<void> {
   const { events } = socket;

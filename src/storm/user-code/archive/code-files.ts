@@ -14,7 +14,10 @@ import { listNativeAddons } from "./native-addons.ts";
 import { findPackages, type NpmPackage } from "./npm-packages.ts";
 import { findReferences } from "./source-scan.ts";
 
-/** `others` are the archive's other files, which leave less room for packages. Throws SL-CODE-TOO-LARGE. */
+/**
+ * Collects the code files. `others` are the archive's other files, which count toward its size limit. Throws
+ * SL-CODE-TOO-LARGE.
+ */
 export async function collectCode(runtime: Runtime, imports: ImportRecord, others: ReadonlyMap<string, Uint8Array>) {
   const collected = new FileCollector(runtime, imports);
   await collected.addAll();
@@ -26,7 +29,7 @@ export async function collectCode(runtime: Runtime, imports: ImportRecord, other
   const root = findCommonFolder([...collected.files.keys()]);
   const toRelative = (path: string): string => relative(root, path);
   const files = [...collected.files].map(([path, bytes]) => [toRelative(path), bytes] as const);
-  // Without a package.json, Node would use the one above the folder where the archive is unpacked.
+  // Add an empty package.json, so that Node does not use an unrelated one above the folder where the code is unpacked.
   if (collected.lacksPackageFile) files.push([packageFile, new TextEncoder().encode("{}\n")]);
   return {
     /** The common ancestor folder of all collected files. */

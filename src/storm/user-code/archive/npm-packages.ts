@@ -27,8 +27,8 @@ interface PackageFile {
 type Dependencies = Partial<Record<"dependencies" | "optionalDependencies", Readonly<Record<string, string>>>>;
 
 /**
- * Types, source maps, documents, and the sources of addons are not read when a package runs.
- * Hidden files may hold secrets.
+ * Matches the files that are not packed. Types, source maps, documents and addon sources are not needed at run time,
+ * and hidden files may hold secrets.
  */
 const unneeded =
   /^\.|^node_modules$|\.d\.[cm]?ts$|\.([cm]?[jt]s|css)\.map$|^(readme|changelog|history)\b.*\.md$|\.(c|cc|cpp|h|hpp|o)$/i;

@@ -1,6 +1,5 @@
 /**
- * Reads a topology's archive, so that the topology can be submitted again to another cluster,
- * whose workers need other commands.
+ * Reads a topology's archive, so that the topology can be resubmitted to a cluster that starts components differently.
  */
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
 import { codeFolder, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";

@@ -4,7 +4,8 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { toSlashes } from "../../../platform/base/paths.ts";
 
 /**
- * `entry`: a file below `resources`; both are paths on this machine. `root`: the user's folder that became `resources`.
+ * Returns a function that replaces unpacked paths in a text with the user's original paths. `resources` is the unpacked
+ * folder on this machine, `entry` is a file in it, and `root` is the user's folder that was packed.
  */
 export function createUserPathMapper(entry: string, resources: string, root: string): (text: string) => string {
   // Node's stack traces contain paths with symbolic links resolved.

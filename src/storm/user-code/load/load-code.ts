@@ -98,8 +98,8 @@ function createShellTopology(description: TopologyDescription): StormTopology {
 }
 
 /**
- * Combines the submitted description with the code's, because Thrift identifies neither basic bolts nor custom
- * groupings.
+ * Returns the topology with the submitted description. Component kinds and custom groupings come from the loaded code,
+ * because Thrift does not record them.
  */
 function withSubmittedDescription(given: TopologyDescription, made: StormTopology): StormTopology {
   const specs = new Map(made.description.components.map((spec) => [spec.id, spec]));

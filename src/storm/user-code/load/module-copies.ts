@@ -1,7 +1,6 @@
 /**
- * Loads a topology's own modules once more in this process, with new variables, as another worker would have them.
- * Installed packages are not copied.
- * Node keeps one module for each URL, so a copy's URLs have its number as their query.
+ * Reloads a topology's own modules in this process with fresh module-level variables, as a separate worker would have.
+ * Installed packages are not reloaded. Node caches modules by URL, so each copy adds its number as a query string.
  */
 import { createRequire, type ResolveFnOutput, registerHooks, stripTypeScriptTypes } from "node:module";
 import { resolve } from "../../../platform/base/paths.ts";

@@ -27,7 +27,7 @@ export function stripSources(sources: readonly string[]): StrippedSources {
   return stripped;
 }
 
-/** All archives share one hook, because each further hook would double the reads of other files. */
+/** The stripped sources of all archives. They share one load hook, because each extra hook doubles the file reads. */
 let known: StrippedSources | undefined;
 
 /** The sources stay in use for the life of the process. */
@@ -40,8 +40,8 @@ function registerLoadHook(): void {
   registerHooks({
     load: (url, context, next) => {
       if (!/\.m?ts$/.test(url) || url.includes("/node_modules/")) return next(url, context);
-      // Save the context, because `next` overwrites its format. A format is passed so that Node does not strip types to
-      // detect it.
+      // Copy the context, because `next` overwrites its format. The first `next` call is given a format, because Node
+      // would otherwise strip the types just to detect it.
       const original = { ...context, format: context.format };
       const source = known?.[toKey(decodeSource(next(url, { ...context, format: "module" }).source))];
       return source === undefined ? next(url, original) : { format: "module", source, shortCircuit: true };

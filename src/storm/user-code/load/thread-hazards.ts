@@ -6,9 +6,7 @@
 import { basename } from "../../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 
-/**
- * A `const` counts as mutable state if it starts as an empty collection, or an object with a zero or empty collection.
- */
+/** A `const` counts as mutable state if it starts as an empty collection, or as an object such as `{ count: 0 }`. */
 const empty = String.raw`(?:new (?:Weak)?(?:Map|Set)\b[^(\n]*\(\)|\[\]|\{\})`;
 const filled = String.raw`(\w+)(?::[^=\n]+)? = (?:${empty}|\{.*: (?:0\b(?!\.)|${empty}))`;
 const variable = new RegExp(

@@ -139,7 +139,8 @@ function getTopologyFunction(path: string, module: ModuleExports): TopologyFunct
 }
 
 /**
- * If a program never mentions StormSubmitter, it is missing a default export. Otherwise it may just be slow to submit.
+ * Returns true if the user's files mention StormSubmitter or LocalCluster. This distinguishes a program that has not
+ * submitted yet from a module that lacks its default export.
  */
 async function mentionsSubmitter(runtime: Runtime, imports: ImportRecord): Promise<boolean> {
   for (const path of imports.files) {

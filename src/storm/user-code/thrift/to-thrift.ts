@@ -21,8 +21,8 @@ const shellCommand = "storm-lab";
 const scriptPrefix = "component ";
 
 /**
- * For nodes without storm-lab, the executable is shipped as a blob, which is placed next to `resources`, where the
- * process starts. `program` is the blob's `localname`, `starter` a file in it.
+ * Locates the storm-lab executable that is shipped as a blob to nodes without storm-lab. `program` is the blob's
+ * `localname`, and `starter` is the script in it. `command` is relative to `resources`, where the process starts.
  */
 export const bundledProgram = { program: "storm-lab", starter: "start", command: "../storm-lab/start" } as const;
 

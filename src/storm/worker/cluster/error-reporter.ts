@@ -46,7 +46,10 @@ export function createErrorReporter(
   };
 }
 
-/** Only a reported error can be lasting, because a thrown error stops the task before it can affect a result. */
+/**
+ * Returns the kind of an error. Only an error passed to `reportError` can be `lasting` (may have changed a result),
+ * because a thrown error stops the task first.
+ */
 function classify(thrown: unknown, how: "reported" | "thrown"): Pick<ErrorInfo, "kind"> {
   if (isStormLabError(thrown)) return how === "reported" && isLastingError(thrown) ? { kind: "lasting" } : {};
   return getFailedInput(thrown) === undefined ? {} : { kind: "batch" };

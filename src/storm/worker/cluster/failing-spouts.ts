@@ -1,6 +1,6 @@
 /**
- * Tracks how long a spout has had failures without any ack, and when the last one failed. Storm's shortest window, ten
- * minutes, would show that too late.
+ * Tracks how long a spout has had failures without any ack, and when its last tuple failed. Storm's own statistics
+ * would reveal this too late, because their shortest window is ten minutes.
  */
 import type { ExecutorInfo, ExecutorStats } from "../../../platform/wire/thrift/index.ts";
 
@@ -10,7 +10,10 @@ export class FailingSpouts {
   /** The key is an executor's first task. `sinceMs`: when the first failure after the last ack was seen. */
   readonly #last = new Map<number, { acked: number; failed: number; sinceMs: number | null; failedMs: number }>();
 
-  /** Returns the statistics with `failure_age_secs` for each spout that has had a failure, and `failing_secs`. */
+  /**
+   * Adds two fields to the statistics of each spout with failures: `failure_age_secs`, the time since the last failure,
+   * and `failing_secs`, the time for which it has had failures but no ack.
+   */
   mark(entries: readonly Entry[], nowMs: number): Entry[] {
     return entries.map(([info, stats]) => {
       const { spout } = stats.specific;

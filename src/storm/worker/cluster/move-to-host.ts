@@ -10,7 +10,7 @@ import { automaticHostKey, topologyHostKey } from "../../topology/index.ts";
 /** The timeout is short, because the worker cannot run while it waits, and its successor will retry. */
 const timeoutMs = 3000;
 
-/** Returns whether nimbus is moving the topology now, at this request or another. Never rejects. */
+/** Returns true if nimbus is now moving the topology, even if another worker asked first. Never rejects. */
 export async function moveToHost(
   runtime: Runtime,
   conf: StormConf,

@@ -76,8 +76,8 @@ export class Spans {
   }
 
   /**
-   * The worker that executes a tuple does not know its anchors, so each emit of a bolt is a span, which joins the two
-   * executions.
+   * Records a span for a bolt's emit. It links the anchor's execution to the new tuple's execution, whose worker does
+   * not know the anchor.
    */
   #onEmitted({ root, id, component, anchors: [first, ...others], timeMs }: Step<"emitted">): void {
     if (first === undefined) return;
@@ -93,7 +93,7 @@ export class Spans {
     if (step === "failed") this.#end(root, [deriveSpanId(id, 2), id], `${component} fail`, [timeMs, timeMs], failure);
   }
 
-  /** Returns the bolt's id. */
+  /** Ends the span of a tuple's execution, and returns the id of the bolt that executed it. */
   #endExecution({ root, id, task, source, stream, timeMs }: Step<"executed">, endMs: number): string {
     this.#executed.delete(root + id);
     const { plan, topology, worker } = this.#options;

@@ -75,7 +75,7 @@ export class BoltProfiler {
     return done > 0;
   }
 
-  /** Adds an emit hook. Lightweight bolts never get one, because it permanently deoptimizes the emit path in V8. */
+  /** Adds a hook that samples emits. Fast bolts never get it, because it permanently deoptimizes V8's emit path. */
   #listen(): void {
     const listener: TaskHook = { emit: ({ values }) => this.#keep(values) };
     for (const { outputs, context } of this.#probe.tasks) outputs.setHooks([...context.hooks, listener]);

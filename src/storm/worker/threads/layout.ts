@@ -2,13 +2,13 @@
 import { findMin } from "../../../platform/base/index.ts";
 
 /**
- * The call duration above which a bolt may be CPU-bound. Printing a line or a first call takes less, and sending a
- * tuple between threads costs about a microsecond.
+ * A bolt can count as CPU-bound only if its calls take longer than this. The threshold is above the cost of printing a
+ * line or of a cold first call, and far above that of sending a tuple between threads (about a microsecond).
  */
 const computingMsMin = 0.25;
 /** The total call time that proves a bolt CPU-bound. It is computed from the median, to ignore outliers under load. */
 const evidenceMs = 20;
-/** With fewer calls than this, ten times as much time is required, because early calls load and compile code. */
+/** With fewer calls than this, ten times `evidenceMs` is required, because the first calls load and compile code. */
 const callsMin = 4;
 /** When profiling ends, `callsMin` calls of this duration are enough to count as CPU-bound. */
 const likelyMs = 0.75;

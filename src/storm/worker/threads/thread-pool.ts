@@ -47,7 +47,8 @@ interface Member extends ThreadChannel<AdditionalThread, FirstThread> {
 }
 
 /**
- * A thread responds within milliseconds unless it is in a long call. This is below the timeout of a local run's parent.
+ * The timeout of a call to a thread, which responds within milliseconds unless user code blocks it. It is shorter than
+ * the time for which a local run waits for this worker.
  */
 const responseTimeoutMs = 4000;
 /** The timeout for an idle thread is longer, because it is slow only if its results are large. */

@@ -34,7 +34,9 @@ export interface WorkerThreadsOptions extends WorkerOptions {
   readonly peers: Peers;
 }
 
-/** Tuples wait up to 250 ms while their bolt is profiled. Time is counted in slices, so one pause cannot use it all. */
+/**
+ * Profiling lasts up to 250 ms, counted in five slices, so that one long pause of the process uses up only one slice.
+ */
 const profileSliceMs = 50;
 const profileSlices = 5;
 /** The timeout for an additional thread to load the topology's code. */
@@ -260,7 +262,10 @@ export class WorkerThreads {
     this.update({});
   }
 
-  /** An explicit thread count applies despite module-level variables. An automatic one must not change behaviour. */
+  /**
+   * Returns true if the executors may move to additional threads. Automatic threading is skipped if it could change
+   * behaviour, as with module-level variables. If the user set the thread count, such variables only cause a warning.
+   */
   #canUseThreads(executors: readonly Executor[], problem: Text | null, pool: ThreadPool): boolean {
     const { variable } = pool;
     const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);
