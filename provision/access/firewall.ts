@@ -9,7 +9,8 @@ import { getTraits } from "../cluster/target-traits.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
 /**
- * The rules are `applied` on every host, `available` because storm-lab has root, or `none` (impossible or unneeded).
+ * `applied`: every host has the rules. `available`: storm-lab has root access and could apply them. `none`: the rules
+ * cannot be applied, or are not needed.
  */
 export type FirewallState = "applied" | "available" | "none";
 
@@ -27,7 +28,8 @@ export async function checkFirewall(context: ProvisionContext, layout: ClusterLa
 }
 
 /**
- * Applies the rules on each machine that has Apache's daemons. Rejects with SL-FIREWALL, and with the errors of hosts.
+ * Applies the rules on each machine that has Apache's daemons. Rejects with SL-FIREWALL, or with a host's connection
+ * error.
  */
 export async function applyFirewall(context: ProvisionContext, layout: ClusterLayout): Promise<void> {
   const failed = (await runEverywhere(context, layout, "apply")).find(({ code }) => code !== 0);

@@ -9,7 +9,7 @@ import { listSteps, type Plan } from "../plan/actions.ts";
 
 /**
  * Describes the new access that the user must confirm, such as `let in 192.168.1.50`, or returns null if there is none.
- * An outdated cluster file may still list a source that has been removed from the allow list.
+ * Confirmation is needed because an outdated cluster file could silently restore access that was revoked.
  */
 export function describeOpening(plan: Plan, { folder }: ClusterLayout): Text | null {
   const added = listWrites(plan, getAllowListPath(folder)).flatMap(({ before, text }) => {

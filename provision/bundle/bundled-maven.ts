@@ -28,7 +28,7 @@ const ofLabs = Object.values(librarySets)
 <version>${version}</version><scope>provided</scope></dependency>`,
   );
 
-/** Returns true if this machine has a Maven that runs on a JDK for Storm. */
+/** Returns true if this machine has a Maven whose JDK is suitable for Storm. */
 export async function canRunMaven({ runtime }: ProvisionContext): Promise<boolean> {
   const run = await runTool(runtime, "mvn", ["-B", "-v"]);
   return Number(/Java version: (\d+)/.exec(run?.output ?? "")?.[1]) >= javaMin;
@@ -44,7 +44,7 @@ export async function listMavenFiles(
   hasMaven: boolean,
 ): Promise<[string, string][]> {
   const files = hasMaven ? await buildProject(context, packageFolder) : new Map<string, string>();
-  // storm-lab also reads its pinned jars from this repository, and Maven may have resolved different versions.
+  // Also bundle storm-lab's pinned jars, because Maven may have resolved different versions of them.
   for (const set of Object.values(librarySets))
     for (const [path, file] of await getLibrarySet(context.runtime, context.home, set, () => {})) files.set(path, file);
   return [...files].map(([path, file]) => [`${mavenInBundle}/${path}`, file]);
@@ -66,9 +66,9 @@ async function buildProject({ runtime, home }: ProvisionContext, packageFolder: 
         .replace("maven-surefire-plugin</artifactId>", `$&${forOlderMaven}`),
     ),
   );
-  // Maven downloads the test runner even when no test has this tag.
+  // No test has the tag `nothing`, so Maven downloads the test runner but runs no tests.
   const options = ["-B", "-q", "-U", "-f", project, `-Dmaven.repo.local=${repository}`, "-Dgroups=nothing"];
-  // The profile's plugin tells a student with JDK 8 what to change.
+  // Enable `old-jdk` to bundle its plugin too, which tells students with JDK 8 what to change.
   const run = await runTool(runtime, "mvn", [...options, "-Pold-jdk", "clean", "package"]);
   if (run?.code !== 0) throw notBuiltError(describeMavenFailure(run));
   // Skip the metadata that records each artifact's origin, or a Maven with another mirror would download it again.
@@ -88,7 +88,8 @@ export async function installMavenFiles(
   const carried = await listFiles(fs, join(staged, mavenInBundle));
   if (carried.length === 0) return null;
   let repository = (await readMavenSettings(runtime)).localRepository;
-  // Maven's options may move the repository. Maven prints the location before it fails for lack of a project.
+  // Ask Maven where its repository is, because options can override settings.xml. The command fails because the folder
+  // has no Maven project, but it prints the location first.
   await runTool(runtime, "mvn", ["-B", "-o", "-X", "-f", packageFolder], (line) => {
     repository = /Using local repository at (.+)$/.exec(line)?.[1] ?? repository;
   });

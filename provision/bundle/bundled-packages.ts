@@ -34,7 +34,7 @@ export interface PackageRequest {
    * The importing machine's platform, such as `win32-x64`. Its nodes are assumed to run Linux on the same processor.
    */
   readonly system: string;
-  /** Whether to include every package that the labs need, on any target. */
+  /** Whether to include every package that the labs need, wherever their cluster runs. */
   readonly java: boolean;
   /** Whether to include a JDK, even for a system that has no pinned JDK. */
   readonly jdk: boolean;

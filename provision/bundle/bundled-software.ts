@@ -30,8 +30,8 @@ import {
 export const softwareInBundle = "apache";
 
 /**
- * Packs the programs that this cluster runs. A missing program is downloaded first.
- * `packs` gets each archive by its path in the bundle, and the caller deletes the archives.
+ * Packs the programs that this cluster runs. A missing program is downloaded first. Each archive is added to `packs`,
+ * keyed by its path in the bundle. The caller must delete the archives.
  */
 export async function packFor(
   provisionContext: ProvisionContext,
@@ -77,8 +77,8 @@ async function pack(
 }
 
 /**
- * Unpacks the programs for the clusters of this machine, and leaves existing ones alone. Returns their folders.
- * `staged`: a folder below STORM_LAB_HOME with the bundle's files.
+ * Installs the bundle's Apache programs on this machine, skipping those that are already installed, and returns their
+ * folders. `staged` is the folder under STORM_LAB_HOME that contains the unpacked bundle.
  */
 export async function installSoftware({ runtime, home: base }: ProvisionContext, staged: string): Promise<string[]> {
   const { fs } = runtime;

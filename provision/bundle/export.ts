@@ -41,7 +41,7 @@ const parts = [
 ];
 const needed = ["bin/storm-lab.mjs", "dist/cli.js", "package.json"];
 
-/** Starts the program with the Node in the bundle, or else with the machine's own. */
+/** The bundle's start script. It uses the bundled Node if there is one, and otherwise the machine's Node. */
 const posixScript = `#!/bin/sh
 here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd)
 for node in "$here"/node_modules/node-*/bin/node; do
@@ -199,8 +199,8 @@ async function* readFiles(
 }
 
 /**
- * Returns the source file for each path in the bundle. `fetched` replaces the packages of this system.
- * Throws SL-BUNDLE-INCOMPLETE.
+ * Returns the source file for each path in the bundle. The platform-specific npm packages in `fetched` are used instead
+ * of those installed on this machine. Throws SL-BUNDLE-INCOMPLETE.
  */
 async function listBundleFiles(
   { fs, packageFolder: root, system }: Installation,

@@ -14,7 +14,7 @@ import { type BundledFile, checksumsFile, parseSha256Sums, readBundle } from "./
 export interface ImportOptions {
   /** The absolute path of the archive. */
   readonly file: string;
-  /** The absolute path of a new or empty folder for the bundle's storm-lab. Null means that it is left out. */
+  /** The absolute path of a new or empty folder to unpack storm-lab itself into. Null skips storm-lab itself. */
   readonly folder: string | null;
   readonly signal?: AbortSignal;
 }
@@ -34,8 +34,8 @@ export interface ImportResult {
 }
 
 /**
- * Checks a bundle and unpacks it. Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, and then leaves no file.
- * Throws SL-BUNDLE-WRITE, the errors of installing a JDK, and the reason of `signal`.
+ * Verifies and unpacks a bundle. Throws SL-BUNDLE-EXISTS or SL-BUNDLE-DAMAGED without leaving any files behind. May
+ * also throw SL-BUNDLE-WRITE, a JDK installation error, or the abort reason of `signal`.
  */
 export async function importBundle(
   context: ProvisionContext,

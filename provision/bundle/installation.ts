@@ -8,6 +8,8 @@ export interface Installation {
   readonly system: string;
   /** The executable, if storm-lab runs as a single file. Null means that it is an npm package. */
   readonly singleFile: string | null;
-  /** The file system for the archive, the unpacked program and Maven's files, which other users may need to read. */
+  /**
+   * The file system for files that other users may need to read: the archive, the unpacked program and Maven's files.
+   */
   readonly fs: FileSystem;
 }

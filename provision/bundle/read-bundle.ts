@@ -12,7 +12,7 @@ import { isSafePath, openZipFile } from "../../src/tools/index.ts";
 import { bundleDamagedError, bundleUnreadableError } from "./errors.ts";
 
 export interface BundledFile {
-  /** A relative path that stays inside a folder. */
+  /** A relative path that cannot escape the destination folder. */
   readonly path: string;
   readonly mode: number;
   readonly chunks: readonly Uint8Array[];

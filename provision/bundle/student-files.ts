@@ -3,7 +3,10 @@
  * all use this rule. This code is pure.
  */
 
-/** This is an allow list, because a deny list would miss a copy of the solution or last year's grades. */
+/**
+ * Matches the paths that students get. Listing the hidden paths instead would risk leaking a stray copy of the
+ * solution, or last year's grades.
+ */
 const studentPaths = /^(lab\.(yaml|ts)|(en|zh)\.md|java|(starter|java\/starter|inputs|checks)(\/.*)?)$/;
 
 /** Returns true if students get this file or folder. `path` is relative to the lab's folder. */

@@ -9,7 +9,7 @@ import { createTemporaryFolder, type Runtime } from "../../src/runtime/index.ts"
 import { runTool, unpackTar } from "../../src/tools/index.ts";
 import { nodeUnavailableError } from "./errors.ts";
 
-/** Disposing removes the folders. */
+/** Downloaded npm packages. Disposing this object deletes their folders. */
 export interface FetchedPackages extends AsyncDisposable {
   /** Each package's folder, by its name. */
   readonly folders: ReadonlyMap<string, string>;
@@ -44,7 +44,7 @@ export async function fetchSystemPackages(runtime: Runtime, system: string): Pro
   for (const [name, version] of listSystemPackages(system)) {
     const folder = join(work, `${folders.size}`);
     await fs.makeDirectory(folder);
-    // `npm install` would refuse a package of another system.
+    // Avoid `npm install`, which refuses packages that were built for another platform.
     const run = await runTool(runtime, "npm", [
       "pack",
       `${name}@${version}`,

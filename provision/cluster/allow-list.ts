@@ -28,7 +28,8 @@ export const allowSourceRule: Text = {
 };
 
 /**
- * Validates a source. A name's last label must start with a letter, because resolvers read `192.168.1` as an address.
+ * Validates an allow list source. The last label of a host name must start with a letter, because resolvers would read
+ * a mistyped address such as `192.168.1` as a valid, different address.
  */
 export function isAllowSource(text: string): boolean {
   return parseSubnet(text) !== null || /^(?:\w[\w-]*\.)*[a-z][\w-]*$/i.test(text);
@@ -44,8 +45,8 @@ export interface AllowChange {
 }
 
 /**
- * Returns the changed list, preserving order. Revoking one service from an entry that allows all ports leaves the other
- * services allowed, but not the cluster's internal ports.
+ * Applies `change` and returns the new list, in the same order. If one service is revoked from a source that could use
+ * all ports, the source keeps the other services, but loses access to the cluster's internal ports.
  */
 export function changeAllowEntries(entries: readonly AllowEntry[], change: AllowChange): AllowEntry[] {
   const { sources, services, isRemoval } = change;
@@ -62,7 +63,9 @@ export function changeAllowEntries(entries: readonly AllowEntry[], change: Allow
   });
 }
 
-/** Returns what `entries` permits and `others` does not. Sources are compared as they are written. */
+/**
+ * Returns the access that `entries` grants and `others` does not. Sources are compared as text, without resolving them.
+ */
 export function subtractAllowEntries(entries: readonly AllowEntry[], others: readonly AllowEntry[]): AllowEntry[] {
   return entries.flatMap((entry) => {
     const same = others.filter(({ from }) => from === entry.from);

@@ -85,7 +85,10 @@ const serviceList = encodeMessage({
   zh: `必须是列表，可以写：${serviceNames.join("、")}`,
 });
 
-/** A plain source is shorthand for an entry without services. A zod union would hide which field is invalid. */
+/**
+ * An allow list entry. A plain string is expanded to `{ from }` before validation, because the error of a zod union
+ * would not say which field is invalid.
+ */
 const allowEntry = z.preprocess(
   (entry) => (typeof entry === "object" ? entry : { from: entry }),
   section({
@@ -361,8 +364,8 @@ function formatObjectIssue(issue: { readonly code?: string; readonly keys?: read
 }
 
 /**
- * Formats an issue without leaking a password. Inside braces, YAML parses `password:abc`, and the end of `password:
- * a,bc`, as a key without a value.
+ * Formats an issue without naming unknown keys that have no value, because they may be part of a password. For example,
+ * YAML parses `{password:abc}` as the key `password:abc`, and finds the key `bc` in `{password: a,bc}`.
  */
 function formatServerIssue(issue: Parameters<typeof formatObjectIssue>[0] & { readonly input?: unknown }): string {
   if (!issue.keys?.some((key) => (issue.input as Record<string, unknown>)[key] === null))

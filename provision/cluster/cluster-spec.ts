@@ -65,9 +65,9 @@ export interface ClusterSpec {
     /** How many worker processes each supervisor may run. */
     readonly slots: number;
   };
-  /** The UI servers, one per node starting at node1. */
-  readonly drpc: { readonly count: number };
   /** The DRPC servers, one per node starting at node1. */
+  readonly drpc: { readonly count: number };
+  /** The UI servers, one per node starting at node1. */
   readonly ui: { readonly count: number };
   /**
    * `file`: `up` writes files for Prometheus and Grafana.
@@ -121,8 +121,8 @@ export function getWorkerStormVersion({ storm }: Pick<ClusterSpec, "storm">): st
 export const supervisorsMax = 32;
 
 /**
- * True when one machine is not enough: Apache's nimbus listens on all addresses of its machine,
- * and all nimbuses have the same port.
+ * Returns true if the cluster would run several Apache nimbuses on one machine. That cannot work, because each nimbus
+ * listens on the same port on all addresses.
  */
 export function needsMoreMachines({ target, engine, nimbus }: ClusterSpec): boolean {
   return getTraits({ target }).sharesMachine && engine === "apache-storm" && nimbus.count > 1;

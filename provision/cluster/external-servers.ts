@@ -19,7 +19,9 @@ export function getServersFilePath(folder: string): string {
   return `${folder}/conf/servers.json`;
 }
 
-/** Builds the list of external servers. It is in no daemon's `configFiles`, so changing it causes no restart. */
+/**
+ * Builds the file that lists the external servers. Changing it restarts no daemon, because it is not in `configFiles`.
+ */
 export function buildServersFile({ services }: ClusterSpec, folder: string): DesiredFile {
   const endpoints = Object.fromEntries(listExternalServers(services).map((each) => [each.name, toEndpoint(each)]));
   return { path: getServersFilePath(folder), text: `${JSON.stringify(endpoints, null, 2)}\n`, isPrivate: true };

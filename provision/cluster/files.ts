@@ -62,7 +62,7 @@ function getPrivacy(clusterFile: string): Pick<DesiredFile, "isPrivate"> {
   return hasServicePassword(clusterFile) ? { isPrivate: true } : {};
 }
 
-/** Builds the access control files. They are in no daemon's `configFiles`, so changing them causes no restart. */
+/** Builds the access control files. Changing them restarts no daemon, because they are not in `configFiles`. */
 function buildAccessFiles(layout: ClusterLayout): DesiredFile[] {
   const list = buildAllowList(
     layout.spec,

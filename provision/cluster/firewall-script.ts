@@ -73,6 +73,7 @@ for each in $tables; do rule $each -E $new $chain; done
 }
 
 /**
- * The exit code of `firewall.sh check` if the rules are active. Otherwise it is 0 if they can be applied, or else 1.
+ * The exit code of `firewall.sh check` if the rules are active. For inactive rules, the script exits with 0 if it could
+ * apply them, and with 1 if it could not.
  */
 export const firewallAppliedCode = 10;

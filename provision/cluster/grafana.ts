@@ -5,7 +5,7 @@
  */
 import { writeJson } from "../../src/platform/base/index.ts";
 
-/** If a series is in the results of several queries, the first one gives its value. */
+/** A dashboard panel. If several of its queries return the same series, the first query wins. */
 type Panel = readonly [title: string, unit: string, legend: string, ...queries: string[]];
 
 const datasource = { type: "prometheus", uid: "$datasource" };
@@ -37,7 +37,10 @@ function createTopologyPanel(title: string, storms: string, ours: string): Panel
   return [title, "ops", "{{topology}}", ...queries.map((series) => buildRateQuery("topology", series))];
 }
 
-/** Counts failures at spouts only, because bolts count the same tuples. A complete latency identifies a spout. */
+/**
+ * Creates the panel for failed tuples. Only spouts are counted, because bolts report the same failures again. Spouts
+ * are recognized by their complete latency metric, which bolts lack.
+ */
 function createFailedTreesPanel(): Panel {
   const buildSpoutQuery = (series: string, latencies: string) =>
     `sum by (topology) (rate(${series}[$__rate_interval]) and on (topology, component) ${latencies})`;

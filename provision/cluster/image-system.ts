@@ -3,10 +3,13 @@ import { thisSystem } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
-/** Packages are pinned only for this processor. On Windows and macOS with another one, the engine emulates it. */
+/** The only architecture that has pinned packages. On ARM Windows and macOS, the container engine emulates it. */
 export const imageArch = "x64";
 
-/** Returns true if the image copies this machine's tools, Java and servers, as it does on a Linux that is not x64. */
+/**
+ * Returns true if the image is built from this machine's tools, Java and servers. This is the case on non-x64 Linux,
+ * which has no pinned packages.
+ */
 export function copiesLocalPrograms(spec: ClusterSpec, system = thisSystem): boolean {
   return hasOwnImage(spec) && system.startsWith("linux-") && system !== `linux-${imageArch}`;
 }

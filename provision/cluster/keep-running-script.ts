@@ -1,6 +1,6 @@
 /**
- * Makes keep-running.sh, which a container or a systemd unit runs. It starts each daemon that has a file `run/ID.keep`
- * and does not run. processes/kept-daemons.ts explains these files and the locks. This code is pure.
+ * Makes keep-running.sh, which a container or a systemd unit runs. The script restarts each stopped daemon that has a
+ * `run/ID.keep` file. processes/kept-daemons.ts explains these files and the locks. This code is pure.
  */
 import { lockFunction } from "../machine/keep-script.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";

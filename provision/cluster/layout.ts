@@ -5,9 +5,9 @@
  *            zk-cluster/800N  zk-data/800N                        the tutorial's tree
  *            nodeN/conf/storm.yaml  nodeN/logs/  nodeN/storm-local/
  *
- * node1 has nimbus, and each later node a supervisor, as in the tutorial.
- * ZooKeeper server N and DRPC server N are on node N. Where the machine has further loopback addresses (Linux),
- * each node has its own. So every node has the same ports, as on real machines.
+ * node1 has nimbus, and each later node a supervisor, as in the tutorial. ZooKeeper server N and DRPC server N are on
+ * node N. On Linux, each node has its own loopback address, so that all nodes can use the same port numbers, as on real
+ * machines.
  */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
@@ -30,7 +30,7 @@ export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prom
 export interface PlannedPort {
   readonly host: string;
   readonly port: number;
-  /** Describes the port's use, for the error when it is taken. */
+  /** The port's purpose, which is shown in the error if the port is already in use. */
   readonly use: Text;
   /** Set if only the cluster's own nodes connect to this port. */
   readonly isInner?: true;
@@ -108,7 +108,7 @@ export interface Ports {
   readonly prometheus: number;
 }
 
-/** When all nodes share one address, each has this many ports. */
+/** The number of ports per node when all nodes share one address. */
 export const portsPerNode = 10;
 /** The maximum number of nodes whose slots fit into one port block. */
 const nodesPerBlock = 10;
@@ -134,7 +134,7 @@ export function layoutCluster(
   const ensemble = layoutEnsemble(folder, countOwnServers(spec), {
     portBase: spec.ports === "classic" ? null : spec.ports,
     tickTimeMs: tickTimeMs[spec.pace],
-    // Apache ZooKeeper's artifacts lack the server for metrics.
+    // Disable metrics for Apache ZooKeeper, whose Maven artifacts do not include the metrics server.
     metricsBase: zookeeper === null ? ports.zooKeeperMetrics : null,
     apacheHome: zookeeper?.home ?? null,
     hosts: addresses,
@@ -252,7 +252,10 @@ function resolvePorts(requested: ClusterSpec["ports"]): Ports {
       };
 }
 
-/** Lays out one node. `address` is its address, true for its own loopback alias, or false to share 127.0.0.1. */
+/**
+ * Lays out one node. `address` is an explicit address, true to give the node its own loopback alias, or false to share
+ * 127.0.0.1.
+ */
 function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: number, address: string | boolean): Node {
   const name = `node${number}`;
   // Apache Storm's daemons listen on all addresses of their machine.
@@ -323,9 +326,9 @@ export function getPrometheusYamlPath(folder: string): string {
 }
 
 /**
- * Returns the offset from a worker's slot to its metrics port. With a port block, Storm's offset of 1000 would reach
- * another cluster's block, so the upper half of the node's ports is used. Returns −1 (no metrics) if slots occupy that
- * half, or if other machines could reach the port.
+ * Returns the offset from a worker's slot port to its metrics port. Classic ports use Storm's offset of 1000. In a port
+ * block, that would reach another cluster's ports, so metrics use the upper half of the node's ports instead. Returns
+ * −1 (no metrics) if the slots need that half, or if the nodes have their own machines.
  */
 export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
   if (!getTraits({ target }).sharesMachine) return -1;
@@ -388,7 +391,10 @@ export function listNodesWithRole({ nodes, daemons }: ClusterLayout, targetRole:
 /** For each endpoint: the role that serves it, and its index in that daemon's ports. */
 const endpoints = { drpc: ["drpc", 0], drpcHttp: ["drpc", 2], ui: ["ui", 0], prometheus: ["prometheus", 0] } as const;
 
-/** Returns where each daemon of a kind is reached. Containers may publish them under different port numbers. */
+/**
+ * Returns this endpoint's address on each daemon that serves it. Containers may publish endpoints under different port
+ * numbers.
+ */
 export function listEndpoints({ daemons }: Pick<ClusterLayout, "daemons">, of: keyof typeof endpoints): PlannedPort[] {
   const [wanted, index] = endpoints[of];
   return daemons.flatMap(({ role, ports }) => (role === wanted ? (ports[index] ?? []) : []));

@@ -30,7 +30,7 @@ export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: s
   return { ...layout, spec: { ...spec, containers: { ...spec.containers, mounts } } };
 }
 
-/** True means that one folder is the other, or is inside of it. */
+/** Returns true if the folders are the same, or if one contains the other. */
 function overlaps(one: string, other: string): boolean {
   const isInside = (path: string, folder: string) =>
     `${path}/`.startsWith(folder.endsWith("/") ? folder : `${folder}/`);

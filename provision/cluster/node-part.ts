@@ -23,9 +23,9 @@ export function listClusterParts(layout: ClusterLayout): ClusterPart[] {
 }
 
 /**
- * Returns the display name of a node's machine. The host name is preferred, because after a host is replaced, `node2`
- * may be another machine's name. A host without a name uses its node's name, unless other hosts have names of that
- * form.
+ * Returns the display name of a node's machine, which is normally its host name. The node name, such as `node2`, is
+ * used if the host name is missing or not unique. It also replaces an IP address, unless some host is itself called
+ * `nodeN`, which would be confusing.
  */
 export function getHostName({
   name,
@@ -43,7 +43,10 @@ export function getNodeHostName({ spec, nodes }: ClusterLayout, name: string): s
   return getHostName({ name, spec, number: nodes.findIndex((node) => node.name === name) + 1 });
 }
 
-/** Translates a host name to its node name, also in `HOST:PORT`. Host names take precedence because users see them. */
+/**
+ * Translates a host name to its node name, also within `HOST:PORT`. If the input is both a host name and a node name,
+ * it is read as a host name, because that is what commands display.
+ */
 export function toNodeName(spec: ClusterSpec, typed: string): string {
   const [name = "", ...port] = typed.split(":");
   const used = spec.hosts.slice(0, countNodes(spec));

@@ -12,7 +12,7 @@ import {
   type Role,
 } from "./layout.ts";
 
-/** Storm's PrometheusStormReporter adds this to the port of a slot. */
+/** The offset from a worker's slot port to its metrics port in Storm's PrometheusStormReporter. */
 const stormsOffset = 1000;
 
 /** Returns the monitoring files for the controlling machine's `folder`, or none unless cluster.yaml enables them. */

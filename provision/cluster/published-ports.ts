@@ -1,6 +1,7 @@
 /**
- * Publishes the ports of all containers at one address, for machines on which 127.0.0.2 is missing or may not reach
- * the engine. Inside the containers, every port keeps its usual number. This code is pure.
+ * Publishes the ports of all containers at one address, for systems on which loopback aliases such as 127.0.0.2 are
+ * missing or may not reach the container engine. Inside the containers, every port keeps its usual number. This code is
+ * pure.
  */
 import {
   type ClusterLayout,
@@ -12,8 +13,8 @@ import {
 } from "./layout.ts";
 
 /**
- * Additional daemons of these roles are published at a node's slot ports, starting at this offset. Those ports are free
- * because workers are not published.
+ * On nodes other than node1, these roles are published at the node's first slot port plus this offset. The slot ports
+ * are free on this machine, because workers are not published.
  */
 const slotOffsets: Partial<Record<Role, number>> = { nimbus: 0, drpc: 2, ui: 5 };
 

@@ -8,7 +8,10 @@ import type { ClusterSpec } from "./cluster-spec.ts";
 /** Matches source text quoted in parser errors, which could reveal a password that contains YAML special characters. */
 const quotedSource = /(?<=\S): .*|(?<=escape sequence|reserved character|scalar indicator) .*| !\S*/s;
 
-/** Throws SL-CLUSTER-FILE. `file` is null if only values of the command line can be wrong. */
+/**
+ * Parses and validates cluster.yaml. Throws SL-CLUSTER-FILE. `file` is the path to show in errors, or null if any
+ * mistake must have come from the command line.
+ */
 export async function parseClusterFile(text: string, file: string | null): Promise<ClusterSpec> {
   const { checkClusterFile } = await import("./cluster-schema.ts");
   const yaml = parseYaml(text);

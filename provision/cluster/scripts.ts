@@ -1,7 +1,7 @@
 /**
- * Makes start-all.sh and stop-all.sh like the tutorial's: one line for each daemon, which runs in the background
- * and writes to a file beside it. They do the same as `up` and `down --keep-data`, without a plan.
- * `ps`, `status` and `down` see what they start. This code is pure.
+ * Generates start-all.sh and stop-all.sh in the tutorial's style: one line per daemon, which runs in the background
+ * with its output redirected to a file. The scripts are equivalent to `up` and `down --keep-data`, but show no plan.
+ * `ps`, `status` and `down` also work on daemons that the scripts started. This code is pure.
  */
 
 import { quoteShellArg } from "../../src/platform/base/index.ts";
@@ -66,8 +66,8 @@ exit $failed
 
 /**
  * Returns stop-all.sh. Nimbus stops first so that it does not reassign work, and supervisors stop before their workers
- * so that they do not restart them. The argument `nimbus` stops only nimbus. With `shutdown`, keep-running.sh restarts
- * the daemons on its next run.
+ * so that they do not restart them. The argument `nimbus` stops only nimbus. With the argument `shutdown`,
+ * keep-running.sh restarts the daemons on its next run.
  */
 export function stopAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
   const listLines = (isNimbus: boolean) =>
@@ -138,8 +138,9 @@ function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles
 }
 
 /**
- * Returns a script that finds workers by the folder in their command line, because Apache's command misses workers that
- * have no pid file yet. A worker exits with its launcher, so a matched process may already be gone.
+ * Returns a script that kills a node's Apache workers. It finds them by `folder` in their command line, because
+ * Apache's `kill_workers` misses workers that have no pid file yet. Errors from `kill` are ignored, because killing a
+ * launcher also ends its worker.
  */
 function buildApacheWorkersScript(folder: string): string {
   const option = `"-D${workerFolderProperty}="${folder}`;
@@ -150,7 +151,7 @@ function buildApacheWorkersScript(folder: string): string {
 done`;
 }
 
-/** Returns a path relative to the cluster's folder, which may be moved. */
+/** Returns a path relative to the cluster's folder, so that the scripts still work after the folder is moved. */
 function toRelativePath(layout: ClusterLayout, path: string): string {
   return path.startsWith(`${layout.folder}/`) ? path.slice(layout.folder.length + 1) : path;
 }

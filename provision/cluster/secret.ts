@@ -1,6 +1,7 @@
 /**
  * Manages the generated password with which a cluster's daemons and clients authenticate to ZooKeeper. It is stored in
- * each storm.yaml under Storm's standard keys. The servers have its digest, and grant it access to every znode.
+ * each storm.yaml under Storm's standard keys. The ZooKeeper servers have its digest as their superuser, so it gives
+ * access to every znode.
  */
 import { createHash } from "node:crypto";
 import type { Random } from "../../src/runtime/index.ts";

@@ -24,7 +24,7 @@ type ZooKeepers = ClusterLayout["zooKeepers"];
 export interface ClusterServices {
   readonly services: readonly Service[];
   /**
-   * The servers that have Kafka's znodes, as `host:port,host:port`. With classic ports, the first is 127.0.0.1:2181.
+   * The ZooKeeper servers that Kafka uses, as `host:port,host:port`. With classic ports, the first is 127.0.0.1:2181.
    */
   readonly zooKeeper: string;
 }
@@ -77,12 +77,12 @@ export function createServiceDaemon(
   };
 }
 
-/** Returns the folder with the `lib` of a service in Java, and undefined for another service. */
+/** Returns the installation folder of a Java service such as Kafka, or undefined for other services. */
 export function findServiceHome({ args }: Daemon): string | undefined {
   return args.find((_, index) => args[index - 1] === "--home");
 }
 
-/** The content of a node's proxy.json. Each service has its usual port on both sides. */
+/** The content of a node's proxy.json. The proxy listens on, and forwards to, each service's usual port. */
 export interface ProxyConfig {
   readonly listenHost: string;
   readonly targetHost: string;

@@ -131,7 +131,10 @@ function formatSeedsSection(layout: ClusterLayout): string {
   });
 }
 
-/** Maps internal host names for clients, because a nimbus seed reports the leader by its internal name. */
+/**
+ * Formats the section that maps each nimbus's internal host name to an address that this machine can reach. Clients
+ * need it because nimbus reports the leader by its internal name.
+ */
 function formatHostNamesSection(layout: ClusterLayout): string {
   const within = toInternalLayout(layout).nodes.slice(0, layout.spec.nimbus.count);
   const known = within.map((inner, index) => {
@@ -175,7 +178,10 @@ const classroomTimings = { ...classroomTimeouts, ...shortBlacklist };
 /** The daemons do little work, so the optimizing JIT compiler and the parallel collector cost more than they save. */
 const quickStart = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
-/** Longer timeouts for Java processes, which can take a minute to start together and would be restarted endlessly. */
+/**
+ * Longer timeouts for Java processes. Starting many at once can take a minute, so short timeouts would restart them
+ * endlessly.
+ */
 const javaTimings: Readonly<Record<string, unknown>> = {
   ...classroomTimings,
   "storm.zookeeper.session.timeout": 10_000,

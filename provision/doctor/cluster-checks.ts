@@ -28,7 +28,7 @@ export interface ClusterFacts {
   readonly yamls: readonly YamlFacts[];
   /** Null means that the services could not be queried. */
   readonly services: ServiceFacts | null;
-  /** The input of the shared health diagnosis. Null means that another machine reports it. */
+  /** The facts for the health diagnosis that `status` also uses. Null if another machine runs that diagnosis. */
   readonly health: HealthFacts | null;
   /** The slots whose workers have ended recently. */
   readonly exits: readonly WorkerExits[];
@@ -60,7 +60,10 @@ export interface WorkerExits {
   readonly logFile: string;
 }
 
-/** Findings that apply only when a zoo.cfg is checked alone. For a cluster, the shared diagnosis covers them. */
+/**
+ * Findings that are reported only when a zoo.cfg is checked alone. For a cluster, the health diagnosis reports the same
+ * problems.
+ */
 const servingCodes = ["SL-DOCTOR-ZK-MAJORITY", "SL-DOCTOR-ZK-APART", "SL-DOCTOR-ZK-ABSENT", "SL-DOCTOR-ZK-DOWN"];
 /** The minimum number of exits to report. The supervisor recovers from a single exit by itself. */
 const exitsMin = 3;
@@ -117,7 +120,8 @@ function describeLoop(
   const report = isOver === true ? warning : error;
   const own = selectProblems(problems, { topology: parseTopologyName(topologyId) });
   const findError = (code: Problem["code"]) => own.find((problem) => problem.code === code)?.values.error;
-  // Unless a component has failed, the last error in a Java worker's log is often a side effect of the reported error.
+  // Prefer the reported startup error, because the last error in a Java worker's log is often only its side effect. If
+  // a component has failed, use the log.
   const hasComponentFailed = own.some(({ subject }) => "component" in subject);
   const logged = (hasComponentFailed ? undefined : findError("SL-DOCTOR-WORKER-START")) ?? lastError;
   if (logged !== "") return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: logged }, logFile);

@@ -29,7 +29,7 @@ import { gatherServerFacts, type ServerFacts } from "./zookeeper/server-facts.ts
 const freshMs = 10 * 60_000;
 const healthTimeoutMs = 120_000;
 
-/** Collects the input of the shared diagnosis, with its own timeouts and retries for unresponsive daemons. */
+/** Collects the facts for the health diagnosis, which has its own timeouts and retries for unresponsive daemons. */
 export function gatherHealthFacts(
   context: ProvisionContext,
   layout: ClusterLayout,

@@ -27,7 +27,7 @@ const launched =
 const exited = /^(\S+ \S+) .*Worker [Pp]rocess (\S+) (?:on port \d+ )?exited with (?:code: )?(\S+)/gm;
 /** Exit statuses of a deliberate stop. Java reports a killed process as 128 plus the signal number. */
 const requestedExits = new Set(["0", "SIGTERM", "143", "SIGKILL", "137"]);
-/** Matches a client that reconnects to an expired session, which shows that it was delayed and not killed. */
+/** Matches the log line for a client that reconnects after its session expired. Such a client was slow, not dead. */
 const lateClient = /^(\S+ \S+) .*Invalid session 0x\w+ for client \S+, probably expired/gm;
 
 export interface WorkerExit {
@@ -51,7 +51,8 @@ export function parseWorkerExits(log: string): WorkerExit[] {
 const quietMinMs = 60_000;
 
 /**
- * Returns true if the last exit was over a minute ago, and over twice the previous interval. `exits` are oldest first.
+ * Returns true if a crash loop has ended: the time since the last exit exceeds both a minute and twice the interval
+ * between the last two exits. `exits` are oldest first.
  */
 export function haveExitsStopped(exits: readonly Pick<WorkerExit, "atMs">[], nowMs: number): boolean {
   const lastMs = exits.at(-1)?.atMs ?? nowMs;
@@ -65,8 +66,8 @@ export function parseLateClients(log: string): number[] {
 }
 
 /**
- * Each process of a cluster logs this for an address that is not on the allow list, at most once a
- * minute for each port.
+ * Matches the log line for a connection that the allow list refused. A process logs it at most once a minute per
+ * address and port.
  */
 const refusedLine =
   /^(\S+ \S+) .*?Refused a connection from ([\da-f:.]+) to port (\d+)(?: \((\w+)\))?: the address is not on/gm;

@@ -47,7 +47,7 @@ export interface ExamineResult {
   readonly facts: unknown;
 }
 
-/** Recognizes a cluster.yaml of any name, since Storm has no such keys. */
+/** Recognizes a cluster file, whatever its name, by keys that a storm.yaml never has. */
 const clusterFile = /^(?:target|pace|supervisors):/m;
 
 /** Examines the named files. For a cluster.yaml it checks whether its machines could run that cluster. */

@@ -17,7 +17,7 @@ import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 export interface Finding {
   readonly code: DoctorCode;
   readonly severity: Severity;
-  /** Set if the finding comes from the shared health diagnosis. */
+  /** Set if the finding comes from the health diagnosis that `status` also uses. */
   readonly subject?: Subject;
   /** The placeholder values for the finding's messages. */
   readonly values: Readonly<Record<string, TextValue>>;
@@ -98,7 +98,7 @@ export function toErrorText(thrown: unknown): ErrorText {
   return { what, hint: { en: hint.en, zh: hint.zh } };
 }
 
-/** Joins equal findings of several machines into one that names them all. */
+/** Merges identical findings from several machines into one finding that lists those machines. */
 export function mergeFindings(found: readonly { readonly host: string; readonly finding: Finding }[]): Finding[] {
   const byText = new Map<string, { finding: Finding; hosts: string[] }>();
   for (const { host, finding } of found) {

@@ -10,7 +10,7 @@ export interface Machine {
   readFreeBytes(folder: string): Promise<number | null>;
 }
 
-/** The machine that the doctor runs on, when that machine itself is examined. */
+/** Additional queries for examining the machine on which the doctor runs. */
 export interface LocalMachine extends Machine {
   /** Reads system information. `folder` is where clusters are stored, and need not exist yet. */
   readSystemFacts(

@@ -63,7 +63,7 @@ export async function examineParts(
   const reports = answers.flatMap(({ host, answer }) =>
     isStormLabError(answer) ? [] : [{ host, report: answer as PartReport }],
   );
-  // Resolving the name of a machine that is down delays the other machines, so ignore their probe timeouts.
+  // While a machine is down, ignore probe timeouts on the others, because looking up its name slows them down.
   const shouldReport = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
   const found = reports.flatMap(({ host, report }) =>
     report.findings.filter(shouldReport).map((finding) => ({ host, finding })),
@@ -83,7 +83,7 @@ export async function examineParts(
     findings: [
       // Files on another machine must be repaired there.
       ...mergeFindings(found).map((finding) => ({ ...finding, safe: null })),
-      // If all machines are down, other findings are side effects. Each machine reports its own outdated addresses.
+      // Skip the client's findings if all machines are down. Outdated addresses are reported by each machine.
       ...(reports.length === 0 ? [] : seen.filter(({ code }) => code !== "SL-DOCTOR-OLD-ADDRESS")),
       ...attempts.findings(),
     ],

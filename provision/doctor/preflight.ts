@@ -57,7 +57,7 @@ async function requireSuitableHosts(
   if (createSite(context, layout).javaSource !== "host") return requireLocalJava(context, layout, file);
   if (!checksHosts) return;
   const { examineHosts, localizeFinding } = await loadChecks();
-  // A clone may have built the executable only for this plan.
+  // In a Git checkout, the executable may have been built during planning, so look it up again.
   const executable = (await context.buildExecutable?.()) ?? context.executable;
   const { findings: all, lost } = await examineHosts({ ...context, executable }, layout);
   if (lost[0] !== undefined) throw lost[0].error;

@@ -12,8 +12,7 @@ export function openPartHost({ hosts }: ProvisionContext, { spec, number }: Clus
 }
 
 /**
- * Returns the parts on hosts that the cluster had before, and no longer has.
- * A host with a new name is still the same host.
+ * Returns the parts that remain on hosts which were removed from the cluster. A renamed host does not count as removed.
  */
 export async function findAbandonedParts(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterPart[]> {
   const parts = listPartsOnOtherHosts(layout, await readFormerSpecs(context, layout.spec.name));

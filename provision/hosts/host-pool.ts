@@ -46,7 +46,7 @@ export class HostPool implements Hosts, AsyncDisposable {
   readonly #routes = new Map<string, Route>();
   /** The clusters that use direct connections, subject to their allow lists, because SSH forwarding failed. */
   readonly #direct = new Set<string>();
-  /** The host from which the others are reached, by the cluster's name. */
+  /** Each cluster's entry host, through which the other hosts are reached. Keyed by cluster name. */
   readonly #entries = new Map<string, Host>();
 
   constructor(access: HostAccess, open: OpenHost = openHost) {

@@ -23,7 +23,7 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
     (async (...args: unknown[]) =>
       callNode(await getHost(), { do: "service", layout, method, args })) as ServiceCalls[Method];
   return {
-    // Workers on other nodes can reach a server on node1 only if cluster.yaml lists it.
+    // A service that cluster.yaml does not list counts as unresponsive, because other nodes cannot reach it.
     findSilent: async (services) => {
       const own = services.filter((service) => hasService(spec.services, service));
       const silent = own.length === 0 ? [] : await bind("findSilent")(own);
@@ -54,10 +54,13 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
   };
 }
 
-/** Batches the lines that arrive during one call into the next, because each call starts a process on node1. */
+/**
+ * Combines the lines that arrive during a call into one batch for the next call, because each call starts a process on
+ * node1.
+ */
 async function* regroup(input: Lines): AsyncGenerator<readonly string[]> {
   const waiting = new PassThrough({ objectMode: true, highWaterMark: waitingGroupsMax });
-  // An error of the input ends the loop below.
+  // The callback is empty because the loop below throws any input error.
   pipeline(Readable.from(input), waiting, () => {});
   let lines: string[] = [];
   for await (const group of waiting) {

@@ -101,7 +101,7 @@ export class HostSite implements Site {
     });
   }
 
-  /** Containers publish their ports on this machine. */
+  /** Lists the processes only for containers, because only their ports are published on this machine. */
   async listPortHolders(): Promise<ProcessRow[]> {
     return getTraits(this.#layout.spec).createsMachines ? this.list() : [];
   }

@@ -15,7 +15,7 @@ export async function listListeners(host: Host): Promise<{ readonly port: number
 const printProxyConfigs = String.raw`cat /proc/[0-9]*/cmdline | tr '\0' '\n' | grep -a '^/.*/conf/proxy\.json$' |
 while read -r file; do cat "$file"; done`;
 
-/** Returns the services whose ports are used by any cluster's proxy on the host, as far as this user can see. */
+/** Returns the services that any cluster's proxy forwards on the host. Proxies hidden from this user are missed. */
 export async function listProxiedServices(host: Host): Promise<Service[]> {
   const { stdout } = await host.run(["sh", "-c", printProxyConfigs]);
   return allServices.filter((service) => stdout.includes(`"${service}"`));

@@ -44,7 +44,7 @@ export async function planJdk(
   return set === undefined ? [] : [{ kind: "packages", set, path: `${folder}/${set.folderName}`, labHome }];
 }
 
-/** Removes the installed sets, and what interrupted installations have left. $1: storm-lab's home folder. */
+/** Removes the installed package sets and any partial installations. $1 is storm-lab's home folder. */
 export const removePackagesScript = `for mark in "$1"/jdks/*/${installMark} "$1"/packages/*/${installMark}; do
   [ ! -e "$mark" ] || rm -rf "\${mark%/*}"
 done

@@ -1,4 +1,4 @@
-/** Adds to the plan of `up` the JDK and the servers that each node lacks. */
+/** Extends the plan of `up` with steps that install the JDK and the servers that each node lacks. */
 import { isService, type Service } from "../../src/services/index.ts";
 import type { Inventory } from "../../src/services/programs/index.ts";
 import {
@@ -16,7 +16,10 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import { runsWorkers } from "./java-on-nodes.ts";
 import { fetchInventory, planJdk } from "./packages-on-hosts.ts";
 
-/** Adds the package steps. `isNew` marks a node not yet set up. Throws SL-SERVICE-MISSING if no package is pinned. */
+/**
+ * Adds the steps that install packages. `isNew` marks a node that is not set up yet. Throws SL-SERVICE-MISSING if a
+ * node lacks a server for which there is no pinned package.
+ */
 export async function withPackages<Part extends HostPart & { readonly isNew: boolean }>(
   context: ProvisionContext,
   parts: readonly Part[],

@@ -40,7 +40,10 @@ interface PlannedPart extends HostPart {
   readonly isNew: boolean;
 }
 
-/** Plans `up` without changing the cluster. `known` is the executable, when replanning after machines were created. */
+/**
+ * Plans `up` without changing the cluster. When replanning after machines were created, `known` is the executable from
+ * the first plan.
+ */
 export async function planUpOnHosts(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -87,7 +90,7 @@ export async function planUpOnHosts(
     // The cluster can be verified only when all its daemons run.
     ...upgrades.filter(({ hasStoppedDaemons }) => hasStoppedDaemons).map(upgrade),
   ];
-  // Machines that have just been started may have started their daemons themselves.
+  // Always verify after replanning, because newly started machines may have launched their own daemons.
   const hasSteps = listSteps({ ...files, actions }).some(({ action }) => action.kind !== "left");
   if (hasSteps || known !== undefined) actions.push(verify);
   // Upgrade one host at a time, so that the others keep working.

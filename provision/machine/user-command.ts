@@ -1,7 +1,7 @@
 /**
- * Puts the command `storm-lab` on a user's PATH, and takes it away again. It needs no root: the command is a script in
- * `~/.local/bin` or `~/bin`. If neither folder is on the PATH, one line in the shell's startup file adds the first.
- * On Windows it is a `.cmd` file in a folder of the user that is on the PATH already.
+ * Puts the command `storm-lab` on a user's PATH, or removes it. It needs no root: the command is a script in
+ * `~/.local/bin` or `~/bin`. If neither folder is on the PATH, one line in the shell's startup file adds the first. On
+ * Windows it is a `.cmd` file in a folder of the user that is on the PATH already.
  */
 
 import {
@@ -61,8 +61,8 @@ export async function planUserCommand(
 }
 
 /**
- * Writes the script, which starts `command`: Node and storm-lab's launcher, or the executable.
- * A second call replaces the script, and adds no second line.
+ * Writes the script, which starts `command`: Node and storm-lab's launcher, or the executable. Calling it again
+ * replaces the script, but does not duplicate the line in the shell's startup file.
  */
 export async function addUserCommand(fs: FileSystem, plan: UserCommandPlan, command: readonly string[]): Promise<void> {
   const { file, startup } = plan;
@@ -80,7 +80,8 @@ export async function addUserCommand(fs: FileSystem, plan: UserCommandPlan, comm
 }
 
 /**
- * Removes what `addUserCommand` has written, also for another shell. Returns the files that were changed or removed.
+ * Removes what `addUserCommand` has written, from the startup files of all shells. Returns the files that were changed
+ * or removed.
  */
 export async function removeUserCommand(fs: FileSystem, environment: ShellEnvironment): Promise<string[]> {
   const changed: string[] = [];
@@ -105,8 +106,8 @@ export async function removeUserCommand(fs: FileSystem, environment: ShellEnviro
 }
 
 /**
- * Lists the possible script paths. On Windows 10, the system puts the first on the PATH, and Node's installer the
- * second.
+ * Lists the possible paths of the script. On Windows, both folders are normally on the PATH: Windows 10 adds
+ * WindowsApps, and Node's installer adds npm.
  */
 function listScripts({
   HOME: home,

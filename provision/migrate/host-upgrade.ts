@@ -1,4 +1,7 @@
-/** Hosts may have another version of the program than this machine. A migration upgrades them before its savepoints. */
+/**
+ * Upgrades storm-lab on the hosts before a migration takes its savepoints, because the hosts may run a different
+ * version than this machine.
+ */
 import { converge, type Loss, listKeptComponents } from "../index.ts";
 import type { Migration } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";

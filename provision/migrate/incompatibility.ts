@@ -32,7 +32,8 @@ export async function findIncompatibility(
       { isJava },
     );
     const cluster = new StormConf(migration.desiredLayout.spec.storm);
-    // Validate the user's groupings, not the direct groupings used on Apache Storm. The module name is irrelevant here.
+    // Validate the user's original groupings, not the direct groupings that replace them on Apache Storm. The file name
+    // is only a placeholder.
     const sent = description === null ? topology : topologyToThrift(description, "topology.ts");
     validateTopology(sent, { ...cluster.values, ...conf }, cluster);
     if (isJava) await requireJavaOnNodes(migration, running);
@@ -49,7 +50,10 @@ export async function findIncompatibility(
   }
 }
 
-/** Checks the nodes' default Java, which storm-lab's supervisors use and which may be older than Storm 3's. */
+/**
+ * Checks that the nodes' default Java can run the topology. storm-lab's supervisors use the default Java, which may be
+ * older than the Java that ran Storm 3.
+ */
 async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTopology): Promise<void> {
   const { context, layout, kept } = migration;
   const { fs } = context.runtime;

@@ -42,7 +42,7 @@ export interface MigrateOptions {
   readonly dryRun?: boolean;
   /** True means that `confirm` is not called. Default: false. */
   readonly yes?: boolean;
-  /** True means that a topology that gets no savepoint may lose its state in memory. Default: false. */
+  /** Whether a topology without a savepoint is allowed to lose its in-memory state. Default: false. */
   readonly acceptStateLoss?: boolean;
 }
 

@@ -22,7 +22,7 @@ export interface SavedTopology {
 type TopologyMetadata = Pick<SavedTopology, "status" | "conf" | "credentials" | "stateMove">;
 
 const thrift = gzipThrift(StormTopology);
-/** Topology names have no dot, so no two topologies share a file. */
+/** The files of a saved topology. Topology names cannot contain a dot, so file names never collide. */
 const extensions = { conf: ".conf.json", topology: ".topology", archive: ".jar", savepoint: ".savepoint" } as const;
 
 export class MigrationStore {

@@ -27,7 +27,7 @@ export const titles: Readonly<Record<Engine, string>> = { "storm-lab": "storm-la
 /** The progress callbacks of a migration. */
 export interface MigrationProgress {
   /**
-   * Callbacks for the migration's `up` runs. Its own steps also use this signal and these step and warning callbacks.
+   * Callbacks for the migration's `up` runs. The migration's other steps use the same signal and progress callbacks.
    */
   readonly up: UpCallbacks;
   /** Called after each `up` run. */
@@ -68,7 +68,7 @@ export interface Migration {
   readonly waitSecs: number | undefined;
   /** False means that states and positions stay where they are. */
   readonly takesSavepoints: boolean;
-  /** True means that a topology may lose its state in memory. */
+  /** Whether a topology is allowed to lose its in-memory state. */
   readonly acceptsStateLoss: boolean;
   /** The database to move SQLite states into. Undefined means that they stay in SQLite. */
   readonly stateDatabase: string | undefined;

@@ -74,15 +74,13 @@ export interface UserClusterFile {
 export interface MigrationPlan {
   /** The action that the user is asked to confirm. */
   readonly action: Text;
-  /** The heading of the steps. It tells whether an earlier attempt is continued. */
+  /** The heading above the steps, which says whether an earlier attempt is being resumed. */
   readonly summary: Text;
   readonly steps: readonly Text[];
   readonly losses: readonly Loss[];
-  /** The `host:port` of each DRPC server. They stay the same. */
+  /** The `host:port` of each DRPC server. The migration does not change them. */
   readonly drpcAddresses: readonly string[];
-  /**
-   * True means that topologies will need storm-lab on Apache Storm's nodes, and there is no executable to send there.
-   */
+  /** True if topologies will need the storm-lab executable on Apache Storm's nodes, but none is available to upload. */
   readonly lacksExecutable: boolean;
 }
 

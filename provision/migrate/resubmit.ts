@@ -29,8 +29,8 @@ export async function storeAgain({ kept }: Migration, client: NimbusClient): Pro
 }
 
 /**
- * Resolves when the topology has its slots, and has loaded its savepoint.
- * If a topology of this name already runs, an earlier attempt has submitted it, or has never killed it.
+ * Resubmits a saved topology, and resolves when it has its slots and has loaded its savepoint. The topology may already
+ * be running, because an earlier attempt either resubmitted it or failed before killing it.
  */
 export async function submitAgain(migration: Migration, cluster: ClusterConnection, name: string): Promise<void> {
   const { progress, context, kept, to } = migration;
@@ -71,8 +71,8 @@ async function submitKept(migration: Migration, client: NimbusClient, topology: 
 }
 
 /**
- * Waits until tuples flow in each active topology on Apache Storm, including topologies submitted by an earlier
- * attempt, and reports each. Throws SL-TOPOLOGY-START.
+ * Waits until tuples flow in each active topology on Apache Storm, and reports each topology's result. Topologies
+ * submitted by an earlier attempt are included. Throws SL-TOPOLOGY-START.
  */
 export async function checkTupleFlow({ progress, context }: Migration, client: NimbusClient): Promise<void> {
   for (const name of (await client.calls.getTopologySummaries()).map((each) => each.name).sort()) {
@@ -101,7 +101,7 @@ async function prepareForTargetEngine(
     }
     // Storm 3 rejects a topology marked as Storm 2. Without a version, each nimbus assumes its own.
     const { storm_version: _, ...anyVersion } = topology;
-    // Storm's own client sends the ZooKeeper credentials to either engine.
+    // Include ZooKeeper credentials for both engines, as Storm's own client does.
     return {
       topology: anyVersion,
       jsonConf: confToJson(

@@ -9,7 +9,10 @@ import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
 import { getSubmitStatus, type RunningTopology } from "./running.ts";
 
-/** True means that the topology moves with a savepoint. An inactive one does not, since a restore would activate it. */
+/**
+ * Returns true if the topology is migrated with a savepoint. An inactive topology is not, because restoring the
+ * savepoint would activate it.
+ */
 export function usesSavepoint(
   { takesSavepoints }: Pick<Migration, "takesSavepoints">,
   { base, topology }: RunningTopology,
@@ -17,7 +20,10 @@ export function usesSavepoint(
   return takesSavepoints && getSubmitStatus(base) === "ACTIVE" && canSave(topology);
 }
 
-/** Returns the states in memory that no savepoint carries over. All other states and positions stay where they are. */
+/**
+ * Returns the in-memory states that will be lost because no savepoint covers them. Other states and read positions stay
+ * where they are stored.
+ */
 export function findMigrationLosses(
   migration: Pick<Migration, "takesSavepoints">,
   running: readonly RunningTopology[],
@@ -29,8 +35,9 @@ export function findMigrationLosses(
 }
 
 /**
- * Returns the conf for resubmitting a topology. Once its state leaves SQLite, it is no longer pinned to a host. A retry
- * may specify a different database, and a rollback without a database returns to SQLite.
+ * Returns the conf for resubmitting a topology. If its state moves out of SQLite, the conf names the new database and
+ * no longer pins the topology to a host. A retry's `--state` overrides the database of the earlier attempt. A rollback
+ * without `--state` keeps the original conf.
  */
 export function getMigratedConf(
   { stateDatabase, to }: Pick<Migration, "stateDatabase" | "to">,

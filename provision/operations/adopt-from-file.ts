@@ -1,4 +1,4 @@
-/** Lets commands work on a cluster on hosts that this machine knows only from a cluster.yaml. */
+/** Lets commands use a remote cluster that is described in a cluster.yaml, but is not registered on this machine. */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { resolve } from "../../src/platform/base/paths.ts";
@@ -58,8 +58,8 @@ export async function adoptBeforeUp(
 }
 
 /**
- * Discovers hosts that another machine has added. `down` itself reports an unreadable file or a lost host. The caller
- * holds the lock.
+ * Discovers hosts that another machine has added to the cluster. An unreadable file or an unreachable host is ignored
+ * here, because `down` reports it later. The caller holds the lock.
  */
 export async function adoptBeforeDown(provisionContext: ProvisionContext, name: string): Promise<void> {
   try {

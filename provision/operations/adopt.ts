@@ -76,7 +76,7 @@ export async function adoptCluster(
 
 /** Returns the hosts that have a node of the cluster, in the order of their nodes. */
 async function findMembers(context: ProvisionContext, spec: ClusterSpec, allowsLostHosts: boolean): Promise<Member[]> {
-  // A login creates the home folder, and a command that only looks for the cluster must leave nothing behind.
+  // Logging in creates the `home` folder. Use "/" when only looking for the cluster, so that nothing is created.
   const isKnown = (await context.runtime.fs.stat(getClusterFilePath(context, spec.name))) !== null;
   const login = allowsLostHosts && !isKnown ? { ...spec, home: "/" } : spec;
   const outcomes = await Promise.allSettled(

@@ -28,7 +28,7 @@ import { withClusterLock } from "./lock.ts";
 import { prepareUp } from "./up.ts";
 
 export interface AllowResult {
-  /** The spec of this layout has the new list. */
+  /** The cluster's layout, with the new allow list in its spec. */
   readonly layout: ClusterLayout;
   /** The entries that any node had before the change. */
   readonly before: readonly AllowEntry[];
@@ -140,7 +140,8 @@ function findLaxHosts(cluster: string, deployed: DeployedLists): LaxHost[] {
     const more = subtractAllowEntries(entries, deployed.entries);
     const [first] = more;
     if (first === undefined) return [];
-    // Any change resets all hosts to their common list, so the command only has to leave that list intact.
+    // Every `allow` command rewrites all hosts from the entries they share, so suggest one that changes no shared
+    // entry.
     const kept = deployed.entries.find(({ from }) => from === first.from)?.services ?? [];
     const change = kept.length === 0 ? "--remove" : kept.map((service) => `--service ${service}`).join(" ");
     const command = `storm-lab allow ${first.from} ${change} --cluster ${cluster}`;

@@ -195,7 +195,7 @@ async function findClusterFile(
       named === null || named === name ? await resolveClusterFile(context, name, file, text) : { text, source: null };
     const scheduler = findSchedulerFile(storm);
     if (meant.source !== null || scheduler === null) return meant;
-    // Make the scheduler path absolute, because the template's location is not recorded.
+    // Make the scheduler's path absolute, because the copy does not record which folder the original file was in.
     return { text: editClusterFile(meant.text, schedulerKey, resolve(dirname(file), scheduler)), source: null };
   }
   const names = await listClusterNames(context);

@@ -29,8 +29,8 @@ export async function readEditableFile(provisionContext: ProvisionContext, name:
 }
 
 /**
- * Treats a file that is read-only or belongs to another cluster as a template, and keeps changes in the cluster's
- * folder.
+ * Decides where edits to the cluster file at `path` are saved. A file that is read-only or belongs to another cluster
+ * is only a template, so edits are saved in the cluster's folder instead.
  */
 export async function resolveClusterFile(
   provisionContext: ProvisionContext,

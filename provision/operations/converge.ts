@@ -25,7 +25,8 @@ export interface UpOptions {
   /** True means that `confirmStops` is not called. Default: false. */
   readonly yes?: boolean;
   /**
-   * Whether a running topology may lose its state. Undefined forbids it, with an error that points to `up`'s option.
+   * Whether a running topology may lose its state. Undefined means that the command has no `--accept-state-loss`
+   * option, so the loss is refused with an error that suggests `up`.
    */
   readonly acceptStateLoss?: boolean | undefined;
   /** True if the caller has killed all topologies, so the check for state loss is skipped. Default: false. */
@@ -42,7 +43,7 @@ export interface UpOptions {
   readonly fileName?: string;
 }
 
-/** The checks of the doctor, which `provision` cannot import. */
+/** The doctor's checks. The caller passes them in, because this module must not import the doctor. */
 export interface Preflight {
   /** Rejects with the first problem that would make the plan fail. */
   check(context: ProvisionContext, prepared: PreparedUp, fileName: string): Promise<void>;
@@ -130,7 +131,7 @@ export async function converge(
   }
   callbacks.onPlan(plan);
   try {
-    // In an upgrade the other nodes keep running.
+    // A failed upgrade is not rolled back, so that the other nodes keep running.
     await site.applyUp(prepared, { onStep, interrupted: signal, retain: retain || upgrade });
   } catch (error) {
     callbacks.onStepsEnd(error);

@@ -43,7 +43,7 @@ export async function addNetworkFault(
  * Checks that the fault is possible. Apache's programs can be partitioned only by host firewalls, and never delayed.
  */
 function requireFaultSupport({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
-  // Kafka is fine: it runs outside the nodes, or behind their proxies, which apply the faults.
+  // Kafka does not prevent faults: it runs either outside the nodes, or behind proxies that apply the faults.
   if (software.every(({ program }) => program === "apache-kafka") || (hasFirewalls && kind === "partition")) return;
   throw faultApacheError();
 }

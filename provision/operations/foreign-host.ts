@@ -5,19 +5,20 @@
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 
-/** A host of the file that has a node of a cluster with this name. */
+/** A host in cluster.yaml that already has a node of some cluster with the same name. */
 export interface OccupiedHost {
   /** The name or address in the file. */
   readonly host: string;
-  /** The password of the cluster on this host, or null if its storm.yaml has none. */
+  /** The password of the cluster that was found, or null if its storm.yaml has none. */
   readonly secret: string | null;
-  /** The other hosts of the cluster on this host, according to that cluster's file. */
+  /** The other hosts that belong to the cluster that was found, according to its cluster.yaml. */
   readonly peers: readonly string[];
 }
 
 /**
- * Throws SL-CLUSTER-FOREIGN if a host's cluster is unrelated to the file: its password is unknown here and on the
- * file's other hosts, and the file lists none of its peers. `answeredCount` is the number of hosts that responded.
+ * Throws SL-CLUSTER-FOREIGN if a host in `spec` belongs to somebody else's cluster. A cluster counts as foreign if
+ * `spec` lists none of its other hosts, and neither this machine nor another host has its password. `answeredCount` is
+ * the number of hosts that responded; the check needs at least two.
  */
 export function refuseForeignHost(
   spec: ClusterSpec,

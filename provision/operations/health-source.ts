@@ -37,8 +37,8 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
   const hosts = listInnerHosts(whole);
   const getHost = (node: string) => hosts.get(node) ?? node;
   const existing = whole.ensemble.servers.length > 0 ? [] : whole.zooKeepers;
-  // Log in first, so that the login does not count against the daemons' short timeouts. The process list reports
-  // failures.
+  // Log in first, so that the login does not count against the daemons' short timeouts. A failed login is reported
+  // later, when the processes are listed.
   await context.hosts.enter(layout.spec).catch(() => false);
   return {
     daemons: [

@@ -40,7 +40,7 @@ async function take(context: ProvisionContext, name: string, path: string): Prom
   throw clusterBusyError(name, "unknown");
 }
 
-/** A retry is needed only when the lock's owner dies between two steps of acquiring it. */
+/** The maximum number of attempts to acquire the lock. A retry is needed only if the owner dies during an attempt. */
 const attemptsMax = 5;
 
 const clusterBusyError = defineError({

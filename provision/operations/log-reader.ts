@@ -17,7 +17,7 @@ export type LogFilter = (entry: LogEntry) => boolean;
 
 /** At most this many bytes of a log are searched, from its end. */
 const searchedBytesMax = 64 * 1024 * 1024;
-/** A line of `worker.log.metrics` has two numbers in place of a level. */
+/** Matches the start of a log entry. In `worker.log.metrics`, two numbers take the place of the level. */
 const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.,]\d{3}) (?:\d+ +\d+\t|(?:.*?\[)?(TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 
 export class LogReader {

@@ -13,13 +13,16 @@ export interface LogSource {
   readonly path: string;
   /** The names that select this log: its node, role, id and topology id. */
   readonly selectors: readonly string[];
-  /** Set for workers. `second` and `submission` come from the topology id; the counter resets when nimbus restarts. */
+  /**
+   * Set for workers. `second` (the submission time) and `submission` (a counter that resets when nimbus restarts) come
+   * from the topology id.
+   */
   readonly topology?: { readonly name: string; readonly second: number; readonly submission: number };
 }
 
 /**
- * Returns the logs that `selector` selects, or all. A topology's name selects the one that was submitted last,
- * since lines of earlier ones would be confusing. Throws SL-CLUSTER-TARGET.
+ * Returns the logs that `selector` selects, or all. If a topology name was submitted several times, it selects only the
+ * latest submission. Throws SL-CLUSTER-TARGET.
  */
 export async function logSources(
   context: ProvisionContext,

@@ -56,7 +56,7 @@ export async function recordLostFiles(
   });
 }
 
-/** Returns null if ZooKeeper provided no information, and no state or service is at risk. */
+/** Returns what the change would lose, or null if ZooKeeper could not be queried and no loss was found otherwise. */
 async function fetchLosses(
   context: ProvisionContext,
   change: ClusterChange,
@@ -76,7 +76,10 @@ async function fetchLosses(
   return losses.some(needsConsent) || ofServices.length > 0 ? [...losses, ...ofServices] : null;
 }
 
-/** Lists nodes with no volume to lose: `up` failed before creating it, or no container engine is there to remove it. */
+/**
+ * Lists the nodes whose volume the plan cannot delete, because `up` never created it or the container engine is
+ * unreachable.
+ */
 async function listNodesWithoutVolume({ hosts }: ProvisionContext, layout: ClusterLayout): Promise<string[]> {
   try {
     return (await hosts.findMissing(layout)).filter(({ isNew }) => isNew).map(({ node }) => node);

@@ -19,7 +19,7 @@ import { logSources } from "./log-sources.ts";
 const pollMs = 200;
 /** The interval for discovering new log files in follow mode. */
 const newSourcesMs = 1000;
-/** `logs` waits for the first worker until a topology is this old. */
+/** `logs` waits for a topology's first log if the topology was submitted less than this long ago. */
 const firstLogSecs = 30;
 const levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 
@@ -88,7 +88,10 @@ async function resolveTopologyName(
   return topologies.find(({ name }) => name === source)?.id ?? source;
 }
 
-/** Returns true if the queried topology was just submitted. A single host never waits, as it may get no workers. */
+/**
+ * Returns true if the queried topology was just submitted. Always false when this runs on one of the cluster's hosts,
+ * because that host may never get a worker.
+ */
 async function wasJustSubmitted(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,

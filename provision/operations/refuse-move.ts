@@ -1,6 +1,6 @@
 /**
- * Refuses changes that would separate a cluster from its data:
- * with another target, another folder on its hosts or another order of hosts, it would be empty.
+ * Refuses changes that would separate a cluster from its data. Changing `target`, `home` or the order of `hosts` would
+ * start an empty cluster.
  */
 
 import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
@@ -80,7 +80,7 @@ const moveRefusedError = defineError({
   }),
 });
 
-/** Throws for a host that would become another node. */
+/** Throws if the new order of hosts would give a host a different node number. */
 function refuseOrder(last: ClusterSpec, spec: ClusterSpec): void {
   const used = last.hosts.slice(0, countNodes(last));
   for (const [index, { host, port }] of spec.hosts.slice(0, countNodes(spec)).entries()) {

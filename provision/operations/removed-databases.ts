@@ -56,7 +56,7 @@ async function search(fs: FileSystem, path: string): Promise<string[]> {
     for (const name of await fs.list(path)) if (name !== codeFolder) found.push(await search(fs, `${path}/${name}`));
     return found.flat();
   } catch (error) {
-    // A running worker replaces its heartbeat's files all the time.
+    // Ignore a file that was deleted during the search. Running workers constantly replace their heartbeat files.
     if ((await fs.stat(path)) === null) return [];
     throw error;
   }

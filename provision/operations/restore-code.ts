@@ -68,7 +68,10 @@ export async function restoreCode(
   }
 }
 
-/** Removes the topology from ZooKeeper, so that a nimbus can lead. The topology's states and read positions stay. */
+/**
+ * Removes the topology from ZooKeeper, so that a nimbus can become leader again. The topology's states and read
+ * positions stay.
+ */
 export async function forgetTopology(context: ProvisionContext, layout: ClusterLayout, id: string): Promise<void> {
   const keys = (await listCodeFiles(must(layout.nodes[0], "node1"), id)).map(({ key }) => key);
   const conf = await prepareClient(context, layout, () => {});

@@ -57,7 +57,8 @@ export async function fetchStateFacts(
 }
 
 /**
- * Returns the in-memory states lost if these processes stop. Daemons are queried only if a supervisor's disk shows any.
+ * Returns the in-memory states that would be lost if these processes stopped. It reads the supervisors' disks first,
+ * and queries the daemons only if it finds such states.
  */
 export async function fetchWorkerLosses(
   context: ProvisionContext,
@@ -76,7 +77,7 @@ export async function fetchWorkerLosses(
     else if (components.length > 0) losses.set(id, { kind: "memory", topology: name, components });
   }
   if (losses.size === 0) return [];
-  // The workers of a killed topology are ending anyway.
+  // Leave out killed topologies, because their workers are about to stop anyway.
   await waitForResponse(context.runtime, context.hosts.enter(layout.spec));
   const running = await fetchPlacements(context.runtime, layout);
   return running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);

@@ -1,4 +1,4 @@
-/** Opens what a cluster stores in ZooKeeper, as a client on this machine. */
+/** Connects from this machine to a cluster's state in ZooKeeper. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";

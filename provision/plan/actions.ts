@@ -66,8 +66,8 @@ export interface Plan {
   readonly summary: Text;
   readonly actions: readonly Action[];
   /**
-   * What the actions lose or leave behind. Null means that ZooKeeper could not be reached, and no state is at risk.
-   * Default: nothing.
+   * The data that the actions would delete or abandon. Null means that ZooKeeper was unreachable, and no loss was found
+   * otherwise. Default: none.
    */
   readonly losses?: readonly Loss[] | null;
 }

@@ -79,7 +79,10 @@ export function findLosses(facts: StateFacts, change: ClusterChange): Loss[] {
   return [...ofTopologies, ...ofFiles];
 }
 
-/** Without ZooKeeper, any machine may have a state file, even if an earlier plan removed its supervisor. */
+/**
+ * Lists the machines that the change removes or abandons, as possible losses. Without ZooKeeper's records, any of them
+ * may hold a state file, even a machine that no longer has a supervisor.
+ */
 function findUnknownMachines(change: ClusterChange): Loss[] {
   const { before, after } = change;
   return toInternalLayout(before).nodes.flatMap(({ address: name }): Loss[] => {
@@ -141,7 +144,7 @@ function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLos
   if (createsMachines && !isMounted(path, before)) {
     if (!hasHost(before, file.host)) return null;
     if (!hasHost(after, file.host)) return "deleted";
-    // `down --keep-data` removes the containers, too. A volume holds only storm-lab's folder.
+    // Files outside storm-lab's folder are not in the volume, so even `down --keep-data` deletes them.
     const isReplaced = listReplacedHosts(change).includes(file.host) || isTakenDown(file.host, plan);
     if (isReplaced && !path.startsWith(`${getHome(before)}/`)) return "deleted";
   }

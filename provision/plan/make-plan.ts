@@ -137,7 +137,10 @@ export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses):
   return { summary: describeUpgrade(layout), actions: [...planMissingDaemons(layout, observed), ...actions] };
 }
 
-/** Starts stopped daemons first, because each upgrade step waits for all of them. Orphaned workers are outdated too. */
+/**
+ * Plans to start stopped daemons before an upgrade, because each upgrade step waits for all daemons. Workers left by a
+ * stopped supervisor are stopped, because they still run the old version.
+ */
 function planMissingDaemons(layout: ClusterLayout, observed: ObservedProcesses): Action[] {
   const daemons = layout.daemons.filter(({ id }) => !observed.running.has(id));
   if (daemons.length === 0) return [];

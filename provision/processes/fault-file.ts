@@ -49,7 +49,7 @@ export async function writeFaults(
   await replaceFile(fs, path, Buffer.from(formatFaultFile(layout, faults)), `.${processes.pid}`);
 }
 
-/** Lists how each node is recognized: by its own address if it has one, and by ports for a shared address. */
+/** Lists the addresses that identify each node: its IP address if that is not shared, and its daemons' ports. */
 function listFaultNodes({ spec, nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
   const shared = new Set(
     daemons.flatMap(({ role, ports }) => (role === "zookeeper" ? ports.map(({ host }) => host) : [])),

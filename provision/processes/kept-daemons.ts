@@ -6,7 +6,7 @@
 import { FsError, listFolderIfExists, type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 
-/** The script waits 20 seconds for a daemon's pid file, or longer on a busy machine. */
+/** How long to wait for keep-running.sh's lock. The script can hold it for 20 s or more while a daemon starts. */
 const restartWaitMs = 60_000;
 const pollMs = 20;
 

@@ -83,7 +83,7 @@ export class LocalSite implements Site {
     return this.#kept.withLock(async () => {
       const keptBefore = await this.#kept.list();
       const desired = this.#layout.daemons.map(({ id }) => id);
-      // A plan that only changes the allow list removes no daemon.
+      // Daemons are removed only by a plan that rewrites keep-running.sh, and not by an allow list change.
       const script = getKeepRunningPath(this.#layout.folder);
       const changesDaemons = plan.actions.some((action) => action.kind === "file" && action.path === script);
       const dropped = changesDaemons ? keptBefore.filter((id) => !desired.includes(id)) : [];
@@ -99,9 +99,7 @@ export class LocalSite implements Site {
     });
   }
 
-  /**
-   * Stops daemons that keep-running.sh has started since the plan was made, if the plan starts, stops or drops them.
-   */
+  /** Stops the daemons that keep-running.sh restarted after planning, if the plan affects them. */
   async #endRestarted({ actions }: Plan, kept: readonly string[], dropped: readonly string[]): Promise<void> {
     if (kept.length === 0) return;
     const { runtime } = this.#context;

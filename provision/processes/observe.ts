@@ -44,8 +44,8 @@ export async function observe(
 }
 
 /**
- * Keeps only real node folders. Apache's workers also create nimbus's `storm.local.dir` on their own hosts, because
- * nimbus puts it into each topology's conf.
+ * Filters out folders that contain only `storm-local`, which are not real nodes. Apache's workers create such a folder
+ * on their own host, because each topology's conf contains nimbus's `storm.local.dir`.
  */
 async function keepNodeFolders({ fs }: Runtime, folders: readonly string[]): Promise<string[]> {
   const entries = await Promise.all(folders.map((folder) => listFolderIfExists(fs, folder)));

@@ -20,8 +20,9 @@ export async function probeData(runtime: Runtime, { databases, patterns }: Probe
 }
 
 /**
- * Probes from this machine, for a cluster that `up` did not create. Only databases with the same address here and on
- * `host` are tried. Rejects as inconclusive if a Redis is unreachable, because the host may still reach it.
+ * Probes from this machine instead of from `host`, for a cluster that `up` did not create. Addresses that mean
+ * something else on `host`, such as a file path, are skipped. Rejects if a remote Redis is unreachable, which proves
+ * nothing about access from `host`.
  */
 export async function probeDataFromClient(
   runtime: Runtime,

@@ -34,7 +34,7 @@ export async function findStaleListeners(runtime: Runtime, daemons: readonly Dae
 
 async function isStale(runtime: Runtime, { role, ports: [first] }: Daemon, address: string): Promise<boolean> {
   if (!isLoopback(address)) return (await findListenError(runtime, address, 0))?.code === "EADDRNOTAVAIL";
-  // The user may have chosen this address, with a key such as ui.host.
+  // 127.0.0.1 is not stale for a Storm daemon, because the user may have chosen it with a key such as `ui.host`.
   if (first === undefined || (address === loopbackAddress && role !== "zookeeper")) return false;
   const listener = await runtime.net
     .listen({ host: first.host, port: 0 }, (socket) => socket.destroy())

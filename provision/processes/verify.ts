@@ -55,7 +55,7 @@ export async function verifyCluster(
       throw await daemonExitedError(runtime, first);
     }
     missing = await findUnmetCondition(runtime, layout, isUnchanged);
-    // A single check can take until the cluster is ready, and the user may have pressed Ctrl-C in the meantime.
+    // Check for Ctrl-C again, because the call above may have taken a long time.
     checkpoint();
     if (missing === null) return true;
     if (missing === leadingNimbus && runtime.clock.monotonicMs() - searchedMs >= lostCodeEveryMs) {
@@ -75,7 +75,7 @@ async function refuseLostCode(runtime: Runtime, layout: ClusterLayout): Promise<
   if (lost.length > 0) throw lostCodeError(layout.spec.name, lost);
 }
 
-/** Returns access to the nimbus files, or null if some nimbus is on a host other than node1, where this runs. */
+/** Gives access to the nimbuses' files. Returns null if there is a nimbus on another machine. */
 function findNimbusDisks(runtime: Runtime, { spec }: ClusterLayout): Disks | null {
   if (!getTraits(spec).sharesMachine && spec.nimbus.count > 1) return null;
   return { openFiles: () => Promise.resolve(createLocalFiles(runtime)) };
@@ -102,7 +102,7 @@ async function findUnmetCondition(
   const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return leadingNimbus;
-  // The first nimbus in the queue is reported as the leader while it still checks whether it has all code.
+  // A nimbus is reported as the leader before it has checked that it has all topologies' code, so check that here.
   const disks = findNimbusDisks(runtime, layout);
   if (disks !== null && (await selectLostCode(layout, disks, summary.topologies)).length > 0) return leadingNimbus;
   const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;

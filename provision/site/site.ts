@@ -45,13 +45,13 @@ export interface Site {
   /** Plans to remove the cluster, or only to stop it. */
   planDown(keepData: boolean): Promise<Plan>;
   applyDown(plan: Plan, options: ApplyDownOptions): Promise<void>;
-  /** Returns the daemons in the order of their start, and after each supervisor its workers. */
+  /** Returns the daemons in start order, with each supervisor followed by its workers. */
   list(): Promise<ProcessRow[]>;
   /** Returns the processes that can hold ports of this machine. It contacts no other machine. */
   listPortHolders(): Promise<ProcessRow[]>;
   /**
-   * Rejects with SL-PORT-BUSY if `desired` needs a further port that is taken.
-   * Nodes on other machines check when their daemons start.
+   * Rejects with SL-PORT-BUSY if `desired` needs an additional port that is in use. Ports on other machines are checked
+   * later, when their daemons start.
    */
   requireNewPorts(desired: ClusterLayout): Promise<void>;
   /**
@@ -160,7 +160,7 @@ export interface WorkerReport {
     readonly failed: number;
     /** For a bolt: the acked tuples that belonged to a tuple tree. */
     readonly trackedAcks?: number;
-    /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
+    /** The number of tuples that a bolt anchored to an already acked or failed tuple. They are not replayed if lost. */
     readonly emitsAfterAck?: number;
     /** For a spout: tuples that are neither acked nor failed. */
     readonly pending: number;

@@ -38,7 +38,7 @@ export interface EnsembleServer {
   readonly pidFile: string;
 }
 
-/** Folder names and ports contain the server's number as one digit. */
+/** The maximum number of servers, because folder names and ports have only one digit for the server's number. */
 export const serversMax = 9;
 export const clusterFolder = "zk-cluster";
 

@@ -102,10 +102,7 @@ export function fetchEnsembleStatus(runtime: Runtime, { servers }: EnsembleLayou
   return Promise.all(servers.map((server) => fetchServerStatus(runtime, server)));
 }
 
-/**
- * Resolves when a majority of the ensemble serves, and every one of `servers` either belongs to it
- * or is still starting.
- */
+/** Resolves when the ensemble has a quorum, and each of `servers` has either joined it or is still starting. */
 async function awaitQuorum(
   runtime: Runtime,
   layout: EnsembleLayout,

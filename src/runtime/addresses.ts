@@ -24,8 +24,8 @@ export function isWildcard(address: string | undefined): boolean {
 }
 
 /**
- * Listens for a moment, and returns the port. Port 0 finds a free one. Another program may take it afterwards.
- * Rejects as `Net.listen` does.
+ * Tests a port by binding and releasing it, and returns its number. Port 0 picks a free port, which another program may
+ * still take afterwards. Rejects as `Net.listen` does.
  */
 export async function tryListen({ net }: Pick<Runtime, "net">, options: ListenOptions): Promise<number> {
   const listener = await net.listen(options, (socket) => socket.destroy());

@@ -35,7 +35,7 @@ export async function replacePrivateFile(fs: FileSystem, path: string, bytes: Ui
   await replaceFile(fs, path, bytes);
 }
 
-/** Creates a folder and its parents, and syncs each parent up to the first that this user cannot read. */
+/** Creates a folder and its parents durably. Ancestors are synced upwards, until one is not readable by this user. */
 export async function makeDurableDirectory(fs: FileSystem, path: string): Promise<void> {
   await fs.makeDirectory(path);
   for (let folder = dirname(path); ; folder = dirname(folder)) {
@@ -44,7 +44,10 @@ export async function makeDurableDirectory(fs: FileSystem, path: string): Promis
   }
 }
 
-/** Returns false for a permission error, which means that the folder already existed. Rethrows other errors. */
+/**
+ * Returns false for a permission error, and rethrows other errors. An unreadable folder was not created by this
+ * process, so it needs no sync.
+ */
 function ignoreForbidden(error: unknown): false {
   if (error instanceof FsError && ["EACCES", "EPERM"].includes(error.code)) return false;
   throw error;

@@ -16,7 +16,9 @@ export class RunningClock implements Clock {
   #lastMs: number;
   #skippedMs = 0;
 
-  /** A time of more than three periods between two readings is a pause, and counts as one period. */
+  /**
+   * A gap of more than three periods between two readings is treated as a pause, and advances the clock by one period.
+   */
   constructor(clock: Clock, periodMs: number) {
     this.#clock = clock;
     this.#periodMs = periodMs;

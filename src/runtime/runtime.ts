@@ -81,11 +81,11 @@ export interface ListenOptions {
   /** True means that the listener does not keep its process from exiting. Default: false. */
   readonly isBackground?: boolean;
   /**
-   * The service that the port belongs to in a cluster's allow list.
-   * Default: none, so only entries for all ports open it.
+   * The service that the port belongs to in a cluster's allow list. Default: none, so only sources that may use all
+   * ports can connect.
    */
   readonly service?: ServiceName | undefined;
-  /** True means that no entry of the allow list opens the port: only the cluster's hosts connect. Default: false. */
+  /** True if only the cluster's own hosts may connect, regardless of the allow list's entries. Default: false. */
   readonly isForHostsOnly?: boolean;
   /**
    * Builds the response for a client that is not on the allow list from the first bytes of its request, or returns null
@@ -319,8 +319,8 @@ export interface Database {
     changes: ReadonlyMap<string, string | undefined>,
   ): Promise<boolean>;
   /**
-   * Returns all keys that begin with `prefix`, with their values, all read at the same moment. A Redis looks at every
-   * key of its numbered database for that, and may miss a key that another process adds meanwhile.
+   * Returns all keys that begin with `prefix`, with their values, all read at the same moment. Redis must iterate over
+   * its whole database for this, and may miss a key that another process adds meanwhile.
    */
   scan(prefix: string): Promise<ReadonlyMap<string, string>>;
   /**
@@ -422,8 +422,8 @@ export interface SpawnOptions {
   /** Only with output `terminal`: `onOutput` gets standard error. Default false. */
   readonly pipesErrors?: boolean;
   /**
-   * Only with output `talk`: the child stays in this process's session. Set it only where that session has no
-   * terminal, or the child ignores Ctrl-C. Most kernels compare priorities only within a session. Default false.
+   * Keeps a `talk` child in this process's session, because most kernels compare priorities only within a session. Set
+   * it only if there is no terminal, or if the child ignores Ctrl-C. Default: false.
    */
   readonly inSession?: boolean;
 }

@@ -15,10 +15,7 @@ export interface Threads {
   wait(cells: Int32Array, index: number, seen: number, woken: () => void): void;
   /** Wakes the threads that wait on this cell. Change the cell first. */
   notify(cells: Int32Array, index: number): void;
-  /**
-   * Tunes V8's compiler and its allocation for the path of a tuple, in all threads.
-   * Code that is loaded afterwards loads more slowly.
-   */
+  /** Tunes V8's compiler and allocator for tuple processing, in all threads. Modules load more slowly afterwards. */
   tuneCompiler(): void;
   /** Returns the memory usage of this thread and its process, including garbage, or null in the simulator. */
   readMemory(): MemoryUsage | null;
@@ -38,7 +35,9 @@ export interface Threads {
 export interface MemoryUsage {
   /** The size of the objects in this thread's heap. */
   readonly heapBytes: number;
-  /** The pages of the heap's old generation, with the gaps between objects, and V8's limit for them. */
+  /**
+   * The size of the old generation's pages, including the gaps between objects. `heapBytesMax` is V8's limit for it.
+   */
   readonly heapPagesBytes: number;
   readonly heapBytesMax: number;
   /** The size of this thread's typed arrays and buffers, which are stored outside the heap. */

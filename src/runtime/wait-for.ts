@@ -22,10 +22,14 @@ export interface WaitOptions {
 type NotYet = undefined | null | false;
 
 /**
- * : the caller knows which error helps then. It checks at least once. An error of `check` ends the wait. Unless the
- * timeout is exact, the last check begins after it. So one slow check does not use it up. => , so that the caller can
- * throw a specific error. It checks at least once, and rejects if `check` throws. Unless `isExact`, a final check
- * starts after the deadline, so that one slow check cannot cause a timeout.
+ * Calls `check` until it returns something other than undefined, null or false, and returns that value. Returns
+ * undefined on timeout or abort, so that the caller can throw a specific error. It checks at least once, and rejects if
+ * `check` throws. Unless `isExact` is set, a final check starts after the deadline, so that one slow check cannot cause
+ * a timeout.
+ *
+ * @example
+ * const options = { what: "the pid file", intervalMs: 10, timeoutMs: 5000 };
+ * const stat = await waitFor(runtime, options, () => runtime.fs.stat(path));
  */
 export async function waitFor<T>(
   { clock, timers, log }: { readonly clock: Clock; readonly timers: Timers; readonly log?: Log },
@@ -54,7 +58,9 @@ export async function waitFor<T>(
   }
 }
 
-/** Applies the timeout factor to one of storm-lab's own limits for work that a busy machine does more slowly. */
+/**
+ * Multiplies a timeout by the timeout factor. Use it for storm-lab's own timeouts, which a busy machine could exceed.
+ */
 export function stretchTimeout(timers: Timers, timeoutMs: number): number {
   return Math.round(timeoutMs * (timers.timeoutFactor ?? 1));
 }

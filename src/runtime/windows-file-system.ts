@@ -3,7 +3,8 @@ import { pause } from "./pause.ts";
 import { type FileSystem, FsError, type Timers } from "./runtime.ts";
 
 /**
- * Windows refuses to replace or remove what is open. A reader, an indexer or a virus scanner holds a file for a moment.
+ * The retry policy for busy files. Windows cannot replace or remove an open file, and indexers and virus scanners often
+ * open files briefly.
  */
 const busy = { codes: ["EPERM", "EBUSY", "EACCES"], attempts: 40, firstPauseMs: 5, pauseMsMax: 100 };
 

@@ -15,8 +15,9 @@ const idleShareMax = 0.005;
 const sampleMsMax = 1000;
 
 /**
- * Calls `onOverrun` once, after `limitMs` at the earliest. Time in which this process is paused does not count. Unless
- * `listsAll`, processes that seem idle may be waiting for unlisted processes, so they get the extended limit.
+ * Calls `onOverrun` once, after `limitMs` at the earliest. Time in which this process is paused does not count. If
+ * `listsAll` is false, idle processes get the extended limit too, because they may be waiting for processes that are
+ * not measured.
  */
 export function startWorkLimit(
   { clock, timers, processes }: Pick<Runtime, "clock" | "timers" | "processes">,

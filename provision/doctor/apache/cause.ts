@@ -29,7 +29,7 @@ export function isCondition(cause: Cause): cause is Cause & { readonly id: (type
   return conditionIds.some((id) => id === cause.id);
 }
 
-/** The argument with a cause's placeholder values, excluding `Known`. It is optional if there are no others. */
+/** The `values` argument of a cause: its placeholders, except those in `Known`. Optional if no placeholders remain. */
 export type CauseValues<Id extends CauseId, Known extends string = never> = [Missing<Id, Known>] extends [never]
   ? [values?: Cause["values"]]
   : [values: Cause["values"] & Record<Missing<Id, Known>, string | number>];

@@ -82,7 +82,7 @@ const stringsForSnakeYaml = /^(?:[yYnN]|[-+]?\.?(?:[eE][-+]?\d+)?|[-+]?0\d*[89]\
 
 function restoreStrings(yaml: YamlText, value: unknown, path: YamlPath): unknown {
   if (Array.isArray(value)) return value.map((item, index) => restoreStrings(yaml, item, [...path, index]));
-  // Represent a date as a symbol, because every validation rule rejects both.
+  // Replace a date with a symbol, so that no validation rule can mistake it for a valid type such as a map.
   if (value instanceof Date) return Symbol.for(value.toISOString());
   if (isRecord(value))
     return Object.fromEntries(

@@ -93,7 +93,7 @@ function checkHosts(values: Values, add: Add): void {
     const hosts = [values[key]].flat().map((host) => String(host ?? ""));
     const isBad = (host: string) => !/^[\w.-]+$|^\[?[\da-f]*:[\da-f]*:[\da-f:.]*\]?$/i.test(host.trim());
     if (isNeeded && hosts.length === 0) add("fails", "empty-value", key);
-    // Storm joins the hosts with commas, so in a comma-separated entry it appends the port only to the last name.
+    // Storm joins the entries with commas, so an entry such as "a,b" still works if either name is valid.
     const effect = isNeeded && hosts.every((host) => host.split(",").every(isBad)) ? "fails" : "mistake";
     for (const [index, value] of hosts.entries()) {
       if (!isBad(value)) continue;

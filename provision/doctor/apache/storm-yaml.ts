@@ -35,8 +35,8 @@ export function judgeStormYaml(text: string): JudgedStormYaml {
 }
 
 /**
- * Returns whether a YAML file of any name is meant for Storm's daemons. A file of Flux or Compose has Storm's keys only
- * at a nested level.
+ * Returns true if the YAML has Storm's keys at the top level. This excludes Flux and Docker Compose files, in which
+ * Storm's keys are nested.
  */
 export function hasStormKeys(text: string): boolean {
   const keys = [...text.matchAll(/^([ \t]*)["']?([A-Za-z][\w.-]*)["']?[ \t]*[:：=]/gm)];

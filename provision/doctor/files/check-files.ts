@@ -66,14 +66,19 @@ export async function checkFiles(runtime: Runtime, machine: Machine, paths: read
   };
 }
 
-/** Returns true if the ensemble check reports the same myid problem. That finding also gives the correct id. */
+/**
+ * Returns true if the ensemble check reports the same myid problem. Its finding is preferred, because it also gives the
+ * correct id.
+ */
 function isRepeated({ values }: Finding, ofServers: readonly Finding[]): boolean {
   const has = (code: Finding["code"]) => ofServers.some((finding) => finding.code === code);
   if (values.cause === "myid") return has("SL-DOCTOR-MYID-MISSING");
   return values.cause === "myid-unlisted" && has("SL-DOCTOR-MYID");
 }
 
-/** Downgrades an unknown host name, because the file may be meant for a machine that can resolve it. */
+/**
+ * Lowers the severity of an unresolvable host name, because the file may be meant for a machine that can resolve it.
+ */
 function softenUnknownHost(finding: Finding): Finding {
   const isName = ["SL-DOCTOR-NAME", "SL-DOCTOR-ZK-HOST", "SL-DOCTOR-ZK-WILDCARD"].includes(finding.code);
   return isName ? { ...finding, severity: "warning" } : finding;
@@ -141,7 +146,7 @@ async function checkStormYamls(
   const yamls = found.filter((yaml) => yaml !== null);
   // Files specified together are treated as one cluster. The first valid file provides the daemons' addresses.
   const first = yamls.find(({ conf }) => conf !== null);
-  // A variable of a template has its own finding, and does not belong in /etc/hosts.
+  // Do not suggest adding a template variable to /etc/hosts. Such variables are reported separately.
   const ofYamls = checkYamls(yamls.map(({ facts }) => facts)).filter(
     ({ code, values }) => code !== "SL-DOCTOR-NAME" || findTemplateVariable(String(values.host)) === null,
   );
@@ -164,7 +169,7 @@ async function checkStormYamls(
   return [...ofYamls, ...ofServices.map((one): Finding => (isUnstarted ? { ...one, severity: "warning" } : one))];
 }
 
-/** Runs the shared diagnosis. `checkServices` has examined ZooKeeper and the ports of DRPC in more detail. */
+/** Runs the health diagnosis. Unresponsive ZooKeeper and DRPC servers are left to `checkServices`. */
 async function diagnose(runtime: Runtime, conf: StormConf, clusterOption: string): Promise<Problem[]> {
   const facts = await collectFacts(runtime, {
     daemons: listConfiguredDaemons(conf),
@@ -178,7 +183,10 @@ async function diagnose(runtime: Runtime, conf: StormConf, clusterOption: string
   return findProblems({ ...facts, daemons });
 }
 
-/** Omits values that Apache Storm accepts but our clients reject, and the obsolete key that is reported separately. */
+/**
+ * Omits values that Apache Storm accepts but our clients reject. Also omits the obsolete `nimbus.host`, which is
+ * reported separately.
+ */
 function omitInvalid(values: StormConf["values"]): StormConf["values"] {
   const isValid = (key: string, value: unknown) =>
     !Object.hasOwn(knownKeys, key) || knownKeys[key]?.rule.isValid(value);

@@ -31,7 +31,10 @@ export async function isClusterInUse(
   return (await Promise.all([hasDaemonFolder(runtime, conf), ...signs])).includes(true);
 }
 
-/** Looks for a daemon's data folder. A relative path depends on Storm's home, which storm.yaml does not specify. */
+/**
+ * Returns true if `storm.local.dir` contains a daemon's data. A relative path is not checked, because it depends on
+ * Storm's home folder, which is unknown.
+ */
 async function hasDaemonFolder({ fs }: Runtime, conf: StormConf): Promise<boolean> {
   const folder = String(conf.get("storm.local.dir") ?? "");
   const names = folder.startsWith("/")

@@ -91,7 +91,7 @@ async function catchRefusal(read: () => Promise<unknown>): Promise<StormLabError
   }
 }
 
-/** Checks a configured folder. Both servers create a missing folder, which any user can do at home and in /tmp. */
+/** Reports a missing folder that the daemon may lack permission to create: one outside the user's home and /tmp. */
 async function checkFolder({ fs }: Runtime, key: string, value: string): Promise<Cause[]> {
   const isForeign = value.startsWith("/") && ![getHomeFolder(), "/tmp"].some((own) => value.startsWith(`${own}/`));
   if (!isForeign || (await fs.stat(value).catch((error: unknown) => ignoreDenied(error, null)))?.kind === "directory")

@@ -13,7 +13,7 @@ import { basename, dirname, extname, resolve } from "../../../src/platform/base/
 import type { Runtime } from "../../../src/runtime/index.ts";
 import type { ComponentToExamine } from "./examiner.ts";
 
-/** Interpreters by file extension, named as the authors of the multilang adapters name them. */
+/** The interpreter command for each file extension. */
 const programs: Readonly<Record<string, string>> = {
   ".py": pythonProgram,
   ".rb": "ruby",

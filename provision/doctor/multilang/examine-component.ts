@@ -21,7 +21,7 @@ export async function examineComponent(runtime: Runtime, component: ComponentToE
 
 interface Examination {
   readonly examined: ExaminedComponent;
-  /** True if the component responded in this role, or exited before it could respond. */
+  /** True if the component responded in the role that was tried (spout or bolt), or exited before it could respond. */
   readonly isRole: boolean;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Slower checks that go beyond the shared diagnosis: ZooKeeper's data and clock, the host name that nimbus advertises,
+ * Slower checks that go beyond the health diagnosis: ZooKeeper's data and clock, the host name that nimbus advertises,
  * and each DRPC port. This code is pure.
  */
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";

@@ -20,7 +20,7 @@ export interface YamlFacts {
   readonly misspelt: readonly { readonly key: string; readonly guess: string }[];
   /** The values, as JSON, of the keys that must be equal on all nodes. */
   readonly shared: Readonly<Record<string, string>>;
-  /** The names of machines. A missing address means that the name does not resolve. */
+  /** The host names in the file. `address` is null if the name does not resolve. */
   readonly hosts: readonly {
     readonly key: string;
     readonly host: string;
@@ -105,7 +105,8 @@ async function resolveHosts(
 }
 
 /**
- * Reads the id from the local state folder. A relative path depends on Storm's home, which the file does not specify.
+ * Reads the supervisor's id from `storm.local.dir`. Returns null for a relative path, because it depends on Storm's
+ * home folder, which is unknown.
  */
 async function readSupervisorId(runtime: Runtime, conf: StormConf): Promise<string | null> {
   const folder = String(conf.get("storm.local.dir") ?? "");

@@ -68,7 +68,7 @@ export interface ServerTarget {
   readonly start: string | Text;
 }
 
-/** Without `settings`, the file is read as storm-lab's own server reads it. */
+/** Collects the facts. If `settings` is omitted, the zoo.cfg is parsed as storm-lab's own server would parse it. */
 export async function gatherServerFacts(
   runtime: Runtime,
   target: ServerTarget,

@@ -90,7 +90,7 @@ export function buildContainerConfig(desired: DesiredContainer, image: string): 
     Image: image,
     Entrypoint: ["/bin/sh"],
     Cmd: ["-c", initScript, "init", keepRunning, node.name],
-    // The volume belongs to root, whatever user an image names.
+    // Run as root even if the image specifies another user, because root owns the volume.
     User: "0",
     Env: [
       `PATH=${home}/bin:${path}`,

@@ -13,7 +13,8 @@ import { containerLostError } from "./errors.ts";
 /** A wrapper that prints its process group id for signalling, because the engine cannot stop a single program. */
 const announced = ["/bin/sh", "-c", `echo "${groupMark}$$"; exec "$@"`, "sh"];
 /**
- * The wrapper for programs with input. It also drains unread input, for which the engine would wait several seconds.
+ * The wrapper for programs with input. It also drains unread input, because the engine would otherwise wait several
+ * seconds for it to be read.
  */
 const announcedReader = [
   "/bin/sh",
@@ -28,13 +29,10 @@ while kill -$signal -"$1" 2>/dev/null; do
   left=$((left - 1))
   [ $left -gt 0 ] && signal=0 || signal=KILL
 done`;
-/** The exit code may come later than the end of the output. */
+/** The interval for polling the exit code, which may not be available yet when the output ends. */
 const exitCodePollMs = 10;
 const exitCodeWaitMs = 10_000;
-/**
- * A stopped container may cause these exit codes:
- * 128 plus the number of SIGKILL, and the errors of the command `podman`.
- */
+/** Exit codes that may mean that the container has stopped: 137 (SIGKILL), and the error codes of `podman` itself. */
 const ambiguousCodes = [137, 125, 255];
 
 export class ContainerHost implements Host {

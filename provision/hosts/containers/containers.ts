@@ -269,7 +269,7 @@ async function ensureContainer(
     if (found !== null && listConfigDifferences(desired, found).length === 0) return found;
     if (found !== null) await keepImage(engine, found);
     const config = buildContainerConfig(desired, await image(name));
-    // Everything that must be kept is in the volume.
+    // Removing the container loses no data, because the data is in the volume.
     if (found !== null) await endContainer(engine, found.Id);
     await engine.createVolume(name, buildLabels(cluster, node.name));
     await engine.createContainer(config);

@@ -20,7 +20,7 @@ const furtherTools = `awk base64 basename cp date df du echo false find flock fr
 const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];
 /** Older C libraries load these at run time for name resolution, so `ldd` does not list them. */
 const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2"];
-/** Libraries in jars need these parts of the C library, for instance RocksDB's, which nimbus loads. */
+/** Parts of the C library that native code inside jars needs. For example, nimbus loads RocksDB. */
 const jarLibraries = ["libdl.so.2", "libm.so.6", "libpthread.so.0", "librt.so.1", "libutil.so.1"];
 
 /** Builds the image. `javaHome` is the Java to copy, or null for none. `servers` maps extra programs to their paths. */

@@ -1,6 +1,6 @@
 /**
- * Reads which engine the command `docker` uses. Docker Desktop, Colima and Docker without root set a context.
- * Source: docker 28.2.
+ * Reads the Docker context, which selects the engine for the `docker` command. Docker Desktop, Colima and rootless
+ * Docker each set a context. Source: docker 28.2.
  */
 import { createHash } from "node:crypto";
 import { readTextIfExists } from "../../../src/runtime/index.ts";

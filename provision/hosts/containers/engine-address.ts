@@ -1,6 +1,6 @@
 /** Finds the addresses at which a container engine may listen on this machine. This code is pure. */
 
-/** The process's variables that name an engine; all others are ignored. */
+/** The process's environment. Only the variables that locate a container engine are read. */
 export type EngineEnvironment = Readonly<Record<string, string | undefined>>;
 
 export type EngineAddress =

@@ -54,7 +54,7 @@ export interface EngineAccess {
    * This process's variables: DOCKER_HOST, DOCKER_CONTEXT, DOCKER_CONFIG and XDG_RUNTIME_DIR say where the engine is.
    */
   readonly environment: EngineEnvironment;
-  /** The user whose known_hosts identify the machine in `DOCKER_HOST=ssh://…`. */
+  /** The user whose known_hosts file is used to verify the host in `DOCKER_HOST=ssh://…`. */
   readonly localUser: LocalUser;
   /** Called when the SSH host in DOCKER_HOST has an unknown host key. */
   readonly acceptHostKey: AcceptHostKey;
@@ -161,7 +161,7 @@ export class Engine {
       ...(platform && { platform }),
     };
     const archive = Readable.from(streamArchive());
-    // An archive that cannot be read is not the engine's fault.
+    // If reading the archive failed, report that error instead of blaming the engine.
     const answer = await this.#request(this.#docker.importImage(archive, options)).catch((error: unknown) => {
       throw archive.errored ?? error;
     });
@@ -173,7 +173,8 @@ export class Engine {
   }
 
   /**
-   * Returns the images that storm-lab imported, including untagged ones. A user's image may have inherited the label.
+   * Returns the images that storm-lab imported, including untagged ones. Tags are checked as well as the label, because
+   * a user's derived image inherits the label.
    */
   async listImportedImages(repository: string): Promise<string[]> {
     const rows = await this.#request(this.#docker.listImages({ filters: { label: [imageLabel] } }));
@@ -323,7 +324,10 @@ export class Engine {
   }
 }
 
-/** Ignores the error for a name that another command is creating. Engines report it with various statuses and texts. */
+/**
+ * Ignores a name conflict, which occurs when another command creates the same resource. It is recognized by its
+ * message, because the status code varies between engines.
+ */
 async function ignoreNameConflict(answer: Promise<unknown>): Promise<void> {
   try {
     await answer;

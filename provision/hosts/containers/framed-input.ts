@@ -4,14 +4,20 @@
  * This code is pure.
  */
 
-/** The decoder closes its copies of stdout and stderr, so that the caller does not wait for it. */
+/**
+ * Decodes the frames into the program's stdin. The decoder does not hold the program's stdout or stderr open, so the
+ * caller never waits for the decoder.
+ */
 const decodeScript = `decode() {
   while read -r size && [ "$size" != 0 ]; do dd iflag=fullblock bs="$size" count=1 || break; done
 }
 exec 3<&0
 exec "$@" < <(exec <&3 2>/dev/null; decode) 3<&-`;
 
-/** Returns a command that reads frames, and gives their content to `argv`, which keeps the process id. */
+/**
+ * Wraps `argv` in a command that decodes framed input for it. The wrapper uses `exec`, so the process id stays the
+ * same.
+ */
 export function withFramedInput(argv: readonly string[]): string[] {
   return ["bash", "--norc", "-c", decodeScript, "bash", ...argv];
 }

@@ -15,7 +15,9 @@ export interface JavaFiles {
 const neededParts = ["bin/java", "conf", "lib"];
 const unneeded = /\/(?:src\.zip|ct\.sym|classlist|lib(?:awt|font|jawt|javajpeg|jsound|lcms|mlib|splash|atk)\w*\.so)$/;
 
-/** Follows links, since Linux packages keep some files in other folders. */
+/**
+ * Lists the Java files to copy. Symbolic links are followed, because Linux packages keep some files in other folders.
+ */
 export async function collectJavaFiles({ fs }: Pick<Runtime, "fs">, home: string): Promise<JavaFiles> {
   const paths: string[] = [];
   const add = async (path: string): Promise<void> => {

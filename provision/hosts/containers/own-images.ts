@@ -23,7 +23,7 @@ export async function hasPinnedImage(engine: Engine, { runtime, labHome }: Image
   return (await engine.inspectImage(`${ownRepository}:${getTag(await buildPinnedImage(runtime, labHome))}`)) !== null;
 }
 
-/** Returns the image's name. The packages must have been downloaded, unless the engine has it already. */
+/** Builds the image unless the engine has it, and returns its name. Building requires the packages to be downloaded. */
 export async function ensureImage(engine: Engine, { runtime, labHome, copied }: ImageSource): Promise<string> {
   const image =
     copied === undefined
@@ -39,8 +39,8 @@ function getTag({ hash }: NodeImage): string {
 }
 
 /**
- * Keeps an image with copied programs for later containers of the same volume, whose data may need them:
- * the pinned MySQL cannot read the files of MariaDB.
+ * Retains an image with copied programs, so that later containers on the same volume can use it. The volume's data may
+ * need those programs: for example, the pinned MySQL cannot read MariaDB's files.
  */
 export async function keepImage(engine: Engine, container: ContainerFacts): Promise<void> {
   if (hasCopiedPrograms(container))
@@ -53,7 +53,10 @@ export async function findKeptImage(engine: Engine, volume: string): Promise<str
   return (await engine.inspectImage(name)) === null ? null : name;
 }
 
-/** Removes the images that no container uses, unless they are kept for a volume outside `removedVolumes`. */
+/**
+ * Removes the images that no container uses. An image retained by `keepImage` is removed only if its volume is in
+ * `removedVolumes`.
+ */
 export async function removeUnusedImages(engine: Engine, removedVolumes: readonly string[]): Promise<void> {
   for (const volume of removedVolumes) await engine.removeImage(`${keptRepository}:${volume}`);
   for (const id of await engine.listImportedImages(ownRepository)) await engine.removeImage(id);

@@ -1,6 +1,6 @@
 /**
- * Runs programs in a container with the command `podman`. Podman's API keeps two `conmon` processes for five minutes
- * after each program, and the command keeps none. Source: containers.conf(5), `exit_command_delay`.
+ * Runs programs in a container with the `podman` command. Podman's API is avoided because it leaves two `conmon`
+ * processes running for five minutes after each program. Source: containers.conf(5), `exit_command_delay`.
  */
 import { must } from "../../../src/platform/base/index.ts";
 import { runTool } from "../../../src/tools/index.ts";

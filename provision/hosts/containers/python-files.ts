@@ -17,7 +17,10 @@ export interface PythonFiles {
 const unneeded =
   /^(?:__pycache__|config-.*|(?:site|dist)-packages|tests?|idlelib|tkinter|turtledemo|ensurepip|lib2to3|pydoc_data|_tkinter.*|_test.*)$/;
 
-/** Collects the system's Python, or returns null. Installations of pyenv and conda depend on the user's folders. */
+/**
+ * Lists the files of /usr/bin/python3, or returns null if it is missing. pyenv and conda installations are ignored,
+ * because they depend on the user's folders.
+ */
 export async function collectPythonFiles({ fs }: Pick<Runtime, "fs">): Promise<PythonFiles | null> {
   const program = await fs.realPath("/usr/bin/python3");
   const version = /\d+\.\d+/.exec(basename(program ?? ""))?.[0];

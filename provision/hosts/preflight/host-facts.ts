@@ -111,7 +111,7 @@ async function probeHost(
   daemons: readonly Daemon[],
   address: string,
 ): Promise<HostFacts> {
-  // require-services.ts checks the service ports and gives different advice, because they cannot be changed.
+  // Skip the service ports. They cannot be changed, so require-services.ts checks them with different advice.
   const ports = daemons.flatMap(({ role, ports }) => (role === "proxy" || isService(role) ? [] : ports));
   const peers = layout.daemons.flatMap(({ node, role, ports: [first] }) =>
     daemons.some((own) => own.node === node) || first === undefined || !serverRoles.includes(role)

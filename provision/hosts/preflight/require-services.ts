@@ -9,7 +9,7 @@ import type { ProvisionContext } from "../../site/provision-context.ts";
 import { openPartHost } from "../cluster-parts.ts";
 import { listListeners } from "../listeners.ts";
 
-/** Throws SL-SERVICE-RUNS and the errors of hosts. */
+/** Throws SL-SERVICE-RUNS if a service's port is taken on a node. Also rejects if a host is unreachable. */
 export async function requireServices(
   context: ProvisionContext,
   layout: ClusterLayout,

@@ -12,7 +12,7 @@ import { type Connection, openChannel } from "./connection.ts";
 import { hostBusyError, hostInterruptedError } from "./errors.ts";
 import type { Channel } from "./library.ts";
 
-/** Contains nothing that any shell would interpret between single quotes. */
+/** The fixed launcher script. It must contain nothing that any shell would interpret between single quotes. */
 const launcher = [
   "if kill -s 0 -- -$$ 2>/dev/null; then sl_group=$$; else sl_group=$PPID; fi",
   `echo "${groupMark}$sl_group"`,

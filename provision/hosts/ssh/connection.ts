@@ -81,7 +81,7 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
     ready.reject(isStormLabError(error) ? error : describe(error, target, login.createRefusedError));
   client.on("connect", () => untaken.cancel());
   client.on("handshake", idleTimeout.beginLogin);
-  // sshd opens the user's session before it responds again, and that can be slow too.
+  // Ping once, so that the login timeout also covers sshd's session setup, which can be slow.
   client.on("ready", () => {
     client.setNoDelay(true);
     ping(client, ready.resolve);
@@ -100,7 +100,7 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
   if (signal?.aborted === true) onInterrupted();
   signal?.addEventListener("abort", onInterrupted, { once: true });
   try {
-    // The jump host may wait much longer for a machine that is off.
+    // Apply our own timeout, because the jump host may wait much longer for a machine that is off.
     const sock = jump === null ? null : await Promise.race([openTunnel(jump, target), ready.promise]);
     client.connect({
       ...(sock ? { sock } : { host: target.host, port: target.port }),
@@ -126,7 +126,9 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
   return openConnection(context, client, over.signal, jump);
 }
 
-/** Sends a request without effect, which the server must answer: it cancels a forwarding that does not exist. */
+/**
+ * Pings the server by cancelling a port forwarding that does not exist. This has no effect, but requires a response.
+ */
 function ping(client: Client, onAnswer: () => void): void {
   try {
     client.unforwardIn("127.0.0.1", 1, () => onAnswer());
@@ -137,7 +139,8 @@ function ping(client: Client, onAnswer: () => void): void {
 }
 
 /**
- * Closes the connection when the host stops responding. The library's own keepalive would begin during a slow login.
+ * Closes the connection when the host stops responding. The library's own keepalive is not used, because it could time
+ * out during a slow login.
  */
 function keepAlive({ timers }: Runtime, client: Client, over: AbortSignal): void {
   if (over.aborted) return;

@@ -44,7 +44,8 @@ export function formatKnownHostName(host: string, port: number): string {
 export function verifyHostKey(lines: readonly KnownHost[], host: string, port: number, key: HostKey): HostKeyVerdict {
   const isSame = (line: KnownHost): boolean => line.key.base64 === key.base64;
   const ofHost = findMatchingLines(lines, formatKnownHostName(host, port));
-  // A host on a non-default port may be listed without the port. Such a line can match a key, but is never a mismatch.
+  // A host on a non-default port may be listed without the port. Such a line can confirm a key, but a different key on
+  // that line does not count as changed.
   const byName = findMatchingLines(lines, formatKnownHostName(host, defaultPort));
   const revoked = [...ofHost, ...byName].find((line) => line.marker === "@revoked" && isSame(line));
   if (revoked !== undefined) return { kind: "revoked", known: revoked };

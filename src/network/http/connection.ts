@@ -49,7 +49,7 @@ export type HttpHandler = (
   answer: (answer: HttpResponse | HttpStream | HttpBytes) => void,
 ) => (() => void) | null;
 
-/** The number of idle checks allowed for sending a request, reading a response, or starting the next request. */
+/** A client times out after this many idle checks, whether it is sending a request, reading a response, or idle. */
 export const timeoutTicks = 6;
 /** How much is read ahead while a request is being handled, because a disconnect is detected only by reading. */
 const readAheadBytes = 64 * 1024;

@@ -21,7 +21,7 @@ export function checkRequest(
   { names, isOpen, hasUnsafeGet }: HttpGuard,
 ): HttpResponse | null {
   const host = headers.get("host");
-  // Every browser sends this header.
+  // A request without a Host header is allowed, because it cannot come from a browser.
   if (host !== undefined && !isOwnName(host, names, isOpen))
     return forbiddenResponse(
       `this daemon does not have the name ${JSON.stringify(host)}: use its address, or a name from its configuration`,

@@ -19,7 +19,7 @@ export interface HttpServerOptions {
   readonly name: string;
   /** The key of storm.yaml that sets the port. */
   readonly portKey: string;
-  /** The server's name in a cluster's allow list. Default: none, so only entries for all ports open it. */
+  /** The server's name in a cluster's allow list. Default: none, so only sources that may use all ports can connect. */
   readonly service?: ServiceName;
   readonly host: string | null;
   readonly port: number;

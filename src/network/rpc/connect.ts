@@ -77,8 +77,8 @@ export async function connectThrift<const M extends Methods>(options: ConnectOpt
 
 const connectTimeoutMs = 10_000;
 /**
- * The timeout is Storm's for nimbus (storm.thrift.socket.timeout.ms).
- * The size of a frame is Thrift's own limit (TConfiguration).
+ * The default limits. The timeout matches Storm's `storm.thrift.socket.timeout.ms`, and the frame size matches Thrift's
+ * `TConfiguration`.
  */
 const defaults: ClientLimits = { timeoutMs: 600_000, maxFrameBytes: 16_384_000, callsMax: 16_384 };
 

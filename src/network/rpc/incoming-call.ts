@@ -20,7 +20,7 @@ export interface CallerConnection {
   onGone(listener: () => void): void;
 }
 
-/** A call being handled. If it completes synchronously, only its handler ever sees this object. */
+/** A call that is being handled. */
 export class ReceivedCall implements IncomingCall {
   readonly connection: CallerConnection;
   readonly method: Method<unknown, unknown>;

@@ -11,8 +11,8 @@ export interface ServerLimits {
   /** The maximum number of pending calls per connection. At this limit, reading is paused. */
   readonly callsPerConnectionMax: number;
   /**
-   * The maximum total size of pending calls, above which reading is paused. The same limit applies to incomplete
-   * frames, of which only one at a time may then be finished.
+   * The maximum total size of pending calls, above which reading is paused. Incomplete frames have a separate limit of
+   * the same size, above which only one connection at a time is read.
    */
   readonly heldBytesMax: number;
   /** The maximum size of one client's unread responses, above which the connection is closed. */

@@ -45,7 +45,7 @@ export function defineError<Values extends readonly unknown[] = [occurrence: Err
   definition: Described<Values>,
 ): ErrorFactory<Values>;
 export function defineError<Values extends readonly unknown[]>(definition: Described<Values>): ErrorFactory<Values> {
-  // `npm run docs` adds a new code to the `ErrorCode` union, and the definition must compile before then.
+  // The cast lets a new error compile before `npm run docs` has added its code to `ErrorCode`.
   const code = definition.code as ErrorCode;
   const create = (...values: Values) => {
     const occurrence = definition.describe?.(...values) ?? (values[0] as ErrorOccurrence);

@@ -2,7 +2,7 @@
 import { isRecord } from "./exact-json.ts";
 
 export interface ErrorJson {
-  /** A newer storm-lab may have codes that this one does not know. */
+  /** A plain string, because a newer version of storm-lab may send unknown codes. */
   readonly code: string;
   readonly message: string;
   readonly why: string;

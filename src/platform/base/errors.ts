@@ -41,7 +41,7 @@ export interface ErrorParts {
   readonly retriable?: boolean;
   /** See `StormLabError.canHeal`. */
   readonly canHeal?: boolean;
-  /** Stack frames of the user's own code, shown under the three lines. Default: none. */
+  /** Stack frames of the user's own code, shown below the message, cause and hint. Default: none. */
   readonly trace?: readonly string[];
   /** Values for code that handles the error. They cross threads and processes. Default: none. */
   readonly details?: Readonly<Record<string, string>>;
@@ -100,7 +100,7 @@ export class StormLabError extends Error {
   }
 }
 
-/** An error that storm-lab's own sources and states may report: it declares whether it can heal. */
+/** An error that storm-lab's own sources and states may report. It must set `StormLabError.canHeal`. */
 export type ReportableError = Error & { readonly canHeal: boolean };
 
 /** Sets `canHeal` on an error whose failed work will be retried, unless the error already declares a value. */

@@ -26,7 +26,7 @@ export function readPythonJson(text: string): unknown {
   try {
     return readJson(text);
   } catch (error) {
-    // Without these words, the text is simply invalid JSON.
+    // If the text contains neither `NaN` nor `Infinity`, it is simply invalid JSON.
     if (!/NaN|Infinity/.test(text)) throw error;
     return JSON.parse(text.replace(numberName, toJsonNumber), reviveExact);
   }

@@ -17,7 +17,7 @@ export class FrameDecoder {
   #chunks: Buffer[] = [];
   #chunkBytes = 0;
 
-  /** A body that is longer than `maxBytes`, or shorter than `minBytes`, is a fault. */
+  /** A body longer than `maxBytes` or shorter than `minBytes` sets `fault`. */
   constructor(maxBytes: number, minBytes = 0) {
     this.#maxBytes = maxBytes;
     this.#minBytes = minBytes;

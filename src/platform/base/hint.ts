@@ -6,7 +6,7 @@ export interface Hint extends Text {
   readonly commands: readonly string[];
 }
 
-/** At least one command for each of `{0}`, `{1}` and so on that the template has. */
+/** A list of commands that is long enough to fill the template's placeholders `{0}`, `{1}` and so on. */
 type Commands<Template, Counted extends string[] = []> = [
   Extract<Template, `${string}{${Counted["length"]}}${string}`>,
 ] extends [never]
@@ -38,10 +38,10 @@ export function toHint(text: Text | Hint): Hint {
   return { commands: [], ...text };
 }
 
-/** Returns the hint after `rewrite` has changed each of its commands, also in the text. */
+/** Applies `rewrite` to each command of the hint, both in its command list and in its text. */
 export function rewriteCommands(hint: Hint, rewrite: (command: string) => string): Hint {
   if (hint.commands.length === 0) return hint;
-  // One command may be a prefix of another.
+  // Match the longest command first, because one command may be a prefix of another.
   const longestFirst = hint.commands.toSorted((a, b) => b.length - a.length);
   const escaped = longestFirst.map((command) => command.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
   const pattern = new RegExp(`(?:${escaped.join("|")})(?![\\w-])`, "g");

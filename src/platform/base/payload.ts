@@ -15,7 +15,7 @@ export function toBytes(payload: Payload): Buffer {
   return Buffer.from(payload);
 }
 
-/** Returns a text as it is, and other bytes like `0x00ff`. */
+/** Returns a string unchanged, and formats bytes as hexadecimal, such as `0x00ff`. */
 export function formatPayload(payload: Payload | null): string | null {
   return payload === null || typeof payload === "string" ? payload : `0x${toBytes(payload).toString("hex")}`;
 }

@@ -37,7 +37,7 @@ const bearer = /\b(Bearer|Basic)\s+[\w.~+/=-]+/g;
 const digest = /\b(digest:[^:\s"]+:)[^\s",]+/g;
 /** Matches `scheme://user:password@host`, of which only the password is hidden. */
 const inAddress = /(\w+:\/\/[^/\s"':@]*:)[^/\s"']+@/g;
-/** Without a password, the user of a web address is often a token. */
+/** Matches `https://user@host`. A user name without a password is often a token. */
 const inWebAddress = /(\bhttps?:\/\/)[^/\s"':]+@/g;
 
 export function isSecretName(name: string): boolean {
@@ -68,7 +68,7 @@ export function redactSecrets(text: string, secrets: Iterable<string> = []): str
 /** Shorter values, numbers and YAML keywords are not searched for, because they also occur by chance. */
 const secretLengthMin = 6;
 
-/** Returns the values of a configuration's secret keys: a log may show them without their key. */
+/** Returns the values of a configuration's secret keys, so that they can also be masked where a log omits the key. */
 export function findSecrets(text: string): string[] {
   const values = [...text.matchAll(keyWithValue)].map(([, , found = ""]) =>
     found.trim().replace(/^(["'])(.*)\1$/, "$2"),

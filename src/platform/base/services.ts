@@ -1,4 +1,4 @@
-/** Suggests `--with` in the errors of clients. This code is pure. */
+/** Builds the hint that suggests the `--with` option when a client cannot reach a service. This code is pure. */
 import { type Hint, suggest } from "./hint.ts";
 
 /** Returns a hint for an unreachable server, but only if storm-lab could start that service at this address. */

@@ -60,7 +60,10 @@ export function localize(language: Language, text: string | Text): string {
 
 type Values = Readonly<Record<string, TextValue>>;
 
-/** The placeholder names of a template. A non-literal `string` yields a name that explains the mistake. */
+/**
+ * The placeholder names of a template. If the template is not a literal, the result is a sentence that explains the
+ * mistake in the compiler's error.
+ */
 type Placeholders<Template extends string> = string extends Template
   ? "the template must be one literal, in a catalogue that is written as const"
   : ListNames<Template>;
@@ -69,7 +72,7 @@ type ListNames<Template> = Template extends `${string}{${infer Inside}}${infer R
   ? ToName<Inside extends `${infer Name}|${string}` ? Name : Inside> | ListNames<Rest>
   : never;
 
-/** Braces around anything but a word belong to the text, as in a piece of code. */
+/** Only a single word in braces is a placeholder. Other braces, as in a code sample, are literal text. */
 type ToName<Inside> = Inside extends "" | `${string}${" " | '"' | ","}${string}` ? never : Inside;
 
 const placeholder = /\{(\w+)(?:\|([^|}]+))?(?:\|([^|}]+))?\}/g;

@@ -97,8 +97,8 @@ export class AccessCheck {
   }
 
   /**
-   * Starts a lookup if the last is older than `ageMaxMs`. Returns the lookup in progress, or null (also for an
-   * address).
+   * Resolves `name` again if its last lookup is older than `ageMaxMs`. Returns the lookup in progress, or null if there
+   * is none. IP addresses are never looked up.
    */
   #refresh(name: string, ageMaxMs: number): Promise<void> | null {
     const resolved = this.#names.get(name);

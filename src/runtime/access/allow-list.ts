@@ -23,8 +23,8 @@ export interface AllowList {
 }
 
 /**
- * Stands for the machine's default gateways, as in nss-myhostname(8).
- * Published ports of a container are reached from there.
+ * Stands for the machine's default gateways, as in nss-myhostname(8). Connections to a container's published ports
+ * appear to come from its gateway.
  */
 export const gatewayName = "_gateway";
 
@@ -54,8 +54,8 @@ export function parseAllowList(text: string): AllowList | null {
 }
 
 /**
- * Returns the names, addresses and ranges that may connect to a port.
- * `service`: absent for a port between the cluster's processes.
+ * Returns the names, addresses and ranges that may connect to a port. `service` is undefined for the cluster's internal
+ * ports.
  */
 export function listAllowedSources({ hosts, allow }: AllowList, service: ServiceName | undefined): string[] {
   const entries = allow.filter(({ services }) => services === undefined || services.some((one) => one === service));

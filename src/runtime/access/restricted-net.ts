@@ -57,7 +57,7 @@ class ConnectionFilter {
 
   check(socket: Socket, options: ListenOptions, accept: (socket: Socket) => void): void {
     const address = toPlainAddress(socket.remoteAddress);
-    // A local program that connects to one of this machine's addresses uses it as its source address too.
+    // A connection whose source and destination addresses are equal comes from this machine.
     const isOwn = isLoopback(address) || address === toPlainAddress(socket.localAddress);
     // A socket that was reset before it was accepted has no address.
     const decision =

@@ -10,7 +10,10 @@ import {
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
-/** How long a call waits for an unreachable or locked database: under a tuple's timeout, but enough for a restart. */
+/**
+ * How long a call waits for an unreachable or locked database. It is shorter than a tuple's default timeout, but long
+ * enough for the database to restart.
+ */
 export const databaseTimeoutMs = 10_000;
 
 /** The default Redis port. */
@@ -108,8 +111,8 @@ export function databasePartlyRefusedError(shown: string, causes: ReadonlyMap<nu
 }
 
 /**
- * Takes an error of `Database.run`. Returns the errors of the refused statements by their indexes,
- * if all other statements were executed. Returns null for any other error.
+ * If `error` means that `Database.run` executed all statements except some that were refused, returns the errors of the
+ * refused statements by index. Returns null for any other error.
  */
 export function findRefusedStatements(error: unknown): ReadonlyMap<number, StormLabError> | null {
   return (error as { readonly refusals?: ReadonlyMap<number, StormLabError> } | null)?.refusals ?? null;

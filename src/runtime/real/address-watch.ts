@@ -30,8 +30,8 @@ class AddressSnapshot {
   #own: ReadonlySet<string> | null = null;
 
   /**
-   * Returns no address if the resolver fails. Loopback addresses are left out:
-   * a machine without a lease resolves its own name to one.
+   * Resolves a name, or returns an empty list on failure. Loopback addresses are omitted, because a machine without a
+   * DHCP lease resolves its own name to loopback.
    */
   resolve(host: string): Promise<string[]> {
     const addresses =

@@ -1,6 +1,6 @@
 /**
- * The executable carries its files in one asset, one after the other. Node reads a header before each asset,
- * and the kernel then maps the pages around it: with one asset for each file, every process took 5 MB more.
+ * Packs the executable's embedded files into a single asset. With one asset per file, every process used 5 MB more
+ * memory, because Node reads each asset's header and the kernel then maps the surrounding pages.
  */
 import { getRawAsset } from "node:sea";
 

@@ -31,7 +31,10 @@ export interface RuntimeEnvironment {
   readonly inherited: Readonly<Record<string, string>>;
 }
 
-/** Makes the executable behave like `node FILE`. Children inherit it, because they use `process.execPath` as Node. */
+/**
+ * The variable that makes the executable behave like `node FILE`. Child processes inherit it, because programs expect
+ * `process.execPath` to be Node.
+ */
 export const asNodeVariable = "STORM_LAB_AS_NODE";
 /**
  * Limits glibc to one malloc arena, because per-thread arenas never shrink and Node has only one busy thread. Measured

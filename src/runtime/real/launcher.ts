@@ -29,8 +29,8 @@ export function adoptLauncher(): void {
 }
 
 /**
- * dash drops variables with names such as `a.b`, which `topology.environment` may have. This adds a variable from
- * which `adoptLauncher` restores them.
+ * Saves variables with unusual names, such as `a.b` from `topology.environment`, in STORM_LAB_VARIABLES. The launcher's
+ * shell may drop them (dash does), so `adoptLauncher` restores them from that copy.
  */
 export function protectVariables(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const unusual = Object.entries(env).filter(([name]) => !/^[a-z_]\w*$/i.test(name));

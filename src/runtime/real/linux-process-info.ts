@@ -52,7 +52,10 @@ function readStatFields(pid: number): string[] | null {
   return fields[0] === "Z" || fields[0] === "X" ? null : fields;
 }
 
-/** Returns null if the process does not exist. Throws `FsError` when out of file descriptors, which proves nothing. */
+/**
+ * Returns null if the process does not exist. Throws `FsError` when out of file descriptors, so that a running process
+ * is not mistaken for dead.
+ */
 function readProcFile(pid: number, file: "stat" | "status"): string | null {
   const path = `/proc/${pid}/${file}`;
   try {

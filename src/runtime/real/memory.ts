@@ -23,7 +23,7 @@ export function collectGarbage(): void {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("globalThis.gc") as NodeJS.GCFunction | undefined;
   collect?.();
-  // V8 frees dead buffers in the background. It waits for that when the next collection begins.
+  // A second collection makes V8 finish freeing dead buffers, which it does in the background.
   collect?.({ type: "minor" });
 }
 

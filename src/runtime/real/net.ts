@@ -130,7 +130,7 @@ class RealSocket implements Socket {
     const socket = this.#socket;
     socket.on("drain", () => handlers.drain?.());
     const onEnd = () => (handlers.end === undefined ? socket.end() : handlers.end());
-    // The peer may have disconnected while its address was being checked.
+    // The peer may already have disconnected while its address was being checked against the allow list.
     if (socket.readableEnded && !socket.closed) setImmediate(onEnd);
     else socket.on("end", onEnd);
     socket.on("data", (bytes: Uint8Array) => handlers.data(bytes));
@@ -161,7 +161,10 @@ class RealSocket implements Socket {
     this.#socket.destroy();
   }
 
-  /** Closes the socket when an address changes, unless the peer is still sending, as with round-robin DNS. */
+  /**
+   * Closes the socket when either end's address changes. A socket that is still receiving data stays open, because with
+   * round-robin DNS a name can resolve differently while the old address still works.
+   */
   #closeOnNewAddress(host: string | undefined): void {
     const { localAddress, remoteAddress } = this;
     const socket = this.#socket;

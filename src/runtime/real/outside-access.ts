@@ -45,7 +45,7 @@ export function observeOutsideAccess(onAccess: (access: OutsideAccess) => void):
     });
     Reflect.set(owner, name, observed);
   };
-  // The pipes to a child process are sockets, too.
+  // Track the sockets that were connected, to tell them from a child's pipes, which are also `Socket` objects.
   const connected = new WeakSet<object>();
   const opening = (kind: OutsideAccess["kind"], target = ""): OutsideAccess => ({
     kind,

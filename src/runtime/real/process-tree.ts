@@ -1,11 +1,11 @@
-/** Finds the processes that descend from one. Source: proc(5) and ps(1). */
+/** Finds the descendants of a process. Source: proc(5) and ps(1). */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { runPs } from "./bsd-process-info.ts";
 import { platform } from "./platform.ts";
 
 /**
- * Returns `pid` and its descendants, parents first. Windows gives only `pid`.
- * An orphan has another parent, and is not found.
+ * Returns `pid` and its descendants, parents first. On Windows, returns only `pid`. Descendants whose parent has exited
+ * are not found.
  */
 export function listProcessTree(pid: number): number[] {
   const listChildren = hasChildrenFiles() ? readChildren : scanAllProcesses();

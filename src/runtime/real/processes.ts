@@ -126,9 +126,9 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
 }
 
 /**
- * Lowers the child's priority. Each write of this process wakes the child, which would often take the processor while
- * other children still wait for their responses. The kernel compares only processes of one session. A greater
- * difference costs the child more than it helps (docs/design/multilang.md).
+ * Lowers a child's scheduling priority slightly. Otherwise, each write to the child would wake it and often preempt
+ * this process, while other children still wait for their responses. This works only if the child is in the same
+ * session. Lowering it further slows the child more than it helps (docs/design/multilang.md).
  */
 function lowerPriority(pid: number): void {
   try {
@@ -145,14 +145,14 @@ function lowerPriority(pid: number): void {
 const smallHeapFlags = ["--max-semi-space-size=1", "--v8-pool-size=1"];
 
 /**
- * Flags for a busy process: half of Node's young generation. Measured on a worker at full speed:
- * 40 of 140 MB less, and as fast. A worker itself gives back the memory that loading has left.
+ * Flags for a busy process: a young generation of half Node's default size. On a worker at full speed, this saved 40 MB
+ * out of 140 MB, with no loss of throughput.
  */
 const normalHeapFlags = ["--max-semi-space-size=8"];
 
 /**
- * Flags for a process whose objects outlive a young generation of the normal size. Measured on the simulator of
- * `check`: about a tenth less processor time, for 40 MB more.
+ * Flags for a process whose objects live too long for a normal young generation. In the simulator of `check`, they
+ * saved about 10% of the CPU time, and cost 40 MB.
  */
 const largeHeapFlags = ["--min-semi-space-size=32", "--max-semi-space-size=32"];
 
@@ -213,7 +213,7 @@ class RealChild implements Child {
     const { stderr } = child;
     const stdin = pipes === null ? child.stdin : openPipeWriter(pipes.output);
     const stdout = pipes === null ? child.stdout : openPipeReader(pipes.input);
-    // Node does the same with its own pipes.
+    // Close the child's stdin when the child exits, as Node does for the pipes that it creates.
     if (pipes !== null) child.once("exit", () => stdin?.destroy());
     const exited = stderr === null ? waitForExit(child) : exitWithOutput(child, stdout);
     this.exited = isWindows ? exited.then((status) => handleWindowsExit(this.pid, status)) : exited;
@@ -229,7 +229,7 @@ class RealChild implements Child {
   }
 
   signal(signal: Signal): void {
-    // Windows does not reuse the pid until Node has observed the child's exit.
+    // On Windows, signalling by pid is safe, because the pid is not reused until Node has seen the child exit.
     if (!isWindows) this.#child.kill(signal);
     else if (this.#child.exitCode === null && this.#child.signalCode === null) signalOnWindows(this.pid, signal);
   }

@@ -10,8 +10,8 @@ export interface FileListener {
   /** Called when a file is opened. `replace` truncates the file, and `move` renames another file over it. */
   onOpen(path: string, mode: "read" | "append" | "replace" | "move"): void;
   /**
-   * Called before each change, with a null `path` if no data is written. Returning false blocks the change of killed
-   * code.
+   * Called before each change; `path` is null if no data is written. Returning false blocks the change, which is needed
+   * after a simulated process has been killed.
    */
   onChange(path: string | null): boolean;
 }
@@ -96,12 +96,12 @@ export function redirectFiles(find: () => RedirectedFiles | undefined): void {
   }
   for (const name of ["close", "closeSync"])
     patch(fs, name, (files, real, args) => {
-      // Killed code must not use its descriptors, because they are closed for it and their numbers may be reused.
+      // A killed simulated process must not close its descriptors, because their numbers may have been reused.
       if (files.opened.has(args[0]) && !files.listener.onChange(null)) return undefined;
       files.opened.delete(args[0]);
       return real(...args);
     });
-  // The stream opens its file later, and without the caller on the stack.
+  // Open the file now. The stream would open it later, when the calling code can no longer be identified.
   patch(fs, "createWriteStream", (files, real, [file, options]) => {
     const given = (typeof options === "string" ? { encoding: options } : options) as
       | { flags?: string; fd?: unknown }
@@ -206,7 +206,7 @@ function listFolder(files: RedirectedFiles, [folder, options]: readonly unknown[
 }
 
 function makeTemporaryFolder(files: RedirectedFiles, [prefix]: readonly unknown[]): string {
-  // The extra letter preserves a trailing slash in the prefix.
+  // Append an `x` temporarily, so that resolving the path does not remove a trailing slash from the prefix.
   const path = toPath(files, `${prefix}x`);
   const made = fs.mkdtempSync(path === null ? String(prefix) : files.overlay.copyUp(path).slice(0, -1));
   return `${prefix}${made.slice(-randomLetters)}`;

@@ -1,4 +1,9 @@
-/** A key-value database in Redis, using ioredis. This file, not ioredis, controls reconnection and retries. */
+/**
+ * A key-value database in Redis, using ioredis. This file, not ioredis, controls reconnection and retries.
+ *
+ * Each write transaction watches a "fence" key. If the transaction gets no response, the next request changes that key
+ * first, so that Redis discards the transaction if it arrives late.
+ */
 
 import { randomUUID } from "node:crypto";
 import { Redis } from "ioredis";
@@ -133,16 +138,15 @@ export class RedisDatabase implements Database {
     return results.map(([, reply]) => reply);
   }
 
-  /**
-   * Throws if the server may evict keys. This applies only to states, because a sink may deliberately write to a cache.
-   */
+  /** Throws if the server may evict keys. Only states are checked, because a sink may deliberately write to a cache. */
   #refuseEviction(): void {
     const { allowsEviction, shown } = this.#address;
     if (this.#evictionPolicy !== null && !allowsEviction) throw databaseEvictsError(shown, this.#evictionPolicy);
   }
 
   /**
-   * Watches the fence. Permissions are checked on the first write, so that a problem shows before a connection is lost.
+   * Watches the fence key. The first write also checks the permission to change that key, so that a missing permission
+   * is reported early, and not only after a lost connection.
    */
   async #watchFence(redis: Redis, fence: string): Promise<void> {
     try {
@@ -217,7 +221,8 @@ export class RedisDatabase implements Database {
   }
 
   /**
-   * Selects the database. Redis before 6.0 rejects AUTH with a user name, and ioredis then continues unauthenticated.
+   * Selects the database. If that fails with NOAUTH, it logs in with the password alone, because Redis before 6.0
+   * rejects AUTH with a user name, and ioredis then continues unauthenticated.
    */
   async #select(redis: Redis): Promise<void> {
     const { index, password } = this.#address;
@@ -244,8 +249,8 @@ export class RedisDatabase implements Database {
       ...(password === undefined ? {} : { password }),
       lazyConnect: true,
       enableOfflineQueue: false,
-      // The ready check needs INFO, which -@dangerous forbids. A server that is still loading reports that in its
-      // replies.
+      // Skip the ready check, because it needs INFO, which the ACL rule `-@dangerous` forbids. A server that is still
+      // loading says so in its error replies.
       enableReadyCheck: false,
       retryStrategy: null,
       disableClientInfo: true,

@@ -33,7 +33,7 @@ export function waitForPendingWork(timeoutMs: number): Promise<boolean> {
     const finish = (isDone: boolean): void => {
       clearTimeout(timer);
       process.off("beforeExit", onIdle);
-      // The immediate keeps the process alive.
+      // Resolve through `setImmediate`, because Node exits after `beforeExit` unless new work is scheduled.
       setImmediate(resolve, isDone);
     };
     const onIdle = (): void => finish(true);

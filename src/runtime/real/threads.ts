@@ -12,9 +12,9 @@ import { setV8Flag } from "./v8-flags.ts";
 import { createHeartbeat, watchThread } from "./watchdogs.ts";
 
 /**
- * V8 inlines this much bytecode into one optimized function; its default is 920 bytes.
- * A tuple's path through an executor, the user's component and its collector is longer.
- * Inlined whole, it is a sixth faster (`npm run bench -- word-count`).
+ * The maximum bytecode size that V8 inlines into one function. The default of 920 bytes is too small for a tuple's path
+ * through the executor, the user's component and its collector. Inlining that whole path makes it a sixth faster (`npm
+ * run bench -- word-count`).
  */
 const inlinedBytes = 3000;
 
@@ -56,11 +56,11 @@ export function openThreadChannel(): ParentChannel | null {
 
 function start({ name, heapMbMax }: ThreadOptions): Thread {
   const heartbeat = createHeartbeat();
-  // A thread reads its name from its data: Node has `threadName` only from 24.6 on.
+  // Pass the name in `workerData` too, because `threadName` exists only since Node 24.6.
   const worker = startProgram({
     name,
     workerData: { name, heartbeat },
-    // Otherwise a thread gets a copy of the environment, and no arguments.
+    // Share the environment and pass the arguments. By default, a thread gets only a copy of the environment.
     env: SHARE_ENV,
     argv: process.argv.slice(2),
     resourceLimits: { maxOldGenerationSizeMb: heapMbMax },

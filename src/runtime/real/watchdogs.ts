@@ -65,7 +65,8 @@ export function startCpuWatchdog(blocked: (cpuSecs: number) => void): void {
 }
 
 /**
- * Creates two shared counters: checks since the event loop last ran, and 1 while a call is pending or has no handler.
+ * Creates the two cells that a thread shares with its watchdog. Cell 0 counts the checks since the event loop last ran.
+ * Cell 1 is 1 while the thread must not be interrupted: before it has a handler, or while an interrupt is pending.
  */
 export function createHeartbeat(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT)).fill(1, 1);

@@ -23,7 +23,10 @@ export class ZeromqMeter {
   #head = Buffer.alloc(9);
   #headBytes = 0;
   #bodyLeft = 0;
-  /** `heldBytes` at the start of the frame: a command between two parts belongs to no message. */
+  /**
+   * `heldBytes` at the start of the current frame. It is restored after a command frame, which is not part of a
+   * message.
+   */
   #heldBefore = 0;
 
   constructor(maxBytes: number) {

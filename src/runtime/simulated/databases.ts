@@ -18,7 +18,7 @@ export function createSimulatedDatabases(
   const find = async (address: DatabaseAddress): Promise<Database> => {
     if (address.kind === "sqlite") return SimulatedSqliteDatabase.open(address, files, process.host.disk);
     const database = new SimulatedRedisDatabase(address, links, clock);
-    // The real database connects at once, too.
+    // Connect immediately, as the real Redis client does.
     await database.get([]);
     return database;
   };

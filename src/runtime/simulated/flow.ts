@@ -9,7 +9,7 @@ import type { Network } from "./network.ts";
 
 export type FlowDeath = "ETIMEDOUT" | "ECONNRESET";
 
-/** The TCP window limits the bytes in flight, so this limit matters only for empty items. */
+/** The maximum number of items in flight. Only empty items can reach it, because the TCP window limits all others. */
 const inFlightMax = 1 << 20;
 
 export class Flow<T> {

@@ -30,7 +30,7 @@ export interface NetworkProfile {
   readonly lostByPartition: number;
   /** How many bytes may be in flight or unread before the sender must buffer. It models both kernels' buffers. */
   readonly windowBytes: number;
-  /** Chance that a segment arrives in two pieces, and that bytes written in one turn arrive as one. */
+  /** The probability that a segment is split in two, and also that consecutive writes are merged into one read. */
   readonly split: number;
   readonly merge: number;
   /** Chance that a killed process's peer sees a reset at once instead of the end of the stream first. */
@@ -55,8 +55,8 @@ export interface DiskProfile {
   /** Chance that a read fails with EIO. */
   readonly readError: number;
   /**
-   * If true, after a power failure unsynced data is kept, lost, cut after a prefix, or kept in random sectors of 512
-   * bytes, with equal chance.
+   * If true, a power failure has one of four equally likely effects on unsynced data: all of it survives, none of it, a
+   * prefix, or a random set of 512-byte sectors.
    */
   readonly keepsUnsynced: boolean;
 }

@@ -83,7 +83,7 @@ export class SimulatedSocket implements Socket, OwnedResource {
     return this.#closed;
   }
 
-  /** Called in the turn that gives the socket to its process, after the process has it. */
+  /** Called right after the socket has been handed to its process, in the same turn. */
   onOpen(): void {
     this.#opened = true;
     this.#planRead();
@@ -296,8 +296,8 @@ export class SimulatedSocket implements Socket, OwnedResource {
   }
 
   /**
-   * Closes the connection at the kernel level. The peer sees a reset, or the end of the stream and then a reset to
-   * whatever it sends.
+   * Closes the connection at the kernel level. If `reset` is true, the peer sees a reset. Otherwise it sees the end of
+   * the stream, and gets a reset if it sends more data.
    */
   #disconnect(reset: boolean): void {
     if (reset) this.#sendReset();

@@ -36,7 +36,7 @@ export function createSimulatedThreads(kernel: Kernel, process: SimulatedProcess
     },
     wait: (cells, index, seen, woken) => {
       if (!process.beginCall()) return;
-      // Clones of a SharedArrayBuffer cannot be compared for identity, so treat any changed cell as the notified cell.
+      // Match a notification by index and changed value, because clones of a SharedArrayBuffer cannot be compared.
       const onNotify = (notified: number): void => {
         if (process.alive && (notified !== index || cells[index] === seen)) return;
         kernel.sleepers.delete(onNotify);

@@ -192,8 +192,8 @@ export interface ZooKeeperClientOptions {
   /** How long a request waits for a connection before it fails with SL-ZK-UNREACHABLE. Default: the session timeout. */
   readonly connectionTimeoutMs?: number;
   /**
-   * Whether the first connection attempts, one for each server that may be down, time out after 700 ms. Use it for
-   * commands with a short deadline. Default: false.
+   * Whether the first few connection attempts time out after only 700 ms, so that dead servers are skipped quickly. Use
+   * it for commands with a short deadline. Default: false.
    */
   readonly skipsSlowServers?: boolean;
   /** The maximum number of queued requests. Further requests fail with SL-ZK-QUEUE-FULL. Default: 10,000. */

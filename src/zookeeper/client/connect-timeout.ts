@@ -10,7 +10,7 @@ const maxMs = 10_000;
 /** A short timeout for skipping dead hosts. A running server responds much sooner. */
 export const shortConnectTimeoutMs = 700;
 
-/** Returns a part of the session's timeout, so that every server can be tried. */
+/** Returns the handshake timeout: a fraction of the session timeout, so that all servers can be tried before expiry. */
 export function connectTimeoutFor(sessionTimeoutMs: number, servers: number): number {
   return Math.min(maxMs, Math.max(minMs, sessionTimeoutMs / servers));
 }

@@ -186,8 +186,8 @@ export class Connection {
   }
 
   /**
-   * Pings after a sixth of the timeout without a request, and disconnects after two thirds without a response. With
-   * pings a quarter of the timeout apart, each would confirm the previous one too late (see SessionLifetime).
+   * Sends a ping after a sixth of the session timeout without a request, and disconnects after two thirds without a
+   * response. Less frequent pings would not prove in time that the session is alive (see `SessionLifetime`).
    */
   #checkSilence(timeoutMs: number): void {
     const nowMs = this.#runtime.clock.monotonicMs();
@@ -199,8 +199,8 @@ export class Connection {
   }
 
   /**
-   * Returns since when a response has been outstanding, so that a pause of this process does not count against the
-   * server.
+   * Returns when the current wait for a response began. Time before the oldest pending request was sent is excluded, so
+   * that a pause of this process does not count against the server.
    */
   #getSilentSinceMs(): number {
     return Math.max(this.#lastReceivedMs, this.#waiting[this.#waitingFrom]?.sentAtMs ?? 0);

@@ -1,9 +1,9 @@
 /**
- * Hands replies and watch events to user code in the order in which the server sent them.
+ * Delivers replies and watch events to user code in the order in which the server sent them.
  *
- * A reply resolves a promise, and code that awaits it continues only after some turns of the microtask queue.
- * An event calls its handler at once, so it would overtake the replies before it. Therefore an event after replies
- * waits until the code that they have woken has run, and everything behind the event waits, too.
+ * A reply resolves a promise, so the code that awaits it runs some microtasks later. An event calls its handler
+ * directly, and could overtake an earlier reply. An event is therefore delayed until the code awaiting earlier replies
+ * has run. Later replies and events queue up behind it.
  */
 import type { Timers } from "../../runtime/index.ts";
 

@@ -15,7 +15,7 @@ export class LiveSession {
   id = 0n;
   timeoutMs = 0;
   connected = false;
-  /** True means that the session has read a zxid. */
+  /** True once this session has received a response with a zxid. */
   zxidSeen = false;
   readonly handle: ZooKeeperSession;
 

@@ -188,8 +188,8 @@ async function addWatch(
   requireReply(outcome, "watch", path);
   return async () => {
     if (!table.remove(mode, path, handler)) return;
-    // Servers up to 3.8 have no type for persistent watches.
-    // `any` also removes this client's other watches on the path.
+    // Servers up to 3.8 can remove a persistent watch only with the type `any`. That also removes this client's other
+    // watches on the path, so they are set again.
     const others = table.has(path);
     const removed = await call({ op: "removeWatches", path, type: "any" }, {});
     if (removed.error !== errorCode.noWatcher) requireReply(removed, "stop watching", path);

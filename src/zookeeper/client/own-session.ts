@@ -204,7 +204,7 @@ class OwnSession implements ProtocolSession {
   }
 }
 
-/** Apache's client has the same limit for one setWatches packet. */
+/** The maximum size of the paths in one setWatches request, as in Apache's client. */
 const watchesBytesMax = 128 * 1024;
 
 /** Splits the watches into batches of at most 128 KiB of paths. */

@@ -127,7 +127,7 @@ function multi(
     else if (part.op === "delete") transaction.remove(part.path, part.version);
     else if (part.op === "check") transaction.check(part.path, part.version);
     else throw new Error(`${part.op} is not of protocol 3.4`);
-    // The package treats version 0 as "any".
+    // Set the version directly, because the package would replace version 0 with "any version".
     const last = transaction.ops.at(-1);
     if (last !== undefined) last.version = part.version;
   }

@@ -61,7 +61,7 @@ class PackageSession implements ProtocolSession {
     this.#client.on("state", (state: object) => this.#onStateChange(state));
     const { connectionManager } = this.#client;
     const { findNextServer, onSocketError } = connectionManager;
-    // Otherwise the package would still open the next connection after the session has ended.
+    // Stop the package from opening another connection after the session has ended.
     connectionManager.findNextServer = (connect) =>
       findNextServer.call(connectionManager, (server) => {
         if (this.#listener !== null) connect(server);
@@ -72,7 +72,7 @@ class PackageSession implements ProtocolSession {
       if (!this.#announced) this.#listener?.onUnreachable(error.message);
     };
     connectionManager.on("state", (state: number) => {
-      // Otherwise the package would treat the next connection's bytes as the rest of an old response.
+      // Discard any partial response, or the package would join it with the next connection's bytes.
       if (state === managerDisconnected) connectionManager.pendingBuffer = null;
     });
     this.#client.connect();

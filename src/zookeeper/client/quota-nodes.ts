@@ -69,7 +69,10 @@ async function listLimitedPaths(client: ZooKeeperOperations): Promise<string[]> 
   return nodes.filter((node) => node.endsWith(`/${limitsName}`)).map((node) => getParent(node).slice(quotaRoot.length));
 }
 
-/** ZooKeeper before 3.7 has no hard limits. It stops reading at the second `=`, which is why zkCli writes one. */
+/**
+ * Formats the limits as zkCli does. The extra `=` after the byte limit makes ZooKeeper before 3.7 stop parsing before
+ * the hard limits, which it does not support.
+ */
 function formatLimits({ count, bytes, byteHardLimit, countHardLimit }: QuotaTrack): Buffer {
   return Buffer.from(`count=${count},bytes=${bytes}=;byteHardLimit=${byteHardLimit};countHardLimit=${countHardLimit}`);
 }

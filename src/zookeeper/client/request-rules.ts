@@ -1,10 +1,7 @@
 /** Facts about requests that the session loop needs before it sends them. */
 import type { ClientOp, ClientRequest } from "../../platform/wire/zookeeper/index.ts";
 
-/**
- * A server closes the connection when a packet is longer than jute.maxbuffer (1,048,575 bytes),
- * and would do so each time.
- */
+/** The maximum request size (jute.maxbuffer). A larger request would make the server disconnect on every retry. */
 export const requestBytesMax = 0xfffff;
 
 const reads: ReadonlySet<ClientOp> = new Set<ClientOp>([

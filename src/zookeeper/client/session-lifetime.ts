@@ -21,7 +21,9 @@ export class SessionLifetime {
   #open: { readonly sentMs: number; readonly receivedMs: number }[] = [];
   /** When the newest answered request was sent (monotonic). */
   confirmedMs = 0;
-  /** From this moment on, the servers keep the session for at least its timeout. */
+  /**
+   * The latest time at which the leader is known to have renewed the session. It lives for a full timeout from then.
+   */
   settledMs = 0;
 
   constructor(clock: Clock) {

@@ -55,7 +55,7 @@ export async function deleteNodes(
 ): Promise<number> {
   const paths = recursive ? (await listSubtree(client, path)).reverse() : [path];
   if (paths.length > 1) {
-    // The node itself is deleted last. If the server is going to refuse that, its children must stay.
+    // Check first that the node itself can be deleted, so that a failure does not come after its children are gone.
     if (path === "/" || path === "/zookeeper") throw undeletableError(path);
     if (version !== -1 && (await client.exists(path))?.version !== version)
       throw serverError(errorCode.badVersion, "delete", path);

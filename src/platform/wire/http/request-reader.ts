@@ -1,6 +1,6 @@
 /**
- * Parses a byte stream into requests (RFC 9112). It is strict wherever two lenient readers could see two different
- * requests: lines end in CRLF, and a length is given once and in one way.
+ * Parses a byte stream into requests (RFC 9112). Parsing is strict to prevent request smuggling: lines must end in
+ * CRLF, and the body's length must be specified only once.
  */
 import { GrowableBuffer } from "./growable-buffer.ts";
 

@@ -84,7 +84,7 @@ function readElements<T>(reader: ThriftReader, element: Type<T>): T[] {
   return items;
 }
 
-/** Throws for an unknown element value, because a container cannot represent it as absent. */
+/** Throws for an unknown enumeration value. A struct treats it as an absent field, but a container cannot. */
 function requireValue<T>(reader: ThriftReader, value: T | undefined): T {
   if (value === undefined) throw reader.bytesError("an enumeration's number that has no name");
   return value;

@@ -16,7 +16,7 @@ import {
 } from "../../base/index.ts";
 import { type Fields, StructType, type StructValue } from "./struct.ts";
 
-/** The error of an exception, with the value that the wire carries. */
+/** An error that represents a Thrift exception. `value` is the struct that is sent on the wire. */
 export type ThriftException<V> = StormLabError & { readonly value: V };
 
 export interface Message {
@@ -53,9 +53,7 @@ export class ExceptionType<V extends Message> extends StructType<V> {
     return isStormLabError(error, this.code) && "value" in error;
   }
 
-  /**
-   * Returns the value to send for an error with this exception's code, even if another process sent the error as data.
-   */
+  /** Returns the struct to send for `error`. An error copied from another process has none, so its message is used. */
   toValue(error: StormLabError): V {
     return this.is(error) ? error.value : ({ msg: error.message } as V);
   }

@@ -77,7 +77,9 @@ function groupByThread(executors: readonly ExecutorSummary[]): [ExecutorSummary,
   return [...groups.values()] as [ExecutorSummary, ...ExecutorSummary[]][];
 }
 
-/** Returns the time that a bolt has spent in long calls within the last ten minutes. */
+/**
+ * Returns a bolt's execute time in the last ten minutes, counting only inputs that average `computingMsMin` or more.
+ */
 function getComputingMs({ stats }: ExecutorSummary): number {
   const bolt = stats?.specific.bolt;
   const executed = bolt?.executed.get("600") ?? [];

@@ -21,7 +21,7 @@ export class ThriftReader {
   /** The struct and field that is being read, for error messages. */
   structName = "";
   fieldName = "";
-  /** The key type of the last map that was begun. */
+  /** The key type in the most recently read map header. */
   keyType = 0;
   valueType = 0;
 
@@ -30,7 +30,7 @@ export class ThriftReader {
     this.#end = bytes.length;
   }
 
-  /** Reads from `start` to `end` of `bytes` from now on. Without arguments the reader frees its bytes. */
+  /** Points the reader at the range of `bytes` from `start` to `end`. Without arguments, it releases its buffer. */
   reset(bytes: Buffer = emptyBuffer, start = 0, end = bytes.length): void {
     this.#bytes = bytes;
     this.#at = start;
@@ -179,7 +179,10 @@ export class ThriftReader {
     }
   }
 
-  /** Reads a container's size. Key type 0 means a list or set. The types of an empty container are not checked. */
+  /**
+   * Reads a container's size. `otherType` is a map's value type, or 0 for a list or set. The types of an empty
+   * container are not checked.
+   */
   #readCount(type: number, otherType: number): number {
     const count = this.i32();
     if (count === 0) return 0;

@@ -45,7 +45,7 @@ export const i64: Type<number> = {
   write: (writer, value) => writer.i64(value),
 };
 
-/** An i32 of Storm 2 that is an i64 in Storm 3. It is written like Storm 2's. */
+/** A field that is an i32 in Storm 2 and an i64 in Storm 3. Both are read, and an i32 is written. */
 export const widened: Type<number> = { ...i32, or: i64 };
 
 export const exactI64: Type<bigint> = {

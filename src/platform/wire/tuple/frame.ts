@@ -68,7 +68,10 @@ export function writeHeader(view: DataView, kind: FrameKind, identity: FrameIden
   view.setUint32(at.count, count, true);
 }
 
-/** Numbers a finished frame when it is sent, so that a frame that waited through a reconnect gets new numbers. */
+/**
+ * Writes the connection and sequence numbers into a frame. This happens when the frame is sent, because the link may
+ * reconnect while the frame is queued.
+ */
 export function stampFrame(frame: Uint8Array, connection: number, sequence: number): void {
   const view = new DataView(frame.buffer, frame.byteOffset, headerBytes);
   view.setUint32(at.connection, connection, true);

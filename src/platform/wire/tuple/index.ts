@@ -1,6 +1,6 @@
 /**
- * Serializes tuples between workers, as Kryo does in Storm.
- * Workers exchange frames of tuples, and status frames between them.
+ * Serializes tuples between workers, as Kryo does in Storm. Workers exchange frames, which contain either tuples or a
+ * back-pressure status.
  */
 export { type FrameHeader, type FrameIdentity, type FrameKind, readHeader, stampFrame } from "./frame.ts";
 export { FrameReader, type TupleSink } from "./frame-reader.ts";

@@ -1,7 +1,6 @@
 /**
- * The layout of one tuple in a frame, shared by the writer and the reader.
- * The codec does not know what tuples mean. Acks have four integers as values; they travel without values,
- * with these integers as ids (src/storm/worker/peers.ts).
+ * The layout of one tuple in a frame, shared by the writer and the reader. The codec does not know what tuples mean. An
+ * ack's four integers are sent in the id fields instead of as values (src/storm/worker/peers.ts).
  */
 
 /**

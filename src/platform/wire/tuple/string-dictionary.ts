@@ -28,10 +28,7 @@ export class StringDictionary {
   }
 }
 
-/**
- * Returns the number for a string. It looks at the length and at three characters, so its cost does not
- * grow with the string.
- */
+/** Hashes a string to its dictionary number in constant time, using only its length and three of its characters. */
 export function hashToSlot(text: string): number {
   const { length } = text;
   const letters = text.charCodeAt(0) ^ (text.charCodeAt(length >> 1) << 8) ^ (text.charCodeAt(length - 1) << 16);

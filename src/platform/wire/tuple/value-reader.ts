@@ -120,7 +120,9 @@ export class ValueReader {
     return sign === 1 ? -magnitude : magnitude;
   }
 
-  /** Returns a copy, unless the bytes are most of the frame: a small view would keep the whole frame in memory. */
+  /**
+   * Reads a byte array. It is copied unless it fills most of the frame, because a view keeps the whole frame in memory.
+   */
   #bytes(length: number): Uint8Array {
     const position = this.take(length);
     const { buffer, byteOffset } = this.bytes;

@@ -1,7 +1,7 @@
 /**
- * Lets a tuple's values pass through Apache Storm's worker unchanged.
- * That worker reads and writes JSON, and Kryo refuses the lists and objects of its parser.
- * So each value that it would change travels as a string: a prefix, and the tuple codec's bytes in base64.
+ * Lets a tuple's values pass through Apache Storm's worker unchanged. That worker converts values to and from JSON, and
+ * Kryo cannot serialize the lists and objects that its JSON parser creates. Any value that would not survive is
+ * therefore sent as a string: a prefix, followed by the tuple codec's bytes in base64.
  */
 import { maxTupleBytes } from "./frame.ts";
 import { explainRefusal, UnsupportedValue } from "./unsupported-value.ts";

@@ -8,7 +8,10 @@ import { maxBigintBytes, maxDepth, shortStringLimit, tags } from "./value-tags.t
 const loopLimit = 24;
 /** Strings below this length are written speculatively as UTF-8, which reveals whether they are ASCII. */
 const probeLimit = 4096;
-/** Each new long string costs one credit, and each repeat earns one. At zero, the frame stops deduplicating strings. */
+/**
+ * The initial budget for deduplicating strings in a frame. Each new long string costs one credit, and each repeat earns
+ * one. At zero, deduplication stops for the rest of the frame.
+ */
 const firstCredit = 32;
 const beyondLatin1 = /[\u0100-\uffff]/;
 
@@ -139,7 +142,7 @@ export class ValueWriter {
     let written = false;
     if (length <= probeLimit) {
       this.ensure(prefix + 3 * length);
-      // With as many UTF-8 bytes as characters, the string is ASCII, and already in place.
+      // If UTF-8 needs one byte per character, the string is ASCII, so the bytes just written are valid Latin-1.
       written = this.bytes.write(value, this.position + prefix) === length;
     }
     if (!written) {

@@ -12,7 +12,7 @@ export type MultiResult =
   | { readonly op: "delete" | "check" }
   | { readonly op: "getData"; readonly data: Buffer | null; readonly stat: Stat }
   | { readonly op: "getChildren"; readonly children: string[] }
-  /** An `errorCode`; 0 for an earlier part, which was undone. */
+  /** `error` is an `errorCode`. It is 0 for an operation that was rolled back because a later one failed. */
   | { readonly op: "error"; readonly error: number };
 
 const pathBytesMin = 4;

@@ -59,7 +59,7 @@ export class JuteReader {
     return this.#bytes.readBigInt64BE(this.#take(8));
   }
 
-  /** Reads a long that is a zxid or a time. Refuses numbers outside ±2⁵³, which means an epoch above 2²¹. */
+  /** Reads a long that is a zxid or a time. Throws outside ±2⁵³, which limits a zxid's epoch to 2²¹. */
   number(): number {
     const at = this.#take(8);
     const value = this.#bytes.readInt32BE(at) * twoTo32 + this.#bytes.readUInt32BE(at + 4);

@@ -28,7 +28,7 @@ export type Txn = { readonly type: number } & (
       readonly data: Buffer | null;
       readonly acl: readonly Acl[];
       readonly ephemeral: boolean;
-      /** The parent's stored cversion after this create; −1: one more than before. */
+      /** The parent's stored cversion after this create, or −1 to increment the current value. */
       readonly parentCversion: number;
       /** Milliseconds; only createTtl. */
       readonly ttlMs: number;

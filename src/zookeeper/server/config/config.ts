@@ -42,7 +42,7 @@ export interface ZooConfig {
   readonly maxClientCnxns: number;
   /** The total connection limit, or 0 for no limit. */
   readonly maxCnxns: number;
-  /** Voters and observers by id. A standalone server has none, or a single one without `standaloneEnabled=false`. */
+  /** The voters and observers, by id. A standalone server's configuration lists at most one. */
   readonly servers: ReadonlyMap<number, ServerSpec>;
   readonly standaloneEnabled: boolean;
   readonly peerType: "participant" | "observer";

@@ -42,8 +42,8 @@ export interface Database {
   /** The recent committed transactions in memory, oldest first (commitLogCount, at least 500). */
   readonly committed: CommittedWindow;
   /**
-   * The zxid of the image that was last loaded or restored. The log has every transaction after it.
-   * Earlier ones may be missing, because an image replaced them.
+   * The zxid of the snapshot that was last loaded or restored. The log has every later transaction, but may lack
+   * earlier ones.
    */
   readonly historyFromZxid: Zxid;
   /** Begins a new leader's epoch: `lastProcessedZxid` becomes epoch·2³² without a transaction. */
@@ -64,9 +64,9 @@ export interface Database {
   truncate(zxid: Zxid): Promise<void>;
 
   /**
-   * Returns the image for SNAP, in pieces of some 64 KiB:
-   * a snapshot's body (sessions, ACL map, nodes, final "/") without file header, checksum and digest.
-   * It is fuzzy when it is read over several turns, so later transactions must be sent after it.
+   * Serializes the database for SNAP, in chunks of about 64 KiB. The result, called an image, is a snapshot's body
+   * (sessions, ACL map, nodes, final "/") without file header, checksum and digest. It is fuzzy when it is read over
+   * several turns, so later transactions must be sent after it.
    */
   serialize(): Generator<Buffer, void, void>;
   /** Replaces tree and sessions by a decoded image with this `zxid`. Call `takeSnapshot` before acknowledging it. */
@@ -97,8 +97,8 @@ export interface CommittedWindow {
 
 /**
  * The files `acceptedEpoch` and `currentEpoch`. Each setter resolves when the new value is durable. A missing file
- * counts as the epoch of the last zxid. `current` is never below that epoch: a learner may die between the snapshot of
- * SNAP and its `setCurrent`. It then has part of that leader's history, so it may claim that epoch.
+ * counts as the epoch of the last zxid. `current` is also raised to that epoch if the file has a lower one, which
+ * happens when a learner crashes after saving the leader's snapshot but before `setCurrent`.
  */
 export interface Epochs {
   readonly accepted: number;

@@ -26,11 +26,11 @@ import { TxnLog } from "./txn-log.ts";
 export interface FileDatabaseOptions {
   readonly dataDir: string;
   readonly dataLogDir: string;
-  /** The maximum number of transactions between snapshots, randomized down to half. Default: 100,000. */
+  /** A snapshot is taken after a random number of transactions, between half of this and this. Default: 100,000. */
   readonly snapCount: number;
   /**
-   * The maximum log size between snapshots, randomized down to half; ≤ 0 disables it. Default: 4 GiB
-   * (snapSizeLimitInKb).
+   * Like `snapCount`, but for the bytes logged since the last snapshot (snapSizeLimitInKb). Zero or less disables it.
+   * Default: 4 GiB.
    */
   readonly snapBytes: number;
   /** How many committed transactions stay in memory. Default 500. */
@@ -104,8 +104,8 @@ export class FileDatabase implements Database {
       await this.#recover(Number.POSITIVE_INFINITY);
       await this.#makeDurable();
       await this.epochs.load(this.lastProcessedZxid);
-      // A standalone server takes a snapshot at startup, like Apache's. In an ensemble, loaded data may still be
-      // undone.
+      // A standalone server takes a snapshot at startup, like Apache's. An ensemble member does so only if it has none,
+      // because the next leader may still undo the loaded transactions.
       const isAlone = this.#options.configText == null;
       if (this.newestSnapshotBytes === 0 || (isAlone && this.#txnsSinceSnapshot > 0)) await this.takeSnapshot();
       this.#drawSnapshotTime();

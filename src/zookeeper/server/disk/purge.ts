@@ -1,6 +1,6 @@
 /**
- * Removes snapshots and logs that no recovery can need. It keeps the newest N valid snapshots, and all logs from the
- * one that covers the oldest of them. Source: DatadirCleanupManager, PurgeTxnLog of ZooKeeper 3.8.
+ * Removes snapshots and logs that no recovery can need. It keeps the newest N valid snapshots, and every log that is
+ * needed to recover from the oldest kept snapshot. Source: DatadirCleanupManager, PurgeTxnLog of ZooKeeper 3.8.
  */
 import { getErrorMessage, pushAll } from "../../../platform/base/index.ts";
 import type { FileSystem, Runtime } from "../../../runtime/index.ts";
@@ -56,7 +56,7 @@ export async function purge(
   const snapshots = await listNumberedFiles(fs, snapDirectory, "snapshot");
   const valid: number[] = [];
   for (const file of [...snapshots].reverse()) {
-    // Count each zxid once, because a compressed snapshot from Apache's server may have an uncompressed twin.
+    // Count each zxid once, because the same snapshot may exist both compressed (by Apache) and uncompressed.
     const isCounted = valid.length >= retainCount || valid.includes(file.zxid);
     if (!isCounted && (await isSealed(fs, file.path))) valid.push(file.zxid);
   }

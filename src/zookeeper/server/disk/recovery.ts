@@ -172,7 +172,8 @@ async function replayLogs(
 }
 
 /**
- * Returns how much of a log is known to be synced. Files before the marked file are complete; later ones are unknown.
+ * Returns how much of a log is known to be synced. Logs older than the one named in `mark` are fully synced; nothing is
+ * known about newer logs.
  */
 function getSyncedBytes(file: NumberedFile, mark: SyncedMark | null): number {
   const marked = mark === null ? null : parseFileZxid(mark.log, "log");

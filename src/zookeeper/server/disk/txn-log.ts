@@ -79,7 +79,7 @@ export class TxnLog {
     if (this.#next !== null) return this.#next.promise;
     const waiter = createWaiter();
     this.#next = waiter;
-    // `#run` takes `#next` synchronously.
+    // `#run` clears `#next` synchronously, so the promise is returned from the local variable.
     if (this.#running === null) void this.#run();
     return waiter.promise;
   }

@@ -1,7 +1,7 @@
 /**
- * Keeps one election connection to every other server (QuorumCnxManager). The server with the higher id initiates it:
- * when a lower id connects, it closes that connection and connects back. Old votes are useless, so only the newest is
- * queued for each server, and the last vote is resent on a new connection.
+ * Keeps one election connection to every other server (QuorumCnxManager). The server with the higher id initiates the
+ * connection: if a server with a lower id connects, the receiver closes that connection and connects back. Old votes
+ * are useless, so only the newest is queued for each server, and the last vote is resent on a new connection.
  */
 import { FrameDecoder, getErrorMessage } from "../../../platform/base/index.ts";
 import {
@@ -80,7 +80,9 @@ export class ElectionConnections {
     this.#runtime.log.info(`${me.sid} is accepting connections now, my election bind port: ${address}`);
   }
 
-  /** Sends `message` with its length. A message to this server itself comes back as if from the network. */
+  /**
+   * Sends `message`, which includes its length prefix. A message to this server itself is delivered in a later turn.
+   */
   send(sid: number, message: Uint8Array): void {
     if (this.#closed) return;
     if (sid === this.#ensemble.myId) {
@@ -272,7 +274,10 @@ export class ElectionConnections {
     return this.#adopt(peer, socket, rest);
   }
 
-  /** Uses `socket` for this server's votes from now on. `rest` is null when the socket needs its handlers. */
+  /**
+   * Makes `socket` the connection to `peer`. For an accepted socket, `rest` is the data after its initial message. For
+   * an outgoing socket, `rest` is null, and this method installs the handlers.
+   */
   #adopt(
     peer: Peer,
     socket: Socket,
@@ -322,7 +327,7 @@ export class ElectionConnections {
     const message = peer.waiting;
     peer.waiting = null;
     peer.lastSent = message;
-    // The socket owns the bytes it gets, but `lastSent` may have to be sent again, so it gets a copy.
+    // Write a copy, because the socket takes ownership of its bytes, and the message may have to be resent.
     peer.blocked = !peer.link.write(Uint8Array.from(message));
   }
 

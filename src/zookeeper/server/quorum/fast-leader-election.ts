@@ -117,7 +117,7 @@ export class FastLeaderElection {
     return this.#take();
   }
 
-  /** Sets the epoch that this server now serves in, for servers that come late. */
+  /** Sets the current epoch, which is reported to servers that join the election late. */
   setServingEpoch(peerEpoch: number): void {
     this.#settled = { ...this.#settled, peerEpoch };
   }
@@ -194,7 +194,7 @@ export class FastLeaderElection {
     }
   }
 
-  /** Joins a quorum that has settled already, but only if the leader itself says that it leads. */
+  /** Follows a leader that a quorum has already elected, but only if that server itself confirms that it is leading. */
   #considerSettled(notification: Notification): void {
     const vote = toVote(notification);
     if (notification.electionEpoch === this.#round) {

@@ -248,8 +248,8 @@ export class FollowerRole implements Role {
   }
 
   /**
-   * Runs `action` after a sync with the leader, since an observer sees no proposals. By then, the session's requests
-   * through other servers have all been committed, and cannot be mistaken for the results of new requests.
+   * Runs `action` once the leader has committed the requests that this session sent through other servers, so that they
+   * cannot be mistaken for its new requests. An observer needs a sync for this, because it sees no proposals.
    */
   #afterOlderRequests(sessionId: SessionId, action: () => void): void {
     this.#syncs.push(action);

@@ -1,7 +1,7 @@
 /**
- * Matches transactions with the requests that a learner's clients have sent to the leader.
- * Every server gets the transactions with only session and cxid. A client that changes its server may restart its
- * cxids, so two requests of one session through different servers can look the same. This code is pure.
+ * Matches transactions with the requests that a learner's clients have sent to the leader. A transaction identifies its
+ * request only by session id and cxid (the client's request number). A client may reset its cxid when it moves to
+ * another server, so two requests of one session through different servers can look the same. This code is pure.
  */
 import {
   errorCode,

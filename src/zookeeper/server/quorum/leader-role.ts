@@ -57,7 +57,7 @@ export class LeaderRole implements Role {
     else this.#propose(request, request);
   }
 
-  /** Takes a request that a learner has forwarded. `answered` is called when it needs no transaction. */
+  /** Handles a request that a learner has forwarded. `answered` is called only for a sync, which has no transaction. */
   submitForwarded(request: ServerRequest, answered: () => void): void {
     if (request.type === opCode.sync) this.#sync(request, answered);
     else this.#propose(request, null);

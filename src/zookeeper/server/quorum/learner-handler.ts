@@ -27,12 +27,13 @@ import { getEpochStartZxid, getZxidCounter, getZxidEpoch, printZxid } from "./zx
 const snapshotSignature = Buffer.from("\0\0\0\nBenWasHere", "latin1");
 /** The bytes sent per event loop turn, which take about a millisecond to encode. */
 const bytesInTurnMax = 64 * 1024;
-/** ZooKeeper's default for commitLogCount: a longer DIFF comes from the log files. */
+/** The maximum number of transactions in a DIFF that is sent in one turn. It equals the default commitLogCount. */
 const diffInOneTurnMax = 500;
-/** A DIFF of few transactions can still be large: each may have a megabyte. */
+/** The maximum size of a DIFF that is sent in one turn. A single transaction can be as large as a megabyte. */
 const diffBytesInOneTurnMax = 1024 * 1024;
 /**
- * A DIFF from the log files, which is held in memory, is always allowed up to this size, even if snapshots are smaller.
+ * A DIFF from the log files is always allowed up to this size, even if a snapshot would be smaller. The whole DIFF is
+ * held in memory.
  */
 const diffBytesAllowed = 4 * 1024 * 1024;
 
@@ -159,7 +160,7 @@ export class LearnerHandler {
     let choice = this.#choose(learnerZxid);
     if (choice.kind === "log") {
       const fromLog = await this.#readLog(learnerZxid);
-      // The state may have changed meanwhile, and with it the transactions in memory.
+      // Choose again, because more transactions may have been committed while the log was being read.
       choice = this.#choose(learnerZxid);
       if (choice.kind === "log") choice = chooseSyncFromLog(learnerZxid, fromLog, this.#database);
     }
@@ -200,7 +201,7 @@ export class LearnerHandler {
     log.info(`Sending snapshot last zxid of peer is ${printZxid(learnerZxid)}, zxid of leader is ${printZxid(zxid)}`);
     this.send(packetType.snap, zxid, null);
     this.#backlog = [];
-    // A large image is fuzzy, as Apache's is. The backlog has every transaction that is committed while it is read.
+    // The snapshot may be fuzzy. Transactions committed while it is read are sent afterwards, from the backlog.
     return withSignature(this.#database.serialize());
   }
 

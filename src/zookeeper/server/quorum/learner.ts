@@ -38,7 +38,9 @@ export interface SyncResult {
   readonly uncommitted: readonly Proposal[];
 }
 
-/** How often the learner tries to connect: it may know the new leader before the leader itself does. */
+/**
+ * The number of connection attempts. Retries are needed because a learner may finish the election before its leader.
+ */
 const connectAttempts = 5;
 /** zookeeper.leaderConnectDelayDuringRetryMs. */
 const connectRetryMs = 100;

@@ -1,6 +1,6 @@
 /**
- * The first phase of a leader: a quorum agrees on a new epoch, then on this leader, and then has its data.
- * Each step may take initLimit ticks. epoch-negotiation.ts counts the votes.
+ * The first phase of leadership, in three steps: a quorum agrees on a new epoch, accepts this leader, and syncs with
+ * its history. Each step may take initLimit ticks. epoch-negotiation.ts counts the votes.
  */
 
 import { assert } from "../../../platform/base/index.ts";
@@ -76,7 +76,7 @@ export class NewEpoch {
   async waitForEpoch(sid: number, acceptedEpoch: number): Promise<number> {
     const { epoch } = this.#votes;
     if (epoch !== null && acceptedEpoch > epoch && this.#options.ensemble.verifier.isVoter(sid)) {
-      // That server may not follow a leader of an older epoch, so only a new election can include it.
+      // Server `sid` must not follow a leader with an older epoch, so only a new election lets it join.
       this.#options.giveUp(`Server ${sid} has accepted epoch ${acceptedEpoch}, above this leader's ${epoch}`);
     }
     this.#votes.offer(sid, acceptedEpoch);

@@ -38,8 +38,8 @@ export function isBetter(
 }
 
 /**
- * Votes of two settled servers agree when both follow the same leader in the same epoch; rounds and zxids may differ,
- * since members join at different times. When one of them is still looking, everything must be equal.
+ * Returns true if two votes agree. For two servers that have decided, only the leader and the epoch are compared,
+ * because servers join at different rounds and zxids. If either server is still looking, all fields must be equal.
  */
 export function isSameVote(a: VoteWithState, b: VoteWithState): boolean {
   if (a.state === "LOOKING" || b.state === "LOOKING") {

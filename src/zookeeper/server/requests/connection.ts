@@ -313,7 +313,7 @@ export class Connection implements RequestClient, Reader {
 
   #replyToRead(xid: number, type: number, body: Buffer, offset: number, receivedMs: number): void {
     if (hasHeaderOnlyReply(type)) {
-      // The read may send events, which must be sent before its reply begins.
+      // Run the read before starting the reply, because it may send watch events, which must come first.
       const error = this.#runRead(type, body, offset);
       this.#finish(this.#begin(xid, this.host.lastZxid, error));
       this.recordResponse(type, xid, receivedMs);

@@ -235,8 +235,8 @@ function whoAmI(_context: ReadContext, reader: Reader, _body: JuteReader, into: 
 }
 
 /**
- * Answers without a token, like ZooKeeper 3.10 without SASL.
- * Java's client then ends with AuthFailed instead of connecting again.
+ * Rejects SASL by replying without a token, as ZooKeeper 3.10 does when SASL is disabled. The Java client then fails
+ * with AuthFailed instead of reconnecting.
  */
 function refuseSasl({ runtime }: ReadContext, _reader: Reader, _body: JuteReader, into: JuteWriter): number {
   runtime.log.error(

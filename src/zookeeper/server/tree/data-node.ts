@@ -109,9 +109,9 @@ export function getNodeName(path: string): string {
 }
 
 /**
- * Returns `errorCode.ok` or `badArguments`, like PathUtils.validatePath.
- * A path begins with a slash and does not end with one. It has no empty, `.` or `..`
- * part, no control characters, no surrogates or private characters, and none of the specials at the end of the plane.
+ * Returns `errorCode.ok` or `badArguments`, like PathUtils.validatePath. A path begins with a slash and does not end
+ * with one. It has no empty, `.` or `..` part, no control characters, no surrogates or private-use characters, and
+ * nothing from U+FFF0 to U+FFFF.
  */
 export function checkPath(path: string): number {
   if (path === "/") return errorCode.ok;

@@ -1,7 +1,7 @@
 /**
- * The tree in memory: nodes, their access lists, and the owners of ephemeral nodes. This code is pure:
- * it takes transactions, and returns results and changes. After a fuzzy snapshot, transactions are applied again,
- * and must not change what they have changed before. Source: DataTree of ZooKeeper 3.8.
+ * The tree in memory: nodes, their access lists, and the owners of ephemeral nodes. This code is pure: it takes
+ * transactions, and returns results and changes. Applying a transaction must be idempotent, because recovery replays
+ * transactions that a fuzzy snapshot may already contain. Source: DataTree of ZooKeeper 3.8.
  */
 import { must } from "../../../platform/base/index.ts";
 import {
@@ -234,8 +234,9 @@ export class DataTree {
   }
 
   /**
-   * Removes an orphan of a fuzzy snapshot: the child of a recreated parent, left behind when the old parent's deletion
-   * was replayed. The child's own create transaction follows, and recreates it under the new parent.
+   * Removes a node that was orphaned during replay. If a parent was deleted and recreated while a snapshot was being
+   * written, replaying the deletion leaves the new parent's child behind. The child's own create transaction then
+   * restores it.
    */
   #dropOrphan(path: string, node: DataNode): void {
     this.#forget(path, node);

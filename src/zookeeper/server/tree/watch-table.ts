@@ -63,7 +63,7 @@ class Table {
     this.byWatcher.delete(watcher);
   }
 
-  /** A watcher without watches stays until its connection ends, since ZooKeeper counts it, too. */
+  /** Removes a path from a watcher. An empty entry is kept, because ZooKeeper's `wchs` also counts such watchers. */
   #forget(path: string, watcher: Watcher): void {
     this.byWatcher.get(watcher)?.delete(path);
   }

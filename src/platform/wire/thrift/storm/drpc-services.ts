@@ -24,7 +24,7 @@ const id = required(1, string);
 const functionName = required(1, string);
 const guarded = [AuthorizationException];
 
-/** A stock client may send null for the arguments. */
+/** The service that DRPC clients call. The arguments are optional, because Storm's own clients may send null. */
 export const DistributedRPC = service("DistributedRPC", {
   execute: method({ functionName, funcArgs: optional(2, string) }, string, [
     DRPCExecutionException,

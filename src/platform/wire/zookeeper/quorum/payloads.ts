@@ -24,7 +24,10 @@ export function decodeLearnerInfo(data: Buffer): LearnerInfo {
   return { sid, protocolVersion, configVersion };
 }
 
-/** The data of LEADERINFO (the protocol version) and of ACKEPOCH (the learner's current epoch, −1: nothing new). */
+/**
+ * Encodes the data of LEADERINFO (the protocol version) or ACKEPOCH (the learner's current epoch, or −1 if it had
+ * already accepted the new epoch).
+ */
 export function encodeInt(value: number): Buffer {
   return new JuteWriter(4).int(value).take();
 }
