@@ -1,7 +1,7 @@
 /** Prints the figures of an earlier commit beside those of the present sources. */
 import { median, print } from "./kit.ts";
 
-/** The readings of one build in one round, by the titles of their rows. */
+/** The measurements of one build in one round, keyed by row title. */
 export type Figures = Record<string, number>;
 
 /** Measures one part. Each returned round has the earlier commit's figures, then the current ones. */

@@ -31,10 +31,7 @@ export function median(all: readonly number[]): number {
   return [...all].sort((a, b) => a - b)[Math.floor(all.length / 2)] ?? Number.NaN;
 }
 
-/**
- * Returns the processor time of this process with all its threads.
- * It does not grow while other programs have the processor.
- */
+/** Returns the CPU time of all threads of this process. Unlike wall-clock time, it excludes waiting for a core. */
 export function readCpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

@@ -13,6 +13,6 @@ const first = process.argv[2] === "--check" ? "regression" : (process.argv[2] ??
 const isOption = first.startsWith("-") && !names.includes(first.slice(2));
 const name = isOption ? "word-count" : first.replace(/^--/, "");
 if (!names.includes(name)) throw new Error(`no benchmark is called ${name}: ${names.join(", ")}`);
-// Each suite beside a peer has its own settings.
+// The `peer` benchmark has different settings for each suite, so they are not printed here.
 if (name !== "peer") print(`${describeSettings(name)}\n`);
 await import(`./${name}/bench.ts`);

@@ -1,6 +1,6 @@
 /**
- * Names what each benchmark sets that is not a default, apart from addresses, ports and folders.
- * The benchmark prints it, and bench/RESULTS.md has the same words.
+ * Lists each benchmark's non-default settings, apart from addresses, ports and folders. The same text appears in the
+ * benchmark's output and in bench/RESULTS.md.
  */
 
 const acked = "topology.max.spout.pending 1000 with acks";

@@ -1,5 +1,6 @@
 /**
- * The parts that students write. The checker's thread loads this table after each save, and nothing else of the labs.
+ * The exercises in which students write a part of Storm or ZooKeeper. After each save, the checker's thread loads only
+ * this table instead of all labs.
  */
 
 import type { Part } from "../src/teaching/checker/index.ts";

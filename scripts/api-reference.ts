@@ -46,7 +46,7 @@ function renderPage(files: DeclarationFiles, title: string, path: string): strin
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
 
-/** Returns the types from which exports inherit members, or of which they consist. */
+/** Returns the additional types that the exports extend or are composed of. */
 function listSupportingTypes(files: DeclarationFiles, exported: readonly Definition[]): Definition[] {
   const found = new Map(exported.map((definition) => [definition.name, definition]));
   for (const { path, declarations } of found.values()) {
@@ -59,7 +59,7 @@ function listSupportingTypes(files: DeclarationFiles, exported: readonly Definit
   return [...found.values()].slice(exported.length);
 }
 
-/** `names` are the definitions of the page, to which it can link. */
+/** Renders one definition. `names` lists the definitions on the same page, which can be linked to. */
 function renderDefinition({ name, declarations }: Definition, names: ReadonlySet<string>): string[] {
   const render = ({ code, comment }: Declaration) => {
     const linked = listTypeNames(code).filter((type) => type.toLowerCase() !== name.toLowerCase() && names.has(type));

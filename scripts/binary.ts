@@ -52,7 +52,7 @@ await withFolder(async (folder) => {
   process.stdout.write(`${target}  ${megabytes} MB${untried}\n`);
 });
 
-/** Names are relative to the folder, since Node writes them into its output. */
+/** Builds the program in `folder`. File names are kept relative, because Node embeds them in the executable. */
 async function buildProgram(folder: string, arch: Architecture, libraryLicences: string): Promise<string> {
   const node = await resolveNode(root, folder, arch);
   const { files, packages } = await buildProgramFiles(root);
@@ -74,7 +74,7 @@ async function buildProgram(folder: string, arch: Architecture, libraryLicences:
     main: "start.cjs",
     output: "blob",
     disableExperimentalSEAWarning: true,
-    // The program starts its processes with options of V8, which the environment may not set.
+    // Accept Node options on the command line, because NODE_OPTIONS does not allow the V8 flags that we need.
     execArgvExtension: "cli",
     assets: Object.fromEntries(Object.keys(carried).map((name) => [name, name])),
   };

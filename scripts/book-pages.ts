@@ -56,8 +56,8 @@ export function readDeclaration(path: string, name: string): string[] {
 }
 
 /**
- * Returns the lines of a golden run that `selection` names in English, each in both languages.
- * A gap between them is a line `…`.
+ * Returns selected lines of a golden run in both languages. `selection` quotes the English text. Omitted lines are
+ * replaced with `…`.
  */
 export function readRun(name: string, selection = ""): Text[] {
   // Omit the timeline's closing list of verified properties, which is the same in every chapter.
@@ -131,7 +131,7 @@ function renderRun(name: string, language: Language, selection: string): string 
   return `${renderFence("sh", [[block.verb, ...block.args].join(" ")])}\n\n${renderFence("text", lines)}`;
 }
 
-/** A line that is only a comment stays if it is in the page's language. */
+/** Renders a code block, dropping comment lines that are not in the page's language. */
 function renderCode(lines: readonly string[], syntax: string, language: Language): string {
   const isForeign = (line: string) => /^\s*\/\/ [^…]/.test(line) && /\p{sc=Han}/u.test(line) !== (language === "zh");
   const kept = lines.filter((line) => !isForeign(line));

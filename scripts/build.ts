@@ -23,7 +23,7 @@ import { buildInputsDigest } from "./prepare.mjs";
 import { buildProgram } from "./program/build.ts";
 import { buildDeclarations, buildProjectTypes } from "./project-types.ts";
 
-/** A program that runs during a build may still load a chunk of the previous one. */
+/** How long old chunks are kept, because a running program may still load chunks of an earlier build. */
 const keepOldChunksMs = 24 * 60 * 60_000;
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
@@ -75,7 +75,7 @@ written.add("types");
 const apiFolder = join(root, "docs", "api");
 mkdirSync(apiFolder, { recursive: true });
 for (const [name, page] of renderApiReference(declarations)) replace(join(apiFolder, name), Buffer.from(page));
-// scripts/java-jars.ts writes this folder.
+// Keep dist/java, which scripts/java-jars.ts writes.
 written.add("java");
 const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs, ...playground.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
@@ -87,7 +87,7 @@ for (const name of readdirSync(dist)) {
   const path = join(dist, name);
   // Another build may rename or remove its files meanwhile.
   const modifiedMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
-  // The single executable cleans its own folder, from which daemons may run.
+  // Keep the single executable's unpacked folder, because daemons may be running from it.
   if (name.endsWith(".d")) continue;
   if (!written.has(name) && name !== ".inputs" && name !== "code-cache" && Date.now() - modifiedMs > keepOldChunksMs)
     rmSync(path, { force: true });
@@ -106,7 +106,7 @@ function replace(path: string, bytes: Uint8Array): void {
   renameSync(aside, path);
 }
 
-/** Makes `storm-lab` a command of npm scripts in the checkout. */
+/** Makes the `storm-lab` command available to the checkout's npm scripts. */
 function linkCommand(): void {
   const bin = join(root, "node_modules", ".bin");
   mkdirSync(bin, { recursive: true });

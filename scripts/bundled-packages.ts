@@ -6,8 +6,8 @@ import packageFile from "../package.json" with { type: "json" };
 import { findDefaultChannel } from "../src/runtime/real/conda-channel.ts";
 
 /**
- * The files of dist/ that others load, by their names without `.js`: `cli` and `thread` are the program,
- * and the others the package.
+ * The entry points in dist/, by name without `.js`. `cli` and `thread` belong to the command-line program; the others
+ * are the library's exports.
  */
 export const programEntryPoints: Readonly<Record<string, string>> = {
   cli: "src/cli/main.ts",
@@ -27,7 +27,7 @@ export function withRequire(contents: Uint8Array): Uint8Array {
   return Buffer.from(line + text, "latin1");
 }
 
-/** One package reads its WebAssembly from a file beside it. This uses the package's build that contains it. */
+/** Redirects a package that reads its WebAssembly from a separate file to its build with inlined WebAssembly. */
 export const wasmInside: Plugin = {
   name: "wasm inside",
   setup: ({ onResolve }) => {
@@ -59,7 +59,7 @@ ajv.compile = (schema) => function validate(value) {
   },
 };
 
-/** mvn-artifact-url needs an HTTP client and an XML parser only for snapshots, for which storm-lab never asks it. */
+/** Omits the HTTP client and XML parser of mvn-artifact-url. Only Maven snapshots need them, and we use none. */
 export const withoutMavenSnapshots: Plugin = {
   name: "without Maven snapshots",
   setup: ({ onLoad, onResolve }) => {
@@ -81,11 +81,10 @@ export const withoutRattler: Plugin = {
 };
 
 /**
- * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one.
- *   Users would get a warning or a refusal when they install storm-lab.
- *   So it is no dependency, and is bundled into dist/ with everything it needs.
- * The others are bundled because every command loads a small part of them, or because only `storm-lab docs` needs
- * a few of their files.
+ * The packages that are bundled into dist/ instead of being installed as dependencies.
+ *
+ * @platformatic/kafka runs on every supported Node, but declares that it needs a newer one,
+ * so npm would warn or refuse to install storm-lab. Of the other packages, only small parts are used.
  */
 export const carriedPackages: readonly string[] = [
   "@dagrejs/dagre",

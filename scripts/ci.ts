@@ -21,7 +21,7 @@ import { describeCommit } from "./commit.ts";
 import { planTests } from "./test-plan.ts";
 import { formatDurations, readResults } from "./test-results.ts";
 
-/** The rotation ends at this time. The rest of 45 minutes is for the installation before, and the clean-up after. */
+/** Optional tests stop after this many minutes, leaving two of the 45 minutes for installation and cleanup. */
 const rotationEndMinutes = 43;
 /** The interval for saving state, which bounds the elapsed time that a killed run loses. */
 const saveEveryMs = 5000;
@@ -69,7 +69,7 @@ function runChosen(): Promise<Counts> {
   const tests = createTestStep("all tests", "--all", "--shard", values.shard ?? "1/1");
   if (values.shard === undefined)
     return runResumable("release", (run) => runSteps([...checks, withRecording(tests)], run.resultsFile));
-  // A shard records nothing, because all shards must divide the files by the same table.
+  // A shard does not update test/durations.json, because all shards must split the files by the same durations.
   return runOnce(values.shard.startsWith("1/") ? [...checks, tests] : [tests]);
 }
 
@@ -126,7 +126,7 @@ async function runSteps(steps: Iterable<Step>, resultsFile: string): Promise<Cou
   for (const step of steps) failures.push(...(await runStep(step, { cwd: root, resultsFile, write })));
   const results = readResults(resultsFile);
   write(`\n== where the time went; several files run at once\n${formatDurations(results, slowestFiles)}`);
-  // Readers see the end first, so failures are repeated there.
+  // Repeat the failures at the end of the output, where people look first.
   if (failures.length > 0) write(`\n== what failed\n${failures.join("\n")}\n`);
   const sum = (key: keyof Counts) => results.reduce((count, result) => count + result[key], 0);
   return { passed: sum("passed"), failed: sum("failed") };

@@ -1,4 +1,4 @@
-/** Names the sources that a result was measured on. */
+/** Identifies the commit on which a result was measured. */
 import { spawnSync } from "node:child_process";
 
 /** Files that hold results. Writing a result into them does not change what was measured. */

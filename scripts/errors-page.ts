@@ -90,7 +90,10 @@ function renderSection({ code, meaning, hint }: Explanation, t: Translator<typeo
   return `### ${code}\n\n${meaning[t.language]}\n\n*${t("try")}* ${hint[t.language]}\n`;
 }
 
-/** Returns src/platform/base/error-code.ts. The modules own their codes, and the lowest one may import none of them. */
+/**
+ * Renders src/platform/base/error-code.ts. The type is generated because the base module may not import the modules
+ * that define the codes.
+ */
 export function renderErrorCodeType(explanations: readonly Explanation[]): string {
   const members = explanations.map(({ code }) => `  | "${code}"`);
   return `/** Made by \`npm run docs\` from the definitions of the errors. */

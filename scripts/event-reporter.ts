@@ -6,7 +6,7 @@ import type { TestEvent } from "node:test/reporters";
 
 export default async function* report(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
   for await (const { type, data } of events) {
-    // A suite's failed tests have been sent already. Only their errors survive serialization.
+    // Skip a suite's failure: its failed tests were already sent, and its own error does not survive serialization.
     const error = type === "test:fail" ? (data.details.error as Error & { failureType?: string }) : undefined;
     if (/^test:(pass|fail|diagnostic|summary)$/.test(type) && error?.failureType !== "subtestsFailed")
       process.send?.({ type, data });

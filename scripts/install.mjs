@@ -44,7 +44,7 @@ const stampName = ".storm-lab-installed";
 const stagingName = ".storm-lab-staging";
 /** A placeholder host that npm replaces with the user's registry. */
 const reservedHost = "registry.invalid";
-/** npm writes package-lock.json and its hidden copy one after the other, in either order. */
+/** The tolerance for comparing the times of package-lock.json and npm's hidden copy, which npm writes in any order. */
 const sameWriteMs = 2000;
 /** On Windows, a virus scanner holds new files open for a moment, and their folder cannot be moved meanwhile. */
 const busyRetries = 100;
@@ -75,7 +75,7 @@ export function install(root, needed) {
     localize({ en: `storm-lab: installing ${what.en} (once)\n`, zh: `storm-lab：正在安装${what.zh}（只需一次）\n` }),
   );
   const digest = computeLockDigest(root);
-  // The npm of an interrupted call may still write, so each call has a folder of its own.
+  // Use a new folder, because an npm process from an interrupted install may still be writing to the old one.
   const staging = join(modules, stagingName, String(process.pid));
   remove(join(modules, stagingName));
   try {
@@ -126,9 +126,9 @@ function runNpm(root, folder, manifest) {
   if (fs.existsSync(join(root, ".npmrc"))) fs.copyFileSync(join(root, ".npmrc"), join(folder, ".npmrc"));
   const words =
     "ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund --loglevel=error " +
-    // Packages that want a newer Node run on the one that is installed with them.
+    // Ignore engine requirements, because the packages run on the Node that is installed with them.
     `--engine-strict=false --replace-registry-host=${reservedHost}`;
-  // Yarn and pnpm name themselves in this variable.
+  // This variable may point to Yarn or pnpm, so it is used only if it points to npm.
   const npm = process.env.npm_execpath;
   const options = { cwd: folder, stdio: ["ignore", 2, 2] };
   // On Windows npm is a `.cmd` file, which only a shell starts.
@@ -141,7 +141,7 @@ function runNpm(root, folder, manifest) {
     );
 }
 
-/** Our lockfile has no URLs. Without them npm first asks for the list of all versions of each package. */
+/** Reads the lockfile, and adds download URLs. Without them, npm would first fetch each package's version list. */
 function readLockfileWithUrls(root) {
   const lockfile = JSON.parse(fs.readFileSync(join(root, "package-lock.json"), "utf8"));
   for (const [path, entry] of Object.entries(lockfile.packages)) {

@@ -15,7 +15,7 @@ const reads = choices.includes("zh") ? "zh" : "en";
 const language = choices.includes("java") ? "java" : "typescript";
 const projector = { columns: 120, rows: 34 };
 const sizes = [{ columns: 80, rows: 24 }, projector];
-/** More would be too small to read. */
+/** With more screens on a sheet, the text would be too small to read. */
 const screensPerSheet = 12;
 
 async function recordSheets(to: string): Promise<Record<string, string[]>> {

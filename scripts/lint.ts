@@ -15,7 +15,7 @@ const checks: Readonly<Record<string, readonly string[]>> = {
   "types (tsc)": [compiler, ...types],
   "types of the page (tsc)": [compiler, "--noEmit", "-p", "src/web/page"],
   "format and lint (biome)": ["node_modules/@biomejs/biome/bin/biome", "check", "--error-on-warnings"],
-  // Only the rules that need types are on. Biome has the others.
+  // Oxlint runs only the rules that need type information. Biome runs the others.
   "promises (oxlint)": ["node_modules/oxlint/bin/oxlint", "--type-aware", ...typedFolders],
 };
 

@@ -5,7 +5,7 @@ import { localize } from "../bin/language.mjs";
 const retryMs = 100;
 /** After this many tries the user is told what the command waits for. */
 const silentTries = 20;
-/** An install takes seconds, so a lock this old belongs to a machine that was switched off. */
+/** A lock of this age is treated as abandoned, for example after a power loss. An install takes only seconds. */
 const abandonedMs = 10 * 60_000;
 
 /** Runs `work` while it holds the lock. Takes over the lock of a process that has ended. */

@@ -1,6 +1,6 @@
 /** Measures how slow this machine is at this moment, so that the tests' time limits can grow with it. */
 
-/** A machine that does one round within this time needs no factor. An idle core of an AMD EPYC took 36 ms. */
+/** Timeouts are not scaled if a round takes at most this long. An idle AMD EPYC core took 36 ms. */
 const fastRoundMs = 40;
 const rounds = 5;
 /** Caps the factor, so that a hanging test still fails reasonably soon. */

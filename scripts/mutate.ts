@@ -56,7 +56,7 @@ process.once("exit", () => {
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
 
-// Tests that fail without a fault would catch every fault.
+// Run the suites without a fault first, because a suite that already fails would appear to catch every fault.
 const suites: { readonly module: string; readonly files: readonly string[]; durationMs: number }[] = [];
 const groups = [...new Set(faults.map(({ module }) => module))].flatMap((module) =>
   listSuites(module).map((files) => ({ module, files })),
@@ -85,13 +85,15 @@ function drawFaults(module: string): Omit<Fault, "number">[] {
   );
 }
 
-/** Each simulation runs alone, so that the quickest can run first. */
+/**
+ * Groups a module's tests into suites: one for all unit tests, and one per other file, so the fastest can run first.
+ */
 function listSuites(module: string): string[][] {
   const own = quickFiles.filter((file) => isModuleTest(file, module));
   return [...Map.groupBy(own, (file) => (file.startsWith("test/unit/") ? "unit" : file)).values()];
 }
 
-/** The scenarios run topologies in one process, so they test the executor. */
+/** Returns whether `file` tests `module`. The Storm scenarios count as tests of the executor. */
 function isModuleTest(file: string, module: string): boolean {
   return (
     findModuleFolder(file) === folders[module]?.replace(/^src\//, "") ||

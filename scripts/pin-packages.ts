@@ -60,7 +60,7 @@ const recipes: readonly Recipe[] = [
     trial: ["bin/redis-server", "--version"],
     specs: { "linux-x64": "redis-server openssl" },
   },
-  // MySQL 8 refuses the old drivers and the made-up passwords of course projects.
+  // MySQL 8 is not used, because it rejects the old drivers and arbitrary passwords of course projects.
   {
     name: "mysql",
     product: "MySQL",

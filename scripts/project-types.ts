@@ -48,7 +48,7 @@ export function buildProjectTypes(root: string, declarations: ReadonlyMap<string
   return gzipSync(JSON.stringify(Object.fromEntries(files)));
 }
 
-/** The compiler neither copies a declaration that is written by hand, nor keeps the reference to it. */
+/** Adds the hand-written ZooKeeper declarations and a reference to them, because the compiler emits neither. */
 function addZooKeeperTypes(root: string, files: Map<string, string>): void {
   const library = "zookeeper/client/package-library.d.ts";
   files.set(zooKeeperTypes, readFileSync(join(root, "src", zooKeeperTypes), "utf8"));

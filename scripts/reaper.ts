@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
-/** A supervisor may start a worker while it is killed, so the search repeats. */
+/** The search for processes is repeated, because a supervisor may start a worker just before being killed. */
 const searchesMax = 50;
 const searchPauseMs = 100;
 
@@ -37,13 +37,13 @@ async function reap(runFile: string): Promise<void> {
   const folders = readFileSync(runFile, "utf8").split("\n").slice(0, -1);
   for (const path of [runFile, ...folders]) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
   for (const cgroup of globSync(`/sys/fs/cgroup/{,unified/,cpu/}${basename(runFile)}-*`)) {
-    // This loads the table of time limits, which the runner must not do before it has set their factor.
+    // Import lazily, because this module loads the test timeouts, and the runner must set their factor first.
     const { removeCgroup } = await import("../test/hosts/cgroups.ts");
     await removeCgroup(basename(cgroup));
   }
 }
 
-/** Returns how many processes of the run it has found. */
+/** Kills the processes of the test run, and returns how many were found. */
 function killProcesses(runFile: string): number {
   let count = 0;
   for (const pid of readdirSync("/proc").filter((name) => /^\d+$/.test(name))) {

@@ -60,15 +60,15 @@ export async function runGroup(
     if (type === "test:summary") isComplete = true;
     if (type === "test:diagnostic") add({ type, data });
     if (type !== "test:pass" && type !== "test:fail") return;
-    // Node itself has reported a file that throws before its first test.
+    // Avoid a duplicate failure: Node already reports a file that throws before its first test.
     if (hasFailed && data.name.endsWith("load-errors.ts")) return;
     hasFailed ||= type === "test:fail";
     if (data.file !== undefined && data.file !== current && files.includes(data.file)) {
-      // The files run one after the other.
+      // Files run sequentially, so an event from a new file means that the previous file has finished.
       if (durations.has(current)) close(current);
       current = data.file;
     }
-    // A failed suite is not reported, so its tests must mark the file as non-empty.
+    // Nested tests create the file's entry too, because a failed suite sends no event of its own.
     durations.set(current, (durations.get(current) ?? 0) + (data.nesting === 0 ? data.details.duration_ms : 0));
     // Node reports a file that throws as a test with the file's path.
     const hasThrown = current.endsWith(data.name);

@@ -8,8 +8,8 @@ const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 
 export interface Selection {
   /**
-   * `quick` and `gate` are tiers. `long` is the rest of what needs only Node, and `full` is all but the tier `release`.
-   * With `kinds` or `filters`, `quick` selects from every tier.
+   * The files to run. `quick` and `gate` are tiers (see testing/tiers.ts). `long` is the remaining files that need only
+   * Node, and `full` is every tier except `release`. With `kinds` or `filters`, `quick` selects from every tier.
    */
   readonly set: "quick" | "long" | "gate" | "full" | "all";
   /** Kinds, separated by commas. Default: those of the set. */

@@ -124,7 +124,7 @@ const required = jobs.filter((job) => !isOptional(job));
 const optional = orderRotation(jobs.filter(isOptional), durations, listChanges);
 const unfinished = new Set(jobs);
 await runInParallel(appendRotation(required, optional), runAndReport, {
-  // The jobs seldom add up to a whole number of cores. A tenth more keeps the cores busy.
+  // Overbook the cores by 10 %, because the jobs' shares rarely add up to exactly the number of cores.
   cores: 1.1 * cores,
   optional,
   // The time counts from the start of this process.

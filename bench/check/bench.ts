@@ -1,8 +1,13 @@
 /**
- * `npm run bench -- check` measures `check`, `grade` and `local` against an earlier commit. The two builds alternate,
- * and whole commands are timed. `--only PATTERN` selects rows by their names, `--rounds N` sets the turns,
- * `--submissions N` the size of the class, and `--before COMMIT` the commit. The row java-mysql needs `--before
- * 34fcf12c` and MariaDB. The rows for Java need a JDK and Maven. It runs only on Linux.
+ * `npm run bench -- check` times the commands `check`, `grade` and `local`, alternating between this build and an
+ * earlier commit. It runs only on Linux.
+ *
+ * - `--only PATTERN` selects rows of the result table by name.
+ * - `--rounds N` sets how often each command is measured.
+ * - `--submissions N` sets the number of submissions to grade.
+ * - `--before COMMIT` selects the earlier commit.
+ *
+ * The Java rows need a JDK and Maven. The row `java-mysql` also needs MariaDB and `--before 34fcf12c`.
  */
 import { readFileSync } from "node:fs";
 import { cp, mkdir, readdir } from "node:fs/promises";
@@ -25,7 +30,7 @@ const { values } = parseArgs({
     submissions: { type: "string", default: "10" },
   },
 });
-/** The earlier commit needs minutes for each submission. */
+/** The timeout of one command. It is long because the earlier commit takes minutes to grade each submission. */
 const commandMsMax = 3 * 3_600_000;
 /** Linux counts processor time in hundredths of a second. */
 const ticksPerSecond = 100;
@@ -75,7 +80,7 @@ async function measure(row: Row): Promise<void> {
 /** Runs the command once, so that the sources are compiled and Java builds its class archive. */
 async function warmUp(build: Build, folder: string, args: readonly string[]): Promise<void> {
   await run(build, folder, args);
-  // A TypeScript check does not create this directory.
+  // `readdir` needs this directory, but `check` does not create it for a TypeScript topology.
   await mkdir(directory.join(build), { recursive: true });
   const isDone = async () => {
     const paths = await readdir(directory.join(build), { recursive: true });

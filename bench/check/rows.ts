@@ -61,7 +61,7 @@ export function listRows(submissions: number): Row[] {
       name: "java-grade",
       args: ["grade", "lab", "submissions"],
       warmUp: ["grade", "lab", "unreadable"],
-      // Both builds can grade the earlier template, so they do the same work.
+      // The earlier build creates the lab, because both builds can grade a lab made from its template.
       preparedBy: "before",
       goals: { processor: 0.5 },
       prepare: async (folder, stormLab) => {
@@ -83,7 +83,10 @@ export function listRows(submissions: number): Row[] {
   ];
 }
 
-/** The earlier commit gives no verdict. It writes to an external server, whose CPU time is not counted. */
+/**
+ * Creates the row that checks a Kafka-to-MySQL topology. The earlier commit prints no verdict for this topology, and
+ * writes to an external MySQL server, whose CPU time is not counted.
+ */
 function createMysqlRow(): Row {
   const args = [...check, "--yes", "--topic", "meals=meals.csv", ".", "batch"];
   return {
@@ -121,7 +124,7 @@ async function writeWordCount(folder: string): Promise<void> {
 
 /** Writes correct submissions. Each has a unique comment, so that no two share a cache entry. */
 async function writeSubmissions(folder: string, count: number): Promise<void> {
-  // Grading this folder runs only the lab's solution.
+  // For the warm-up: this folder has no valid submission, so grading it runs only the lab's solution.
   await mkdir(join(folder, "unreadable", "empty"), { recursive: true });
   for (let student = 1; student <= count; student++) {
     const own = join(folder, "submissions", `student-${student}`);

@@ -1,8 +1,8 @@
 /**
- * `npm run bench -- cluster [--rounds N] [--quick]` measures a cluster of three ZooKeeper servers,
- * nimbus and two supervisors, with a classroom's timeouts: how fast it starts, takes a topology and replaces what dies,
- * what it costs when idle, and the throughput of two workers compared with two local processes.
- * It prints a table, the goals and one JSON object.
+ * `npm run bench -- cluster [--rounds N] [--quick]` measures a cluster of three ZooKeeper servers, nimbus and two
+ * supervisors, with the short classroom timeouts. It measures the times for startup, submission and failover, the idle
+ * resource usage, and the throughput of two workers compared with two local processes. It prints a table, the goals and
+ * one JSON object.
  */
 import { readFile } from "node:fs/promises";
 import { loadavg } from "node:os";
@@ -23,9 +23,9 @@ const { values } = parseArgs({
 const idleMs = values.quick ? 5000 : 30_000;
 const measureMs = values.quick ? 5000 : 15_000;
 const warmUpMs = values.quick ? 3000 : 6000;
-/** `nimbus.task.timeout.secs` of a classroom. */
+/** The classroom default of `nimbus.task.timeout.secs`. */
 const taskTimeoutSecs = 5;
-/** `nimbus.task.launch.secs` of a classroom. */
+/** The classroom default of `nimbus.task.launch.secs`. */
 const taskLaunchMs = 10_000;
 const goals: readonly (readonly [figure: string, goal: number, better: "less" | "more"])[] = [
   ["up until it takes a topology, s", 2.5, "less"],
@@ -65,7 +65,7 @@ async function measure(): Promise<Figures> {
   const startMs = performance.now();
   await lab.run("up", "--ports", "free");
   const figures: Figures = { "up until it takes a topology, s": (performance.now() - startMs) / 1000 };
-  // A cluster without DRPC has ZooKeeper, nimbus and supervisors.
+  // The DRPC server is excluded from the idle cost.
   const idle = await measureIdleCost(
     (await lab.processes()).filter(({ role }) => role !== "drpc"),
     idleMs,
@@ -78,7 +78,7 @@ async function measure(): Promise<Figures> {
   return figures;
 }
 
-/** Measures failover times. The recorded word count's files show when tuples are acked, and by which worker. */
+/** Measures failover times. The topology writes files that show when tuples are acked, and by which worker. */
 async function measureFailovers(lab: BenchCluster, figures: Figures): Promise<void> {
   const folder = join(lab.home, "records");
   const acks = join(folder, "acks-0");
@@ -97,7 +97,10 @@ async function measureFailovers(lab: BenchCluster, figures: Figures): Promise<vo
   await lab.run("kill", "recorded-word-count", "-w", "0");
 }
 
-/** Returns the worker that has spout task 0, which records its process, and everything on its node. */
+/**
+ * Finds the worker that runs spout task 0, using the pid that the task wrote to a file. Also returns all processes on
+ * that worker's node.
+ */
 async function findSpoutProcesses(
   lab: BenchCluster,
   folder: string,

@@ -29,7 +29,7 @@ export interface Snapshot {
 export class BenchCluster implements AsyncDisposable {
   readonly home: string;
   readonly #program: string;
-  /** An older storm-lab may lack the option that accepts the loss of states. */
+  /** The options that confirm `down`. An earlier build gets only `--yes`, as it may lack `--accept-state-loss`. */
   readonly #consent: readonly string[];
   readonly #keepsHome: boolean;
   #removed: Promise<void> | null = null;
@@ -145,7 +145,7 @@ export async function getFileSize(file: string): Promise<number> {
   return (await stat(file).catch(() => null))?.size ?? 0;
 }
 
-/** Measures all processes together: proportional and resident memory in MB, and the share of one core over a while. */
+/** Measures the total memory (PSS and RSS) of the processes, and their CPU usage during `forMs`. */
 export async function measureIdleCost(
   rows: readonly Pick<Row, "pid">[],
   forMs: number,

@@ -33,7 +33,7 @@ const rate = 20_000;
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const small = fileURLToPath(new URL("small-topology.ts", import.meta.url));
 const wordCount = fileURLToPath(new URL("../word-count/topology.ts", import.meta.url));
-/** Each key opens a view, whose name is then marked. */
+/** The keys to press, each with the text that appears once its view is open. */
 const keys = [
   ["2", "▸topologies"],
   ["9", "▸events"],

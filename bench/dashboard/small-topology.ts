@@ -1,4 +1,4 @@
-/** A small topology, of which a cluster runs many: it emits a number a second, acked. */
+/** A small topology that emits one acked number per second. The benchmark runs many copies of it. */
 import {
   BaseRichBolt,
   BaseRichSpout,

@@ -21,7 +21,7 @@ const { values } = parseArgs({
 const scale = values.quick ? 0.1 : 1;
 const exclamation = fileURLToPath(new URL("../../labs/06-drpc/solution/exclamation.ts", import.meta.url));
 const reach = fileURLToPath(new URL("../../labs/06-drpc/solution/reach-topology.ts", import.meta.url));
-/** The number of clients, and of the calls of all of them together. */
+/** The loads to measure: the number of clients, and the total number of calls. */
 const loads: ReadonlyArray<readonly [clients: number, calls: number]> = [
   [1, 20_000 * scale],
   [32, 200_000 * scale],

@@ -1,6 +1,6 @@
 /**
- * Answers calls of `exclamation` without a topology. Calls are pushed to it, or it polls like Storm's spout.
- * Arguments: port, way.
+ * Answers DRPC calls of `exclamation` without a topology. The first argument is the server's port. The second selects
+ * whether the server pushes the calls, or this program polls like Storm's spout.
  */
 
 import { connectThrift } from "../../src/network/rpc/index.ts";

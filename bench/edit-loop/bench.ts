@@ -1,8 +1,8 @@
 /**
- * `npm run bench -- edit-loop [--before CHECKOUT] [--rounds N] [--only WORD]` measures the time from a saved change
- * to the new result in a terminal: with `storm-lab dev`, and with the commands that one types without it.
- * `--before` names a built checkout that runs those commands, on a cluster of its own. Nobody's typing is counted.
- * It needs Java 17 and Maven.
+ * `npm run bench -- edit-loop [--before CHECKOUT] [--rounds N] [--only WORD]` measures the time from saving a change to
+ * seeing the new result in a terminal. It compares `storm-lab dev` with the equivalent manual commands, excluding the
+ * time to type them. `--before` selects a built checkout that runs the manual commands on a separate cluster. It needs
+ * Java 17 and Maven.
  */
 import { copyFile, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ import { Terminal } from "./terminal.ts";
 
 interface Case {
   readonly title: string;
-  /** The highest ratio of `dev` to the typed commands. */
+  /** The maximum acceptable ratio of the time with `dev` to the time with manual commands. */
   readonly goal: number;
   readonly file: string;
   readonly write: (text: string) => string;

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- executable [--baseline COMMIT] [--rounds N]` shows the size of the single executable, and the
- * processor time of its `status` in turns with an earlier commit. Both ask the same cluster on this machine.
+ * `npm run bench -- executable [--baseline COMMIT] [--rounds N]` compares the single executable with that of an earlier
+ * commit: its size, and the CPU time of `storm-lab status`. Both builds query the same local cluster.
  */
 import { execFileSync } from "node:child_process";
 import { statSync } from "node:fs";
@@ -15,7 +15,7 @@ const { values } = parseArgs({
   allowPositionals: true,
   options: { baseline: { type: "string", default: "eb3eacc05" }, rounds: { type: "string", default: "7" } },
 });
-/** The kernel counts in steps of 10 ms, so a round has several runs. */
+/** The runs per round. One run is too short to measure, because Linux counts CPU time in steps of 10 ms. */
 const runs = 5;
 
 const before = { program: buildExecutable(fileURLToPath(buildCommit(values.baseline))), timesMs: [] as number[] };

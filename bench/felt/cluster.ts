@@ -6,7 +6,7 @@ import { BenchCluster, measureIdleCost, waitForGrowth } from "../cluster/lab.ts"
 import type { Figures } from "../comparison.ts";
 import { readChildrenCpuSeconds } from "../processes.ts";
 
-/** Linux counts processor time in steps of 10 ms. */
+/** How often each command runs. One run is too short to measure, because Linux counts CPU time in 10 ms steps. */
 const commandRuns = 10;
 /** V8 releases the memory used during startup after about 30 seconds. */
 const idleAfterMs = 45_000;
@@ -40,7 +40,7 @@ export async function measureStart(root: string): Promise<Figures> {
     waitForGrowth(join(folder, "acks-0"), 0, startMs),
     cluster.run("submit", recorded, "--folder", folder, "--sentences", "1000000", "--rate", "500"),
   ]);
-  // A daemon saves its code cache after five seconds, and a student's cluster lives longer than that.
+  // Wait until the daemons have saved their code caches (after five seconds), as they would in real use.
   await sleep(6000);
   return { "up, s": (startMs - upStartMs) / 1000, "submit to the first acked tuple, s": ackedMs / 1000 };
 }

@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- growth [--rounds N] [--only NAME] [--write]` measures what more executors, tasks, components,
- * workers and topologies cost. Each step runs in its own process, and the steps of a part take turns; medians count.
- * `--write` draws them into docs/growth/NAME.svg.
+ * `npm run bench -- growth [--rounds N] [--only NAME] [--write]` measures how cost grows with the number of executors,
+ * tasks, components, workers and topologies. Each size is measured in its own process, once per round, and the median
+ * is reported. `--write` plots the results in docs/growth/NAME.svg.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,4 @@
-/** Runs one step of one part: `node bench/growth/case.ts PART STEP`. */
+/** Measures one part of the growth benchmark at one size: `node bench/growth/case.ts PART STEP`. */
 import { parts } from "./parts.ts";
 
 const [name = "", step = "1"] = process.argv.slice(2);

@@ -41,7 +41,7 @@ class PassBolt extends BaseBasicBolt {
   }
 }
 
-/** `executors` and `tasks`: those of each bolt. */
+/** Builds the topology. The options `executors` and `tasks` apply to each bolt. */
 export default function line(args: readonly string[]): TopologyDefinition {
   const one = { type: "string", default: "1" } as const;
   const { values } = parseArgs({

@@ -8,7 +8,7 @@ import { topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { getTiming, SimulatedCluster, slotPorts } from "../../src/teaching/simulation/index.ts";
 import smallTopology from "../dashboard/small-topology.ts";
 
-/** In virtual time. */
+/** The time limit of the simulation, in virtual time. */
 const deadlineMs = 3_600_000;
 /** How many topologies are submitted at the same time. */
 const submitters = 32;

@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- hosts [--baseline COMMIT] [--rounds N]` runs a word count with two workers on SSH hosts, in turns
- * with an earlier commit, and with two workers on one machine, with and without the proxy in front of ZeroMQ. It needs
- * what `npm test -- --kinds hosts` needs.
+ * `npm run bench -- hosts [--baseline COMMIT] [--rounds N]` measures a word count with two workers. On SSH hosts, it
+ * compares this build with an earlier commit. On one machine, it compares ZeroMQ with and without the proxy. Its
+ * requirements are the same as for `npm test -- --kinds hosts`.
  */
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -26,10 +26,7 @@ const measureMs = 10_000;
 interface Case {
   readonly name: string;
   readonly program: string;
-  /**
-   * The hosts of the cluster, by their index, or empty if it runs on this machine, where ZeroMQ listens on loopback
-   * without a proxy.
-   */
+  /** The indexes of the cluster's SSH hosts. Empty for a local cluster, which uses ZeroMQ without a proxy. */
   readonly hosts: readonly number[];
 }
 

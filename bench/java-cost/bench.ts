@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- java-cost [--baseline COMMIT] [--rounds N] [--only classroom,speed,dev,late]` measures what Java
- * topologies cost, beside an earlier commit. The builds take turns, except in `late`. It needs a JDK, Maven, Redis,
- * MariaDB, and the services' ports.
+ * `npm run bench -- java-cost [--baseline COMMIT] [--rounds N] [--only classroom,speed,dev,late]` measures the resource
+ * usage of Java topologies, compared with an earlier commit. The builds take turns, except in `late`. It needs a JDK,
+ * Maven, Redis, MariaDB, and the services' ports.
  *
  * Each build keeps its jars and class archives in the system's temporary folder. They are made first if they are
  * missing, or if the commit changes the Java classes. `--only warm` does nothing else.
@@ -31,7 +31,7 @@ const { values } = parseArgs({
 const rounds = Number(values.rounds);
 
 print(describeMachine());
-// Java sizes its heap as on a student's virtual machine.
+// Make the JVM size its heap as if it ran on a student's virtual machine with 2 GB of memory.
 process.env.JDK_JAVA_OPTIONS = "-XX:MaxRAM=2g";
 const before = await prepareSide(fileURLToPath(buildCommit(values.baseline)), values.baseline);
 const now = await prepareSide(checkout, "HEAD");

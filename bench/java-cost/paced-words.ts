@@ -38,7 +38,7 @@ export async function submitWords(cluster: BenchCluster, workers: number) {
   return {
     submitCpuSeconds,
     setPace,
-    /** Returns the result of `measure`, with the lines that were acked each second meanwhile. */
+    /** Runs `measure` while the spout emits at `pace`, and adds the acked lines per second to its result. */
     measureAt: async <Result>(pace: Pace, measure: () => Promise<Result>) => {
       const before = await setPace(pace);
       const result = await measure();

@@ -108,7 +108,10 @@ export async function measureDev({ root, home }: Side, rounds: number): Promise<
   return figures;
 }
 
-/** Downloads the jars, and lets each kind of JVM make its class archive. The second pass publishes the archives. */
+/**
+ * Downloads the jars, and runs each kind of JVM twice: the first run writes its class data sharing archive, and the
+ * second puts the archive into use.
+ */
 export async function warmUp(side: Side): Promise<void> {
   const { root, home } = side;
   for (const isFirst of [true, false]) {

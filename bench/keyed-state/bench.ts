@@ -1,6 +1,7 @@
 /**
  * `npm run bench -- keyed-state [NAME …] [--before COMMIT] [--rounds N] [--quick]` measures the processor time of large
- * keyed states beside an earlier commit, in turns. A wrong count fails the run. `--quick` has a tenth of the keys.
+ * keyed states in this build and an earlier commit, alternately. A wrong count fails the run. `--quick` uses a tenth of
+ * the keys.
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

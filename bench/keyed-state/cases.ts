@@ -10,7 +10,7 @@ export interface Side {
   readonly warmUpUnits: number;
   /** The work of one turn, for each of the case's figures. */
   readonly turnUnits: readonly number[];
-  /** Limits the rounds of a side that takes long. */
+  /** The maximum number of rounds, for a side that is slow to measure. */
   readonly roundsMax?: number;
   /** The maximum acceptable ratio to the first side. */
   readonly ratioMax?: number;

@@ -50,8 +50,8 @@ export class LocalProcess implements Disposable {
   }
 
   /**
-   * Only for Trident. Kills all processes, starts them again, and returns the milliseconds until the
-   * slower state has loaded.
+   * Kills and restarts all processes, and returns the longest time that a task took to load its state, in milliseconds.
+   * Only for Trident.
    */
   async reload(): Promise<number> {
     const exited = once(this.#child, "exit");

@@ -19,16 +19,16 @@ export type Options<Kind extends Workload["kind"] = Workload["kind"]> = Workload
   readonly folder: string;
 };
 
-/** The sentences of both spout tasks in one batch. Trident's work comes in multiples of it. */
+/** The sentences per batch, over both spout tasks. A Trident workload must be a multiple of this number. */
 export const batchSentences = 20_000;
-/** A window slides by this many tuples. The work of a window comes in multiples of it. */
+/** The number of tuples by which a window slides. A window workload must be a multiple of this number. */
 export const windowSlide = 100;
 
 /** The request types. `work` gets one response; the others get one from each stateful task. */
 export interface Requests {
   readonly work: { readonly units: number };
   readonly load: null;
-  /** `units` is all work so far. */
+  /** `units` is the total number of work units requested so far. */
   readonly check: { readonly units: number };
 }
 

@@ -133,7 +133,10 @@ class RefusingBolt extends BaseStatefulBolt<Numbers> {
     this.refuses = true;
   }
 
-  /** The tuple is never acked or failed here, so its failure can only come from the other bolt, after its rollback. */
+  /**
+   * Fails the checkpoint without acking or failing the tuple. The spout therefore sees the tuple fail only after the
+   * upstream bolt has rolled back.
+   */
   override prePrepare(): void {
     if (!this.refuses) return;
     this.refuses = false;

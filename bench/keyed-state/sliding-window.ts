@@ -20,7 +20,7 @@ import { onRequest, registerProcess } from "./messages.ts";
 import { type Options, type Tally, windowSlide } from "./options.ts";
 import { addToTally } from "./tally.ts";
 
-/** The keys of this tally are the full windows. All tasks are in one thread. */
+/** Tallies each full window as one key. A module variable is enough, because all tasks run in one thread. */
 const tally: Tally = { right: 0, numbers: 0 };
 let windows = 0;
 
@@ -106,7 +106,7 @@ class SumBolt extends BaseWindowedBolt {
     for (const tuple of window.getNew()) this.sum += tuple.getNumber(0);
     for (const tuple of window.getExpired()) this.sum -= tuple.getNumber(0);
     this.tuples += windowSlide;
-    // Results of a window that is not full yet would take most of the benchmark's time.
+    // Skip windows that are not full yet, because their results would take most of the benchmark's time.
     if (this.tuples < this.options.length) return;
     if (this.options.anchors === "new") this.collector.emit(window.getNew(), [this.sum]);
     else this.collector.emit([this.sum]);

@@ -75,7 +75,7 @@ function createCheckedFactory({ folder, keys, state: kind }: Options<"trident">)
       const ms = performance.now() - startMs;
       onRequest(folder, context, "load", (_request, answer) => answer({ ms }));
       onRequest(folder, context, "check", async ({ units }, answer) => {
-        // With rows, each task sees the whole database, so each checks a share of it.
+        // With the `rows` state, all tasks share one database, so they divide the keys to check among them.
         const share = kind === "rows" ? { first: context.thisTaskIndex, step: tasks } : { first: 0, step: 1 };
         answer(await tallyCounts(state, keys, Math.round(units * wordsPerSentence), share));
       });

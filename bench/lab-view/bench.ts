@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- lab-view [--rounds N] [--before COMMIT]` measures the time from `n` on a passed step to the next
- * step's text in the dashboard, in turns with an earlier commit. Each build has its own cluster, and does lab 1.
+ * `npm run bench -- lab-view [--rounds N] [--before COMMIT]` measures how long the dashboard takes to show a lab's next
+ * step after the user presses `n`. This build and an earlier commit alternate, each running lab 1 on its own cluster.
  */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

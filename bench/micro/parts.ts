@@ -8,7 +8,7 @@ import { StreamInfo } from "../../src/storm/executor/plan.ts";
 /** The number of operations of most cases. */
 export const batch = 1024;
 
-/** Made from bytes, like text from a socket: V8 treats literals specially. */
+/** Test words. They are decoded from bytes, like text from a socket, because V8 optimizes string literals. */
 export const words: readonly string[] = Array.from({ length: batch }, (_, index) =>
   Buffer.from(`word-${index}`).toString("latin1"),
 );
@@ -32,7 +32,7 @@ export function stream(index: number, streamId: string, fields: number): StreamI
   return new StreamInfo(index, "component", streamId, names, false);
 }
 
-/** Returns as many ids as a batch has operations, as pairs of halves. */
+/** Returns one 64-bit id for each operation of a batch, as its high and low 32 bits. */
 export function createIdBatch(): ReadonlyArray<readonly [hi: number, lo: number]> {
   const ids = createIds();
   return words.map(() => {

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- part-labs` does labs 15 and 16 in a pseudo-terminal. It measures the time from `lab start` to the
- * first failing run, and from a save to its result. The saves are the lab's typical mistakes, each in its own world.
+ * first failing run, and from a save to its result. Each save contains one of the lab's typical mistakes.
  */
 import { globSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";

@@ -104,8 +104,8 @@ export class ApacheStorm implements ComparedCluster {
     for (const server of zooKeeper.servers) server.start();
     await Promise.all(zooKeeper.servers.map((server) => server.waitUntilServing()));
     const leads = this.#startDaemon("nimbus", commands.nimbus, /gained leadership/);
-    // Storm's own DRPC program is in no registry. This runs the same services without the HTTP port.
-    // It prints nothing when it is ready.
+    // The jar with Storm's DRPC daemon is in no registry. StockServer runs the same services without the HTTP port, and
+    // prints nothing when it is ready.
     const [program = "", ...args] = commands.submit(jar, "StockServer", callPorts.map(String));
     spawn(program, args, { cwd: folder, stdio: "ignore" });
     await Promise.all([leads, this.#startDaemon("supervisor", commands.supervisor, /Starting supervisor with id/)]);

@@ -50,7 +50,7 @@ const topologies = suites.flatMap((suite) => suite.topologyCases).filter(isSelec
 const others = suites.flatMap((suite) => suite.otherCases).filter(isSelected);
 const scale = values.quick ? 0.3 : 1;
 const measureMs = peer.measureMs * scale;
-/** Seen on two quiet cores: V8 has compiled the hot code after a few seconds. */
+/** The time that V8 needs to compile the hot code, as observed on two idle cores. */
 const nodeWarmUpMs = 3500;
 const getWarmUpMs = (column: Column) => (column === "storm-lab" ? nodeWarmUpMs : peer.warmUpMs) * scale;
 
@@ -105,7 +105,7 @@ async function compare(): Promise<void> {
   const clusters = { ours: await prepare("storm-lab", true), theirs: await prepare(peerColumn) };
   const getCluster = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
   const selected = suites.filter(hasSelectedCase);
-  // Local suites come first, so that no daemons run beside them.
+  // Local suites run first, so that no daemons compete with them for the CPU.
   for (const suite of selected.filter(({ isLocal }) => isLocal)) await measureSuite(suite, getCluster);
   if (selected.every(({ isLocal }) => isLocal)) return;
   await clusters.ours.start();
@@ -202,7 +202,7 @@ function listColumns({ tuned }: TopologyCase): Column[] {
 
 function listContestants(each: TopologyCase, getCluster: (column: Column) => ComparedCluster): Contestant[] {
   const { topology, perTuple, tuned = {} } = each;
-  // storm-lab starts last, since it starts fastest, and the others wait for it.
+  // Start storm-lab last, because it starts fastest, so the other sides wait the least.
   return listColumns(each)
     .reverse()
     .map((column) => ({

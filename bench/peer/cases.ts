@@ -29,7 +29,7 @@ export interface TopologyCase extends Case {
   readonly hasClassroomPace?: true;
   /** A different topology and configuration for the peer, in both its default and tuned runs. */
   readonly peer?: { readonly topology: Topology; readonly conf: Arena["conf"] };
-  /** The peer's best settings for this case. Without them its third column stays empty. */
+  /** The peer's best settings for this case. If omitted, the report's "tuned" column stays empty. */
   readonly tuned?: Arena["conf"];
 }
 
@@ -37,7 +37,7 @@ export interface TopologyCase extends Case {
 export interface OtherCase extends Case {
   /** Default: both sides with their defaults. */
   readonly sides?: readonly Column[];
-  /** Limits the rounds of a case that takes long. */
+  /** The maximum number of rounds, for a case that is slow to measure. */
   readonly roundsMax?: number;
   measure(arena: Arena): Promise<Measurement>;
 }
@@ -45,7 +45,7 @@ export interface OtherCase extends Case {
 const atMost = (ratio: number) => ({ sign: "≤", ratio }) as const;
 const atLeast = (ratio: number) => ({ sign: "≥", ratio }) as const;
 
-/** Source: Storm, Performance Tuning. */
+/** The settings that Storm's "Performance Tuning" guide recommends for throughput. */
 const forThroughput = {
   "topology.producer.batch.size": 100,
   "topology.transfer.batch.size": 100,
@@ -150,7 +150,7 @@ function compute(executors: number): TopologyCase {
   };
 }
 
-/** Uses Trident, with the counts in memory. */
+/** Creates a case that counts words with Trident, and keeps the counts in memory. */
 function exactlyOnceCase(workers: number): TopologyCase {
   return {
     name: `exactly once, ${formatWorkers(workers)}`,

@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import type { TopologyOptions } from "./options.ts";
 
 export interface ClusterProcess {
-  /** zookeeper, nimbus, supervisor, worker … */
+  /** The process's role, such as `zookeeper`, `nimbus`, `supervisor` or `worker`. */
   readonly role: string;
   readonly pid: number;
 }

@@ -62,7 +62,7 @@ export class RowSpout extends BaseRichSpout {
     this.meter.recordAck(messageId as number);
   }
 
-  /** Tuples that were missed while the process was stopped are not emitted later. */
+  /** Returns whether the next tuple is due. After the process was suspended, the spout does not catch up. */
   private isDue(rate: number): boolean {
     const dueMs = this.startMs + (this.emitted / rate) * 1000;
     const lateMs = performance.now() - dueMs;
@@ -83,7 +83,7 @@ export class RowSpout extends BaseRichSpout {
   }
 }
 
-/** The tuples use all streams in turn. */
+/** Emits to its streams in round-robin order. */
 export class StreamsSpout extends RowSpout {
   static readonly streams: readonly string[] = Array.from({ length: 100 }, (_, index) => `stream-${index}`);
 

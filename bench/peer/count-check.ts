@@ -22,7 +22,7 @@ export async function checkCounts({ folder, shape, acked }: TopologyOptions, own
   await ask("stop");
   await waitUntil(`all that ${owner} has emitted to be counted`, async () => {
     const ranges = await readRanges();
-    // A spout's meter counts sentences, and a sink's counts words.
+    // With acking, progress is measured in sentences at the spout. Otherwise it is measured in words at the sink.
     const due = sum(
       sentences.map((words, row) => countEmits(ranges, row, sentences.length) * (acked ? 1 : words.length)),
     );

@@ -138,7 +138,7 @@ function createRestartSettings(jobManagerPort: number): Record<string, unknown> 
     "jobmanager.rpc.port": jobManagerPort,
     "taskmanager.host": host,
     "taskmanager.numberOfTaskSlots": 2,
-    // The JobManager then sees at once that the new TaskManager replaces the old one.
+    // With a fixed id, the JobManager sees immediately that a new TaskManager replaces the old one.
     "taskmanager.resource-id": "taskmanager",
     // The TaskManager may be ready before the JobManager. Flink's default is to try again after ten seconds.
     "cluster.registration.error-delay": "200 ms",
@@ -163,7 +163,7 @@ function createSettings({ name, folder, shape, conf }: TopologyOptions): Record<
     "execution.checkpointing.dir": pathToFileURL(join(folder, "checkpoints")).href,
     // A restart would silently distort the figures.
     "restart-strategy.type": "none",
-    // The JVM is suspended between its turns.
+    // The timeout is long because the JVM is suspended while the other side is measured.
     "heartbeat.timeout": `${timeoutMs} ms`,
     "pekko.ask.timeout": `${timeoutMs} ms`,
     "jobmanager.bind-host": host,

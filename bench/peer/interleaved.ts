@@ -41,9 +41,8 @@ const settleMs = 1200;
 type Measurements = ReadonlyMap<Column, readonly Measurement[]>;
 
 /**
- * Returns the measurements of each case and round. A contestant that the next case has, too, is not started again.
- * Throws a `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless.
- * Throws for a wrong count, too.
+ * Returns the measurements of each case and round. A contestant keeps running if the next case also uses it. Throws a
+ * `WorkerEndedError` if a worker exits, because that invalidates its side's figures. Also throws if a count is wrong.
  */
 export async function measureInterleaved(
   cases: readonly (readonly Contestant[])[],

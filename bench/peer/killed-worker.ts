@@ -14,7 +14,10 @@ import { signalProcesses } from "./worker-processes.ts";
 const wordsBeforeKill = 2_000_000;
 const wordsAfterKill = 1_000_000;
 
-/** Measures from the kill until the new worker counts. The cluster has its default pace. Throws for a wrong count. */
+/**
+ * Measures the time from the kill until the new worker counts words, with the cluster's default timeouts. Throws if a
+ * count is wrong.
+ */
 export async function measureKilledWorker(arena: Arena, topology: Topology): Promise<Measurement> {
   const options = await createOptions(arena, topology);
   const owner = `${options.name} on ${arena.column}`;
@@ -35,7 +38,7 @@ export async function measureKilledWorker(arena: Arena, topology: Topology): Pro
   return { figures: { "recovery, s": seconds }, processes: [] };
 }
 
-/** A spout's meter counts sentences, and a sink's counts words. */
+/** Returns the words processed so far. With acking, they are derived from the spout's count of sentences. */
 async function countWords({ folder, acked }: TopologyOptions): Promise<number> {
   const meters = await readMeters(folder, acked ? "spout" : "sink");
   return [...meters.values()].reduce((sum, { count }) => sum + count, 0) * (acked ? wordsPerSentence : 1);

@@ -15,7 +15,7 @@ import { signalProcesses } from "./worker-processes.ts";
 /** The environment and durations of a measurement. */
 export interface Arena {
   readonly column: Column;
-  /** A cluster without a topology. It runs, unless the suite is local. */
+  /** The cluster to measure, without a topology. It is already running, unless the suite is local. */
   readonly side: ComparedCluster;
   /** The peer's cluster, whichever side is measured. */
   readonly peer: ComparedCluster;
@@ -83,7 +83,7 @@ export async function measureRecovery(arena: Arena, side: ComparedCluster): Prom
 export async function measureJar(arena: Arena): Promise<Measurement> {
   const { side, warmUpMs } = arena;
   const topology: Topology = { ...slowWords, isJar: true };
-  // A cluster's first jar also fetches Apache Storm, or warms up Apache's daemons.
+  // Discard the first submission, because it also downloads Apache Storm or warms up Apache's daemons.
   if (!hadJar.has(side)) await measureSubmit(arena, topology);
   hadJar.add(side);
   const options = await createOptions(arena, topology);
@@ -99,7 +99,7 @@ export async function measureJar(arena: Arena): Promise<Measurement> {
 
 const hadJar = new WeakSet<ComparedCluster>();
 
-/** Returns the seconds until a new worker has acked a tuple. Then the topology is killed, too. */
+/** Kills the workers, and returns the seconds until a new worker acks a tuple. Finally kills the topology. */
 async function killWorkers(side: ComparedCluster, options: TopologyOptions): Promise<number> {
   const workers = (await side.processes()).filter(({ role }) => role === "worker");
   const killMs = Date.now();

@@ -6,7 +6,7 @@ import { type Buckets, bucketCount, toBucket } from "./buckets.ts";
 export interface Reading {
   /** The time on a clock of the task's process. */
   readonly atMs: number;
-  /** When the task first counted something: milliseconds since 1970; 0: not yet. */
+  /** The time of the task's first count, in milliseconds since the epoch, or 0 if it has counted nothing yet. */
   readonly firstMs: number;
   readonly count: number;
   /** Complete latencies, by index of their bucket. */

@@ -11,7 +11,7 @@ import { type Columns, flinkColumns, stormColumns } from "./report.ts";
 import { windowCases, windowNotes } from "./windows/cases.ts";
 import { yardsticks } from "./yardsticks.ts";
 
-/** Cases that have one section of bench/RESULTS.md. */
+/** A group of cases whose results form one section of bench/RESULTS.md. */
 export interface Suite {
   /** The value of `--suite`. */
   readonly name: string;
@@ -56,7 +56,7 @@ export const peers: Readonly<Record<string, Peer>> = {
         ],
       },
     ],
-    // Seen on two quiet cores: the JVM has compiled Storm's hot code after half a minute.
+    // On two idle cores, the JVM took half a minute to compile Storm's hot code.
     warmUpMs: 30_000,
     measureMs: 4000,
     topologySeconds: 40,
@@ -93,7 +93,7 @@ export const peers: Readonly<Record<string, Peer>> = {
         roundSeconds: 16,
       },
     ],
-    // These keep the word counts at about ten minutes. A turn still spans three checkpoints.
+    // With these durations, the word counts take about ten minutes, and each turn still spans three checkpoints.
     warmUpMs: 20_000,
     measureMs: 3000,
     topologySeconds: 40,

@@ -24,7 +24,7 @@ export function createSentences(shape: Shape): readonly string[] {
   return shape === "distinct" ? createDistinctSentences(listWordNumbers()) : sentences;
 }
 
-/** Every text is made from bytes, like the sentences of ./word-count; the reason is explained there. */
+/** Converts texts to rows, decoding each from bytes. See bench/word-count/sentences.ts for the reason. */
 function toRows(texts: readonly string[]): Rows {
   const fresh = texts.map((text) => Buffer.from(text).toString("latin1"));
   return (index) => [fresh[index % fresh.length]];
@@ -40,7 +40,7 @@ function listWordNumbers(): Int32Array {
   return new Int32Array(distinctWords).map((_, index) => index);
 }
 
-/** The sentences have as many words as the five usual ones, but each word occurs once. */
+/** Creates sentences of the same lengths as the five standard sentences, using each of `words` once. */
 function createDistinctSentences(words: Int32Array): string[] {
   const lengths = sentences.map((text) => text.split(" ").length);
   const texts: string[] = [];
@@ -52,7 +52,8 @@ function createDistinctSentences(words: Int32Array): string[] {
 }
 
 /**
- * Shuffles as Fisher and Yates do, with the generator of Park and Miller. java/sentences.java makes the same orders.
+ * Creates sentences with shuffled words (Fisher-Yates shuffle, Park-Miller generator). java/sentences.java produces the
+ * same orders.
  */
 function createScatteredSentences(): string[] {
   const words = listWordNumbers();

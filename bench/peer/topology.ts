@@ -34,7 +34,7 @@ export default function peerTopology([text = ""]: readonly string[]): TopologyDe
   const conf = new Config().setNumWorkers(options.workers);
   if (options.acked) conf.setMaxSpoutPending(maxPending);
   else conf.setNumAckers(0);
-  // This many batches may be open, and each begins right after the one before it.
+  // In Trident, the pending limit counts batches. The 1 ms interval starts batches without a pause.
   if (isTrident(options)) conf.setMaxSpoutPending(batchesPending).put("topology.trident.batch.emit.interval.millis", 1);
   for (const [key, value] of Object.entries(options.conf)) conf.put(key, value);
   return { name: options.name, conf, topology: buildTopology(options) };

@@ -2,7 +2,10 @@
 import * as trident from "storm-lab/trident";
 import type { TridentState } from "./options.ts";
 
-/** The classes are not imported by name, since an earlier commit without the changelog loads this file, too. */
+/**
+ * Creates the state factory. It avoids named imports of the state classes, because this file also runs on an earlier
+ * commit that has no changelog state.
+ */
 export function createCountsFactory(
   state: TridentState,
   folder: string,

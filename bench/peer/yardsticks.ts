@@ -28,7 +28,7 @@ function loopCase(name: string, run: (ms: number) => number): OtherCase {
   return { name, sides: ["storm-lab"], lines: [{ figure: "1000/s" }], measure };
 }
 
-/** Uses a case of `npm run bench -- micro`. */
+/** Creates a case that runs the micro benchmark named `of` (see `npm run bench -- micro`). */
 function microCase(name: string, of: string): OtherCase {
   const script = new URL("../micro/case.ts", import.meta.url);
   const measure = async () => {

@@ -26,7 +26,7 @@ const lengthMs = 1000;
 const requestRecords = 2000;
 const windows = Math.round((Number(values.millions) * 1e6) / adRate);
 const records = windows * adRate;
-/** The events of the last window only close the one before it. */
+/** The end of the last measured window. One more window of events follows, so that this window closes. */
 const lastEndMs = baseMs + (windows - 1) * lengthMs;
 
 print(describeMachine());
@@ -62,7 +62,7 @@ for (const [figure, unit] of [
   print(`| ${unit} | ${now} | ${before} | ${(now / before).toFixed(2)} |`);
 }
 
-/** The producer of the comparison with Flink is quicker, but needs Flink's jars. */
+/** Writes the events to Kafka. The producer in bench/peer is faster, but it needs Flink's jars. */
 async function writeEvents({ broker, topic }: Topic): Promise<void> {
   await using clients = new AsyncDisposableStack();
   const admin = clients.adopt(new Admin({ clientId: "bench", bootstrapBrokers: [broker] }), (each) => each.close());

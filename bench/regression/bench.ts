@@ -20,7 +20,7 @@ interface Case {
 
 interface Baseline {
   readonly commit: string;
-  /** The commits of the cases that are newer than `commit`. */
+  /** Separate baseline commits for cases that were added after `commit`, by case name. */
   readonly cases?: Readonly<Record<string, string>>;
 }
 
@@ -30,7 +30,7 @@ const cases: Readonly<Record<string, Case>> = {
   "two processes": { args: ["2"] },
   "two processes, acked": { args: ["2", "--acked"] },
   "two processes, Trident": { args: ["2", "--trident"] },
-  // A turn needs a dozen of these batches.
+  // These batches are slow, so the turn is longer. It must span about a dozen batches.
   "a million keys": { args: ["2", "--trident", "--million"], turnMs: 400 },
 };
 const turns = 9;
@@ -84,7 +84,7 @@ async function measurePair({ args, turnMs = 200 }: Case, baselineScript: URL): P
   return median(ratios);
 }
 
-/** Older commits have the file in another folder. */
+/** Finds endless.ts in a checkout. Older commits keep it in a different folder. */
 function findEndless(checkout: URL): URL {
   const file = new URL("bench/regression/endless.ts", checkout);
   return existsSync(file) ? file : new URL("bench/check/endless.ts", checkout);

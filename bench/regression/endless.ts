@@ -1,6 +1,6 @@
 /**
- * A case of the check: an endless word count that answers each message with a count of finished work.
- * Arguments: workers, then `--trident` for the word count in Trident, and the arguments of the topology.
+ * The workload of the regression check: an endless word count that reports its progress on request. The arguments are
+ * the number of workers, optionally `--trident`, and the topology's arguments.
  */
 import type { TopologyReport } from "../../src/storm/local/index.ts";
 import { countSentences, withTopology } from "../word-count/cases.ts";
@@ -19,13 +19,13 @@ await withTopology(isTrident ? "trident-topology.ts" : "topology.ts", Number(wor
 process.exit();
 
 /**
- * An earlier commit counts with its own copy of this function.
- * So the unit of a case must stay, or the case needs a new baseline.
+ * Returns the units of work done so far. The baseline commit runs its own copy of this function, so changing a case's
+ * unit requires a new baseline.
  */
 function countWork(report: TopologyReport): number | undefined {
   if (!isTrident) return countSentences(report, args);
-  // Large batches send their keys in chunks, so the last bolt's tuples depend on the build.
-  // The coordinator emits the same for each batch.
+  // Count the coordinator's tuples, whose number per batch is fixed. The last bolt's tuple count differs between
+  // builds, because large batches pack many keys into one tuple.
   if (args.includes("--million")) return report.components["$mastercoord-bg0"]?.emitted;
   // Trident combines the words of a batch, so its last bolt gets the same number of tuples for each batch.
   return report.components["b-1-count"]?.executed;

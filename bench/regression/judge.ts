@@ -2,7 +2,7 @@
 
 /** The fraction of the baseline's speed below which a pair counts as slow. Noise is smaller; see bench/RESULTS.md. */
 const ratioMin = 0.9;
-/** The majority of five pairs decides, because JIT output varies between processes. */
+/** The number of paired runs, out of five, that must agree. One is not enough, because JIT output varies. */
 const majority = 3;
 
 export interface Verdict {

@@ -22,7 +22,7 @@ export class Rival implements Disposable {
     this.#child = child;
   }
 
-  /** Runs for `warmUpMs`, then stops. */
+  /** Starts the process, lets it run for `warmUpMs`, and suspends it. */
   static async start(script: URL, args: readonly string[], warmUpMs: number): Promise<Rival> {
     const nodeArgs = ["--conditions=storm-lab-source", fileURLToPath(script), ...args];
     // The child has its own process group, so that a signal reaches its workers, too.

@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- stored-results [--rounds N] [--keys N] [--seconds N]` measures what an open page
- * costs a topology that writes to a Redis with a million keys. Periods with and without the page's requests take turns.
- * It fails if they cost more than 5 % of the rate. It needs redis-server, and port 6379 must be free.
+ * `npm run bench -- stored-results [--rounds N] [--keys N] [--seconds N]` measures how much an open web page slows down
+ * a topology that writes to a Redis with a million keys. Periods with and without the page's requests take turns. It
+ * fails if they cost more than 5 % of the rate. It needs redis-server, and port 6379 must be free.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,4 @@
-/** Writes into one hash of the cluster's Redis, as fast as that acks. */
+/** Writes to one hash in the cluster's Redis, as fast as Redis accepts the writes. */
 import {
   BaseRichSpout,
   type Conf,

@@ -1,9 +1,10 @@
 /**
- * `npm run bench -- watching [--rounds N]` measures what watching costs an acked word count on one worker: metrics and
- * curves, and traces of one tuple in a thousand. A machine's speed changes by more than that from second to second.
- * So all cases run at the same time, and the figure is sentences for each second of processor time.
- * Each round has new workers, since no two compile to the same code.
- * With two workers, the changing size of their frames would hide the cost.
+ * `npm run bench -- watching [--rounds N]` measures the overhead of monitoring on an acked word count: metrics, charts,
+ * and tracing one tuple in a thousand.
+ *
+ * The overhead is smaller than the fluctuation of a machine's speed, so all cases run at the same time and are compared
+ * in sentences per CPU second. Each round starts new workers, because JIT output varies between processes. Each case
+ * has one worker, because varying frame sizes between workers would hide the overhead.
  */
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";

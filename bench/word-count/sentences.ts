@@ -8,8 +8,8 @@ const literals = [
 ];
 
 /**
- * Made from bytes, like lines from a file or a socket. V8 caches the splitting of literals, which would skip the work
- * that is measured.
+ * The sentences, decoded from bytes like lines from a file or a socket. With string literals, V8 would cache the result
+ * of `split` and skip the work that is measured.
  */
 export const sentences: readonly string[] = literals.map((text) => Buffer.from(text).toString("latin1"));
 
@@ -21,8 +21,8 @@ const reversedPrefix = Buffer.from(" word").reverse();
 const zeroCode = "0".charCodeAt(0);
 
 /**
- * Returns a function that makes the sentence of a row. The words are word0, word1 and so on, and begin again after
- * `words` words. The sentences are as long as the five, and none is kept, so they need no memory.
+ * Returns a function that generates the sentence for a row number. The words are word0, word1 and so on, and repeat
+ * after `words` words. The sentences have the same lengths as the five standard ones. They are not cached.
  */
 export function createNumberedSentences(words: number): (row: number) => string {
   const bytes = Buffer.alloc(256);

@@ -16,7 +16,7 @@ import { sentences } from "./sentences.ts";
 
 interface SpoutOptions {
   readonly acked: boolean;
-  /** Sentences a second; 0: as many as the topology takes. */
+  /** Sentences per second, or 0 for no limit. */
   readonly rate: number;
 }
 

@@ -37,7 +37,7 @@ class SentenceBatchSpout implements ITridentSpout<null> {
   }
 }
 
-/** Each word comes once in a million. */
+/** Emits sentences that cycle through a million distinct words. */
 class NumberedBatchSpout extends SentenceBatchSpout {
   override getEmitter(_streamId: string, _conf: unknown, { thisTaskIndex }: TopologyContext): Emitter<null> {
     const getSentence = createNumberedSentences(1_000_000);

@@ -45,7 +45,10 @@ async function measure(engine: Engine): Promise<number[]> {
   }
 }
 
-/** There are more batches than a leader keeps in memory, so it cannot send a DIFF from there. */
+/**
+ * Writes every znode. This takes more transactions than the leader keeps in memory, so the leader cannot synchronize
+ * the follower with an in-memory DIFF.
+ */
 async function writeAll(client: ZooKeeperClient, op: "create" | "setData"): Promise<void> {
   for (let batch = 0; batch < batches; batch++)
     await client.multi(Array.from({ length: nodesInMulti }, (_, index) => ({ op, path: `/${batch}-${index}`, data })));

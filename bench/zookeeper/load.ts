@@ -1,6 +1,6 @@
 /**
- * Produces the load of one case: `node bench/zookeeper/load.ts CASE PORTS MEASURE_MS` prints one JSON object.
- * The same client code, without a session loop, serves both engines, so its share of the machine is the same.
+ * Produces the load of one case: `node bench/zookeeper/load.ts CASE PORTS MEASURE_MS` prints one JSON object. Both
+ * engines are measured with the same minimal client, so the client's overhead is equal.
  */
 
 import type { ClientReplies, ClientRequest } from "../../src/platform/wire/zookeeper/index.ts";

@@ -150,7 +150,10 @@ async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise
   };
 }
 
-/** Choice 2: the workers were started again in the same places. Choice 3: in other places. */
+/**
+ * Checks that the killed workers were replaced. The correct prediction is choice 2 if they restarted in the same slots,
+ * and choice 3 otherwise.
+ */
 async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const before = getKilledWorkers(baselines);
   const now = await listWorkerSlots(cluster);

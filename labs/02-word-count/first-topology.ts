@@ -26,7 +26,7 @@ export function editFirst(from: string, to: string): EditAction {
   return { edit: "first-topology.ts", from, to };
 }
 
-/** The arguments are those of `storm-lab local`. */
+/** Creates the step's check, which runs `storm-lab local` with `args`. */
 export function createFirstCheck(...args: readonly string[]): Check {
   const expected = { en: "PrintBolt gets the three sentences, in capital letters", zh: "PrintBolt 收到三个大写的句子" };
   return createLocalCheck(args, expected, (lines) => {

@@ -134,7 +134,7 @@ async function checkCounting(context: CheckContext): Promise<Evidence> {
   const expected = { en: "words are counted", zh: "单词有了计数" };
   const running = await readRunning(context);
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
-  // A later step asks for the total number.
+  // Show only the number of distinct words, because a later step asks the student for the total.
   const different = new Set(running.counts.flatMap((task) => Object.keys(task))).size;
   return {
     met: different > 0,
@@ -182,8 +182,8 @@ async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
       ? { en: `; but its ${lines} lines were read ${read} times`, zh: `；但 ${lines} 行文本一共读了 ${read} 次` }
       : { en: "", zh: "" };
   return {
-    // A count that ends up doubled passes through the correct value, and stays near it while one of two workers is
-    // still starting.
+    // The total alone is not enough: a topology that counts everything twice briefly has the correct total, especially
+    // while its second worker is still starting.
     met: total === words && read === lines && running.isComplete,
     expected,
     seen: {
@@ -207,7 +207,7 @@ async function checkFieldsGrouping(context: CheckContext): Promise<Evidence> {
   const torn = [...words].filter((word) => tasks.filter((task) => Object.hasOwn(task, word)).length > 1);
   const grouping = await fetchCounterGrouping(context.cluster, running.page.id);
   const example = torn[0] === undefined ? "" : ` ("${torn[0]}")`;
-  // Global grouping, and a field that is the same in all tuples, keep each word in one place, too.
+  // Detect a grouping that sends all words to one task, such as global grouping or grouping by a constant field.
   const isOneTask = tasks.filter((task) => Object.keys(task).length > 0).length === 1;
   // While the text is being read, a word may not have reached its second task yet.
   const isComplete = sumCounts(tasks) >= (await countText(context)).words;
@@ -244,10 +244,10 @@ async function checkAllAcked(context: CheckContext): Promise<Evidence> {
   const failed = sum((task) => task.failed);
   const pending = sum((task) => task.pending);
   const areLinesAcked = acked === lines && failed === 0 && pending === 0 && running.isComplete;
-  // Lines are acked also when no word is anchored to them, or when the ack comes before the words.
+  // Check the bolts too, because a line is acked even if its words are unanchored or emitted after the ack.
   const bolts = acked + failed > 0 ? await readBoltAcks(context.cluster, running.page) : [];
   const untracked = bolts.find(({ acksEarly, tracked }) => acksEarly || (areLinesAcked && tracked === 0));
-  // Workers report at different times.
+  // A bolt without executed tuples may be on a worker that has not reported yet.
   const isUnreported = untracked?.executed === 0;
   const wasLate =
     failed > 0 && untracked === undefined && bolts.every((bolt) => bolt.executed > 0 && bolt.acked === bolt.executed);

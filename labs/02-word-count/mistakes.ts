@@ -3,7 +3,7 @@ import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 import { editFirst, firstEdits } from "./first-topology.ts";
 
 const kill: Action = ["kill", "wordcount2", "-w", "0"];
-/** On Apache Storm, `submit` would wait for the first tuples, and fail with the error that a step wants to show. */
+/** Uses `--no-wait`, because on Apache Storm `submit` would otherwise fail on an error that the lab intends. */
 export const submit = ["submit", "--no-wait", "driver.ts", "cluster"];
 const editTopology = (from: string, to: string): Action => ({ edit: "topology.ts", from, to });
 const oneSpout = editTopology("(path), 2)", "(path), 1)");

@@ -21,7 +21,7 @@ export interface BoltAcks {
   readonly acksEarly: boolean;
 }
 
-/** A Java spout that has emitted nothing for this time after its activation has nothing to read. */
+/** If a Java spout emits nothing for this long after activation, the check assumes that it has nothing to read. */
 const silentSecs = 30;
 
 export async function readCounts(cluster: LabCluster, running: UiTopology): Promise<WordCounts> {

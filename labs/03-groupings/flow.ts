@@ -96,7 +96,7 @@ export function countWorkersReached({ tasks }: Reader): number {
   return new Set(tasks.flatMap(({ worker, got }) => (got > 0 ? [worker] : []))).size;
 }
 
-/** True when several tasks read the stream, and one has everything. */
+/** Returns whether several tasks read the stream, but one of them received all tuples. */
 export function isAllInOneTask({ tasks, stream }: Reader, emitted: Flow["emitted"]): boolean {
   const busy = tasks.filter(({ got }) => got > 0);
   return tasks.length > 1 && busy.length === 1 && busy[0]?.got === emitted[stream];

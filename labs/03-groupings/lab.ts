@@ -131,7 +131,7 @@ export const groupingsLab: Lab = {
           const found = readers.find((reader) => reader.grouping === "fields" && !isAllInOneTask(reader, emitted));
           if (found === undefined) return { met: false, seen: describeNoReader("fields") };
           const kinds = found.tasks.flatMap(({ basket }) => Object.keys(basket));
-          // There are four kinds and four tasks, so a grouping by number keeps each kind together, too, by chance.
+          // Check the field too: with four kinds and four tasks, grouping by number happens to keep kinds together.
           const fields = await cluster.readGroupingFields(topologyId, found.bolt, "fruits");
           const isScattered = new Set(kinds).size < kinds.length || fields?.join() !== "kind";
           const isAlone = found.tasks.length === 1;

@@ -144,7 +144,9 @@ export const workersExecutorsTasks: Lab = {
   ],
 };
 
-/** ZooKeeper stores the requested number of executors, while nimbus reports the actual number. */
+/**
+ * Checks that the student requested eight executors. Reads ZooKeeper, because nimbus reports only the actual number.
+ */
 async function checkEightRequested(context: CheckContext): Promise<Evidence> {
   const expected = { en: "8 executors were asked for", zh: "要求过 8 个 executor" };
   const running = await context.cluster.findTopology(topology);

@@ -192,7 +192,7 @@ async function checkCountsOnce({ cluster }: CheckContext): Promise<Evidence> {
   if (answer === null) return reportNoAnswer("reach", expected, where);
   const tasks = running.bolts.find(({ boltId }) => boltId === uniquer)?.tasks ?? 0;
   const isRight = answer === String(people) && tasks > 1;
-  // Grouped by the request id alone, the answer is right, but one task counts the whole call.
+  // Grouping by the request id alone gives the right answer, but one task does all the work of a call.
   if (isRight && (await cluster.readGroupingFields(running.id, uniquer, emitter))?.includes("follower") !== true) {
     const seen = {
       en: `reach says ${answer}, but one task counts the whole call. Group by the field follower, too`,
@@ -227,7 +227,10 @@ async function readKillBaseline({ cluster }: CheckContext): Promise<KillBaseline
   return { pids: workers.map(formatProcess), late, failed, lost: executed - answered - waiting };
 }
 
-/** The DRPC server does not reassign a Java spout's calls, so they are lost when that spout dies. */
+/**
+ * Checks that the function works again after its workers were killed. `bad` selects the counter of failed calls. Java
+ * uses "lost", because the DRPC server does not reassign the calls of a Java spout that dies.
+ */
 export async function checkOutlivesWorkers(
   context: CheckContext,
   bad: "failed" | "lost" = "failed",
@@ -249,7 +252,7 @@ export async function checkOutlivesWorkers(
     en: `${pluralize(ended.length, "worker")} ended; calls that were answered late: ${late}, that failed: ${failed}${en}`,
     zh: `${ended.length} 个 worker 结束了；${late} 个调用晚了一些才得到结果，${failed} 个失败${zh}`,
   });
-  // Java answers its first calls late even without a fault.
+  // For Java ("lost"), late calls prove nothing, because its first calls are late even without a fault.
   if ((bad === "lost" ? failed : late + failed) <= 0) {
     const seen = describe(
       ". A call that hangs counts only after its timeout. If none was running, repeat the step",

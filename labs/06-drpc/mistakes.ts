@@ -49,7 +49,7 @@ export const mistakes: Mistakes = {
       name: "kills while nobody calls",
       actions: [["fault", "kill", "worker"]],
       fails: /If none was running/,
-      // The answer shows that the workers are back.
+      // A successful call shows that the workers have restarted.
       undo: [callReach],
       resetsStep: true,
     },

@@ -97,7 +97,7 @@ function misconfigure(name: string, fails: RegExp, edit: string, from: string, t
   return { name, actions: ["solution", { edit, from, to }], fails, holdMs: 0 };
 }
 
-/** The second process ends by itself, because its ports are taken. */
+/** Creates the mistake of starting a server twice. The second process exits, because its ports are in use. */
 function startTwice(id: number, fails: RegExp): Mistake {
   const start = ["zookeeper", "--config", `800${id}/zoo.cfg`];
   return { name: `starts server ${id} again`, actions: [{ start, name: "twice", ready: /SL-/ }], fails };

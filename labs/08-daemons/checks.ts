@@ -26,7 +26,7 @@ export async function listWorkerPids(cluster: LabCluster): Promise<string[]> {
   return filterWorkers(await cluster.listProcesses()).map(formatProcess);
 }
 
-/** Returns where the workers are, by node. */
+/** Returns the node of each worker. */
 export async function listWorkerAddresses(cluster: LabCluster): Promise<string[]> {
   return filterWorkers(await cluster.listProcesses()).map(({ node }) => node);
 }
@@ -71,7 +71,7 @@ export async function checkRunsWithoutNimbus(context: CheckContext): Promise<Evi
   return { ...(await checkStillCounting(context, "kill-nimbus", rows, isDead, life)), expected };
 }
 
-/** Also requires that nimbus no longer lists the supervisor. */
+/** Checks that the topology keeps counting while a supervisor is dead, and nimbus no longer lists that supervisor. */
 export async function checkRunsWithoutSupervisor(context: CheckContext): Promise<Evidence> {
   const rows = await context.cluster.listProcesses();
   const dead = listDeadSupervisors(rows).map(({ id }) => id);

@@ -120,7 +120,7 @@ function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): Observati
   };
 }
 
-/** If routing depends only on the word, each worker repeats the same few words in the same order. */
+/** Checks that routing depends only on the word. If so, every sender repeats the same subset of the words. */
 function judgeWords(bySender: readonly (readonly string[])[]): Observation {
   const words = new Set(bySender.flat());
   const met = words.size < wordsTotal;

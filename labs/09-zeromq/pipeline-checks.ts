@@ -83,7 +83,7 @@ export const standsStill = createSocketCheck({
     }),
 });
 
-/** Compares two tasks, each with its number and the time at which it was made. */
+/** Detects that the pusher was blocked between two tasks. Each task is given as its number and creation time. */
 function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly number[]): Observation | null {
   const [nextNumber = 0, nextMadeMs = 0] = next;
   const stillMs = nextMadeMs - madeMs;

@@ -60,7 +60,7 @@ async function readAddress({ runtime, folder }: FolderCheckContext, addressName:
   const line = new RegExp(`^export const ${addressName} = (.*)$`, "m").exec(text)?.[1] ?? "";
   const address = [...line.matchAll(/"([^"]*)"/g)].at(-1)?.[1];
   if (address === undefined) return null;
-  // The programs run in the student's folder, but this check may run anywhere, and a socket's path must be short.
+  // Resolve an ipc path against the student's folder, but keep it relative, because socket paths must be short.
   const path = /^ipc:\/\/(?!@)(.+)$/.exec(address)?.[1];
   return path === undefined ? address : `ipc://${relative("", resolve(folder, path))}`;
 }
@@ -70,7 +70,7 @@ function describeMissingAddress(addressName: string): Observation {
   return { met: false, seen: { en: `places.ts has no line ${line}`, zh: `places.ts 里没有这一行：${line}` } };
 }
 
-/** The library's errors have the operating system's codes. */
+/** Describes a ZeroMQ error, based on its operating system error code. */
 function describeSocketError(address: string, error: unknown): Observation {
   if (getErrorCode(error) === "") throw error;
   const { message } = error as Error;

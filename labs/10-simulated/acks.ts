@@ -2,7 +2,7 @@
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { createMissingFileEvidence, walkIn } from "./replay.ts";
 
-/** Choice 3: the acker's value became 0 when it received an ack. */
+/** The correct prediction, choice 3: the acker's value becomes 0 when it receives an ack. */
 const zeroOnAckChoice = "3";
 
 export async function checkAcked(context: FolderCheckContext): Promise<Evidence> {
@@ -23,7 +23,7 @@ export async function checkAcked(context: FolderCheckContext): Promise<Evidence>
   };
 }
 
-/** An ack was lost, not a word, so every word is counted again. */
+/** Checks the run in which an ack is lost: the spout replays the sentence, so every word is counted twice. */
 export async function checkCountedTwice(context: FolderCheckContext): Promise<Evidence> {
   const file = "lost.steps";
   const where = "storm-lab simulate --step ack --steps lost.steps";

@@ -8,7 +8,7 @@ const all = { en: machines.join(", "), zh: machines.join("、") };
 
 export async function checkHostsReachable({ runtime }: FolderCheckContext): Promise<Evidence> {
   const answers = await runOnAll(runtime, "true");
-  // A machine that asks for a password, or shows its key, is reachable.
+  // A password prompt or a host key prompt also shows that the machine is reachable.
   const missing = findSshProblem(answers.filter(({ trouble }) => trouble !== "password" && trouble !== "unseen"));
   return {
     met: missing === null,

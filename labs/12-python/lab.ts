@@ -141,7 +141,7 @@ async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evi
   const before = baselines.get("death") as Splitter | null | undefined;
   const running = await cluster.findTopology(topology);
   const now = await findSplitter(cluster);
-  // The step can begin again only when the new splitter has started.
+  // If the student has resubmitted, wait for the new splitter to start before restarting the step.
   const resubmit =
     running !== null && now === null ? null : describeResubmit(topology, before?.topologyId, running?.id);
   if (resubmit !== null) return { met: false, expected, seen: resubmit, where: log };

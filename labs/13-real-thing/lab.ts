@@ -94,7 +94,7 @@ async function checkEngine(cluster: LabCluster, expected: "storm-lab" | "apache-
   const { engine } = cluster.layout.spec;
   const running = await cluster.findTopology(wordsTopology);
   const counted = running === null ? 0 : await cluster.sumPublished("counted", running.id);
-  // Without a topology, the call would wait for one.
+  // Call the function only if its topology is running, because the call would otherwise block.
   const isCalled = (await cluster.findTopology(shouting)) !== null;
   const answer = isCalled ? await cluster.call("exclamation", "hello") : null;
   const isAnswered = answer === "hello!";

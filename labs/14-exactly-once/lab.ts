@@ -103,7 +103,7 @@ async function isCounted(
   return { met, expected, seen: describeCount(guarantee, count), where, ...(met ? { reality } : {}) };
 }
 
-/** Choice 1: too few words were counted. Choice 2: exactly all. Choice 3: too many. */
+/** Returns the correct prediction: choice 1 if too few words were counted, 2 if exactly all, 3 if too many. */
 function chooseReality(counted: number, words: number): string {
   if (counted < words) return "1";
   return counted === words ? "2" : "3";

@@ -44,8 +44,8 @@ export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote)
 }
 
 /**
- * Explains two leaders in one epoch. `worseChoice`, the run's first switch to a worse candidate, takes precedence over
- * mistakes about final votes.
+ * Explains why one epoch had two leaders. If a server switched to a worse candidate (`worseChoice`), that is reported
+ * instead of any mistake with final votes.
  */
 export function explainTwoLeaders(
   first: Leadership,

@@ -49,7 +49,7 @@ export class ElectionRun {
       return { ...own, me, isUp: scenario.down?.includes(own.id) !== true, received: [], changes: 0 };
     });
     const getState = () => this.#members.filter(({ isUp }) => isUp).map(({ me }) => describeState(me));
-    // An event shows the state before the next one.
+    // Update the state before each event too, so that the previous event is shown with all its effects.
     this.#onEvent = (event) => {
       show(getState);
       this.#eventCount++;
@@ -74,7 +74,7 @@ export class ElectionRun {
     const sides = [true, false].map((side) => up.filter(({ id }) => isolated.includes(id) === side));
     const majority = sides.find(({ length }) => length > this.#members.length / 2);
     if (this.#broken !== null || majority === undefined) return this.#broken;
-    // Late votes can split more than three servers for good. Only a new epoch helps then.
+    // Without epochs, late votes can deadlock more than three servers, so a missing leader is no mistake.
     if (!hasEpochs && steps.length > 0 && majority.length > 3) return null;
     const getNewestEpoch = () => Math.max(...majority.map(({ me }) => me.epoch));
     const isLed = () => majority.some(({ id }) => this.#reigns.get(getNewestEpoch())?.leader === id);

@@ -153,7 +153,7 @@ function checkEnoughSlots({ supervisors, topologies }: SchedulerInput, answer: S
   return null;
 }
 
-/** Only new workers count against the scheduler, since it must not move the others. */
+/** Checks that workers are spread evenly. Only new workers are judged, because existing ones must not move. */
 function checkBalance({ supervisors, topologies }: SchedulerInput, answer: SchedulerOutput): Violation | null {
   const taken = topologies.flatMap(({ id }) => answer[id] ?? []);
   const before = topologies.flatMap(({ slots }) => slots);

@@ -1,6 +1,6 @@
 /**
- * Two senders group a text by the student's function.
- * A few single words come first, since they make the shortest failures.
+ * Simulates two senders that route a text with the student's grouping. A few single words are sent first, because they
+ * give the shortest counterexamples.
  */
 import { inspect } from "node:util";
 import type { Text } from "storm-lab/lab";
@@ -21,7 +21,7 @@ export const textLength = 2000;
 export const overloadMax = 1.2;
 
 const syllables = "ba ka lo mi nu re sa sha shi so sta su ti".split(" ");
-/** Like real words, these differ little in length, and many begin alike. */
+/** Invented words. Like real words, they have similar lengths, and many share a prefix. */
 const madeUp = Array.from({ length: textLength - 3 }, (_, number) =>
   [1, 13, 169].map((divisor) => syllables[Math.floor(number / divisor) % 13]).join(""),
 );

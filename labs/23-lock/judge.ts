@@ -11,7 +11,7 @@ export type LockKind = "hand" | "curator" | "mixed";
 const tickets = 20;
 /** Half the session timeout. A faster handover of the lock cannot be due to session expiry. */
 const expiryMinMs = 5000;
-/** The maximum interval at which a live holder updates its turn's znode. */
+/** The maximum interval between a lock holder's heartbeats, which it writes to a znode. */
 const signOfLifeMs = 1000;
 const contenders = 3;
 
@@ -174,7 +174,10 @@ function describeWrongKind(turns: readonly Turn[], kind: LockKind): Text | null 
   };
 }
 
-/** Only the first in the queue may hold the lock, and each other one must watch only the node before its own. */
+/**
+ * Describes a violation of the queue's rules, or returns null: only the first client may hold the lock, and each waiter
+ * must watch only its predecessor's znode.
+ */
 function describeWaiting({ queue, turns, childWatches }: LockState): Text | null {
   const [holder, second] = turns.filter(({ session }) => queue.some(({ owner }) => owner === session));
   if (holder !== undefined && second !== undefined) return describeTwoHolders(holder, second);

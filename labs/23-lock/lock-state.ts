@@ -9,11 +9,11 @@ export interface Place {
   readonly owner: bigint;
   readonly createdZxid: number;
   readonly createdMs: number;
-  /** The names of the nodes in the queue that its session watches. */
+  /** The names of the queue's znodes that the owning session watches. */
   readonly watches: readonly string[];
 }
 
-/** The time for which a seller has held the lock. Zxids order all changes, so they show an overlap without a clock. */
+/** One period in which a seller held the lock. Overlapping turns are detected by their zxids, without a clock. */
 export interface Turn {
   readonly seller: string;
   readonly session: bigint;
@@ -33,7 +33,7 @@ export interface LockState {
   readonly changedZxid: number;
   /** How many watches wait for a change among the children of any node. */
   readonly childWatches: number;
-  /** The turns of the shop's last run, or those of all programs that hold the lock. The oldest comes first. */
+  /** The recorded periods in which a program held the lock, oldest first. For the shop, only its last run counts. */
   readonly turns: readonly Turn[];
   readonly stock: string;
 }
@@ -41,7 +41,7 @@ export interface LockState {
 const host = "127.0.0.1";
 const timeoutMs = 2000;
 
-/** The lab's port may have moved, so it is read from the student's file. */
+/** Reads the ZooKeeper port from the student's file, because it may differ from the lab's default. */
 export async function readPort({ runtime, folder }: FolderCheckContext): Promise<number> {
   const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/zoo.cfg`));
   return Number(/^clientPort=(\d+)/m.exec(text)?.[1]);
@@ -72,7 +72,7 @@ export async function readLockState(
       watches: nodes.map((other) => other.name).filter((other) => isWatched(other, stat.ephemeralOwner)),
     })),
     changedZxid: (await client.exists("/lock"))?.pzxid ?? 0,
-    // `wchp` leaves out the watches on children, and `mntr` counts all.
+    // `mntr` counts all watches and `wchp` lists only data watches, so the difference is the child watches.
     childWatches: Number(watchCount) - watches.length,
     turns: (await readChildren(client, turnsPath)).map(({ data, stat }) => {
       const [seller = "", session = "0", ...queue] = String(data).trim().split(" ");

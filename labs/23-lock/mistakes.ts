@@ -2,7 +2,7 @@
 import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 import { editLock, names, server, startHolders, writeLock, writeUnlock } from "./actions.ts";
 
-/** The nodes of killed programs would stay for ten seconds. */
+/** Deletes the lock's znodes, because those of killed programs would remain until their sessions expire. */
 const clearQueue: Action = ["zk", "delete", "/lock", "-r", "--yes", "--server", server];
 const holders = startHolders("hold.ts");
 const stopAll = (running: readonly string[]): Action[] => [...running.map((stop) => ({ stop })), clearQueue];
@@ -67,7 +67,7 @@ export const mistakes: Mistakes = {
   mixed: [sellWith("sorts by the whole name", [], /^lock-\d+ waits for _c_.*, which has come after it/, "mixed")],
 };
 
-/** A wrong lock may keep the shop from ending. */
+/** Creates a mistake that edits the lock and starts the shop in the background, because a broken lock may hang. */
 function sellWith(name: string, edits: readonly Action[], fails: RegExp, kind = "hand"): Mistake {
   const shop = { start: ["run", "shop.ts", kind], name: "shop" };
   return { name, actions: [...edits, shop], fails, undo: stopAll(["shop"]) };

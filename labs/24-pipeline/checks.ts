@@ -110,7 +110,7 @@ export const checkChart = createCheck(
     if (sum(pipeline.right) === context.baselines.get("chart"))
       return fail({ en: "no new orders have come in this step", zh: "这一步里还没有新的订单" });
     const shown = await readChart(context, pipeline.running);
-    // The chart has only the largest totals.
+    // Compare only the cities in the chart, which shows just the largest totals.
     const right = shown.size === 0 ? pipeline.right : new Map([...pipeline.right].filter(([city]) => shown.has(city)));
     const difference = describeDifference(shown, right, { en: "the chart", zh: "图上" });
     return difference === null ? judgeState(pipeline) : fail(difference);
@@ -142,7 +142,7 @@ function createCheck(
     }
     const key = String(running.configuration["lab.redis.key"]);
     const stored = await readStored(cluster, key);
-    // Kafka is read last, so that Redis cannot have an order that is missing here.
+    // Read Kafka after Redis, so that `lines` includes every order that Redis has counted.
     const lines = await readOrders(cluster);
     const right = sumOrders(lines);
     const inRedis = { en: `${key} in Redis`, zh: `Redis 的 ${key} 里` };
@@ -158,7 +158,10 @@ function judgeTotals({ difference, right }: Pipeline): Verdict {
   return { met: true, seen: { en: `all totals are right: ${cups} cups`, zh: `所有总数都正确，共 ${cups} 杯` } };
 }
 
-/** Checks the state's format, because an unsuitable state fails only on a crash that no student could time. */
+/**
+ * Requires an opaque state. The stored format is checked, because other states miscount only after a precisely timed
+ * crash.
+ */
 function judgeState(pipeline: Pipeline): Verdict {
   if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
   return fail({

@@ -1,4 +1,7 @@
-/** The half-right answers of lab 24. Each wrong topology has a number of its own, since its offsets and totals stay. */
+/**
+ * The half-right answers of lab 24. Each wrong topology is submitted with a different number, because its offsets and
+ * totals outlive it.
+ */
 import type { Mistake, Mistakes } from "storm-lab/lab";
 import { editExact, editSales, killWorker, sendMonday, submit, writeExact, writeSales } from "./actions.ts";
 

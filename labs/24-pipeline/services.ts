@@ -24,7 +24,7 @@ export async function readOrders(cluster: Cluster): Promise<string[]> {
   return lines;
 }
 
-/** Throws SL-DATABASE-AWAY. */
+/** Reads the totals stored under `key` in Redis. Throws SL-DATABASE-AWAY. */
 export async function readStored(cluster: Cluster, key: string): Promise<Stored> {
   const { isHash, entries } = await (await cluster.openServices()).readRedis(key);
   return isHash ? parseHash(Object.fromEntries(entries)) : parseState(key, new Map(entries));

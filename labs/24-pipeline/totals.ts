@@ -31,8 +31,8 @@ export function describeDifference(found: Totals, right: Totals, place: Text): T
 }
 
 /**
- * Returns N if the totals cover exactly the lines after the first N, and null otherwise (for example, while counting is
- * in progress). The later lines must include every city, because partial totals may match a few cities by chance.
+ * Detects totals that lack exactly the first N orders, and returns N. Otherwise returns null, as while counting is in
+ * progress. All cities must match, because partial totals may match in a few cities by chance.
  */
 export function countForgotten(found: Totals, lines: readonly string[]): number | null {
   const later = new Map<string, number>();

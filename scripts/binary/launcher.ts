@@ -9,9 +9,11 @@ import { type ExecutableHeader, executableFormat } from "../../src/tools/index.t
 const { prefix, program, loader, loaderOptions, cacheFolder } = executableFormat;
 
 /**
- * Outside its subshells the script sets only the two variables that start.ts removes again, since any other could be
- * one of the user's. It forks only to unpack, or to resolve a symbolic link.
- * In a sticky folder such as /tmp, another user could have made `FILE.d`, so the cache is used there.
+ * Returns the launcher script. To leave the user's environment intact, the script sets only two variables outside
+ * subshells, and start.ts removes both. It forks only to unpack or to resolve a symbolic link.
+ *
+ * The program is normally unpacked into `FILE.d` next to the executable. In a sticky folder such as /tmp, another user
+ * could have created `FILE.d`, so the user's cache folder is used instead.
  */
 export function formatLauncher(header: ExecutableHeader, unpackedBytes: number): string {
   const { digest } = header;
@@ -50,8 +52,9 @@ exit ${exitCodes.preflight}
 const failures = { damaged: 20, system: 21 };
 
 /**
- * `unpack FOLDER` makes `FOLDER/DIGEST` by one rename. The lock only saves work when many processes start at once,
- * and shows that an unfinished folder is abandoned. The libraries are unpacked only if the system's own do not fit.
+ * Returns the shell function `unpack FOLDER`, which creates `FOLDER/DIGEST` with an atomic rename. Its lock only avoids
+ * duplicate work and helps to detect abandoned folders. The bundled libraries are unpacked only if the system's
+ * libraries are incompatible.
  */
 function formatUnpack({ digest, processor, files }: ExecutableHeader): string {
   const extract = (isProgram: boolean) =>
@@ -108,7 +111,7 @@ function formatRemoveUnused(digest: string): string {
 }`;
 }
 
-/** scripts/external-errors.ts explains the codes. The shell expands the variables in these texts. */
+/** Returns the shell code that prints the launcher's errors. scripts/external-errors.ts explains their codes. */
 function formatErrors({ processor, files }: ExecutableHeader, unpackedBytes: number): string {
   const megabytes = Math.ceil(unpackedBytes / 1_000_000);
   const damaged = formatError(

@@ -11,10 +11,7 @@ import { runTool } from "./tools.ts";
 export const architectures = ["x64", "arm64"] as const;
 export type Architecture = (typeof architectures)[number];
 
-/**
- * This build of the package loads on the oldest systems: glibc 2.25.
- * The digests are checked, so that an update is noticed.
- */
+/** The ZeroMQ addon build that supports the oldest systems (glibc 2.25). The digests detect a package update. */
 const addonBuild = "glibc-127-Release";
 const addonDigests: Record<Architecture, string> = {
   x64: "a6508e8a090d5e9ca1e1f36a2d7d8de2f9dcc431bddde97d3c4e2d4bced3be6f",
@@ -34,8 +31,8 @@ interface Locked {
 }
 
 /**
- * Returns Node's executable. npm has installed the one for this machine; another one is fetched into `folder`,
- * and must be the one of the lockfile.
+ * Returns the path of Node's executable for `arch`. For another platform, it is downloaded into `folder` and checked
+ * against the lockfile.
  */
 export async function resolveNode(root: string, folder: string, arch: Architecture): Promise<string> {
   const name = `node-linux-${arch}`;

@@ -85,8 +85,8 @@ const sshWithoutNativeParts: Plugin = {
 };
 
 /**
- * Loads ZeroMQ's native part from the executable.
- * The package's exports are listed, since a module's exports must be known by name.
+ * Returns a plugin that loads ZeroMQ's native addon from the executable. It lists the package's exports explicitly,
+ * because an ES module's export names must be static.
  */
 function embeddedZeromqPlugin(root: string): Plugin {
   const names = Object.keys(zeromq).filter((name) => /^\w+$/.test(name) && name !== "default");

@@ -29,7 +29,7 @@ registerHooks({
   },
 });
 
-// Node does the same for a file that it runs.
+// Set argv[1] to an absolute path, as Node does when it runs a script.
 process.argv[1] = process.execPath;
 const [, , file = "", ...more] = process.argv;
 // Scripts and other machines ask for the version often, so it is answered without loading the program.
@@ -41,7 +41,7 @@ else void load("cli.js");
 
 function readSource(name: string): string {
   const bytes = must(program.get(name), name);
-  // Most code is ASCII, and takes half the memory when it is read as such.
+  // Decode ASCII as Latin-1, so that V8 stores one byte per character instead of two.
   const code = bytes.toString(isAscii(bytes) ? "latin1" : "utf8");
   const map = sourceMaps?.get(`${name}.map`);
   if (map === undefined) return code;

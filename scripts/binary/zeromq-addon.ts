@@ -1,6 +1,6 @@
 /**
- * Replaces ZeroMQ's own loader inside the executable. The system loads native code only from a file,
- * so the code is written to one until it is loaded.
+ * Replaces ZeroMQ's own loader inside the executable. The system loads native code only from a file, so the addon is
+ * written to a temporary file first.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

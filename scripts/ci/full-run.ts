@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { appendResults, readResults } from "../test-results.ts";
 
 export interface FullRunState {
-  /** Each commit on which a part has run, in order. */
+  /** The commits on which the run was started or resumed, in order. */
   readonly commits: readonly string[];
-  /** The time of all parts so far. */
+  /** The total running time so far, including the time before interruptions. */
   readonly elapsedMs: number;
   /** The test files and steps that failed, and ran again when the run resumed. */
   readonly repeated: readonly string[];

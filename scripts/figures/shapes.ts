@@ -35,7 +35,7 @@ ${[...heads, `<rect width="100%" height="100%" fill="${light("ground")}"/>`, ...
 `;
 }
 
-/** The light colours stay plain attributes, so a viewer without style sheets shows those. */
+/** Adds a style sheet for dark mode. The light colours remain as attributes, for viewers without CSS support. */
 export function addDarkColours(svg: string): string {
   const rules = Object.values(colours).flatMap(([day, night]) =>
     ["fill", "stroke"].map((key) => `[${key}="${day}"]{${key}:${night}}`),

@@ -1,4 +1,4 @@
-/** The figures of the chapters on Storm that show no run. */
+/** The static diagrams of the book's chapters on Storm. runs.ts draws the figures of simulated runs. */
 import { arrow, box, dot, figure, group, line, type Say, text } from "./shapes.ts";
 
 export const stormFigures: Readonly<Record<string, (say: Say) => string>> = {

@@ -1,4 +1,4 @@
-/** The figures of the chapters on ZooKeeper that show no run. */
+/** The static diagrams of the book's chapters on ZooKeeper. runs.ts draws the figures of simulated runs. */
 import { arrow, box, type Colour, figure, line, type Say, text } from "./shapes.ts";
 
 export const zooKeeperFigures: Readonly<Record<string, (say: Say) => string>> = {

@@ -1,4 +1,4 @@
-/** Runs Apache Storm's daemons on loopback. They are the most important users of a ZooKeeper here. */
+/** Runs Apache Storm's daemons on loopback. They are the most important clients of storm-lab's ZooKeeper. */
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fetchStormCommandJars, fetchStormJars } from "./apache-storm-jars.ts";

@@ -10,10 +10,7 @@ export interface ApacheJars {
 }
 
 const named = process.env.STORM_LAB_ZOOKEEPER_VERSION;
-/**
- * Most tests run on the newest ZooKeeper, and some on the line that Storm 2 began with.
- * The variable names one version for all.
- */
+/** The ZooKeeper version for most tests. Some use the older version below. An environment variable overrides both. */
 export const apacheZooKeeperVersion = named ?? "3.10.0";
 export const olderApacheZooKeeperVersion = named ?? "3.8.4";
 

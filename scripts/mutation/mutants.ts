@@ -24,7 +24,7 @@ export function findMutants(source: string): Mutant[] {
     mutants.push({ start, end: node.end, replacement, line: tree.getLineAndCharacterOfPosition(start).line + 1 });
   };
   const visit = (node: ts.Node): void => {
-    // Types do not run, and the removal of an assertion changes no correct run.
+    // Skip types and assertions, because mutating them does not affect a correct run.
     if (ts.isTypeNode(node) || (ts.isExpressionStatement(node) && /^(assert|super)/.test(node.getText()))) return;
     const operator = ts.isBinaryExpression(node) ? operators[node.operatorToken.getText()] : undefined;
     if (ts.isBinaryExpression(node) && operator !== undefined) add(node.operatorToken, operator);

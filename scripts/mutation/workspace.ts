@@ -9,7 +9,7 @@ import { testExecArgv } from "../test-group.ts";
 export type Outcome = "passed" | "failed" | "timeout";
 
 const copied = ["bench", "bin", "dist", "docs", "labs", "provision", "scripts", "src", "test", "package.json"];
-/** A planted fault may allocate without end. */
+/** Limits the heap, because a planted fault may cause unbounded allocation. */
 const heapMbMax = 2048;
 
 export class Workspace implements Disposable {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import { collectLicences, listPackageFolders } from "../binary/licences.ts";
 
-/** Nothing may be loaded or sent. Source: Content Security Policy Level 3. */
+/** The page's Content Security Policy (Level 3), which forbids all network access. */
 const policy =
   "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; worker-src blob:; img-src data:; base-uri 'none'";
 
@@ -44,7 +44,7 @@ async function bundle(root: string, options: BuildOptions) {
     ...{ charset: "utf8", legalComments: "none", metafile: true, write: false, logLevel: "warning" },
     ...options,
   });
-  // Inside a script element, HTML gives these characters a meaning of their own. esbuild takes care of `</script`.
+  // Escape `<!--`, which is special inside an HTML script element. esbuild already escapes `</script`.
   return { code: (outputFiles[0]?.text ?? "").replaceAll("<!--", "\\x3c!--"), inputs: metafile?.inputs ?? {} };
 }
 

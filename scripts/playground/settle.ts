@@ -1,7 +1,7 @@
 /**
- * Takes the place of src/runtime/real/settle.ts in a browser, which has no `process.nextTick`.
- * A browser lets all promises settle after each listener of an event.
- * So one message to many listeners gives many settled turns. Source: HTML, "clean up after running script".
+ * Replaces src/runtime/real/settle.ts in a browser, which has no `process.nextTick`. A browser drains its microtask
+ * queue after each event listener, so one message with many listeners can run many steps, with all promises settled
+ * between them. Source: HTML, "clean up after running script".
  */
 
 const listeners = 256;

@@ -75,7 +75,10 @@ function removeExport(source: string, start: number): Edit {
   return [start, start + list.length, ""];
 }
 
-/** The lexer takes the export of an imported name for a reexport, without its local name. */
+/**
+ * Converts an export to an object field. The lexer reports an exported import as a re-export without its local name, so
+ * that value is read from its module.
+ */
 function toField(found: Exclude<Export, { type: "reexport-all" }>): string {
   if (found.type === "direct") return `${found.name}: ${found.localName ?? "__default"}`;
   const chunk = findChunkName(found.from);
@@ -93,7 +96,7 @@ function applyEdits(source: string, edits: readonly Edit[]): string {
   return text + source.slice(at);
 }
 
-/** esbuild leaves such characters in comments and regular expressions. */
+/** Escapes non-ASCII characters, which esbuild leaves in comments and regular expressions. */
 function escapeNonAscii(text: string): string {
   return text.replaceAll(/[^\0-\x7f]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

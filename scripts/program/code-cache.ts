@@ -23,7 +23,7 @@ export class CodeCache {
 
   constructor(folder: string) {
     const command = process.argv.slice(2).find((word) => /^[a-z][a-z-]*$/.test(word)) ?? "other";
-    // Only storm-lab itself gets a file of its own, since any other program may have any arguments.
+    // Only storm-lab has a cache file per command. Other programs share one, because their arguments are arbitrary.
     const name = /^(storm-lab|cli\.js)/.test(basename(process.argv[1] ?? "")) ? command : "other";
     this.#file = join(folder, `${name}-${process.version}-${process.arch}`);
     this.#saved = readCacheFile(this.#file);
@@ -39,8 +39,7 @@ export class CodeCache {
   require(file: string): unknown {
     const name = basename(file);
     const cachedData = this.#saved.get(name);
-    // Node reads UTF-8 without a buffer, and a slice copies nothing. Copies of the sources would cost a short command
-    // further garbage collections.
+    // Read directly into a string and slice it. This avoids copies, which would cause extra garbage collections.
     const source = fs.readFileSync(file, "utf8").slice("module.exports = ".length);
     const script = new vm.Script(source, { filename: file, cachedData });
     if (cachedData === undefined || script.cachedDataRejected === true) this.#isOutdated = true;
@@ -92,6 +91,6 @@ function writeCacheFile(file: string, entries: ReadonlyMap<string, Buffer>): voi
       fs.rmSync(aside, { force: true });
     }
   } catch {
-    // The next run compiles again.
+    // If the cache cannot be saved, the next run just compiles the chunks again.
   }
 }

@@ -26,7 +26,7 @@ const names = [
 /** Every command loads commander, which imports `child_process` for a feature that we do not use. */
 const lazyImporters = /\.ts$|[\\/]node_modules[\\/]commander[\\/]/;
 
-/** esbuild copies the own properties of a CommonJS module, and keeps its prototype. */
+/** Returns the lazy module's source. The proxy is its prototype, because esbuild copies own properties on import. */
 const formatModule = (name: string) => `module.exports = Object.create(new Proxy({}, {
   get: (_, key) => (key === "__esModule" ? undefined : process.getBuiltinModule("${name}")[key]),
   set: (_, key, value) => Reflect.set(process.getBuiltinModule("${name}"), key, value),

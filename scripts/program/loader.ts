@@ -32,13 +32,13 @@ export function loadChunk(name: string): Exports {
 /** Returns what a static `import` of a package or of Node's module gives. */
 function loadPackage(specifier: string): Exports {
   const builtin = process.getBuiltinModule(specifier);
-  // A copy would call the getters of Node's module, which load further ones.
+  // Inherit from the built-in module, because copying it would trigger getters that load more modules.
   if (builtin !== undefined) return Object.create(builtin, { default: { value: builtin } });
   const module: Exports = require(fileURLToPath(import.meta.resolve(specifier)));
   return isModuleNamespaceObject(module) ? module : { ...(module as Exports), default: module };
 }
 
-/** `chunk-script.ts` replaces the imports of a chunk by these. */
+/** The functions that `chunk-script.ts` substitutes for a chunk's imports. */
 const chunkLoader = {
   loadChunk,
   loadPackage,

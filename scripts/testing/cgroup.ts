@@ -19,7 +19,7 @@ export interface Cgroup extends AsyncDisposable {
 export function createCgroup(): Cgroup | undefined {
   const mount = ["/sys/fs/cgroup", "/sys/fs/cgroup/unified"].find((path) => existsSync(`${path}/cgroup.controllers`));
   if (mount === undefined) return undefined;
-  // By this name the reaper finds the groups of a run that was killed.
+  // The name includes the run's id, so that the reaper can find the cgroups of a killed run.
   const name = `${basename(process.env.STORM_LAB_TEST_RUN ?? "storm-lab-run")}-${randomUUID()}`;
   const folder = `${mount}/${name}`;
   try {

@@ -15,16 +15,16 @@ export interface Job {
 /** For a job without a measurement: about the mean of its kind on a busy machine. */
 const defaultSeconds: Readonly<Record<string, number>> = { interop: 130, hosts: 190, web: 190, windows: 190 };
 const otherDefaultSeconds = 60;
-/** Tests of clusters wait a lot, so three of them share two cores. */
+/** The default share of a core. Cluster tests mostly wait, so three of them can share two cores. */
 const defaultCores = 0.65;
-/** Even a job that mostly waits computes in bursts, and takes memory. */
+/** The minimum share of a core, because even a job that mostly waits needs memory and bursts of CPU. */
 const coresMin = 0.5;
-/** No job uses several cores all the time, so another one runs beside it. */
+/** No job reserves more than one core, because none keeps several cores busy all the time. */
 const coresMax = 1;
-/** A job that a deadline has stopped is expected to need this many times as long. */
+/** If a deadline stopped a job, its duration is estimated as the time that it ran, multiplied by this factor. */
 const stoppedFactor = 1.5;
 
-/** Returns the jobs of `files`. The longest come first, because they would run alone at the end. */
+/** Returns the jobs of `files`, longest first, so that no long job is left running alone at the end. */
 export function createJobs(files: readonly string[], durations: Durations, getName = getJobName): Job[] {
   return [...Map.groupBy(files, (file) => getName(file))]
     .map(([name, own]) => ({ name, files: own, ...estimateCost(name, durations[name] ?? {}) }))
@@ -55,7 +55,7 @@ function estimateCost(name: string, duration: Duration): Pick<Job, "seconds" | "
   };
 }
 
-/** A Java cluster's timeouts run out when three clusters start their workers on two cores. */
+/** Returns whether a test starts Java clusters. These need more CPU: three of them on two cores time out. */
 function startsJavaClusters(file: string): boolean {
   return (
     /^test\/interop\/(access|differential|engines|kafka|labs|multilang|nimbus|services)\//.test(file) ||

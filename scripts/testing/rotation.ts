@@ -22,9 +22,10 @@ const aliases: readonly (readonly [test: RegExp, folders: readonly string[]])[] 
 ];
 
 /**
- * Orders the jobs: first new or changed test files, then those of a changed feature, then the others. Within each, the
- * one that passed longest ago is first, then the one with most changes, then the shortest.
- * `listChanges` returns the paths that differ from a commit, or undefined if it cannot tell. That counts as a change.
+ * Orders the optional jobs: first new or changed test files, then tests of changed features, then the rest. Ties are
+ * broken by the oldest last pass, then by the most changes, then by the shortest duration.
+ *
+ * `listChanges` returns the paths that differ from a commit. If it returns undefined, the job counts as changed.
  */
 export function orderRotation(
   jobs: readonly Job[],
@@ -46,8 +47,8 @@ export function orderRotation(
 }
 
 /**
- * Returns the order in which the jobs start. The rotation follows the required jobs. But its first job starts before
- * them if it is longer than they all: at the end, there would never be enough time for it.
+ * Returns the required jobs, followed by the optional jobs in `rotation`. If the first optional job is longer than
+ * every required job, it starts first, because there would never be enough time left for it at the end.
  */
 export function appendRotation(required: readonly Job[], rotation: readonly Job[]): Job[] {
   const [first, ...others] = rotation;
@@ -58,7 +59,7 @@ export function appendRotation(required: readonly Job[], rotation: readonly Job[
 function countFeatureChanges(test: string, paths: readonly string[]): number {
   const aliased = aliases.flatMap(([pattern, folders]) => (pattern.test(test) ? folders : []));
   const features = new Set([...test.split("/"), ...test.split(/\W/), ...aliased]);
-  // Half of the sources lie below src/storm, and Maven's layout has a folder `test`.
+  // These folder names identify no feature: half of the sources are in src/storm, and Maven has a `test` folder.
   for (const word of ["storm", "test"]) features.delete(word);
   const sources = paths.filter((path) => !/^(test|docs|bench|scripts)\//.test(path));
   return sources.filter((path) => path.split("/").some((folder) => features.has(folder))).length;

@@ -1,6 +1,6 @@
 /**
  * Defines how often each test file runs. A name is a path below test/ without `.test.ts`. A new file needs no entry:
- * the last rows go by its kind, and a file that no row matches rotates.
+ * the last rows match by test kind, and an unmatched file is in the tier `rotation`.
  */
 
 /**

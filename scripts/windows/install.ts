@@ -1,6 +1,6 @@
 /**
- * Installs what the tests under Wine, of old Storms and of MySQL need, from Debian, npm, conda-forge and Maven Central.
- * Each part stays in the system's temporary folder for later runs.
+ * Installs the programs for the tests that use Wine, old Storm versions or MySQL. They come from Debian, npm,
+ * conda-forge and Maven Central, and are cached in the system's temporary folder.
  */
 
 import { createHash } from "node:crypto";
@@ -17,7 +17,7 @@ const mavenVersion = "3.9.9";
 const pythonVersion = "3.12";
 const forWindows = ["--platform", "win-64"];
 
-/** The user's name has a space and Chinese letters, and the system's language is Chinese. */
+/** The Windows user name in tests. It contains a space and Chinese characters, to expose bugs in path handling. */
 export const windowsUser = "李 雷";
 
 /** Returns the folder with Wine's `root`, a `prefix` to be copied, and the `locales` that Wine reads. */

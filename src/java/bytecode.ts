@@ -42,7 +42,7 @@ export function requireBytecode(
   }
 }
 
-/** `part`: the class that is too new, unless that is the program's own main class. */
+/** The error for a class compiled for a newer Java. `part` names the class, unless it is the main class. */
 const bytecodeTooNewError = defineError({
   code: "SL-JAR-JAVA",
   meaning: {

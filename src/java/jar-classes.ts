@@ -22,7 +22,8 @@ const classStartBytes = 1024;
 const classFile = { signature: 0xcafebabe, majorOffset: 44 } as const;
 const classSuffix = ".class";
 /**
- * Java takes classes from `META-INF/versions/N` only from version N on, and reads no `module-info` on the class path.
+ * Entries whose Java version does not matter: Java loads `META-INF/versions/N` only from version N on, and ignores
+ * `module-info` on the class path.
  */
 const notLoaded = /^META-INF\/|(^|\/)module-info\.class$/;
 /**

@@ -36,7 +36,7 @@ export function requireClass(
   const looksLikeName = !/^[A-Z]/.test(mainClass) && guessMainClass(classes) !== undefined;
   const isArgument = !hasPackage && (looksLikeName || suggestClass(mainClass, classes) === undefined);
   if (isArgument) throw classNotFoundError(command, jar, rest, classes);
-  // On a cluster the class may also be one of Storm's own.
+  // `submit` accepts a qualified class name that is not in the jar, because the class may be part of Storm.
   if (command !== "submit" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
   return mainClass;
 }
@@ -133,7 +133,7 @@ export function submissionBrokenError(callBytesMax: number): StormLabError {
 /** Where the nodes get their Java: from this machine, from a copy in a container image, or from each host. */
 export type JavaSource = "local" | "image" | "host";
 
-/** `versions`: which Java each node has. */
+/** The error for a cluster whose nodes have no suitable Java. `versions` describes each node's Java. */
 export function noJavaOnNodesError(versions: string, source: JavaSource): StormLabError {
   const hints = {
     local: suggest(
@@ -168,7 +168,7 @@ export function formatCommand(command: JarCommand, program: readonly string[], a
   return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteTypedArg).join(" ")}`;
 }
 
-/** `home`: the folder that STORM_HOME or --storm-home names. */
+/** The error for an Apache Storm that is too old. `home` is the folder from STORM_HOME or `--storm-home`. */
 export function stormTooOldError(
   home: string,
   version: string,

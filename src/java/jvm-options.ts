@@ -12,19 +12,22 @@ import {
   serialCollector,
 } from "../tools/index.ts";
 
-/** `local` also serves `dev`. A `client` runs the `main` of `submit` or `run`. A `worker` belongs to a cluster. */
+/**
+ * The purpose of a JVM. `local` runs `storm-lab local` or `dev`, `client` runs `main` for `submit` or `run`, `check`
+ * runs `storm-lab check`, and `worker` is a cluster's worker.
+ */
 export type JvmRole = "local" | "client" | "check" | "worker";
 
-/** A short run ends before Java's optimizing compiler pays off. */
+/** Disables Java's optimizing compiler, which does not pay off in a short run. */
 const quickCompiler = "-XX:TieredStopAtLevel=1";
-/** With these thresholds, code that only runs during the start is not compiled. */
+/** Raises the JIT thresholds, so that code that runs only during startup is not compiled. */
 const laterQuickCompiler = [
   "-XX:Tier3InvocationThreshold=1000",
   "-XX:Tier3MinInvocationThreshold=500",
   "-XX:Tier3CompileThreshold=10000",
 ];
 const noLogJmx = "-Dlog4j2.disableJmx=true";
-/** Netty would initialize Java Flight Recorder at its first connection, even if nothing is recorded. */
+/** Stops Netty from initializing Java Flight Recorder at its first connection. */
 const noNettyEvents = "-Dorg.apache.storm.shade.io.netty.jfr.enabled=false";
 /** Options for a short-lived JVM, such as javac. PerfData is off, because a killed JVM leaves its file behind. */
 const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
@@ -53,7 +56,10 @@ const openPackages = [
   ...["java.text", "java.time", "java.util", "java.util.concurrent", "java.util.concurrent.atomic", "sun.nio.ch"],
 ];
 
-/** `java`: the path of the `java` executable. `isTerminal`: the JVM's standard output is the user's terminal. */
+/**
+ * Returns the JVM options for `role`. `java` is the executable's path, and `isTerminal` is true if the JVM writes to
+ * the user's terminal.
+ */
 export async function listJvmOptions(
   fs: FileSystem,
   java: string,
@@ -89,10 +95,11 @@ const laterCompilers = [
   ...["-XX:Tier4CompileThreshold=300000", "-XX:Tier4BackEdgeThreshold=800000"],
 ];
 /**
- * Each collection copies the tuples in flight, so a smaller young generation costs throughput (docs/design/java.md).
+ * The collector options for a small heap. An even smaller young generation would cost throughput, because each
+ * collection copies the tuples in flight (docs/design/java.md).
  */
 const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m"];
-/** In a larger heap, a pause of the serial collector could reach a classroom's timeout of 5 s. */
+/** The heap sizes that use `smallHeap`. In a larger heap, a GC pause could reach the classroom timeout of 5 s. */
 const smallHeapRangeMb = { min: 256, max: 1024 };
 
 /**
@@ -114,7 +121,7 @@ export function listShortLivedOptions(env: Environment): string[] {
   return preferGivenCollector(shortLivedOptions, env);
 }
 
-/** Returns NaN for anything but an option such as `-Xmx1g`. */
+/** Returns the heap size in an option such as `-Xmx1g`, or NaN for any other option. */
 function parseHeapMb(option: string): number {
   const [, size, unit = ""] = /^-xmx(\d+)([kmgt]?)$/.exec(option.toLowerCase()) ?? [];
   return Number(size) * 1024 ** (["", "k", "m", "g", "t"].indexOf(unit) - 2);

@@ -25,7 +25,7 @@ export async function launchJvm<Remote, Local extends object>(
   return spawnJava(runtime, scope, { ...options, args: [...ours, ...options.args] });
 }
 
-/** `logging`: the configuration of Log4j, as XML. The caller removes `folder`. */
+/** Creates a run's temporary folder, which the caller must remove. `logging` is the Log4j configuration as XML. */
 export async function prepareRunFolder(runtime: Runtime, folder: string, logging: string): Promise<RunFolder> {
   await runtime.fs.makeDirectory(`${folder}/tmp`);
   await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));

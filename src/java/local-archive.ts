@@ -4,8 +4,8 @@ import type { Runtime } from "../runtime/index.ts";
 import { type ClassArchive, openClassArchive } from "../tools/index.ts";
 
 /**
- * `java`: the path of the `java` executable. `classPath`: the start of the program's class path, up to Storm's last
- * jar. `requiredClass`: see `openClassArchive`.
+ * Opens the class archive for the `java` executable. `classPath` is the start of the program's class path, up to
+ * Storm's last jar. For `requiredClass`, see `ClassArchiveOptions`.
  */
 export function openLocalArchive(
   runtime: Runtime,

@@ -6,7 +6,7 @@ import type { ResultTable } from "./tables/result-table.ts";
 import type { Scans } from "./tables/scans.ts";
 import type { ReadLimits } from "./tables/table.ts";
 
-/** Almost every command loads the definitions. So a definition holds plain facts, and loads its code on demand. */
+/** Describes a service. Almost every command imports the definitions, so they load their code only on demand. */
 export interface ServiceDefinition {
   readonly title: string;
   /** The default port. Programs hard-code it, so only a check's private server uses a different port. */

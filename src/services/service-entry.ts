@@ -39,7 +39,7 @@ export function toEndpoint({ address, user, password }: ExternalServer): Endpoin
   return { host, port: Number(port), user, password };
 }
 
-/** Returns undefined unless the user runs this service. */
+/** Returns the endpoint of an external server that the user runs for this service, or undefined. */
 export function findExternalEndpoint(
   entries: readonly ServiceEntry[] | undefined,
   service: Service,

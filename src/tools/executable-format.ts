@@ -22,9 +22,9 @@ export const executableFormat = {
   prefix: "#!/bin/sh\n# storm-lab ",
   /** The Node binary with storm-lab embedded. All other files are in `lib/`. */
   program: "storm-lab",
-  /** glibc's dynamic loader. `ps` and `top` show a process by this name. */
+  /** glibc's dynamic loader. It is named `storm-lab`, because `ps` and `top` show its name as the process name. */
   loader: "lib/storm-lab",
-  /** Passed as arguments instead of environment variables, so that child processes do not inherit them. */
+  /** The loader's options. They are arguments instead of environment variables, so children do not inherit them. */
   loaderOptions: "--inhibit-cache --library-path '$ORIGIN/lib'",
   /** The fallback folder in the user's cache, for when `FILE.d` cannot be used. */
   cacheFolder: "storm-lab/program",

@@ -6,7 +6,7 @@ import { executableFormat, parseExecutableHeader } from "./executable-format.ts"
 export interface ProgramTarget {
   /** The target architecture, as `uname -m` prints it. */
   readonly processor: string;
-  /** False means that the machine must have glibc 2.28 and libstdc++. */
+  /** Whether the executable bundles its C and C++ libraries. If not, the machine needs glibc 2.28 and libstdc++. */
   readonly hasLibraries: boolean;
 }
 
@@ -27,7 +27,7 @@ export async function requireProgram({
   return executable;
 }
 
-/** Returns null if the file is not the single executable. */
+/** Reads which machines an executable is built for. Returns null if the file is not the single executable. */
 export async function readProgramTarget({ fs }: Runtime, executable: string): Promise<ProgramTarget | null> {
   const script = Buffer.alloc(executableFormat.scriptBytes);
   const file = await fs.open(executable, "read");

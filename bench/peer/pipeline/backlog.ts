@@ -41,7 +41,7 @@ export async function measureBacklog(arena: Arena): Promise<Measurement> {
   await run.waitForWindow(lastEndMs);
   await run.checkRows(backlog.reference, lastEndMs);
   const first = samples.findLast(({ endMs }) => endMs <= (baseMs + lastEndMs) / 2);
-  // Before its last window, a side may have run out of records and waited for a timer.
+  // Exclude the last window, because a side may have run out of records and waited for a timer to close it.
   const last = samples.findLast(({ endMs }) => endMs < lastEndMs);
   assert.ok(first && last && first !== last, "the backlog is too short to have a second half");
   const from = await first.usage;
@@ -66,7 +66,7 @@ function collectSamples(run: PipelineRun): readonly Sample[] {
     if (performance.now() - previousMs <= sameCommitMs) samples.at(-1)!.endMs = run.lastEndMs;
     else {
       const usage = run.readUsage();
-      // A reading that fails matters only if it is used.
+      // Avoid an unhandled rejection. The error is still thrown if this sample is awaited later.
       usage.catch(() => {});
       samples.push({ endMs: run.lastEndMs, usage });
     }

@@ -17,7 +17,10 @@ export const waitFigures = { mean: "wait, ms", longest: "longest wait, ms" } as 
 /** The rate of the slow stream, in events per second. */
 const slowRate = 1000;
 
-/** This length spreads window ends over all phases of a batch and of Flink's 200 ms watermark interval. */
+/**
+ * The window length. It is chosen so that window ends do not line up with batches or with Flink's 200 ms watermark
+ * interval.
+ */
 const lengthMs = 430;
 const timedWindows = 14;
 /** A side has cleared its startup backlog when its latest window is no older than this. */
@@ -26,7 +29,7 @@ const caughtUpMs = 1000;
 const catchUpMsMax = 20_000;
 /** The JIT warm-up time after a side has caught up. */
 const warmUpMs = { ours: 3000, flink: 7000, slow: 8000, idle: 3000 };
-/** Linux counts processor time in steps of 10 ms, which is 0.1 % of this. */
+/** How long CPU usage is measured. Linux counts in steps of 10 ms, which gives a resolution of 0.1 %. */
 const usageMs = 10_000;
 
 let earlierCheckout: string | undefined;
@@ -40,7 +43,7 @@ export async function measureWait(arena: Arena, rate: number): Promise<Measureme
   await pause((arena.column === "storm-lab" ? warmUpMs.ours : warmUpMs.flink) * arena.scale);
   const count = Math.ceil(timedWindows * arena.scale);
   const ends = Array.from({ length: count }, (_, index) => run.lastEndMs + (index + 1) * lengthMs);
-  // The plain loop blocks this process, so it must not run while timed rows still arrive.
+  // Wait for one more window, because `computeReference` blocks this process and would distort arrival times.
   const lastEndMs = await run.waitForWindow(ends.at(-1)! + lengthMs);
   const reference = computeReference(rate, lengthMs, lastEndMs);
   await run.checkRows(reference, lastEndMs);
@@ -55,7 +58,7 @@ export function listUsageFigures(phase: "slow" | "idle"): readonly [string, stri
   return [`${phase}, % of a core`, `${phase}, ${earlierCommit}, %`, `${phase}, ratio`];
 }
 
-/** This build and the earlier one read the same topic at the same time. */
+/** Measures the CPU usage of this build and the earlier one, while both read the same slow, then idle, topic. */
 export async function measureSlowAndIdle(arena: Arena): Promise<Measurement> {
   earlierCheckout ??= resolve(arena.before ?? fileURLToPath(buildCommit(earlierCommit)));
   const topic = await startLiveTopic(arena, slowRate);

@@ -4,11 +4,14 @@ import { baseMs, campaignOfAd, createAdEvent, lagMs } from "../windows/events.ts
 export interface Reference {
   /** The expected view counts, by Redis key. */
   readonly rows: ReadonlyMap<string, number>;
-  /** For the end of each window: the index of the event with which both partitions have passed it by `lagMs`. */
+  /**
+   * Maps each window's end to the index of the event that closes the window. A window closes when both partitions are
+   * `lagMs` past its end.
+   */
   readonly closingEvents: ReadonlyMap<number, number>;
 }
 
-/** Covers the windows up to `lastEndMs`. `rate`: events in a second of event time. */
+/** Computes the expected rows of the windows up to `lastEndMs`. `rate` is the events per second of event time. */
 export function computeReference(rate: number, lengthMs: number, lastEndMs: number): Reference {
   const getEndMs = (timeMs: number) => timeMs - (timeMs % lengthMs) + lengthMs;
   const windows = new Map<number, Map<string, number>>();

@@ -1,6 +1,6 @@
 /**
- * The Yahoo Streaming Benchmark as the guide would have it: JSON from Kafka, a window in event time, rows in Redis.
- * It sets no conf. The argument is a `Pipeline` as JSON. ../flink/pipeline-job.java has the same for Flink.
+ * The Yahoo Streaming Benchmark written as the user guide recommends: JSON from Kafka, a window in event time, rows in
+ * Redis. It sets no conf. The argument is a `Pipeline` as JSON. ../flink/pipeline-job.java has the same for Flink.
  */
 import {
   Count,

@@ -59,7 +59,7 @@ function createQueryCase(title: string, name: QueryName, events: number, goal: n
 
 async function measureWait(arena: Arena): Promise<Measurement> {
   const start = Date.now() + (arena.column === "storm-lab" ? startMs.ours : startMs.flink);
-  // This length spreads window ends over all phases of a batch and of Flink's 200 ms watermark interval.
+  // The window length is chosen so that window ends do not line up with batches or Flink's 200 ms watermarks.
   const query = { ...defaults, name: "yahoo", events: 1.2e6, lengthMs: 430, startMs: start } as const;
   const { waitMs, timedRows } = await runQuery(arena, query);
   return toMeasurement({ "wait, ms": waitMs / timedRows });

@@ -4,7 +4,7 @@
  */
 
 export const baseMs = 1_699_999_200_000;
-/** An event is up to 199 ms older than its place in the stream. */
+/** The bound on how far out of order events are: a timestamp is up to 199 ms behind its position in the stream. */
 export const disorderMs = 200;
 /** Both engines keep the watermark this far behind the latest event. */
 export const lagMs = 250;
@@ -16,8 +16,10 @@ export const auctionKind = 1;
 export const bidKind = 2;
 
 /**
- * `id`: of the person, of the auction, or the bid's auction. `person`: the seller or the bidder.
- * `amount`: the reserve or the price.
+ * The fields of a Nexmark event:
+ * - `id`: the id of the person or auction. For a bid, the id of its auction.
+ * - `person`: the seller or the bidder.
+ * - `amount`: an auction's reserve price, or a bid's price.
  */
 export const nexmarkFields = ["kind", "time", "id", "person", "amount", "category", "name", "city", "state"] as const;
 export type NexmarkEvent = readonly [number, number, number, number, number, number, string, string, string];
@@ -44,8 +46,8 @@ export const campaignOfAd: ReadonlyMap<string, string> = new Map(
 );
 
 /**
- * Of 50 events, 1 is a person, 3 are auctions and 46 are bids.
- * Most of them name a hot person, and half of the bids a hot auction.
+ * Creates the event at `index`. Of every 50 events, 1 is a person, 3 are auctions and 46 are bids. The data is skewed:
+ * most events refer to a popular person, and half of the bids to a popular auction.
  */
 export function createNexmarkEvent(index: number): NexmarkEvent {
   const epoch = (index / 50) | 0;

@@ -32,10 +32,13 @@ export interface QueryResult {
 /** storm-lab writes this file into the folder of the run when half of the events are done. */
 export const halfFile = "half";
 
-/** An engine needs the first seconds to start, and the end of the input closes the last window. */
+/**
+ * The periods at both ends of a run in which latency is not measured. At first the engine is still starting, and the
+ * last window is closed by the end of the input instead of a watermark.
+ */
 const untimedMs = { first: 3000, last: 1000 };
 
-/** Returns the time since the due time of the event that closes the window at `endMs`. Null for untimed windows. */
+/** Returns a window's latency: the time since the event that closes it was due. Returns null if it is not timed. */
 export function measureWaitMs({ startMs, events }: Query, endMs: number, nowMs: number): number | null {
   const dueMs = endMs + lagMs - disorderMs - baseMs;
   if (startMs === undefined || dueMs < untimedMs.first || dueMs > (events * 1000) / adRate - untimedMs.last)

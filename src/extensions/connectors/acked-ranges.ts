@@ -45,7 +45,10 @@ export class AckedRanges {
     this.beginnings.set(end, beginning);
   }
 
-  /** Returns true if an earlier run acked the range; then `add` it without emitting it. Call in ascending order. */
+  /**
+   * Returns true if an earlier run acked the range. The caller should then pass it to `add` instead of emitting it.
+   * Ranges must be queried in ascending order.
+   */
   wasAcked(from: number, to: number): boolean {
     for (let next = this.earlier.at(-1); next !== undefined; next = this.earlier.at(-1)) {
       if (next[1] >= to) return next[0] <= from;

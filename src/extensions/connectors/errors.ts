@@ -26,7 +26,7 @@ export const missingAdditionalKeyError = defineError({
   }),
 });
 
-/** `files`: the files in the savepoint, each with the number of bytes read. */
+/** The error for a savepoint's files that cannot be found. `files` lists each with the number of bytes read. */
 export const unmatchedFilesError = defineError({
   code: "SL-FILES-UNMATCHED",
   canHeal: false,

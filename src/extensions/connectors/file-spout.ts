@@ -116,7 +116,7 @@ export class FileSpout extends BaseRichSpout {
     });
     this.context.addFailureCleanup(() => this.close());
     await this.files.begin(kept);
-    // Each task stores its offsets once a second. A savepoint waits for that.
+    // A savepoint waits until the task has stored its offsets, which it does once a second.
     this.context.savepoints.add({
       isAtRest: () => this.files.isStored,
       save: async () => {
@@ -174,7 +174,7 @@ export class FileSpout extends BaseRichSpout {
     if (typeof next === "object") {
       this.read = next;
       this.nextLine = 0;
-      // Skip acked lines one read at a time: gigabytes of them may follow a gap, and would block incoming acks.
+      // Yield if all lines of this read were already acked. Skipping gigabytes of them at once would block acks.
       if (next.lines.length === 0) this.context.wakeUp();
       else await this.nextTuple();
       return;

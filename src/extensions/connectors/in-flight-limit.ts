@@ -29,7 +29,8 @@ const silenceShare = 2 / 3;
 const doublingShare = 1 / 30;
 const growthMax = 16;
 /**
- * The assumed time per record if acks wait for a checkpoint or tick. It raises the initial limit, to 500 by default.
+ * The assumed time per record if acks wait for a checkpoint or a tick. With the default message timeout, it gives an
+ * initial limit of 500 tuples.
  */
 const periodicSinkRecordMs = 60;
 /** The clock is read only once per this many tuples, because reading it is slow on some virtual machines. */
@@ -68,8 +69,8 @@ export class InFlightLimit {
   /** The minimum to which a slow round can lower the limit. It exceeds the initial limit if a bolt buffers tuples. */
   #floor: number;
   /**
-   * The last floor at which a whole round was acked in time. A timeout resets the floor to this value, then halves the
-   * value.
+   * The last value of `#floor` at which a whole round was acked in time. After a timeout, `#floor` falls back to this
+   * value, and this value is halved.
    */
   #provenFloor: number;
   #floorLoweredMs = Number.NEGATIVE_INFINITY;
@@ -124,10 +125,10 @@ export class InFlightLimit {
     this.#settle();
   }
 
-  /** Tuples often fail together, so only the first failure of a round counts. */
+  /** Records a failed tuple. Only a round's first failure halves the limit, because tuples often fail together. */
   onFail(emittedMs: number): void {
     const nowMs = this.#readClock();
-    // Storm does not tell a spout why a tuple has failed.
+    // Infer a timeout from the tuple's age, because Storm does not tell a spout why a tuple failed.
     if (nowMs - emittedMs >= this.#timeoutMs) this.#onTimeout(nowMs);
     else this.#floor = Math.min(this.#floor, Math.max(this.#provenFloor, this.#first));
     this.#doublingDueMs = null;
@@ -163,7 +164,7 @@ export class InFlightLimit {
     const nowMs = this.#clock.monotonicMs();
     const tookMs = nowMs - startMs;
     const wasAckedAtOnce = nowMs - firstAckMs < this.#timeoutMs * doublingShare;
-    // Both a slow bulk write and a timer ack in bursts, but only the write gets faster in a smaller round.
+    // If fewer tuples took just as long, the bolt is waiting for a timer. A slow bulk write would have got faster.
     const isAsSlowWithFewer = acked < 0.7 * this.#lastRound.acked && tookMs > 0.9 * this.#lastRound.tookMs;
     this.#isHeld = wasAckedAtOnce && (this.#floor > this.#floorMin || (failed === 0 && isAsSlowWithFewer));
     this.#lastRound = { acked, tookMs };
@@ -173,7 +174,7 @@ export class InFlightLimit {
     const fitting = fitSize(acked, tookMs, targetMs, this.#growth);
     this.#growth = Math.min(growthMax, this.#growth + 1);
     const size = tookMs < targetMs ? Math.max(fitting, 2 * acked) : Math.min(fitting, halveSize(acked));
-    // A fast round does not reset the limit to the floor, because the sink may reject even that many tuples.
+    // After a fast round, do not jump up to the floor, because the sink may have rejected that many tuples.
     this.#limit = Math.max(size, tookMs < targetMs ? this.#limit : floor);
     // Also measure while full queues keep the spout below its limit, to detect a sink that slows down.
     this.#round = this.#inFlight > this.#floor ? this.#beginRound() : null;

@@ -82,7 +82,10 @@ export class KafkaSpout extends BaseRichSpout {
   private topics: TopicConsumer | null = null;
   private backoff!: RetryBackoff;
   private decoder!: RecordDecoder;
-  /** Set when a record cannot be decoded. The worker keeps running, so that earlier records are not replayed. */
+  /**
+   * Reports the undecodable record at which the spout has stopped. Null until then. The worker keeps running, so that
+   * earlier records are not replayed.
+   */
   private reportStop: (() => void) | null = null;
   private failureReportDueMs = 0;
   private unacked!: Unacked<EmittedRecord>;
@@ -134,7 +137,7 @@ export class KafkaSpout extends BaseRichSpout {
     this.topics = consumer;
     this.context.savepoints.add({
       save: async () => {
-        // After `savepoint --kill`, a plain submit resumes from the consumer group's offsets.
+        // Commit now, because after `savepoint --kill`, a plain `submit` resumes from the group's offsets.
         await consumer.tryCommit();
         return consumer.findRefusal() ?? { kind: "kafka", entries: listPositions(consumer) };
       },

@@ -6,7 +6,7 @@ export type ErrorContext = Pick<SystemContext, "runtime" | "reportError" | "host
 
 /** Storm's `topology.error.throttle.interval.secs`. */
 const clusterRepeatMs = 10_000;
-/** The interval is longer in a local run, which prints every report. */
+/** The repeat interval in a local run. It is longer because a local run prints every report. */
 const localRepeatMs = 300_000;
 
 export class OngoingError {

@@ -7,7 +7,7 @@ import type { Timer, Timers } from "../../runtime/index.ts";
 const basePeriodMs = 2;
 const delayMsMax = 10_000;
 
-/** Holds one timer per waiting record, so the spout's limit on unacked records bounds the number of timers. */
+/** Schedules retries with one timer per record. The spout's limit on unacked records bounds the number of timers. */
 export class RetryBackoff {
   private readonly timers: Timers;
   private readonly waiting = new Set<Timer>();

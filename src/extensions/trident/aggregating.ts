@@ -77,7 +77,7 @@ export function combinePartitions(flow: Flow, spec: AggregateSpec, groupedBy: re
 export function combineGlobally(flow: Flow, spec: AggregateSpec): Flow {
   const parts = withRepartition(aggregatePartitions(flow, spec), { type: "global" });
   parts.node.isPartial = true;
-  // This is one group without fields, so the other tasks emit nothing.
+  // Group by no fields, so that tasks without tuples have no group and emit nothing.
   return addAggregation(parts, [toPartialSpec(spec)], [], false);
 }
 

@@ -50,7 +50,7 @@ export class BatchFailures {
     }
     const { runtime, reportError } = this.#context;
     const isReported = thrown.name === "ReportedFailedException";
-    // A reported failure without a tuple is an outage of a source or state, so it is not counted against a record.
+    // Do not count a ReportedFailedException without a tuple: it means an outage, not a bad record.
     const failures = !isReplayed || (isReported && tuple === null) ? 0 : this.#count(txid);
     if (failures < failuresMin) {
       if (isReported) reportError(markRetried(thrown));

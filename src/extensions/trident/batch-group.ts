@@ -10,7 +10,7 @@ import type { Batch } from "./steps/step.ts";
 /** The tuple tree of a batch may live for this many message timeouts. */
 export const timeoutsPerBatch = 2;
 
-/** How many reports a task expects for each batch. */
+/** The number of reports (control messages with tuple counts) that a task expects for each batch. */
 export interface ExpectedReports {
   /**
    * Reports due before the commit: from tasks that do not commit, and from the coordinator if this task is a source.

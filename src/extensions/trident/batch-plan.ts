@@ -16,9 +16,9 @@ export interface BatchPlan {
 /** The placeholder plan for DRPC calls, and for batches recorded by an earlier version. */
 export const noPlan: BatchPlan = { processingMs: 0, recordsMax: 0, sources: {} };
 
-/** The minimum interval between batches while there is no backlog. It adds half of this latency on average. */
+/** The minimum interval between batches while there is no backlog. On average, a record waits for half of it. */
 const intervalMs = 75;
-/** The cost of a small batch is mostly its commit, so the interval after it is longer. */
+/** Small batches use a longer interval, because the fixed cost of a commit dominates their cost. */
 const smallBatch = { records: 350, intervalMs: 300 };
 
 /** Returns the record count of the largest source, because the limit applies to each source separately. */
@@ -29,7 +29,7 @@ export function countLargestSource({ sources }: BatchPlan): number {
   );
 }
 
-/** Returns true if the limit has cut the batch off. */
+/** Returns true if the batch reached the size limit and left a backlog. */
 export function isFull({ sources }: BatchPlan): boolean {
   return Object.values(sources).some(({ records = 0, hasBacklog }) => records > 0 && hasBacklog === true);
 }
@@ -43,7 +43,7 @@ export function getIntervalMs(plan: BatchPlan, conf: Conf): number {
   return countLargestSource(plan) < smallBatch.records ? smallBatch.intervalMs : intervalMs;
 }
 
-/** Describes an exhausted source's part of an empty batch. `last`: its current description of its last batch. */
+/** Describes an empty batch of an exhausted source, based on `last`, the description of its last real batch. */
 export function describeEmptyBatch(last: BatchDescription = {}): BatchDescription {
   return { ...last, ...(last.records !== undefined && { records: 0 }), hasBacklog: false };
 }

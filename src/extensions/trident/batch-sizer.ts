@@ -7,7 +7,7 @@ import { type BatchLimit, computeFirstSize, fitSize, halveSize } from "../connec
 
 export const batchSizeKey = "topology.spout.max.batch.size";
 
-/** Storm's `max.poll.records`. A state that was written for Storm can handle a batch of this size. */
+/** A batch size that any state written for Storm can handle: the default of `max.poll.records`. */
 const recordsCautious = 500;
 const recordsMax = 1_024_000;
 /** Limits memory use, because a stream without a combiner holds a whole batch in memory. */

@@ -57,7 +57,7 @@ export class CallSpout extends BaseRichSpout {
 
   override open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    // A call changes no state.
+    // DRPC calls change no state, so this spout can keep running during a savepoint.
     toSystemContext(context).savepoints.add({ keepsRunning: true });
     this.targets = this.plan.groups.flatMap(({ targets }) => targets.flatMap((id) => context.getComponentTasks(id)));
     this.next += context.thisTaskId * callsOfTask;

@@ -13,7 +13,7 @@ import { ProjectStep } from "./steps/join-step.ts";
 import { Selection } from "./trident-tuple.ts";
 
 export interface Flow {
-  /** All operations of the topology. The list grows. */
+  /** All operations of the topology. New operations are appended to this shared list. */
   readonly nodes: Node[];
   readonly node: Node;
   /** How tuples are repartitioned on the way to the next operation. */

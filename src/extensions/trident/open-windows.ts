@@ -29,7 +29,7 @@ export class OpenWindows implements TupleHolder {
   /** The number of processing-time windows that may be open. They are awaited in sequence, as they may be chained. */
   #timed = 0;
   #needsLastBatch = false;
-  /** A batch that begins after this time empties one more window operation. */
+  /** The time after which an empty batch closes the windows of the next window operation in the chain. */
   #dueMs = 0;
   #begunMs = 0;
   #restingSinceMs: number | null = null;
@@ -63,7 +63,7 @@ export class OpenWindows implements TupleHolder {
     return "empty";
   }
 
-  /** `kind` is undefined for a regular batch. `processingMs` comes from the batch's plan. */
+  /** Schedules the next empty batches after a commit. `kind` is undefined for a regular batch. */
   onCommit(kind: EmptyBatch | undefined, processingMs: number): void {
     this.#idleDueMs =
       kind === undefined

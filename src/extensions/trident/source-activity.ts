@@ -1,6 +1,9 @@
-/** What the sources did in one batch. Reports forward it downstream, where event time needs it. This code is pure. */
+/**
+ * Records which sources emitted tuples or had a backlog in a batch. Tasks pass this downstream with their tuple counts,
+ * because event-time operations need it. This code is pure.
+ */
 export class SourceActivity {
-  /** In the format of reports: `STREAM/PARTITION` for a partition that emitted, and `STREAM` for a backlog. */
+  /** Contains `STREAM/PARTITION` for each partition that emitted, and `STREAM` for each stream with a backlog. */
   readonly #entries = new Set<string>();
 
   addEmitting(streamId: string, partition: string | null): void {

@@ -74,7 +74,8 @@ export function isForOldStorm(
 }
 
 /**
- * `isOld`: the code gets the behaviour of Storm 1. `rewrite` is called at most once, and only if a class must change.
+ * Computes the changes to each jar. If `isOld` is true, the code is adapted to behave as on Storm 1. `rewrite` is
+ * called at most once, and only if a class must change.
  */
 export async function adaptJars(
   programs: readonly ProgramJar[],
@@ -122,7 +123,7 @@ function needsRewrite(file: ClassFile, redirects: CallRedirects): boolean {
   return hasOldNames(file) || hasCall(file, redirects);
 }
 
-/** `needsRegister`: whether to register CheckpointKryoRegister.java as a service in the jar. */
+/** Collects one jar's changed files. `needsRegister` registers CheckpointKryoRegister.java as a Java service. */
 function collectChanges(
   { jar, classes }: ProgramJar,
   rewritten: readonly ClassFile[],

@@ -11,7 +11,7 @@ type Redirect = readonly [call: Reference, target: Reference];
 
 const oldStorm = "stormlab/bridge/OldBehavior";
 
-/** JStorm's `Values` has a constructor for strings. Storm's constructor accepts the same array. */
+/** JStorm's constructor `Values(String...)` is redirected to Storm's `Values(Object...)`. */
 const values = { owner: "org/apache/storm/tuple/Values", name: "<init>" };
 const constructors: ReadonlyArray<[string, Reference]> = [
   [
@@ -21,8 +21,9 @@ const constructors: ReadonlyArray<[string, Reference]> = [
 ];
 
 /**
- * In storm-kafka 1.1 and 1.2, this method takes the coordinator's data. Storm 2 would call it with the partitions,
- * which are a list, too. Storm's default method distributes the partitions in the same way.
+ * Methods to remove, because Storm 2 would call them with the wrong argument. In storm-kafka 1.1 and 1.2,
+ * `getPartitionsForTask` expects the coordinator's data, but Storm 2 passes the list of partitions. Storm's default
+ * implementation, which then takes over, assigns the partitions in the same way.
  */
 export const misreadMethods = [
   "org/apache/storm/kafka/trident/TridentKafkaEmitter$1.getPartitionsForTask:(IILjava/util/List;)Ljava/util/List;",
@@ -54,7 +55,7 @@ export function listAdapters(
   bridge: readonly ClassFile[],
   classes: readonly ClassFile[],
 ): Map<string, string> {
-  // The classes still have the packages of Storm 0.x.
+  // Compare signatures without package names, because Storm 0.x packages have not been renamed yet.
   const simplify = ({ name, descriptor }: Member) => name + descriptor.replaceAll(/L[\w/]*\//g, "L");
   const adapters = new Map<string, string>();
   for (const adapter of bridge.filter(({ name }) => name.startsWith("stormlab/bridge/Adapters$"))) {

@@ -52,10 +52,7 @@ const instructionBytes = [
   ...["11111111111111111111", "11111111111111111111", "11111111111131111111", "11111111111113333333"],
   ...["33333333320011111133", "33333553231133110433", "55"],
 ].join("");
-/**
- * Besides the instructions for fields and calls, these name a class:
- * new, anewarray, checkcast, instanceof and multianewarray.
- */
+/** The opcodes whose operand is a class: new, anewarray, checkcast, instanceof and multianewarray. */
 const classOpcodes = new Set([187, 189, 192, 193, 197]);
 
 export class ClassFile {
@@ -97,7 +94,7 @@ export class ClassFile {
     if (this.#at > 0) this.#bootstrapArgs = this.#readList(() => [this.#next(), ...this.#readList(() => this.#next())]);
   }
 
-  /** Returns 0 for an index without a constant. */
+  /** Returns the tag of a constant pool entry, or 0 if the index has no entry. */
   getTag(index: number): number {
     const at = this.constants[index];
     return at === undefined ? 0 : this.bytes.readUInt8(at);
@@ -143,7 +140,7 @@ export class ClassFile {
     return types.filter((type) => type !== 0).map((type) => this.#getClassName(type));
   }
 
-  /** Returns null for a constant that is not a string. */
+  /** Returns the value of a string constant, or null for any other kind of constant. */
   getString(index: number): string | null {
     return this.getTag(index) === tags.string ? this.#getText(this.#read(index, 1)) : null;
   }
@@ -250,7 +247,7 @@ export function getSignature({ name, descriptor }: Pick<Member, "name" | "descri
   return `${name}:${descriptor}`;
 }
 
-/** Returns null for a corrupt class. The JVM reports the problem if the program ever loads that class. */
+/** Parses a class file, or returns null if it is corrupt. The JVM reports that if the program ever loads the class. */
 export function parseClass(bytes: Buffer | null): ClassFile | null {
   try {
     return bytes === null ? null : new ClassFile(bytes);
@@ -260,7 +257,7 @@ export function parseClass(bytes: Buffer | null): ClassFile | null {
   }
 }
 
-/** The operands of a switch begin at a multiple of four bytes from the `start` of the code. */
+/** Returns an instruction's length in bytes. A switch's operands are aligned to four bytes, counted from `start`. */
 function measureInstruction(bytes: Buffer, start: number, at: number): number {
   const opcode = bytes.readUInt8(at);
   const operands = 4 - ((at - start) % 4);

@@ -94,7 +94,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const refused = problems.filter((problem) => isCertain(problem, mainClass));
   if (refused.length > 0 && processes.environment[linkCheckVariable] !== "warn") throw linkError(facts, refused);
   if (problems.length > 0) onEvent({ type: "jarWarning", text: formatLinkWarning(facts, problems) });
-  // JStorm's own jar is a library here, for its classes below `com.alibaba`.
+  // Do not warn about JStorm's own jar, which the program needs as a library for its `com.alibaba` classes.
   for (const { path } of jars.filter((jar) => hasStorm(jar) && !basename(jar.path).startsWith("jstorm-core-")))
     onEvent({ type: "jarWarning", text: formatBundledStormWarning({ ...facts, jar: path }) });
   if (isOld) onEvent({ type: "oldStormDetected", builtFor });
@@ -141,8 +141,8 @@ async function requireRewriter(context: LinkContext, { java, stormHome }: LinkOp
 }
 
 /**
- * Returns whether a problem is sure to occur. It may not in a library, which has many unused branches, or in an
- * interface method that Storm calls only in special cases.
+ * Returns whether a link problem is certain to cause a failure. Problems in libraries are uncertain, because much
+ * library code never runs. So are missing interface methods that Storm calls only in special cases.
  */
 function isCertain(problem: LinkProblem, mainClass: string): boolean {
   const { className, kind } = problem;

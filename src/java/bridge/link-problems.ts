@@ -84,7 +84,7 @@ function checkOverrides(classPath: ClassPath, { name: className }: ClassFile): L
       if (isAbstract && !classPath.mayInherit({ ...target, owner: className }))
         problems.push({ kind: "unimplemented", className, method: null, target });
     }
-  // The new `start` has an empty default implementation, so overriding the old signature causes no linkage error.
+  // Detect a worker hook that overrides the old signature of `start`. It still links, but Storm never calls it.
   const before = hookStart("WorkerTopologyContext");
   const now = hookStart("WorkerUserContext");
   if (

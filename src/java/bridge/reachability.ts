@@ -18,7 +18,7 @@ const callbacks = ["run:()V", "call:()Ljava/lang/Object;", "readObject:(Ljava/io
 /** A method that catches one of these errors is assumed to handle missing classes and members. */
 const linkageError = /^java\/lang\/(Linkage|NoClassDefFound|NoSuchMethod|NoSuchField|IncompatibleClassChange)Error$/;
 
-/** `skipped` matches the names of classes whose methods will not run. Each method of `roots` may run, too. */
+/** Finds the code reachable from `main` and from all methods of `roots`, ignoring classes that match `skipped`. */
 export function findReachable(
   classPath: ClassPath,
   mainClass: string,

@@ -22,7 +22,7 @@ export const sharedLibraries: Readonly<Record<string, RegExp>> = {
   "org/bouncycastle": /^bc(pkix|prov|util)-/,
   "net/minidev": /^(json|accessors)-smart-/,
   "com/rabbitmq": /^amqp-client-/,
-  // Apache's own distribution has Guava and Jetty for its daemons.
+  // Apache's binary distribution also includes Guava and Jetty, which its daemons use.
   "com/google/common": /^(guava|failureaccess)-/,
   "org/eclipse/jetty": /^jetty-/,
   ...Object.fromEntries(
@@ -87,7 +87,7 @@ function findConflicts(
     if (own === null || !stormFolders.has(dirname(own.name))) return false;
     if (!actual.isInStorm(own.name)) return true;
     if (((own.flags ^ (actual.load(own.name)?.flags ?? 0)) & accessFlags.interface) !== 0) return true;
-    // Settings may name a constant of the class, which Spring then reads by reflection.
+    // Check all public fields too, because Spring may read one by reflection if a configuration file names it.
     const constants = reference.name === "" ? [...own.members.values()].filter(isPublicField) : [];
     return isMissing(reference) || constants.some((field) => isMissing({ ...field, owner: own.name }));
   };
@@ -112,7 +112,7 @@ function readClasses(adapted: AdaptedJar, packages: readonly string[]): ClassFil
 function listReplacements(packages: readonly string[]): Replacement[] {
   return ["/", "."].map((separator) => {
     const names = packages.map((name) => name.replaceAll("/", `[${separator}]`)).join("|");
-    // In a descriptor, an L comes before the name.
+    // In a type descriptor, the class name is preceded by `L`, as in `Lorg/yaml/Yaml;`.
     return { pattern: new RegExp(`(?<![a-z0-9_][./])(?<![a-z])(${names})\\b`, "g"), to: `${prefix}${separator}$1` };
   });
 }

@@ -33,13 +33,15 @@ export function hasOldNames(file: ClassFile): boolean {
   return file.listTexts().some((text) => anyOldName.test(text));
 }
 
-/** `kept`: the program's own classes in the old packages, with slashes. They keep their names. */
+/**
+ * Returns the replacements that rename the packages of Storm 0.x. `kept` lists the program's own classes in those
+ * packages (with slashes), which are not renamed.
+ */
 export function listStorm0Replacements(kept: readonly string[]): Replacement[] {
   const names = kept.map((name) => name.replaceAll("$", String.raw`\$`).replaceAll("/", "[./]"));
   const unlessKept = names.length === 0 ? "" : String.raw`(?!(?:${names.join("|")})(?![\w$]))`;
   return packages.flatMap(([before, now]) => {
-    // A string with dots is renamed only if it names a class, as the value of a setting may.
-    // Other strings are the program's data.
+    // Rename a dotted string only if it is a class name, as in a conf value. Other strings are the program's data.
     const className = String.raw`^${unlessKept}${before.replaceAll("/", "[.]")}((?:[a-z]\w*[.])*[A-Z][\w$]*)$`;
     return [
       { pattern: new RegExp(nameStart + unlessKept + before), to: `$1${now}` },

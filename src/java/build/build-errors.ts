@@ -33,7 +33,7 @@ export function noSourceError(path: string): StormLabError {
 /** The maximum number of commands in the one-line hint. A longer list is printed above the error. */
 export const commandsInHintMax = 3;
 
-/** `commands`: one for each class with a `main` that could be meant. */
+/** The error for a missing or ambiguous main class. `commands` has a command line for each candidate. */
 export function mainClassError(path: string, isAmbiguous: boolean, commands: readonly string[]): StormLabError {
   return jarClassError({
     what: isAmbiguous
@@ -112,7 +112,7 @@ const javaCompileError = defineError({
   },
 });
 
-/** `errors` must not be empty. Paths are shown relative to `folder`. */
+/** The error for a failed compilation. `errors` must not be empty. Paths are shown relative to `folder`. */
 export function compileFailedError(folder: string, errors: readonly CompileError[]): StormLabError {
   const [first = { source: null, line: 0, message: "", details: [] }] = errors;
   const file = first.source === null ? basename(folder) : relative(folder, first.source.path);
@@ -154,7 +154,7 @@ function advise(errors: readonly CompileError[]): Text {
   return { en: "correct that line, and run the command again", zh: "改正这一行，再运行一次" };
 }
 
-/** `firstError`: Maven's first line with `[ERROR]` that names a cause. */
+/** The error for a failed Maven build. `firstError` is Maven's first `[ERROR]` line that names a cause. */
 export function mavenBuildError(folder: string, run: ToolRun | null, firstError: string | undefined): StormLabError {
   const command = `mvn -f ${quoteTypedArg(folder)} package`;
   return javaCompileError({

@@ -56,18 +56,18 @@ export const stormItself: readonly ArtifactName[] = [
   })),
 ];
 
-/** Libraries that the running Storm provides first on the class path. Parts of another version would break them. */
+/** Libraries that the running Storm provides. A program's copies are dropped, because mixed versions would break. */
 const ofRunningStorm = [
   /^(org\.slf4j:(?!slf4j-ext|jul-).*|org\.apache\.logging\.log4j:log4j-(api|core|slf4j.*|to-slf4j)|ch\.qos\.logback:.*)$/,
   /^(com\.esotericsoftware[\w.]*:(kryo|minlog|reflectasm)|org\.apache\.storm:(storm-)?shaded-deps)$/,
-  // storm-core 2.2 depends on this. Each worker would load its serializers, whose library Maven Central lacks.
+  // A dependency of storm-core 2.2. Workers would load its serializers, which need a library not on Maven Central.
   /^org\.apache\.storm:storm-clojure$/,
 ];
 
 /** Excluded tools: storm-lab provides its own Lombok, and Spring Boot's devtools would abort and restart `main`. */
 const developmentTools = ["org.projectlombok:lombok", "org.springframework.boot:spring-boot-devtools"];
 
-/** False for Storm itself, for its logging and its serializer, and for the tools of an IDE. */
+/** Returns whether the program needs its own copy of a library. False for Storm, its logging, Kryo and IDE tools. */
 export function isProgramLibrary(name: ArtifactName): boolean {
   const text = `${name.group}:${name.artifact}`;
   return !isStorm(name) && !developmentTools.includes(text) && !ofRunningStorm.some((each) => each.test(text));

@@ -11,7 +11,7 @@ const gradleConfiguration =
 const gradleStringOrComment = /("[^"\n]*"|'[^'\n]*')|\/\*[\s\S]*?\*\/|\/\/.*/g;
 const gradleVariable = /(\w+)\s*=\s*["']?([\w.-]+)["']?\s*;?\s*$/gm;
 
-/** `script`: build.gradle or build.gradle.kts. `properties`: the text of gradle.properties, or an empty string. */
+/** Parses build.gradle or build.gradle.kts. `properties` is the text of gradle.properties, or an empty string. */
 export function parseGradleScript(script: string, properties: string): BuildFile {
   const text = script.replace(gradleStringOrComment, "$1");
   const variables = new Map(

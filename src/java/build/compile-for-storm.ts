@@ -102,7 +102,10 @@ function listTargets(sources: readonly SourceFile[], declared: string | null): [
   return isStorm1 ? ["storm1", "running"] : ["running", "storm1"];
 }
 
-/** Infers the sources' Storm version. Code for Storm 1.2 is old even if it compiles only against the current Storm. */
+/**
+ * Infers which Storm version the sources were written for. This may differ from `target`, because code for Storm 1.2
+ * may compile only against the current Storm.
+ */
 function chooseVersion(sources: readonly SourceFile[], target: Target, declared: string | null): string | null {
   if (target === "running" && declared === null && sources.some(hasStorm1Signatures)) return versions.storm1;
   const version = versions[target];

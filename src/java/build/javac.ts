@@ -34,7 +34,7 @@ export interface Compilation {
   readonly errors: readonly CompileError[];
 }
 
-/** javac loads this class only when it generates code, and therefore not for sources with errors. */
+/** javac's class archive is created only from a run that loaded this class, which happens only without errors. */
 const generatorClass = "com/sun/tools/javac/jvm/Code$State";
 
 /**

@@ -172,9 +172,9 @@ function createRequest(
   { projects, sources }: ProgramFiles,
 ): ArtifactRequest {
   const excluded = [
-    // The sources of a sibling module are compiled with the program.
+    // Exclude sibling modules, because their sources are compiled together with the program.
     ...projects.slice(1).flatMap(({ artifactId }) => (artifactId === null ? [] : { group: "*", artifact: artifactId })),
-    // Many poms name JUnit without the scope `test`.
+    // Exclude JUnit unless the sources use it, because many poms declare it without the `test` scope.
     ...(sources.some(({ code }) => /\bjunit\./.test(code)) ? [] : [{ group: "junit", artifact: "junit" }]),
     // Exclude what the running Storm already provides; RocksDB alone is 70 MB.
     ...(stormVersion === apacheStormVersion ? stormItself : [{ group: "org.rocksdb", artifact: "rocksdbjni" }]),

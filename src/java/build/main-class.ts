@@ -75,12 +75,12 @@ function listCandidates({ command, argv }: ProgramName, { sources, given, usual 
   const [first, ...rest] = argv;
   const exact = all.filter(({ mainClass }) => mainClass === first);
   const similar = all.filter(({ mainClass }) => first !== undefined && mainClass.endsWith(`.${first}`));
-  // After a file with one `main`, a simple name is more likely the name of the topology.
+  // If the user gave a file with one `main`, an argument without a dot is probably a topology name, not a class.
   const isArgument = given === null && all.length === 1 && first?.includes(".") !== true;
   const named = exact.length > 0 ? exact : similar;
   if (named.length > 0 && !isArgument) return named.map((main) => ({ ...main, args: rest }));
   if (given === null) return all.slice(0, 1);
-  // A build file's main class is often left over from the first program, so it does not exclude other candidates.
+  // The build file's main class is often outdated, so it is listed first but does not exclude other candidates.
   const isUsual = ({ mainClass }: MainClass) => mainClass === usual;
   if (command === "run") return all.every(hasTopology) ? all : all.filter((main) => !hasTopology(main));
   const topologies = all.filter(hasTopology);

@@ -123,8 +123,8 @@ class TypeFinder {
     if (packageName !== "" && !foreignPackage.test(packageName)) {
       const isKnown = groups.flat().length > 0;
       const members = await this.#listMembers(this.#scope.repository, packageName);
-      // A book's chapters reuse package names, so another project extends a known package only with explicitly imported
-      // classes.
+      // If the package was already found, take only explicitly named classes from other projects, because unrelated
+      // projects (such as a book's chapters) reuse package names.
       groups.push(members.filter((each) => !isKnown || from.code.includes(`${packageName}.${each.name}`)));
     }
     const found = new Map<string, SourceFile>();

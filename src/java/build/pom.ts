@@ -21,7 +21,7 @@ export function parsePom(poms: Poms): BuildFile {
   const read = createPomReader(poms);
   const findAll = (...path: string[]) => poms.flatMap((pom) => findXml(pom, ...path));
   const managed = findAll("dependencyManagement", "dependencies", "dependency");
-  // Programs for Storm often have one profile for the IDE and one for the cluster, which differ only in Storm's scope.
+  // Read all profiles. Typically one is for the IDE and one for the cluster, and only Storm's scope differs.
   const declared = [
     ...findAll("dependencies", "dependency"),
     ...findAll("profiles", "profile", "dependencies", "dependency"),

@@ -107,7 +107,10 @@ function matches(name: string, pattern: string): boolean {
   return posix.matchesGlob(name, pattern.replace(/\/$/, "/**"));
 }
 
-/** A `src` folder alone does not indicate a project, because many people keep all their code in such a folder. */
+/**
+ * Returns whether `folder` is a project's root. Having a `src` folder is not enough, because many people keep unrelated
+ * code in one.
+ */
 async function isProjectFolder(fs: FileSystem, folder: string, own: string, given: string | null): Promise<boolean> {
   if (given !== null && folder.length >= given.length) return true;
   if (`${own}/`.startsWith(`${folder}/src/main/`)) return true;

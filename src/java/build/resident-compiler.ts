@@ -18,8 +18,9 @@ interface CompilerJvm {
 const firstHeap = "-Xms48m";
 
 /**
- * The JVM starts at the first call, and ends on disposal or with this process. After a failure, each call returns null.
- * `storm`: the folder, archive or version of the Apache Storm that the build uses; the channel needs its JSON parser.
+ * Opens the resident compiler. Its JVM starts at the first call, and exits on disposal or with this process. After a
+ * failure, each call returns null. `storm` is the folder, archive or version of Apache Storm, whose JSON parser the JVM
+ * uses for its messages.
  */
 export function openResidentCompiler(
   { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,

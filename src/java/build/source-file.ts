@@ -101,8 +101,8 @@ export function listPackages({ code }: SourceFile): Set<string> {
 }
 
 /**
- * Returns the words that follow each qualifier: `a.b.C` gives `b` for `a`, and `C` for `a.b`.
- * Any may be a type of that package.
+ * Maps each qualifier in the code to the names that follow it, which may be types of that package. For example, `a.b.C`
+ * maps `a` to `b`, and `a.b` to `C`.
  */
 export function listQualifiedNames({ code }: SourceFile): Map<string, Set<string>> {
   const names = new Map<string, Set<string>>();
@@ -143,7 +143,7 @@ export function looksLikeStorm1({ code }: SourceFile): boolean {
   return /\bnew\s+LocalCluster\s*\(/.test(code) && !handlesAll;
 }
 
-/** Up to Storm 1, `open` and `prepare` took a `Map` without type arguments, and code from that time has copied it. */
+/** Returns whether `open` or `prepare` takes a raw `Map`, as in the interfaces of Storm 1 and earlier. */
 export function hasStorm1Signatures({ code }: SourceFile): boolean {
   return /\bvoid\s+(?:open|prepare)\s*\(\s*(?:final\s+|@\w+(?:\([^)]*\))?\s*)*Map\s+\w/.test(code);
 }

@@ -11,9 +11,9 @@ interface Entries {
 
 /** Folders of build output and tests, relative to the folder being searched. */
 const skipped = /(^|\/)(node_modules|src\/test|target)$|^(build|out)$/;
-/** A lab writes copies of the project beside its `src`. */
+/** Recognizes the solution and backup folders that a lab creates next to the project's `src`. */
 const isLabCopy = (name: string) => name === "solution" || isBackupFolder(name);
-/** Below this folder, each folder is a package. */
+/** Matches paths in `src/main/java`. No folder is skipped there, because a package may be named `target`. */
 const inStandardFolder = /\/src\/main\/java(\/|$)/;
 /** The maximum number of folders to search, so that searching a home folder stays fast. */
 const foldersMax = 5000;

@@ -19,7 +19,7 @@ interface Mistake {
 interface Rule {
   /** Matches `Type: message`, followed by the non-JDK stack frames, one per line. */
   readonly pattern: RegExp;
-  /** `groups`: the pattern's capture groups. `className`: the program's class that threw. */
+  /** Describes the mistake. `groups` are the pattern's capture groups, and `className` is the class that threw. */
   describe(groups: readonly string[], outline: ProgramOutline, className: string): Mistake;
 }
 
@@ -239,7 +239,7 @@ function adviseDeclare(stream: string): Text {
   };
 }
 
-/** An empty `list` means that the fields are unknown. */
+/** Describes access to a missing field. `list` names the declared fields, and is empty if they are unknown. */
 function describeMissingField(field: string, list: string): Text {
   return {
     en: `the tuple has no field "${field}"${list && `; the declared fields are: ${list}`}`,

@@ -101,7 +101,7 @@ export function programFailedError(
   return jarFailedError({ what, why: appendSentence(advice.why, earlier), hint: advice.hint });
 }
 
-/** `known`: the advice for the exception's usual cause, if it has one. */
+/** Chooses the most helpful advice. `known` is the advice for the exception's usual cause, if it has one. */
 function chooseAdvice(
   run: ProgramRun,
   chain: readonly JavaException[],
@@ -211,13 +211,13 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (type === "NoSuchMethodException" && message.startsWith(`${run.mainClass}.main(`)) return noMain;
   if (message.startsWith("No DRPC servers configured") && run.command === "local") return noDrpcServer;
   if (type === "InvalidTopologyException") return invalidTopology;
-  // A spout's executor should receive only tuples from ackers.
+  // An exception here means that a tuple was sent to a spout's task, which expects tuples only from ackers.
   if (frames.find((frame) => !/^(java|jdk)\./.test(frame))?.includes(".SpoutExecutor.tupleActionFn(")) return wrongTask;
   const changed = adviseStorm2Change({ type, message, frames }) ?? adviseTakenPort({ type, message, frames });
   if (changed !== undefined) return changed;
   const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
-  // The replacement LocalCluster supports only submit and kill, and a client has no LocalCluster at all.
+  // Under `submit`, the substitute LocalCluster can only submit and kill. Under `run`, there is none at all.
   const isOfLocalCluster = isLinkError
     ? localCluster.test(message)
     : frames[0]?.startsWith("stormlab.submit.Submitter.openCluster(") === true;

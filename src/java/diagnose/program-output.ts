@@ -28,7 +28,7 @@ export class ProgramOutput {
   }
 
   noteException(line: string): void {
-    // Storm interrupts a sleeping spout when the program itself ends its topology.
+    // Ignore InterruptedException: Storm interrupts sleeping spouts when the program kills its own topology.
     if (!line.includes("InterruptedException"))
       this.firstException ??= readJavaException(line).map(formatJavaException)[0] ?? null;
   }

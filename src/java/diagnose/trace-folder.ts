@@ -26,7 +26,7 @@ export class TraceFolder {
     const isInner = frameLine.test(line) || innerLine.test(line);
     if (isInner && this.#followers !== null) return this.#follow(this.#followers, line, line);
     const before = this.end();
-    // After a multi-line message, the trace appears to start with a frame.
+    // A trace is keyed by its exception type or, if a multi-line message hid its start, by its first frame.
     const key = isInner ? line : readJavaException(line)[0]?.type;
     if (key === undefined) return [...before, line];
     const isKnown = isInner || this.#heads.has(line);
@@ -48,7 +48,7 @@ export class TraceFolder {
     const known = followers.get(key);
     this.#followers = known ?? new Map();
     this.#held.push(line);
-    // An exception that was printed without its stack is not held back.
+    // Hold back lines that repeat an earlier trace. Always show an exception that was printed without a stack.
     if (known !== undefined && (known.size > 0 || followers !== this.#starts || frameLine.test(line))) return [];
     if (known === undefined && this.#lineCount++ < linesMax) followers.set(key, this.#followers);
     return this.#held.splice(0);

@@ -93,7 +93,7 @@ export class NeedReader {
   /** The first unmet need, or null. The agent's observations take precedence over the program's output. */
   get first(): UnmetNeed | null {
     const connections = [...this.#connections.values()];
-    // A client may fail on one address of a server, and then succeed on the next.
+    // Ignore failures for a server that was also reached, because a client may try several addresses.
     const isReached = (server: string | null) =>
       server !== null &&
       server in servers &&
@@ -103,7 +103,7 @@ export class NeedReader {
     );
     const observed = failed.find(({ port }) => port !== null) ?? failed[0];
     const printed = addAddress(this.#found ?? parseNeed(this.#trace), connections);
-    // A connection to an unknown server may just be a library's update check.
+    // Prefer a missing file or table to an unknown server, which may be just a library's update check.
     const isSideIssue = observed?.server === null && printed !== null && !("host" in printed);
     return isSideIssue ? printed : (observed ?? printed);
   }
@@ -143,9 +143,9 @@ function addAddress(need: UnmetNeed | null, connections: readonly Connection[]):
 function parseNeed(trace: readonly string[]): UnmetNeed | null {
   if (trace.length === 0) return null;
   const text = trace.join("\n");
-  // Libraries look up the local host name, and tolerate a failure.
+  // Ignore a failed lookup of the local host name, because libraries tolerate it.
   if (text.includes("InetAddress.getLocalHost(")) return null;
-  // A wrapping exception may repeat only a part of its cause's message.
+  // Parse all lines and prefer one with a host, because a wrapping exception may omit the address.
   const needs = trace
     .map((line) => parseFile(line, text) ?? parseTable(line) ?? parseServer(line, text))
     .filter((need) => need !== null);
@@ -167,7 +167,7 @@ function parseServer(line: string, trace: string): MissingServer | null {
   const known = serverLines.find(({ pattern }) => pattern.test(line));
   if (known === undefined) return null;
   const { name, address, port: digits } = known.pattern.exec(line)?.groups ?? {};
-  // A client that tries `localhost` with IPv6 falls back to IPv4.
+  // Ignore a failure on IPv6 `localhost`, because the client falls back to IPv4.
   if (name === "localhost" && address?.startsWith("[") === true) return null;
   const host = name || address || null;
   const port = digits === undefined ? null : Number(digits);

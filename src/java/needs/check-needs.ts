@@ -19,7 +19,7 @@ export interface NeedsReport {
 
 const sqlFilesMax = 3;
 
-/** `present`: the available services. `folder`: the project's folder, or null. */
+/** Compares a program's needs with the `present` services and the file system. `folder` is its project, or null. */
 export async function checkNeeds(
   runtime: Runtime,
   needs: Needs,
@@ -66,7 +66,7 @@ async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder:
       zh: `${site} 要写入 ${path}，但它所在的文件夹不存在。`,
     };
   const sameNameFile = folder === null ? undefined : await findSameNameFile(fs, folder, path);
-  // The program may be about to create it, unless its folder is missing, too.
+  // Do not warn if the file's folder exists, because the program may be about to create the file.
   if (sameNameFile === undefined && use === "names" && (await exists(dirname(path.replaceAll("\\", "/"))))) return null;
   const missing = {
     en: `${site} ${use} ${path}, which is not there.`,

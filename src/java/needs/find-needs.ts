@@ -10,7 +10,7 @@ import type { Constants } from "./constants.ts";
 /** A file with an absolute path. */
 export interface FileNeed {
   readonly path: string;
-  /** `names` means that the code only passes the path on. */
+  /** How the code uses the file. `names` means that it only mentions the path, so the use is unknown. */
   readonly use: "reads" | "writes" | "names";
   readonly site: string;
 }

@@ -27,7 +27,10 @@ export interface LocatedCall {
   readonly site: string | undefined;
 }
 
-/** `listJdbcDrivers` can miss these: a jar with dependencies may keep the service file of only one driver. */
+/**
+ * The MySQL driver classes. They are looked up directly, because `listJdbcDrivers` reads the service file, which may
+ * list only one of the drivers in a fat jar.
+ */
 const mysqlDrivers = ["com/mysql/jdbc/Driver.class", "com/mysql/cj/jdbc/Driver.class", "org/mariadb/jdbc/Driver.class"];
 
 export class ProgramCode {
@@ -100,7 +103,10 @@ export class ProgramCode {
     );
   }
 
-  /** `args`: the arguments of `main`, which may name configuration files relative to the working directory `folder`. */
+  /**
+   * Finds the services and files that the program needs. `args` are the arguments of `main`, which may name
+   * configuration files relative to the working directory `folder`.
+   */
   async findNeeds(fs: FileSystem, args: readonly string[], folder: string): Promise<Needs> {
     const paths = args
       .filter((arg) => settingsFile.test(arg) && !arg.endsWith(".xml"))
@@ -151,8 +157,8 @@ export class ProgramCode {
   }
 
   /**
-   * Returns a changed copy of a library for each jar that has it. `files` matches the names of its entries.
-   * The list is empty if none of its classes makes one of these calls, or if the program's Storm has no ASM.
+   * Redirects calls in a library, and returns a modified copy of the library for each jar that contains it. `files`
+   * matches the library's jar entries. The result is empty if no call matches, or if Storm lacks the ASM library.
    */
   async redirectLibrary(toolchain: Toolchain, files: RegExp, redirects: CallRedirects): Promise<Buffer[]> {
     const jobs = this.#jars.flatMap((jar) => {
@@ -187,8 +193,9 @@ export class ProgramCode {
 }
 
 /**
- * Returns the compiled classes that may run although `main` does not reach them, such as beans.
- * Where several programs share their sources, those classes belong to the others. `paths`: the files of the jar.
+ * Returns the classes that may run although `main` does not reference them, such as Spring beans. Returns none if the
+ * jar has several programs and no Spring, because unreferenced classes then belong to the other programs. `paths` lists
+ * the jar's files.
  */
 function listRoots(classPath: ClassPath, paths: Iterable<string>): ClassFile[] {
   const classes = [...paths]

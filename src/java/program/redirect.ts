@@ -9,12 +9,12 @@ import { startsSpring } from "./spring.ts";
 
 const networkCall =
   /^(javax?\/net\/(Socket(Factory)?\.|HttpURLConnection\.getResponseCode|http\/)|java\/nio\/channels\/SocketChannel\.)/;
-/** Opening a URL does not always mean a connection: libraries also read their own resources this way. */
+/** Matches calls that open a URL. Only the program's own calls count, because libraries read resources this way. */
 const urlCall = /^java\/net\/URL\.open/;
 
 /** Returns the agent's JVM options. There are none for a program that has no services and opens no connection. */
 export async function listRedirectOptions(program: Program, mapping: Mapping): Promise<string[]> {
-  // Without servers the agent only reports. It needs ASM, which an old Storm lacks.
+  // Without servers, the agent only reports connections. It is then skipped if Storm lacks the ASM library.
   const hasAgent = hasServers(mapping) || (mayConnect(program) && (await findRewriter(program.toolchain)) !== null);
   return hasAgent ? [...(await listAgentOptions(program.toolchain)), ...listMappingOptions(mapping)] : [];
 }

@@ -1,4 +1,4 @@
-/** Applies the rows of storm-rewrites.ts to the jars of Apache Storm. */
+/** Applies the patches listed in storm-rewrites.ts to the jars of Apache Storm. */
 import { createHash } from "node:crypto";
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { type FileSystem, replaceFile } from "../../runtime/index.ts";
@@ -50,8 +50,8 @@ export async function writeRewrittenStorm(toolchain: Toolchain, role: keyof type
 }
 
 /**
- * Plans the rewrites of Storm's `jars`. A missing target throws SL-JAVA-REWRITE in the table's version, and is skipped
- * in others.
+ * Plans the rewrites of Storm's `jars`. If the code to patch is missing, throws SL-JAVA-REWRITE for
+ * `rewrittenStormVersion`, and skips the patch for other versions.
  */
 export async function planRewrites(
   fs: FileSystem,

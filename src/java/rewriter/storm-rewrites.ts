@@ -60,7 +60,7 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       names: { [`${storm}/policy/WaitStrategyPark`]: "stormlab/waits/BoltWait" },
     },
   ],
-  /** A starting worker neither parses its configuration for each executor, nor loads TLS before it needs it. */
+  /** Speeds up a worker's startup: it no longer parses the configuration for each executor, and loads TLS lazily. */
   "quick-start": [
     {
       jar: "storm-client",
@@ -102,7 +102,10 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
   ],
 };
 
-/** `original`: null if the jar lacks the class. Throws SL-JAVA-REWRITE if the class, a name or a call is missing. */
+/**
+ * Plans the rewrite of one class. `original` is null if the jar lacks it. Throws SL-JAVA-REWRITE if the class, a name
+ * or a call is missing.
+ */
 export function planRewrite(
   { names = {}, calls = [], changesFields = false, path }: StormRewrite,
   jar: string,

@@ -12,7 +12,8 @@ export async function loadWithStandIns(
   jar: "local-mode" | "submitter" | "check-agent",
 ): Promise<Map<string, Buffer>> {
   const classes = await loadSupportClasses(toolchain, jar);
-  // LocalCluster omits most methods of its interfaces. Only javac rejects that, so clear `abstract` after compiling.
+  // Our LocalCluster is declared abstract, because it omits most interface methods. The JVM does not need them, so
+  // clear the flag to allow instances.
   const localCluster = must(classes.get("org/apache/storm/LocalCluster.class"), "the stand-in for LocalCluster");
   const { flags, constantsEnd } = new ClassFile(localCluster);
   localCluster.writeUInt16BE(flags & ~accessFlags.abstract, constantsEnd);

@@ -90,10 +90,7 @@ async function writeCache({ fs, random, log }: Runtime, path: string, bytes: Buf
   }
 }
 
-/**
- * Fills the cache for checks that will run in a sandbox, so that compiling takes none of their time.
- * It does nothing without Java.
- */
+/** Precompiles the support classes, so that sandboxed checks spend no time on that. Does nothing without Java. */
 export async function cacheClassesForChecks(
   context: JavaContext<StormInstallEvent>,
   storm: ApacheSoftware,

@@ -111,7 +111,7 @@ export function readRecords(
   });
 }
 
-/** Throws SL-KAFKA-AWAY. */
+/** Returns a summary of each topic. Throws SL-KAFKA-AWAY. */
 export async function summarizeTopics(endpoint: Endpoint, topics: readonly string[]): Promise<TopicSummary[]> {
   if (topics.length === 0) return [];
   const byTopic = Map.groupBy(await withReader(endpoint, topics, listRanges), ({ topic }) => topic);

@@ -22,9 +22,9 @@ import { removeAbandonedZnodes, removeDeadBroker } from "./znodes.ts";
 
 /** The minimum Java version. Source: "Java Version" in the documentation of Kafka 3.9. */
 const kafkaJavaMin = 8;
-/** All daemons start at once, so ZooKeeper may still elect its leader. */
+/** How long to wait for ZooKeeper, which starts at the same time as Kafka and may still be electing a leader. */
 const zooKeeperTimeoutMs = 120_000;
-/** A fixed name is safe, because the fixed port allows only one broker per machine. */
+/** The file in which the JVM lists its loaded classes. A fixed name is safe, as a machine runs only one broker. */
 const classListName = "classes.list";
 
 export const kafkaServer: ServerDriver = {
@@ -71,8 +71,9 @@ async function removeStaleZnodes(runtime: Runtime, { zooKeeper, signal }: Server
 }
 
 /**
- * Also checks the topics on disk (folders such as `lines-0`), because a newly started broker briefly reports them as
- * unknown. Internal topics such as `__consumer_offsets` are skipped, because the client hides them.
+ * Returns whether the broker is ready. It must also serve the topics on disk (folders such as `lines-0`), because a
+ * newly started broker briefly reports them as unknown. Internal topics such as `__consumer_offsets` are skipped,
+ * because the client hides them.
  */
 async function isServing(runtime: Runtime, endpoint: Endpoint, folder?: string): Promise<boolean> {
   if (!(await isListening(runtime, endpoint))) return false;
@@ -92,13 +93,13 @@ function listKafkaArgs(home: string): string[] {
     showDateTime: true,
     dateTimeFormat: "yyyy-MM-dd HH:mm:ss.SSS",
     showThreadName: false,
-    // At each start, the controller warns that it cannot reach its own broker yet.
+    // Hide the controller's harmless startup warning that it cannot reach its own broker yet.
     "log.kafka.controller.RequestSendThread": "error",
     "log.org.apache.kafka.clients.NetworkClient": "error",
   };
   return [
     ...["-Xmx256m", "-XX:TieredStopAtLevel=1", serialCollector, ...listUtf8Options()],
-    // The logs of all daemons have their times in UTC.
+    // Log in UTC, like all other daemons.
     "-Duser.timezone=UTC",
     ...Object.entries(logging).map(([key, value]) => `-Dorg.slf4j.simpleLogger.${key}=${value}`),
     ...["-cp", `${home}/lib/*`, "kafka.Kafka", kafkaConfigName],

@@ -36,7 +36,7 @@ export async function removeAbandonedZnodes(client: ZooKeeperClient, { processes
 
 export async function removeKafkaZnodes(client: ZooKeeperClient): Promise<void> {
   for (const root of kafkaPaths) {
-    // The end of the broker's session may remove a znode at any moment.
+    // Ephemeral znodes may disappear at any moment, when the broker's session ends.
     const paths = await listSubtree(client, root).catch((error: unknown) => {
       if (isStormLabError(error, "SL-ZK-NO-NODE")) return [];
       throw error;

@@ -8,7 +8,10 @@ const quotedOrComment =
   /'[^'\\]*(?:\\.[^'\\]*)*'|"[^"\\]*(?:\\.[^"\\]*)*"|`[^`]*`|(?:#|--(?=\s))[^\n]*|\/\*(?!!).*?\*\//s;
 const collation = /\b(?<keyword>COLLAT(?:E|ION_\w+)[\s=]+)['"`]?utf8mb4_\w*0900_(?<rules>\w+)['"`]?/;
 const charset = /\b(?:SET\s+NAMES|CHARSET|CHAR(?:ACTER)?\s+SET)[\s=]+['"`]?utf8mb4\b['"`]?/;
-/** SET CHARSET, LOAD DATA, INTO OUTFILE, CAST and CONVERT take no collation, and BINARY names one. */
+/**
+ * Matches the SQL before a character set that must not get a collation. SET CHARSET, LOAD DATA, INTO OUTFILE, CAST and
+ * CONVERT accept none, and BINARY already implies one.
+ */
 const noCollationAfter = /(?:\bSET|\bBINARY|\bINTO\s+(?:TABLE|OUTFILE)\s+\S+|(?:\bAS|,)\s*CHAR\s*(?:\(\d+\))?)\s*$/i;
 /** Matches an explicit collation later in the same column or table definition. */
 const ownCollation = /^(?:'[^']*'|[^,;()'])*?(?:,\s*)?\b(?:COLLATE|BINARY)\b/i;

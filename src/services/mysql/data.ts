@@ -60,7 +60,7 @@ async function createData(
   const { code } = await child.exited;
   timer.cancel();
   if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastError);
-  // With a table of users, the FLUSH PRIVILEGES of a .sql file would make MySQL check passwords.
+  // Remove the user table, so that FLUSH PRIVILEGES in a .sql file cannot turn on password checks.
   for (const ending of ["frm", "MYD", "MYI"]) await fs.remove(`${work}/data/mysql/user.${ending}`);
   await fs.rename(`${work}/data`, `${folder}/data`);
   await fs.remove(work);

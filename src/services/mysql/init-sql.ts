@@ -4,7 +4,10 @@ import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { defaultCollation } from "./collations.ts";
 import { isMariaDb } from "./server-args.ts";
 
-/** Sets the mode in SQL, where errors can be ignored. As an argument, it would stop older releases from starting. */
+/**
+ * Makes MariaDB report an id for every collation. This is done in SQL with errors ignored, because older releases would
+ * refuse to start with the equivalent command-line option.
+ */
 const numberAllCollations = `BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END;
   SET GLOBAL old_mode = CONCAT(@@old_mode, ',NO_NULL_COLLATION_IDS'); END`;
 
@@ -13,10 +16,10 @@ export async function buildInitSql(fs: FileSystem, program: string): Promise<str
   const statements = [
     "CREATE DATABASE IF NOT EXISTS mysql",
     (await readRoutinesTable(fs, program)) ?? formatRoutinesTable(isMariaDb(program)),
-    // DROP FUNCTION also looks among the native functions.
+    // DROP FUNCTION needs this table, because it also searches the native functions listed there.
     `CREATE TABLE IF NOT EXISTS mysql.func (name CHAR(64) PRIMARY KEY, ret TINYINT NOT NULL, dl CHAR(128) NOT NULL,
       type ENUM('function', 'aggregate') NOT NULL) ENGINE = MyISAM COLLATE = utf8_bin`,
-    // As an argument, this would change the handshake, and old Connector/J versions would no longer detect utf8mb4.
+    // Set this in SQL. A command-line option would change the handshake, so old Connector/J would not detect utf8mb4.
     `SET GLOBAL collation_server = ${defaultCollation}`,
     // Connector/J 5.1.27 cannot connect if SHOW COLLATION has a row without an id.
     ...(isMariaDb(program) ? [numberAllCollations] : []),

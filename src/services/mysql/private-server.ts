@@ -22,7 +22,10 @@ export interface PrivateMysqlOptions {
 
 /** This database keeps a copy of each table. */
 const copies = "storm_lab_copies";
-/** TLS is off so that the Java agent can read statements. Many programs also leak one connection per tuple. */
+/**
+ * TLS is off so that the Java agent can read statements. The connection limit is high because many programs leak one
+ * connection per tuple.
+ */
 const args = ["--skip-ssl", "--max-connections=2000", "--innodb-file-per-table=0"];
 /** Disables checks so that rows are copied unchanged, in any table order. */
 const withoutChecks = "SET foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO';";

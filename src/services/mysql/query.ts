@@ -41,7 +41,7 @@ export function createMysqlQuery({ timers }: Pick<Runtime, "timers">, endpoint: 
     const timer = timers.after(timeoutMs, () => reject(new Error("ETIMEDOUT")));
     connection.on("error", reject);
     const query = connection.query(sql).on("error", reject).on("end", resolve);
-    // A statement without rows has a summary as its result.
+    // Skip the summary object that a statement without rows returns.
     query.on("result", (row) => Array.isArray(row) && rows.push(row.map((cell) => cell?.toString() ?? null)));
     try {
       await promise;

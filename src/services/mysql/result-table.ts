@@ -42,7 +42,7 @@ export async function readResultTable(
   const age = columns.find(isSerial) ?? times.find(({ isKey, isGenerated }) => isKey || isGenerated) ?? times[0];
   if (age !== undefined) return finish(await readBy([age]), { kind: "newest" });
   if (isView || primary.length > 0) return finish(await readBy([]), { kind: "unknown" });
-  // Without a primary key, InnoDB keeps rows in the order of their insertion.
+  // Without a primary key, InnoDB keeps rows in insertion order, so the last rows are the newest.
   const last = await query(`${select} USE INDEX () LIMIT ${Math.max(0, size - limits.rows)}, ${limits.rows};`);
   return finish(last.toReversed(), { kind: "newest" });
 }

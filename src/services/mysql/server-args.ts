@@ -11,10 +11,10 @@ export const mysqlSocketName = "mysql.sock";
 const sqlMode = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
 
 const mariaDbArgs = [
-  // MariaDB 10 would report version 5.5.5, for which Connector/J sends no milliseconds. From 5.7.20 on, the driver
-  // would ask for the variable transaction_isolation, which MariaDB 10 lacks.
+  // Report version 5.7.19. With MariaDB 10's default of 5.5.5, Connector/J drops milliseconds. From 5.7.20 on, it
+  // queries `transaction_isolation`, which MariaDB 10 lacks.
   "--version=5.7.19-MariaDB",
-  // MySQL rounds a time that is too exact for its column. MariaDB would truncate it.
+  // Round fractional seconds as MySQL does. By default, MariaDB truncates them.
   `--sql-mode=${sqlMode},TIME_ROUND_FRACTIONAL`,
   // These caches default to 128 MB each, and InnoDB tables do not use them.
   ...["--key-buffer-size=8M", "--aria-pagecache-buffer-size=8M"],
@@ -30,7 +30,7 @@ export function listMysqlArgs(program: string, { folder, port, isDurable }: Serv
   return [
     "--no-defaults",
     ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${port}`],
-    // The path of a socket has at most 107 bytes, so it is relative to the data.
+    // The socket's path is relative to the data folder, because socket paths are limited to 107 bytes.
     ...[`--socket=${mysqlSocketName}`, "--pid-file=mysql.pid", "--console", `--report-host=${mysqlMark}`],
     // Lets the server start on an empty folder and accept any login, but restricts file access to the data folder.
     ...["--skip-grant-tables", `--secure-file-priv=${data}`],
@@ -38,7 +38,7 @@ export function listMysqlArgs(program: string, { folder, port, isDurable }: Serv
     "--user=root",
     // Most programs have Chinese data, and were written on Windows, where table names are case-insensitive.
     ...["--character-set-server=utf8mb4", "--lower-case-table-names=1"],
-    // The server would name China's zone CST, which Connector/J before 8.0.23 takes for Chicago.
+    // Use a numeric offset, because Connector/J before 8.0.23 mistakes China's "CST" for Chicago time.
     `--default-time-zone=${formatOffset(-new Date(nowMs).getTimezoneOffset())}`,
     ...["--innodb-buffer-pool-size=32M", "--innodb-log-file-size=8M"],
     ...(isDurable ? [] : ["--innodb-flush-log-at-trx-commit=0", "--sync-frm=0"]),
@@ -51,7 +51,7 @@ function listPinnedMysqlArgs(home: string): string[] {
   return [
     // Override the paths that were compiled into the server.
     ...[`--basedir=${home}`, `--lc-messages-dir=${share}`, `--character-sets-dir=${share}/charsets`],
-    // SHOW VARIABLES, which Connector/J before 5.1.36 sends, would need the performance schema.
+    // Make SHOW VARIABLES work without the performance schema, because Connector/J before 5.1.36 sends it.
     ...["--performance-schema=OFF", "--show-compatibility-56=ON"],
     // Informational messages would push the cause of a failure out of the last lines of the log.
     "--log-error-verbosity=2",

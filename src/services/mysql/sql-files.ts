@@ -15,7 +15,7 @@ import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
 const clientTimeoutMs = 300_000;
 const linesMax = 100;
 
-/** Throws SL-SERVICE-SQL. */
+/** Reads the .sql files at `paths`. Throws SL-SERVICE-SQL. */
 export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise<SqlFile[]> {
   const read = async (path: string) => {
     const bytes = (await fs.stat(path))?.kind === "directory" ? null : await readBytesIfExists(fs, path);
@@ -86,7 +86,7 @@ async function runClient(runtime: Runtime, { host, port }: Endpoint, sql: string
   const args = [
     ...["--no-defaults", `--host=${host}`, `--port=${port}`, "--user=root", "--skip-ssl"],
     `--init-command=SET collation_connection = ${defaultCollation}`,
-    // In binary mode, a file cannot run commands of the shell.
+    // Binary mode prevents a .sql file from running shell commands.
     ...["--default-character-set=utf8mb4", "--batch", "--skip-column-names", "--binary-mode", "--force"],
   ];
   const child = await processes.spawn({

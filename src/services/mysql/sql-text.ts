@@ -18,7 +18,7 @@ const dumpHeader = /^(?: *Source (?:Database|Schema) *|-- Host: .* Database): ([
 /** Returns the SQL to pass to the client, with line numbers preserved. */
 export function prepareSql(file: SqlFile, database: string | null): string {
   const adapted = file.text
-    // The databases of the program exist already.
+    // Add IF NOT EXISTS, because storm-lab has already created the program's databases.
     .replaceAll(/^(\s*CREATE\s+(?:DATABASE|SCHEMA)\s+)(?!\s|IF\b|\/\*)/gim, "$1IF NOT EXISTS ")
     // The text goes to the server in UTF-8, whichever encoding the file had.
     .replaceAll(otherEncoding, "$1utf8mb4");

@@ -9,15 +9,14 @@ export interface Outline extends Pick<StoredTable, "database" | "name" | "column
 }
 
 const ofUser = "table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')";
-/** Lists all columns. Each view gets an extra row without a column, which is its only row if its table was dropped. */
+/** Lists all columns. An extra row for each view ensures that a view is listed even if its base table was dropped. */
 const outlinesSql = `SELECT table_schema, table_name, column_name, data_type, column_key, extra, column_default
   FROM information_schema.columns WHERE ${ofUser} ORDER BY table_schema, table_name, ordinal_position;
   SELECT table_schema, table_name FROM information_schema.views WHERE ${ofUser};`;
 
 /**
- * Rows come in the order of the primary key, and a long table keeps its last ones. Without such a key it keeps its
- * first ones. => Rows are sorted by primary key. A long table is truncated to its last rows, or to its first rows if it
- * has no primary key.
+ * Reads the user's tables, with rows sorted by primary key. A long table is truncated to its last rows, or to its first
+ * rows if it has no primary key.
  */
 export async function readMysqlTables(
   query: MysqlQuery,

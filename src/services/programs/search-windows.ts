@@ -13,7 +13,7 @@ export async function searchWindows(
     (await listFolderIfExists(fs, parent))
       .filter((name) => prefixes.some((prefix) => name.startsWith(prefix)))
       .map((name) => join(parent, name));
-  // winget adds its folder to PATH, but only for terminals that are opened later.
+  // Search winget's folders directly, because its change to PATH affects only terminals that are opened later.
   const ids = allPrograms.map(({ packages }) => packages.winget);
   const ofWinget = data === undefined ? [] : await listInstalled(join(data, "Microsoft/WinGet/Packages"), ids);
   // The installers create folders such as `MariaDB 11.4`, and leave PATH as it is.
@@ -32,7 +32,7 @@ export async function searchWindows(
 }
 
 async function listSubfolders(fs: FileSystem, parent: string): Promise<string[]> {
-  // A hidden folder is still being unpacked. In reverse order, a newer version comes first.
+  // Skip hidden folders, which are still being unpacked. Sort in reverse, so that newer versions come first.
   const names = (await listFolderIfExists(fs, parent)).filter((name) => !name.startsWith(".")).toReversed();
   const paths = names.map((name) => `${parent}/${name}`);
   const stats = await Promise.all(paths.map((path) => fs.stat(path)));

@@ -95,7 +95,7 @@ async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
   const { prefix = "", isWanted = () => true, scannedKeysMax = 10 * (keysMax + 1) } = selection;
   const pattern = `${prefix.replaceAll(/[\\*?[\]]/g, "\\$&")}*`;
   const step = Math.min(pageSize, scannedKeysMax);
-  // SCAN may return duplicates, and may stop before it reaches the key that equals the prefix.
+  // Look up the key that equals the prefix directly, as the scan may stop early. The set drops SCAN's duplicates.
   const named = [prefix].filter((key) => key !== "" && isWanted(key));
   const first = (await readTypes(run, named)).map(({ name }) => name);
   const found = new Set(first);

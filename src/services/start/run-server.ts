@@ -27,7 +27,7 @@ const lifelineScript = 'exec 3<&0; (read -r _ <&3; kill -9 0) >/dev/null 2>&1 & 
 /** Resolves when the server is ready. The scope kills it, as its data is disposable. Throws SL-SERVICE-START. */
 export async function runServer(runtime: Runtime, scope: Scope, options: RunServerOptions): Promise<void> {
   const { server, program, args, folder, signal, endpoint } = options;
-  // Windows kills the children of an exiting process by itself, and gives a hidden child a console of its own.
+  // Windows needs no wrapper script: it kills children when their parent exits, and Ctrl-C misses hidden ones.
   const needsLifeline = systemFeatures.hasPosixTools && program !== "storm-lab";
   const child = await runtime.processes.spawn({
     ...(needsLifeline

@@ -106,7 +106,7 @@ async function provideZooKeeper(run: ServicesRun): Promise<void> {
     await use(client);
   };
   await withClient((client) => claimKafkaZnodes(client, runtime));
-  // The cluster may be down by then. If it comes back, the next broker removes the znodes.
+  // Tolerate a failure, because the cluster may be down by then. The next broker removes leftover znodes.
   scope.defer(() => withClient(removeKafkaZnodes).catch((error: unknown) => runtime.log.debug(getErrorMessage(error))));
 }
 

@@ -37,8 +37,8 @@ export class EntryCollector {
   }
 
   /**
-   * Adds an entry. The key's `parts` become columns if all keys have the same number. A key that SCAN repeats, as it
-   * can while Redis shrinks its table, gets one row but counts twice in the size and the total.
+   * Adds an entry. A key's `parts` become columns if all keys have equally many parts. If SCAN returns a key twice
+   * (possible while Redis rehashes), it gets one row but counts twice in the size and the total.
    */
   add(key: string, text: string, parts: readonly string[] = [key]): void {
     const value = shortenCell(text, this.#cellLength);

@@ -1,4 +1,4 @@
-/** The form in which a store hands a table to `results`. See docs/design/views.md. */
+/** The format in which a database's table is passed to `storm-lab results`. See docs/design/views.md. */
 import type { StoredTable } from "./table.ts";
 
 export interface ResultTable {
@@ -15,8 +15,10 @@ export interface ResultTable {
 }
 
 /**
- * `ranking`: each key occurs once, and the largest value comes first. `timeline`: the latest time comes first.
- * `newest` and `unknown` are never drawn. The numbers are indexes of columns.
+ * The order of a table's rows. The fields that end in `At` are column indexes.
+ * - `ranking`: each key occurs once, and the largest value comes first.
+ * - `timeline`: the latest time comes first.
+ * - `newest` and `unknown`: such a table is never drawn as a chart.
  */
 export type RowOrder =
   | { readonly kind: "ranking"; readonly valueAt: number }

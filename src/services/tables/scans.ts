@@ -53,7 +53,7 @@ export class Scans {
       for (const id of this.#slots.keys()) if (!this.#used.has(id)) this.#slots.delete(id);
       return result;
     } catch (error) {
-      // The server may have restarted, and then its old cursors would skip keys.
+      // Restart all scans, because after a server restart their old cursors would skip keys.
       for (const slot of this.#slots.values()) slot.running = undefined;
       throw error;
     }

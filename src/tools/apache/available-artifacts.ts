@@ -88,7 +88,7 @@ async function resolve(
   const { files, run } = await listArtifactFiles(runtime, copies, (line) => lines.push(line));
   const lacking = parseMissingArtifacts(lines).flatMap((each) => {
     const known = [...missing, ...artifacts].find((one) => hasName(one, each));
-    // Substituting a release requires the artifact's group, which a later attempt's error will reveal.
+    // If the group is unknown, a release cannot be substituted yet. A later attempt's error will name the group.
     if (known === undefined) return each.group === "*" && findRelease(each) !== null ? [] : each;
     return { ...each, group: known.group };
   });

@@ -54,12 +54,12 @@ const none: ClassArchive = {
  */
 export async function openClassArchive(runtime: Runtime, options: ClassArchiveOptions): Promise<ClassArchive> {
   const { fs, processes } = runtime;
-  // A user who sets JVM options may have their own archive, or options that are incompatible with ours.
+  // Use no archive if the user sets `-XX:` options, which may select another archive or conflict with ours.
   if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true) return none;
   try {
     const archive = await findArchivePath(fs, options);
     if (archive === null) return none;
-    // Java would warn on its standard output if the jars have changed.
+    // Class sharing logs are turned off, because Java would print a warning to stdout if the jars have changed.
     if ((await fs.stat(archive)) !== null || (await publishDump(runtime, options, archive)))
       return { ...none, flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:cds*=off"] };
     return (await isDumpDue(runtime, archive)) ? await beginList(runtime, options, archive) : none;
@@ -96,7 +96,7 @@ async function beginList(runtime: Runtime, options: ClassArchiveOptions, archive
   const { requiredClass = executorClass } = options;
   const file = options.listFile ?? `${archive}.work/loaded-${random.uint32()}`;
   await fs.makeDirectory(`${archive}.work`);
-  // This fails in a folder that a sandbox has made read-only.
+  // Create the file now, to fail early if a sandbox has made the folder read-only.
   await fs.writeFile(file, Buffer.alloc(0));
   return {
     flags: [`-XX:DumpLoadedClassList=${file}`],
@@ -134,7 +134,7 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
   await fs.writeFile(`${work}/list`, Buffer.from(classes));
   const java = `${options.javaHome}/bin/java`;
   const args = ["-Xshare:dump", `-XX:SharedClassListFile=${work}/list`, ...listDumpOptions(options, archive)];
-  // The sandbox of `grade` ends all processes together with its command.
+  // In the sandbox of `grade`, wait for the dump, because all processes are killed when the command exits.
   const isAwaited = processes.environment.STORM_LAB_AWAIT_ARCHIVES === "1";
   const isDetached = options.isDetached && !isAwaited;
   const child = await processes.spawn({
@@ -161,7 +161,7 @@ async function publishDump(runtime: Runtime, options: ClassArchiveOptions, archi
   if ((await fs.stat(`${work}/dump`)) === null) return false;
   const args = ["-Xshare:on", "-XX:+VerifySharedSpaces", ...listDumpOptions(options, archive), "-version"];
   if ((await runTool(runtime, `${options.javaHome}/bin/java`, args))?.code !== 0) return false;
-  // A power failure must not leave half an archive. Windows cannot sync Java's read-only file, so this is a copy.
+  // Write a synced copy, to survive a power failure. Windows cannot sync the read-only file that Java wrote.
   await replaceFile(fs, archive, await fs.readFile(`${work}/dump`), `.${random.uint32()}`);
   // Removal can fail on Windows while a running worker has its class list open.
   for (const path of [`${work}/dump`, work])

@@ -26,7 +26,9 @@ export async function isSoftwareInstalled({ fs }: Runtime, { home }: ApacheSoftw
   return (await fs.stat(`${home}/lib`))?.kind === "directory";
 }
 
-/** Throws SL-APACHE-HOME, SL-DOWNLOAD, SL-APACHE-MAVEN, SL-APACHE-ARCHIVE. */
+/**
+ * Installs the software if it is missing. Throws SL-APACHE-HOME, SL-DOWNLOAD, SL-APACHE-MAVEN and SL-APACHE-ARCHIVE.
+ */
 export async function getSoftware(
   runtime: Runtime,
   software: ApacheSoftware,
@@ -66,7 +68,7 @@ interface PinnedJarsOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Throws SL-DOWNLOAD, and the reason of `signal`. */
+/** Downloads jars with pinned checksums. Throws SL-DOWNLOAD, or the abort reason of `signal`. */
 export async function downloadPinnedJars(
   runtime: Runtime,
   pinned: readonly PinnedArtifact[],
@@ -111,7 +113,7 @@ export function parseChecksums(list: string): PinnedArtifact[] {
     });
 }
 
-/** Returns no jars for a version that only Maven can resolve. */
+/** Returns the software's pinned jars, or an empty list for a version that only Maven can resolve. */
 function listPinnedJars({ program, source }: ApacheSoftware): PinnedArtifact[] {
   const checksums: Readonly<Record<string, string>> = {
     [`apache-storm ${apacheStormVersion}`]: stormChecksums,
@@ -122,7 +124,7 @@ function listPinnedJars({ program, source }: ApacheSoftware): PinnedArtifact[] {
   return list === undefined ? [] : parseChecksums(list);
 }
 
-/** `nodes` are the nodes that lack the software. If it is empty, this machine lacks it. */
+/** The error for missing software. `nodes` lists the nodes that lack it, and is empty if this machine does. */
 export function softwareMissingError(software: ApacheSoftware, nodes: readonly string[] = []): StormLabError {
   const title = formatSoftwareTitle(software);
   const on = nodes.length === 0 ? { en: "", zh: "" } : { en: ` on ${nodes.join(", ")}`, zh: `${nodes.join("、")} 上` };

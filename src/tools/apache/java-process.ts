@@ -108,8 +108,8 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
 }
 
 /**
- * The folder with the jars of workers. It is a link to `lib` in a Storm that storm-lab has installed,
- * and Windows has no links.
+ * The folder with the workers' jars. storm-lab installs `lib-worker` as a link to `lib`, so systems without links
+ * (Windows) use `lib` directly.
  */
 export const workerLibrary = systemFeatures.hasLinks ? "lib-worker" : "lib";
 

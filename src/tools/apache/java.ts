@@ -23,8 +23,8 @@ export type JavaLookup = Java | "missing" | "unneeded";
 /** Finds `java` in JAVA_HOME and then on the PATH, as Apache's scripts do. */
 const javaLookup = `if [ -n "$JAVA_HOME" ] && [ -x "$JAVA_HOME/bin/java" ]; then echo "$JAVA_HOME/bin/java"; else command -v java; fi`;
 /**
- * Many people set JAVA_HOME in /etc/profile, which a program started over SSH or by systemd has not read.
- * Then a login shell finds it.
+ * Finds Java through a login shell, because JAVA_HOME is often set in /etc/profile, which programs started over SSH or
+ * by systemd do not read.
  */
 const loginShellJavaLookup = `bash -lc '${javaLookup}' 2>/dev/null | tail -n 1`;
 

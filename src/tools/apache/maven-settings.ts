@@ -40,7 +40,7 @@ const singleTags = {
 
 const unreadable: XmlProblem = { line: 1, why: { en: "it cannot be read", zh: "无法读取" } };
 
-/** Throws SL-MAVEN-FILE. */
+/** Reads the user's and the installation's Maven settings. Throws SL-MAVEN-FILE. */
 export async function readMavenSettings(runtime: Runtime): Promise<MavenSettings> {
   const { roots, broken } = await readSettingsFiles(runtime);
   if (broken[0] !== undefined) throw mavenFileError(broken[0].path, broken[0]);

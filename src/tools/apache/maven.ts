@@ -96,7 +96,7 @@ export async function runMaven(
     await runtime.fs.writeFile(`${folder}/${getPomName(index)}`, Buffer.from(formatXml(pom)));
   // -U searches again for artifacts that were missing before.
   const mavenArgs = ["-B", "-U", "-f", `${folder}/${getPomName(0)}`, `${plugin}:${goal}`, ...options];
-  // An old Java, which Maven would take, may lack the certificates of today's servers.
+  // Point Maven to the Java that we found, because an old default Java may lack current TLS certificates.
   const { java, isHidden } = await readLocalJavaFacts(runtime, []);
   const env = isHidden === true && typeof java !== "string" ? { JAVA_HOME: java.home } : {};
   return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...mavenArgs] : mavenArgs, onLine, env);

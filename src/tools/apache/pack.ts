@@ -60,7 +60,7 @@ export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof 
 { [ -e "$1.new/lib-worker" ] || ! ls "$1.new"/lib/storm-client-*.jar >/dev/null 2>&1 || ln -s lib "$1.new/lib-worker"; } &&
 mv "$1.new" "$1" && rm "$1.tar"`;
 
-/** `on` is the host's name. Default: this machine. */
+/** The error for an archive that cannot be unpacked. `on` is the host's name. Default: this machine. */
 export function unpackError(home: string, output: string, on?: string): StormLabError {
   const where = on === undefined ? { en: "", zh: "" } : { en: ` on ${on}`, zh: `在 ${on} 上` };
   return tarFailedError(

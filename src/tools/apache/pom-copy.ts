@@ -31,7 +31,7 @@ const keptParts = new Set([
   ...["groupId", "artifactId", "version", "id", "activation", "properties"],
   ...["dependencyManagement", "dependencies", "repositories"],
 ]);
-/** Tests do not run, and a library of the scope `system` is a file of the project. */
+/** The scopes that need no download: tests are not run, and `system` libraries are files in the project. */
 const unusedScopes = ["test", "system"];
 
 export function copyPoms(poms: Poms, changes: PomChanges): Poms {
@@ -124,7 +124,10 @@ function changeArtifact(element: XmlElement, read: PomReader, { excluded, replac
   return [version === undefined ? element : setValues(element, { version })];
 }
 
-/** Activates all profiles if none has an activation, since the author then chose one in the IDE. The first wins. */
+/**
+ * Activates all profiles if none declares an activation, which means that the author selected one in an IDE. If
+ * profiles conflict, the first one takes precedence.
+ */
 function activateProfiles(profiles: readonly XmlElement[]): readonly XmlElement[] {
   if (profiles.some((profile) => findXml(profile, "activation").length > 0)) return profiles;
   const activate = () => createElements({ activeByDefault: "true" });

@@ -54,10 +54,7 @@ export function isXmlProblem(parsed: XmlElement | XmlProblem): parsed is XmlProb
   return "why" in parsed;
 }
 
-/**
- * A byte order mark or the declaration names the encoding.
- * Wrong bytes, such as a comment in GBK, are replaced, as Maven does.
- */
+/** Decodes XML according to its byte order mark or declaration. Like Maven, it replaces invalid bytes. */
 function decode(bytes: Uint8Array): string {
   const start = Buffer.from(bytes.subarray(0, 200)).toString("latin1");
   if (start.startsWith("\xff\xfe")) return new TextDecoder("utf-16le").decode(bytes);

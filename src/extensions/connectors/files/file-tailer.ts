@@ -14,7 +14,7 @@ interface FileTailerOptions {
   readonly runtime: Runtime;
   readonly pattern: string;
   readonly offsets: FileOffsets;
-  /** Decides by inode which of all files belong to this task. */
+  /** Returns whether the file with this inode is assigned to this task. */
   readonly isMine: (inode: string) => boolean;
   /** Called after each scan with the total number of files for all tasks. */
   readonly onFound: (count: number) => void;
@@ -30,7 +30,7 @@ export class FileTailer {
   /** The open files by inode, least recently read first. Only `next` closes a file. */
   private readonly files = new Map<string, TailedFile>();
   private readonly done = new Set<string>();
-  /** The inodes of the files whose error is in the log. */
+  /** The inodes of unreadable files whose error has already been logged. */
   private readonly unreadable = new Set<string>();
   private timer: Timer | null = null;
   private round: Promise<void> | null = null;
@@ -66,7 +66,8 @@ export class FileTailer {
   }
 
   /**
-   * Returns lines of one of the files. `read`: all files are read to the end. `later`: a last line may be incomplete.
+   * Returns the next lines of one file. Returns "read" if all files are read to the end, and "later" if a file ends
+   * with a line that may be incomplete.
    */
   async next(): Promise<ReadLines | "read" | "later"> {
     let isAllRead = true;

@@ -17,7 +17,7 @@ const lineBytesMax = 1024 * 1024;
 const lineFeed = 10;
 const carriageReturn = 13;
 
-/** The mark of a position covers this many bytes before it. Lines of logs contain their time, so the mark is unique. */
+/** The number of bytes before a position that `markAt` hashes. Timestamps in log lines make them unique. */
 const markBytes = 64;
 /** A fingerprint covers this many bytes at each end of the text, so that a large log does not delay a savepoint. */
 const fingerprintBytes = 4 * 1024 * 1024;

@@ -23,7 +23,7 @@ interface SavedFile extends Offset {
   readonly isRead: boolean;
 }
 
-/** Files with the same content are told apart by these rules, in this order. */
+/** The rules for matching a saved file when several files have its content, in order of preference. */
 const preferences: readonly ((saved: SavedFile, found: FoundFile) => boolean)[] = [
   (saved, found) => saved.inode === found.inode,
   (saved, found) => saved.path === found.path,
@@ -98,7 +98,7 @@ async function matchFiles(
       }
     }
   }
-  // A rotated file is read to its end, although the pattern no longer finds it.
+  // Also look for rotated files. They no longer match the pattern, but must still be read to the end.
   for (const file of listUnmatched()) {
     const found = await findRenamed(fs, file.path, file.inode);
     const isRotated = found !== undefined && (file.isLeft || found.path !== file.path);
@@ -116,7 +116,7 @@ async function hasContent(
   return (await readFile(fs, { ...found, position, mark }, (file) => fingerprintAt(file, position))) === fingerprint;
 }
 
-/** Returns null if the file is gone or has changed; see `reopenFile`. */
+/** Reopens a file and reads from it. Returns null if the file is gone or has changed; see `reopenFile`. */
 async function readFile<T>(
   fs: FileSystem,
   offset: Offset & { readonly inode: string },

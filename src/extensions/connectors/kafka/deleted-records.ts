@@ -26,7 +26,8 @@ export class DeletedRecords {
     const counter = this.#counters.get(name) ?? new LossCounter(context, "deleted-records", name);
     this.#counters.set(name, counter);
     await counter.update((before) => {
-      // An ordinary spout has emitted all records before its last gap. Trident discards what a failed batch has read.
+      // For an ordinary spout, offsets before the last counted range were emitted, so they are not lost. That does not
+      // hold for Trident, which discards the records of a failed batch.
       const emittedTo = this.#streamId === null ? (before.ranges?.at(-1)?.to ?? 0) : 0;
       return countRange(before, Math.max(range.from, emittedTo), range.to);
     });

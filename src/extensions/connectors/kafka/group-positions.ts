@@ -39,7 +39,10 @@ export class GroupPositions {
     this.#folder = resolveStatePath(context, path);
   }
 
-  /** Loads the positions, except of reset partitions. A position may belong to a deleted topic of the same name. */
+  /**
+   * Loads the stored positions, except those that `submit --fresh` has discarded. A position may belong to a deleted
+   * topic of the same name.
+   */
   async load(partitions: readonly PartitionInfo[]): Promise<KafkaPositions> {
     const { transactional, conf } = this.#context;
     const committed = await this.#reader.fetchCommitted(partitions);
@@ -59,7 +62,10 @@ export class GroupPositions {
     return positions;
   }
 
-  /** Commits to Kafka first, because the znode asserts that the group's offset belongs to this topic and generation. */
+  /**
+   * Stores the positions in Kafka and then in ZooKeeper. The order matters, because `load` takes the znode as proof
+   * that the group's offset belongs to this topic and was committed after the last `submit --fresh`.
+   */
   async store(positions: readonly (readonly [Partition, KafkaPosition])[]): Promise<void> {
     await this.#reader.commit(
       positions.map(([{ topic, partition }, position]) => ({ topic, partition, offset: findFirstUnacked(position) })),

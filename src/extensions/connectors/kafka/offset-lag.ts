@@ -13,7 +13,7 @@ import type { Conf, KafkaSource } from "../../../storm/topology/index.ts";
 import { missingTopicsError } from "./errors.ts";
 
 interface PartitionLag {
-  /** −1: the group has committed nothing yet. */
+  /** The group's committed offset, or −1 if it has committed nothing yet. */
   readonly consumerCommittedOffset: number;
   readonly logHeadOffset: number;
   /** If nothing is committed, the lag is counted from the earliest available offset. */
@@ -36,7 +36,7 @@ export type OffsetReader = KafkaReader["fetchCommitted"];
 
 const clientId = "storm-lab-ui";
 const keys = { topics: "config.topics", group: "config.groupid", servers: "config.bootstrap.servers" } as const;
-/** Must be below the ten-second timeout of the UI's clients. */
+/** The timeout for fetching the lag. It must be shorter than the ten-second timeout of the UI's clients. */
 const timeoutMs = 5000;
 
 /** Returns the component conf from which our UI and Storm UI read a spout's topics and group. */

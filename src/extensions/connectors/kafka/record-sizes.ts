@@ -17,7 +17,7 @@ export class RecordSizes {
     this.#clock = clock;
   }
 
-  /** Counts the keys and values after their decompression. Throws the client's errors. */
+  /** Estimates the uncompressed size of the keys and values in these ranges. Throws the client's errors. */
   async estimateBytes(ranges: readonly OffsetRange[], partitions: readonly PartitionInfo[]): Promise<number> {
     let bytes = 0;
     for (const range of ranges.filter(({ from, to }) => from < to)) {

@@ -28,7 +28,10 @@ import { KnownPartitions } from "./known-partitions.ts";
 const refreshMs = 2000;
 /** The delay before a failed request is retried. */
 const retryMs = 1000;
-/** Recreating and refilling a topic takes longer than this, so only a longer gap between fetches can hide it. */
+/**
+ * After a longer pause between two fetches, the topic's id is checked again. A topic cannot be recreated and refilled
+ * within a shorter pause.
+ */
 const fetchBreakMs = 50;
 /**
  * A partition is logged once it has been unreadable for this long. Transactions and elections usually take much less.
@@ -85,7 +88,7 @@ export class TopicConsumer {
   /** Records that were fetched ahead. */
   private ready: FetchedRecord[] = [];
   private leaders: ReadonlySet<number> = new Set();
-  /** The brokers with a fetch in flight. Each has its own, so that an idle broker does not delay a busy one. */
+  /** The brokers with a fetch in flight. Brokers are fetched independently, so an idle one does not delay the rest. */
   private readonly fetching = new Set<number>();
   /** When each broker last answered a fetch, on the monotonic clock. */
   private readonly answeredMs = new Map<number, number>();
@@ -93,7 +96,7 @@ export class TopicConsumer {
   private readonly requestError: OngoingError;
   private timers: readonly Timer[] = [];
   private readonly closed = new AbortController();
-  /** The kinds of requests that fail now, with the code of the error that was logged or reported. */
+  /** Maps each kind of request that is currently failing to the code of its last logged or reported error. */
   private readonly failing = new Map<string, string>();
   /** Requests that Kafka has not answered yet. */
   private readonly inFlight = new Set<Promise<unknown>>();
@@ -161,7 +164,7 @@ export class TopicConsumer {
     if (this.closed.signal.aborted) return;
     this.closed.abort();
     for (const timer of this.timers) timer.cancel();
-    // A spout that did not open has nothing to commit.
+    // If no timers were started, the spout failed to open and has nothing to commit.
     if (this.timers.length > 0)
       await this.commit().catch((error: unknown) => {
         this.options.runtime.log.warn(
@@ -287,7 +290,7 @@ export class TopicConsumer {
       const offsets = await reader.listOffsets(edge, own);
       for (const name of own.map(formatPartition)) starts.set(name, { position: offsets.get(name) ?? 0 });
     }
-    // A slow refresh may be overtaken by the next one.
+    // Skip partitions that a concurrent refresh has started in the meantime.
     for (const partition of partitions.filter((each) => !this.partitions.has(formatPartition(each)))) {
       const name = formatPartition(partition);
       if (recreated.includes(partition)) context.reportError(topicRecreatedError(name));

@@ -13,7 +13,7 @@ import { fromTableKey } from "../state/state-key.ts";
 export const keyGroups = 24;
 
 export interface Cells {
-  /** The side of a join; otherwise 0. */
+  /** The index of the input: 0 or 1 in a join, and always 0 otherwise. */
   readonly input: number;
   /** The base that `times` are relative to, which keeps their serialized form short. */
   readonly baseMs: number;

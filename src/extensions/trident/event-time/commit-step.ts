@@ -183,7 +183,7 @@ export class CommitStep extends Step {
     return isLast && latestMs !== null ? raiseWatermark(watermark, findFinalWatermarkMs(rule, latestMs)) : watermark;
   }
 
-  /** Cells that expire with their own batch are not written. */
+  /** Appends the batch's cells to the journals, except for cells that have already expired. */
   private async write(inTime: ReadonlyMap<number, readonly Cells[]>, expiredMs: number): Promise<void> {
     const { state, watermark } = this;
     const changes: JournalChanges = { writes: [], snapshotCells: 0 };

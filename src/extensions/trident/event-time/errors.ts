@@ -15,7 +15,7 @@ const tridentWindowError = defineError({
   exitCode: exitCodes.usage,
 });
 
-/** `forms`: the names of the options that belong together. */
+/** The error for an invalid combination of options. `forms` lists the valid combinations. */
 export function mixedOptionsError(
   operation: string,
   given: readonly string[],

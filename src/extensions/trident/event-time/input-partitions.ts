@@ -40,7 +40,7 @@ export function listInputPartitions(
     for (const [name, hasBacklog] of own ?? []) named.set(name, hasBacklog || named.get(name) === true);
   }
   const streams = [...direct, ...indirect.flat()];
-  // If a source does not report its backlog, assume one when it has emitted tuples that did not reach the operation.
+  // A source may not report its backlog. If its tuples were filtered out upstream, assume that more will follow.
   const undescribed = streams.filter((streamId) => plan.sources[streamId]?.hasBacklog === undefined);
   const emitting = activity.countEmitting(undescribed);
   const expected = partitionFields.length === 0 ? Math.min(emitting, 1) : emitting;

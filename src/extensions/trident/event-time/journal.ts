@@ -94,7 +94,10 @@ export class Journal {
     this.#cells += cells;
   }
 
-  /** Adds a batch to `changes`. `operator` holds the previous state. Tuples older than `expiredMs` expire with it. */
+  /**
+   * Adds the writes for a batch's `entry` to `changes`, and drops entries older than `expiredMs`. `operator` must still
+   * hold the state from before the batch.
+   */
   append(
     changes: JournalChanges,
     entry: readonly Cells[],

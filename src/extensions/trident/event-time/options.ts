@@ -98,9 +98,9 @@ export interface WatermarkRule {
 }
 
 const idleMsDefault = 60_000;
-/** Shorter than the idle timeout, so that a permanently empty partition does not delay the first result. */
+/** The default of `firstTupleMs`. It is short, so that an empty partition does not delay the first result for long. */
 const firstTupleMsDefault = 15_000;
-/** Less than an hour, so that a wrong time zone is detected. */
+/** The minimum of `jumpMs`. It is less than an hour, so that timestamps in a wrong time zone are detected. */
 const jumpMsMin = 1_800_000;
 /**
  * The number of slices per session gap. More slices mean more cells, but less delay: a session is emitted up to one

@@ -3,7 +3,10 @@ import { defineError, findMax, type ReportableError, type StormLabError } from "
 import { findClosedMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
 import { formatPartitionName, type PartitionTime, type Watermark } from "./watermark.ts";
 
-/** The first watermark is treated as a jump of one year. An older tuple has a wrong timestamp itself, such as 0. */
+/**
+ * The first watermark has no predecessor, so it is treated as a jump of one year. If a tuple is older than that, its
+ * own timestamp (such as 0) is assumed to be wrong instead of the watermark.
+ */
 const firstJumpMs = 366 * 86_400_000;
 
 /** Returns SL-TRIDENT-WATERMARK if a whole batch falls in the interval that the watermark skipped, or null. */
@@ -22,7 +25,9 @@ export function diagnoseJump(
   return watermarkAheadError(partition, formatDate(atMs), formatDate(tuplesMs), formatDate(rewindToMs));
 }
 
-/** Formats a local time as `results` does, with its UTC offset because the reader may be in another time zone. */
+/**
+ * Formats a local time as `storm-lab results` does, with its UTC offset because the reader may be in another time zone.
+ */
 function formatDate(atMs: number): string {
   const offsetMs = -Math.round(new Date(atMs).getTimezoneOffset()) * 60_000;
   const offset = `${offsetMs < 0 ? "-" : "+"}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`;

@@ -76,8 +76,8 @@ export const noWatermark: Watermark = { atMs: null, latestMs: null, partitions: 
 const unseen = "";
 
 /**
- * Returns a partition's time after a tuple: normally the maximum, but the tuple's time if that is far earlier. One of
- * the two times is then wrong, and choosing the earlier time loses no data.
+ * Returns a partition's event time after a tuple. This is normally the later of the two times. If the tuple's time is
+ * far earlier, one of them must be wrong, and the earlier time is used because that loses no data.
  */
 export function followTime(partitionMs: number, tupleMs: number, jumpMs: number): number {
   return tupleMs > partitionMs || tupleMs < partitionMs - jumpMs ? tupleMs : partitionMs;
@@ -97,7 +97,8 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
   };
   const all = updatePartitions(before.partitions, batch, rule);
   const isListed = (partition: Partition) => partition[1] === unseen || findBacklog(partition) !== undefined;
-  // User-defined partition names do not show which of the source's partitions have had a tuple.
+  // Whether an input may have partitions that have not sent a tuple yet. With user-defined partition names, this can
+  // only be estimated.
   const lacksNames = (input: number) => {
     const { unnamed, hasBacklog } = inputs[input] as InputPartitions;
     return (unnamed > 1 && hasBacklog) || all.filter((each) => each[0] === input && !isListed(each)).length < unnamed;

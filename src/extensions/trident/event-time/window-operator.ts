@@ -22,7 +22,7 @@ interface Item {
   below: Item | null;
 }
 
-/** New slices are pushed on `back`. The oldest one is on top of `front`. */
+/** A queue made of two stacks. New slices are pushed on `back`, and the oldest slice is on top of `front`. */
 interface Queue {
   front: Item | null;
   back: Item | null;
@@ -66,7 +66,7 @@ export class WindowOperator implements Operator {
 
   advance(closedMs: number, emit: Emit | null): void {
     if (closedMs <= this.#closedMs) return;
-    // The oldest slice is the last of the list.
+    // Sort the slices newest first, so that the oldest is at the end of the list.
     const starts = [...this.#slices.keys()].sort((a, b) => b - a);
     if (emit === null) {
       const expiredMs = findExpiredMs(this.#rule, closedMs);

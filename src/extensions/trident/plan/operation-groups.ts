@@ -57,7 +57,7 @@ function sortByFinishing(group: Group): Group {
     inputs.filter(({ from, repartition }) => repartition === null && group.includes(from)).map(({ from }) => from);
   const sorted = written.filter((node) => listParents(node).length === 0);
   const finished = new Set<Node>();
-  // The list grows during the loop.
+  // `sorted` is also the queue of the breadth-first search, so it grows during the loop.
   for (const parent of sorted) {
     finished.add(parent);
     for (const node of written) {

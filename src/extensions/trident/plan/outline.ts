@@ -4,8 +4,8 @@ import { readLagConf } from "../../connectors/index.ts";
 import type { Node } from "./node.ts";
 
 /**
- * A segment is named after its streams and states, or else after its operations, or else after its last field.
- * `nodes` are in the order of the user's calls.
+ * Returns a segment's label: the names of its streams and states, or else of its operations, or else of its last output
+ * field. `nodes` are in the order in which the user added them.
  */
 export function labelSegment(nodes: readonly Node[]): string {
   const candidates = [

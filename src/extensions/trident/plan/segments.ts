@@ -8,7 +8,7 @@ import { DisjointSets } from "./disjoint-sets.ts";
 import type { Node } from "./node.ts";
 import { groupOperations } from "./operation-groups.ts";
 
-/** The operations of one future component. */
+/** The operations that will run in one component. */
 export interface Segment {
   readonly index: number;
   /** The operations, in the order in which they finish a batch. */

@@ -79,7 +79,10 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     return this.#isAllRead && this.#next.length === 0;
   }
 
-  /** The previous batch's end offsets may be stored only now, after ZooKeeper has recorded that batch. */
+  /**
+   * Returns the next batch's ranges. Also stores the previous batch's end offsets, which is safe only now that
+   * ZooKeeper has recorded that batch.
+   */
   async initializeTransaction(_txid: number, previous: readonly FileRange[] | null): Promise<readonly FileRange[]> {
     const ends = new Map((previous ?? []).map((range) => [range.inode, toEndOffset(range)]));
     await Promise.all([...ends].map(([inode, offset]) => this.#offsets.keep(inode, offset)));

@@ -53,7 +53,7 @@ export class FixedBatchSpout implements ITridentSpout<null> {
     };
   }
 
-  /** The first task emits all tuples. */
+  /** Returns a task's emitter. The first task emits all tuples, and other tasks emit none. */
   getEmitter(_streamId: string, _conf: Conf, context: TopologyContext): Emitter<null> {
     const { batchSize, outputs, batches } = this;
     return {

@@ -187,7 +187,8 @@ class PartitionEmitter<M> implements Emitter<PartitionSlots> {
       if (before !== null) await spout.emitPartitionBatch(transaction, collector, partition, before);
       return;
     }
-    // If the task died before saving this batch, a later batch may already contain this batch's tuples.
+    // Emit nothing if a later batch is already recorded, because it may contain this batch's tuples. That happens if
+    // the task died before recording this batch.
     const isPassed = [...known.keys()].some((each) => each > txid);
     const previous = findLatestBefore(known, txid);
     known.set(txid, isPassed ? null : await spout.emitPartitionBatchNew(transaction, collector, partition, previous));

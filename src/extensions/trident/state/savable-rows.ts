@@ -49,7 +49,7 @@ export class SavableRows implements SavableState {
     return this.readTxid();
   }
 
-  /** All tasks share the rows, so only the first task lists them. */
+  /** Lists the rows in the first task. Other tasks return null, because all tasks share the same rows. */
   listEntries(): SavedEntries | null {
     return this.#options.partition === 0 ? this.#listRows() : null;
   }
@@ -85,7 +85,7 @@ export class SavableRows implements SavableState {
 
   async *#listRows(): SavedEntries {
     const { database, name } = this.#options;
-    // The key of a row is a list.
+    // A row's key is a JSON array, so it starts with `[`.
     const prefix = `${toRowsPrefix(name)}[`;
     let cursor: string | null = null;
     do {

@@ -32,9 +32,9 @@ export function choosePartition(key: Values, partitions: number): number {
 }
 
 /**
- * Returns a key private to one task, because tasks may share a database. States expect keys to hash to their task, so a
- * second value is added that makes the hash equal the task's index. That value is unsigned, because a negative number
- * does not hash to its own 32 bits.
+ * Returns a key that belongs to one task, for tasks that share a database. States require each key to hash to its task,
+ * so the key's second value is chosen to make the hash equal `taskIndex`. The value is unsigned, because negative
+ * numbers are hashed differently.
  */
 export function toTaskKey(taskIndex: number, name: string | number): Values {
   return [name, (taskIndex - javaHashCode([name, 0])) >>> 0];

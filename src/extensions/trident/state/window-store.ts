@@ -1,7 +1,7 @@
 /**
- * Keeps the windows of one task in a map state: a numbered part for each batch with tuples, and a small head.
- * A batch writes its own part and the head. Parts that expire with a batch are removed by the next one,
- * since a replay must complete the same windows again.
+ * Stores one task's windows in a map state. The tuples of each batch are stored as a numbered "part", and a small
+ * "head" record tracks which parts exist. A part expires when no later window needs its tuples. It is removed only by
+ * the next batch, because a replay of the current batch must complete the same windows again.
  */
 import { ReportedFailedException, type Values } from "../../../storm/topology/index.ts";
 import { markImmutable } from "../copy-value.ts";
@@ -16,14 +16,14 @@ import {
   type WindowPart,
 } from "./windows.ts";
 
-/** The last batch, and the numbers of the parts. */
+/** Describes the last batch, and which parts (the stored tuples of one batch each) exist. */
 interface WindowHead {
   readonly batch: WindowBatch;
   /** The batch removed the parts in [`firstRemoved`, `first`). */
   readonly firstRemoved: number;
   /** The state contains the parts in [`first`, `end`). */
   readonly first: number;
-  /** The parts before this one have expired. */
+  /** The number of the first part that a later window still needs. */
   readonly firstKept: number;
   /** The batch added the parts in [`firstAdded`, `end`). */
   readonly firstAdded: number;

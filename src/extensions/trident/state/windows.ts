@@ -66,7 +66,7 @@ export function computeNext({ slide }: TridentWindow, last: WindowBatch | null, 
   return last === null ? endAfter(nowMs, slide.value) : Math.max(last.next, endAfter(last.atMs, slide.value));
 }
 
-/** Returns true if the batch completes a window or makes a part expire. */
+/** Returns true if the window slides with this batch, so that a result may be due and old tuples may expire. */
 export function isWindowDue({ slide }: TridentWindow, { size, atMs, isLast, next }: WindowBatch): boolean {
   return typeof slide === "number" ? next + size >= slide : isLast || next <= atMs;
 }
@@ -89,7 +89,7 @@ function completeByCount(
 ): CompletedWindows {
   const rows = joinRows(parts);
   const windows: Values[][] = [];
-  // An earlier run may have had a longer slide.
+  // `next` can exceed `slide` if the topology previously ran with a longer slide, so take the remainder.
   let end = rows.length - size + slide - (next % slide);
   for (; end <= rows.length; end += slide) windows.push(rows.slice(Math.max(0, end - length), end));
   let expiredRows = end - length;
@@ -117,7 +117,7 @@ function completeByTime(
       windows.push(joinRows(inside));
       endMs += slideMs;
     } else {
-      // The windows up to the next part are empty, too.
+      // This window is empty. Skip ahead to the first window that may contain tuples.
       const laterMs = parts.find(({ atMs }) => atMs >= endMs)?.atMs ?? untilMs;
       endMs = endAfter(Math.min(laterMs, untilMs), slideMs);
     }
@@ -132,7 +132,7 @@ function joinRows(parts: readonly WindowPart[]): Values[] {
   return rows;
 }
 
-/** Windows end at multiples of the slide since 1970. */
+/** Returns the first window end after `atMs`. Windows end at multiples of the slide since the Unix epoch. */
 function endAfter(atMs: number, slideMs: number): number {
   return (Math.floor(atMs / slideMs) + 1) * slideMs;
 }

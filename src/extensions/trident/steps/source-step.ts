@@ -38,7 +38,10 @@ export class SourceStep extends Step {
     return this.lastFailure !== null && this.lastFailure.thrown === thrown ? this.lastFailure.values : null;
   }
 
-  /** Records the partitions that emit. An opaque source stops when the batch has timed out, so its replay can begin. */
+  /**
+   * Creates a collector that records which partitions emit. It aborts an opaque source once the batch has timed out, so
+   * that the replay can begin.
+   */
   protected override createCollector(batch: Batch): TridentCollector {
     const { next, report, conf, context } = this.step;
     const { clock } = toSystemContext(context).runtime;

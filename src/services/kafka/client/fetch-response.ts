@@ -21,7 +21,7 @@ export interface Decoding {
   decompress(codec: number, bytes: Buffer): Buffer;
 }
 
-/** The field offsets in a record batch. The batch's length is measured from `counted`. */
+/** The byte offsets of the fields in a record batch. The `length` field counts the bytes from offset `counted` on. */
 export const batchAt = {
   length: 8,
   counted: 12,
@@ -147,7 +147,7 @@ class RecordIterator implements Iterator<KafkaRecord> {
   }
 }
 
-/** The error's name makes a worker report it and replay the batch instead of exiting. */
+/** Creates the error for a corrupt record batch. Its name makes the worker report it and replay, instead of exiting. */
 function damagedBatchError(offset: number): Error {
   const error = new Error(`Kafka has sent a damaged record batch at offset ${offset}`);
   return Object.assign(error, { name: "ReportedFailedException" });

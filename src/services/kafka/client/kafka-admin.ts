@@ -10,7 +10,7 @@ export interface KafkaAdmin {
   close(): Promise<void>;
 }
 
-/** The client is large, so it is loaded only when it is needed. */
+/** Opens an admin client. The Kafka library is large, so it is imported on demand. */
 export async function loadKafkaAdmin(bootstrapServers: string): Promise<KafkaAdmin> {
   return (await import("./platformatic-client.ts")).openKafkaAdmin(bootstrapServers);
 }

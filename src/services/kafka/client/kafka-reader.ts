@@ -101,7 +101,7 @@ export function findRootCause(error: unknown): string {
   return first === undefined ? getErrorMessage(error) : findRootCause(first);
 }
 
-/** The client is large, so it is loaded only when it is needed. */
+/** Opens a reader. The Kafka library is large, so it is imported on demand. */
 export async function loadKafkaReader(options: KafkaReaderOptions): Promise<KafkaReader> {
   const { openKafka } = await import("./platformatic-client.ts");
   return openKafka(options);

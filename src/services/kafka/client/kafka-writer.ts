@@ -14,7 +14,7 @@ export interface KafkaWriter {
   close(): Promise<void>;
 }
 
-/** The client is large, so it is loaded only when it is needed. */
+/** Opens a writer. The Kafka library is large, so it is imported on demand. */
 export async function loadKafkaWriter(bootstrapServers: string, clientId: string): Promise<KafkaWriter> {
   return (await import("./platformatic-client.ts")).openKafkaWriter(bootstrapServers, clientId);
 }

@@ -60,11 +60,11 @@ export function openKafkaWriter(bootstrapServers: string, clientId: string): Kaf
     clientId,
     bootstrapBrokers: splitServers(bootstrapServers),
     serializers: { key: serialize, value: serialize },
-    // The package's idempotent producer retries forever.
+    // Idempotence is off, because the library's idempotent producer retries forever.
     idempotent: false,
     acks: allReplicas,
     autocreateTopics: true,
-    // The package's default sends many keys to other partitions than Java does.
+    // Partition keys as the Java client does. The library's default partitioner differs.
     partitioner: (record, key) => (key === undefined ? recordsWithoutKey++ : compatibilityPartitioner(record, key)),
   });
   const explain = (error: unknown) => explainFailure(bootstrapServers, error);
@@ -126,8 +126,8 @@ export function openKafka(options: KafkaReaderOptions): KafkaReader {
 }
 
 /**
- * After a refused commit, @platformatic/kafka 2.15.0 joins the group, and so takes partitions from its members.
- * This client does not.
+ * A consumer that never joins its group. After a rejected commit, @platformatic/kafka 2.15.0 would join it, and take
+ * partitions away from its members.
  */
 class NonMemberConsumer extends Consumer {
   override joinGroup(_options: object, callback: (error: Error) => void): void {
@@ -191,7 +191,7 @@ class PlatformaticReader implements KafkaReader {
       const send = (...fields: unknown[]) => requestRecords.async(connection, ...fields);
       return await sendFetch({ send, decompress }, positions, this.#options);
     } catch (error) {
-      // The broker may be new, or have a new address.
+      // Discard the cached metadata, because the broker may be new or have a new address.
       this.#fetcher.clearMetadata();
       return explainFailure(this.#options.bootstrapServers, error);
     }
@@ -213,7 +213,7 @@ class PlatformaticReader implements KafkaReader {
       const { id = noTopicId, partitions = [] } = topics.get(topic) ?? {};
       return { id, leaders: partitions.map(({ leader }) => leader) };
     } catch (error) {
-      // The package gives this error no code of its own.
+      // Match the message, because the library has no error code for an unknown topic.
       if (getErrorMessage(error).startsWith("Unknown topic ")) return { id: noTopicId, leaders: [] };
       // If a partition has no leader, the library throws, but the error includes the other partitions' leaders.
       const metadata = (error as { readonly response?: MetadataResponse }).response?.topics?.[0];
@@ -243,7 +243,7 @@ function splitServers(bootstrapServers: string): string[] {
   });
 }
 
-/** Leaves out partitions without a known offset, −1. */
+/** Keys the offsets by partition name, omitting unknown offsets (−1). */
 function toOffsetsByName(offsets: ReadonlyMap<string, readonly bigint[]>): Map<string, number> {
   const named = [...offsets].flatMap(([topic, each]) =>
     each.map((offset, partition) => [formatPartition({ topic, partition }), Number(offset)] as const),
