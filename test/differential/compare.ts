@@ -6,18 +6,21 @@ import type { AnySuite, Mismatch, Observations, Outcome } from "./suite.ts";
 export type AnyMismatch = Mismatch<unknown, unknown>;
 
 export interface Comparison {
-  /** The mismatches that no row of the table allows. */
+  /** The mismatches that no allowed difference explains. */
   readonly unexplained: readonly AnyMismatch[];
   /** The ids of the allowed differences that were seen. */
   readonly allowed: readonly string[];
 }
 
-/** These codes never mean that storm-lab refuses a program. They fail the test, also where Storm raises an error. */
+/**
+ * Error codes that indicate a fault in storm-lab or in the test, not a rejected topology. They fail the test even if
+ * Storm also raises an error.
+ */
 const faultCodes = /^SL-(BUG|DEADLINE|SIM-)/;
 
 export async function runOnStormLab(suite: AnySuite, description: unknown): Promise<Outcome<unknown>> {
   try {
-    // Storm's result has been through JSON, too.
+    // Round-trip the result through JSON, because Storm's result arrives as JSON too.
     return { result: JSON.parse(JSON.stringify(await suite.run(description))) };
   } catch (error) {
     if (!(error instanceof StormLabError) || faultCodes.test(error.code)) throw error;

@@ -1,6 +1,6 @@
 /**
- * Starts Apache Storm's LocalCluster in one Java process, and has it run descriptions.
- * storm/Oracle.java is the other side.
+ * The oracle: starts Apache Storm's LocalCluster in a JVM, and runs topology descriptions on it to get the expected
+ * results. storm/Oracle.java is the Java side.
  */
 import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -15,7 +15,7 @@ import type { AnySuite, Outcome } from "./suite.ts";
 /** How many topologies run at once. Most of a run is waiting for Storm's supervisor. */
 export const concurrentRuns = 12;
 
-/** How much of Java's standard error an error shows, in characters. */
+/** The maximum number of characters of the JVM's stderr to include in an error message. */
 const logLengthMax = 8000;
 
 /** `failure`: the run has no outcome, for instance because it did not end in time. */
@@ -32,7 +32,10 @@ export class Oracle implements AsyncDisposable {
   #lastId = 0;
   #log = "";
 
-  /** Compiles the Java sources of this folder, and starts Storm. Needs a JDK and Maven. `runs`: how many at once. */
+  /**
+   * Compiles the Java sources of this folder, and starts Storm. Needs a JDK and Maven. `runs` is the maximum number of
+   * concurrent topologies.
+   */
   static async start(runs = concurrentRuns): Promise<Oracle> {
     const jars = join(await fetchStormJars(), "*");
     const folder = await createTemporaryDirectory();

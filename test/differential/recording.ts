@@ -16,7 +16,7 @@ export interface RecordedAnswer {
   readonly outcome: Outcome<unknown>;
 }
 
-/** Returns the recorded answers by their titles. */
+/** Returns Storm's recorded outcomes, keyed by example title. */
 export function readRecording(suite: AnySuite): Map<string, RecordedAnswer> {
   const lines = readFileSync(getPath(suite), "utf8").trimEnd().split("\n");
   const answers = lines.map((line) => JSON.parse(line) as RecordedAnswer);

@@ -1,4 +1,7 @@
-/** Runs generated descriptions on both sides, and shrinks one that differs to its smallest form. */
+/**
+ * Runs random topology descriptions on storm-lab and on Apache Storm. If the results differ, it shrinks the description
+ * to a minimal example.
+ */
 import fc from "fast-check";
 import { type Comparison, compareOutcomes, formatMismatches, runOnStormLab } from "./compare.ts";
 import { concurrentRuns, type StormSide } from "./oracle.ts";
@@ -6,13 +9,13 @@ import type { AnySuite } from "./suite.ts";
 
 export interface SearchResult {
   readonly compared: number;
-  /** The seeds whose descriptions differ in a way that the table does not allow. */
+  /** The seeds that produced a mismatch which is not an allowed difference. */
   readonly different: readonly number[];
   /** How many descriptions showed each allowed difference. */
   readonly allowed: Readonly<Record<string, number>>;
   /** How many descriptions differed only where Storm was nondeterministic. */
   readonly undetermined: number;
-  /** How many descriptions Storm ended with an error. Only that fact is compared then. */
+  /** How many descriptions ended with an error on Storm. For these, the only check is that storm-lab fails too. */
   readonly errors: number;
 }
 

@@ -18,7 +18,7 @@ export interface Suite<Description, Result> {
   readonly name: string;
   /** The subclass of `Interpreter` in that folder. */
   readonly javaClass: string;
-  /** The hand-written descriptions by their titles. Storm's answers to them are recorded. */
+  /** The hand-written descriptions, keyed by title. Storm's outcomes for them are stored in `recorded/`. */
   readonly examples: Readonly<Record<string, Description>>;
   readonly arbitrary: Arbitrary<Description>;
   /** Runs a description on storm-lab. Rejects with a `StormLabError` if the topology is refused or fails. */
@@ -26,8 +26,8 @@ export interface Suite<Description, Result> {
   /** Extracts the deterministic part of either side's result, omitting anything that depends on races or chance. */
   observe(description: Description, result: Result): Observations;
   /**
-   * Recognizes allowed differences. Each name is the id of a row in `differences/`.
-   * A test demands an example that shows each of them. Keep them narrow: whatever one accepts is hidden.
+   * Predicates that recognize the allowed differences, keyed by the id of a row in `differences/`. Each needs an
+   * example that triggers it. Keep the predicates narrow, because any mismatch that they accept goes unreported.
    */
   readonly allowed: Readonly<Record<string, (mismatch: Mismatch<Description, Result>) => boolean>>;
 }

@@ -43,7 +43,8 @@ export function encodeValue(value: unknown): EncodedValue {
 }
 
 /**
- * Returns the same text for values that Java calls equal. It does not use storm-lab's own rule, which is under test.
+ * Formats a value so that values which are equal in Java get the same text. It avoids storm-lab's own equality code,
+ * because that code is under test.
  */
 export function formatValue(value: EncodedValue): string {
   if (value === null || typeof value !== "object") return JSON.stringify(value);

@@ -1,4 +1,4 @@
-/** Lets a component wait by the clock of its worker, which is virtual on storm-lab's side and real in the bridge. */
+/** Lets a component sleep on its worker's clock, which is virtual on storm-lab and real on Apache Storm. */
 import type { SystemContext, TopologyContext } from "../../src/storm/topology/index.ts";
 
 export function wait(context: TopologyContext, ms = 0): Promise<void> {

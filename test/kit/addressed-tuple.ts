@@ -1,4 +1,4 @@
-/** Writes tuples between workers as rows, which are short enough for a test. */
+/** A compact array notation that tests use for the tuples sent between workers. */
 import type { AddressedTuple } from "../../src/platform/wire/tuple/index.ts";
 
 export type TupleRow = [

@@ -1,4 +1,4 @@
-/** Fakes Adoptium's API, its downloads and a mirror, with the archives of a folder. */
+/** Fakes Adoptium's API, its download server and a mirror. It serves the archives in a local folder. */
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";

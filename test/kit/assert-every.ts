@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 import { inspect } from "node:util";
 
 /**
- * Fails if `items` is empty, or if `holds` is false for one of them.
- * The message names that item, after `what` if it is given.
+ * Fails if `items` is empty, or if `holds` is false for one of them. The message shows the failing item, prefixed with
+ * `what`.
  */
 export function assertEvery<T>(items: Iterable<T>, holds: (item: T, index: number) => unknown, what?: string): void {
   const prefix = what === undefined ? "" : `${what}: `;

@@ -13,7 +13,7 @@ import { repositoryRoot } from "./index.ts";
 /** A STORM_LAB_HOME that has only downloads. The test hosts can read it, too. */
 export const sharedLabHome = `${repositoryRoot}/node_modules/.cache/storm-lab`;
 
-/** Downloads these sets, and returns a value for STORM_LAB_CONDA_MIRROR that has them. */
+/** Downloads the named package sets, and returns their location as a value for STORM_LAB_CONDA_MIRROR. */
 export async function provideMirror(names: readonly PackageSetName[], system = "linux-x64"): Promise<string> {
   const sets = names.map((name) => must(findPackageSet(name, system), name));
   await downloadPackages(createRealRuntime({ name: "downloads", self: { command: [] } }), sharedLabHome, sets);

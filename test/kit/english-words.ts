@@ -1,6 +1,8 @@
 /** Finds English in a text that should be Chinese. */
 
-/** Chinese keeps these terms of Storm and ZooKeeper, names of programs, and units (docs/hacking.md). */
+/**
+ * Words that stay in English in Chinese texts: Storm and ZooKeeper terms, program names and units (docs/hacking.md).
+ */
 const kept = new Set(
   [
     "topology spout bolt tuple stream grouping worker leader follower nimbus supervisor executor task slot ack watch zxid stat",
@@ -9,8 +11,8 @@ const kept = new Set(
 );
 
 /**
- * Returns each Latin word of two letters or more, once.
- * `names` are further words that may stay, such as a topology's components.
+ * Returns the distinct Latin-script words of two or more letters. `names` lists additional words to ignore, such as a
+ * topology's component ids.
  */
 export function findEnglishWords(text: string, names: readonly string[] = []): string[] {
   const allowed = new Set(names.map((name) => name.toLowerCase()));

@@ -1,4 +1,4 @@
-/** The facts of a healthy cluster with one topology, and functions that change them. */
+/** Provides `HealthFacts` for a healthy cluster with one topology, and functions that derive variations from them. */
 import type { ExecutorStats, ExecutorSummary, TopologyInfo } from "../../src/platform/wire/thrift/index.ts";
 import type { HealthFacts } from "../../src/storm/health/index.ts";
 
@@ -111,7 +111,7 @@ export function withTopology(
   };
 }
 
-/** Changes the daemons whose ids match. One that does not respond loses its mode. */
+/** Applies `changes` to the daemons whose ids match. With `responds: false`, it also removes their `mode`. */
 export function withDaemons(ids: RegExp, changes: Partial<DaemonFacts>, facts = withTopology()): HealthFacts {
   const change = ({ mode, ...daemon }: DaemonFacts) => ({
     ...daemon,

@@ -1,4 +1,4 @@
-/** Makes a request without a body, in the form in which a server has read it. */
+/** Creates a parsed HTTP request without a body, as a server passes it to a handler. */
 import type { HttpRequest } from "../../src/platform/wire/http/index.ts";
 
 export function createHttpRequest(method: string, headers: Readonly<Record<string, string>>): HttpRequest {

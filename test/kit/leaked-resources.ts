@@ -1,4 +1,4 @@
-/** Finds the resources that a test has left open, among those that Node itself holds in a test process. */
+/** Finds the resources that a test has left open, ignoring those that Node itself holds in every test process. */
 
 /** The pipes and files behind the standard streams, and pending writes to them. */
 const ownStreams = new Set(["PipeWrap", "TTYWrap", "FSReqCallback", "FSReqPromise", "CloseReq", "SimpleWriteWrap"]);

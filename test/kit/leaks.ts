@@ -1,8 +1,8 @@
 /**
- * Checks for leaks after the tests of a file. scripts/test.ts loads it before every test file.
- * No timer, socket, child process, file watch or worker thread may be left.
- * A process with a leak is ended, so that the leak is a failure and never a hang.
- * An error that nobody has handled is a failure, too. Node only notes one that it cannot assign to a running test.
+ * Checks for leaks after the tests of a file. scripts/test.ts loads it before every test file. No timer, socket, child
+ * process, file watch or worker thread may be left. A process with a leak is ended, so that the leak is a failure and
+ * never a hang. Unhandled errors fail the file too, because Node merely logs those that it cannot attribute to a
+ * running test.
  */
 
 import { AsyncResource } from "node:async_hooks";
@@ -10,7 +10,7 @@ import { after } from "node:test";
 import { findLeaks } from "./leaked-resources.ts";
 import { timeouts } from "./timeouts.ts";
 
-/** The event loop turns to wait for the last test's handles to finish closing. */
+/** How many event loop iterations to wait for the last test's handles to close. */
 const graceTurns = 20;
 /** Time for the report to reach the runner. */
 const reportMs = 500;

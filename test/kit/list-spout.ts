@@ -1,6 +1,6 @@
 /**
- * A spout that emits a tracked list, replays what fails, and says when nothing is left.
- * The list and the record are in the test.
+ * A reliable spout that emits the items of a list, replays failed items, and reports when it is exhausted. The test
+ * supplies the list, and can inspect a record of the emits, acks and fails.
  */
 import type { BaseRichSpout } from "../../src/index.ts";
 import { spout } from "./scripted-components.ts";
@@ -20,9 +20,9 @@ export class ListRecord {
 
 export interface ListSpoutOptions {
   readonly fields?: readonly string[];
-  /** The default is true. */
+  /** Whether tuples are emitted with a message id. Default: true. */
   readonly tracked?: boolean;
-  /** True: what fails is emitted again. This is the default. */
+  /** Whether failed tuples are emitted again. Default: true. */
   readonly replay?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Makes hosts from folders of this machine. Each has an address of its own, and a mount namespace shows each its own
- * folder at `home`, so all have the same paths. Tests can use them like hosts, without a login.
+ * Simulates remote hosts on this machine, without SSH. Each host has its own address and its own folder. A mount
+ * namespace maps that folder to `home`, so that paths are the same on all hosts.
  */
 
 import { spawn, spawnSync } from "node:child_process";
@@ -38,7 +38,7 @@ export class LocalHost implements Host {
     return this.isOff;
   }
 
-  /** Returns the host in the form that a pool of hosts opens. */
+  /** Returns this host as a `Host`, for use in a host pool. */
   async open(): Promise<Host> {
     this.#requireOn();
     return this;

@@ -6,14 +6,17 @@ import { createServer, type Server } from "node:net";
 
 /** The start of the test port range, below the ephemeral ranges that begin at 16000 or 32768. */
 const firstPort = 10_000;
-/** `up --ports free` has the same blocks, and claims them in the same way. So neither takes a block of the other. */
+/**
+ * The size of a block of ports. `up --ports free` claims the same blocks in the same way, so it never collides with a
+ * test.
+ */
 const blockPorts = 200;
 const blocks = 30;
 
 let block: Promise<number> | undefined;
 let given = 0;
 
-/** Returns different ports of the loopback address that nothing listens on. Other test processes do not get them. */
+/** Returns `count` distinct free loopback ports, which no other test process will be given. */
 export async function findFreePorts(count: number): Promise<number[]> {
   block ??= claimBlock(async () => true);
   const first = await block;
@@ -42,7 +45,7 @@ export function findFreeBlock(): Promise<number> {
   });
 }
 
-/** Reserves the block of a running cluster's port, so that other tests cannot take it while the cluster is stopped. */
+/** Reserves the block that contains `port`, so that other tests cannot take a cluster's ports while it is stopped. */
 export async function reserveBlock(port: number): Promise<Disposable> {
   const claim = port < firstPort ? null : await listen(port - (port % blockPorts));
   claim?.unref();
@@ -68,7 +71,7 @@ async function isFree(port: number): Promise<boolean> {
   return server !== null;
 }
 
-/** Returns null when something else listens there. */
+/** Listens on the port. Returns null if the port is in use. */
 function listen(port: number): Promise<Server | null> {
   return new Promise((resolve, reject) => {
     const server = createServer();

@@ -32,7 +32,7 @@ export interface Ended {
 /** The maximum output of one process. More is an error. */
 const outputLimit = 64 * 1024 * 1024;
 
-/** Loaded only on Windows, where signals need it, because the Runtime has a hundred files. */
+/** The Runtime, which is needed to send signals on Windows. Other systems skip it, because it loads a hundred files. */
 const windowsRuntime = isWindows ? await import("../../src/runtime/index.ts") : undefined;
 
 export const repositoryRoot = join(import.meta.dirname, "..", "..");
@@ -98,8 +98,8 @@ export class RunningProcess implements AsyncDisposable {
   }
 
   /**
-   * Resolves with the first matching line of either stream. It may have come already.
-   * Rejects after `silentMs` without any output.
+   * Resolves with the first matching line of stdout or stderr, even if it was printed before the call. Rejects after
+   * `silentMs` without any output.
    */
   async waitForLine(pattern: RegExp, silentMs: number): Promise<RegExpExecArray> {
     const { promise, resolve, reject } = Promise.withResolvers<RegExpExecArray>();

@@ -1,7 +1,6 @@
 /**
- * Reads a daemon's metrics for Prometheus, and refuses everything that the format does not permit,
- * since no other parser is available here.
- * Source: Prometheus, Exposition formats, text-based format 0.0.4.
+ * Scrapes and parses a daemon's Prometheus metrics. The parser is strict, because the tests have no real Prometheus to
+ * validate the format. Source: Prometheus, Exposition formats, text-based format 0.0.4.
  */
 import assert from "node:assert/strict";
 import type { Runtime } from "../../src/runtime/index.ts";
@@ -79,7 +78,7 @@ export async function scrapeMetrics(
   return parsePrometheus(text.slice(end + 4));
 }
 
-/** Returns the sum of all series that have these labels, and perhaps others. */
+/** Returns the sum of all series whose labels include the given labels. */
 export function sumSamples(
   families: ReadonlyMap<string, ScrapedFamily>,
   name: string,

@@ -1,4 +1,4 @@
-/** Spouts and bolts whose every step is written in the test that uses them. */
+/** Spouts and bolts whose behaviour a test supplies as callbacks. */
 import {
   BaseBasicBolt,
   BaseRichBolt,
@@ -45,7 +45,7 @@ export interface BasicBoltScript {
   cleanup?(): MaybeAsync;
 }
 
-/** Returns a function that makes a spout for each task, as the builder wants it. */
+/** Returns a spout factory for `TopologyBuilder.setSpout`. */
 export function spout(script: SpoutScript | (() => SpoutScript)): () => BaseRichSpout {
   return () => new ScriptedSpout(typeof script === "function" ? script() : script);
 }

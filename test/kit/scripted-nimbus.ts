@@ -1,6 +1,6 @@
 /**
- * A nimbus whose every step is written in the test that uses it. It leads, writes the data of a nimbus, serves blobs,
- * and receives heartbeats.
+ * A fake nimbus that a test controls step by step. It acts as the leader, writes the cluster state to ZooKeeper, serves
+ * blobs, and receives heartbeats.
  */
 import { gzipSync } from "node:zlib";
 import { serveThrift } from "../../src/network/rpc/index.ts";
@@ -74,7 +74,7 @@ export class ScriptedNimbus {
     this.#servers = servers;
   }
 
-  /** Sets the name by which others know a worker's node. */
+  /** Registers the host name of a supervisor's node. */
   addNode(supervisorId: string, host: string): void {
     this.#hosts.set(supervisorId, host);
   }
@@ -105,7 +105,7 @@ export class ScriptedNimbus {
     return this.#writes;
   }
 
-  /** Stores a blob, like a submit. */
+  /** Stores a blob, as submitting a topology would. */
   putBlob(key: string, bytes: Uint8Array): void {
     this.#blobs.set(key, bytes);
   }
@@ -134,7 +134,7 @@ export class ScriptedNimbus {
     await this.finish(Promise.resolve(this.writes.setAssignment(id, buildAssignment(this.#hosts, placed, atSecs))));
   }
 
-  /** Removes the topology like a kill after its delay. */
+  /** Removes the topology, as nimbus does when the wait time of a kill has passed. */
   async remove(id: string): Promise<void> {
     await this.finish(this.writes.removeStorm(id));
   }

@@ -1,6 +1,6 @@
 /**
- * Answers the function `shout` on both engines.
- * With the argument `own-grouping` it uses a grouping that Apache Storm cannot run.
+ * Serves the DRPC function `shout` on both engines. With the argument `own-grouping` it uses a grouping that Apache
+ * Storm cannot run.
  */
 import {
   BaseBasicBolt,
@@ -35,7 +35,7 @@ export default ([grouping]: readonly string[]): TopologyDefinition => {
   const shout = builder.setBolt("shout", () => new Shout());
   shout.shuffleGrouping("calls");
   if (grouping === "own-grouping") {
-    // This program only reads its input.
+    // This subprocess consumes its standard input, and never writes anything.
     builder.setSpout("program", () => new Program("grep", "^never$"));
     shout.customGrouping("program", { prepare: () => {}, chooseTasks: () => [] });
   }

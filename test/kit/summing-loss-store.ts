@@ -1,4 +1,4 @@
-/** Keeps the counts of losses for tasks that a test replaces, as ZooKeeper would. */
+/** An in-memory replacement for the loss counts in ZooKeeper, so that they survive when a test restarts a task. */
 import assert from "node:assert/strict";
 import { type Loss, MemoryLossStore, type SystemContext } from "../../src/storm/topology/index.ts";
 

@@ -1,4 +1,4 @@
-/** Skips tests that another system cannot run, and says why. Each function returns a value for the option `skip`. */
+/** Skips tests that cannot run on this system. Each function returns the reason, or false, for the `skip` option. */
 import { spawnSync } from "node:child_process";
 
 export const isWindows = process.platform === "win32";

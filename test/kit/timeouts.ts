@@ -1,17 +1,17 @@
 /**
- * The time limits of all tests, in one table.
- * A test names what it waits for; `test/tidy` refuses a limit of 10 s or more elsewhere.
+ * The time limits of all tests, in one table. A test picks the entry for the kind of event that it waits for.
+ * `test/tidy` rejects a limit of 10 s or more that is defined anywhere else.
  */
 
 /**
- * How many times longer than on a fast, idle machine a step may take: STORM_LAB_TIMEOUT_FACTOR, at least 1.
- * `npm test` measures the machine and sets the variable, unless it is set already. Default: 1.
+ * The multiplier for all timeouts on a slow or busy machine, from STORM_LAB_TIMEOUT_FACTOR. `npm test` measures the
+ * machine and sets the variable, unless it is set already. Default: 1.
  */
 export const timeoutFactor = parseTimeoutFactor(process.env.STORM_LAB_TIMEOUT_FACTOR);
 
 /**
- * The limits in milliseconds, with the factor. They end a test that hangs, and assert no speed.
- * Virtual time needs none of them.
+ * The timeouts in milliseconds, multiplied by `timeoutFactor`. They exist to stop hanging tests, not to check speed.
+ * Tests on virtual time do not need them.
  *
  * @example await child.assertExit(0, timeouts.command);
  */
@@ -20,13 +20,13 @@ export const timeouts = {
   reaction: scaleSeconds(10),
   /** An event in the test's own process, or a response over an open connection. */
   response: scaleSeconds(20),
-  /** One process of Node starts and serves, or does a small job and ends. */
+  /** A Node process starts up, or does a small job and exits. */
   process: scaleSeconds(30),
   /** A command that talks to a cluster, a local run of a topology, or one start of Java. */
   command: scaleSeconds(60),
   /** A cluster starts or recovers, or a topology runs on it to its end. */
   cluster: scaleSeconds(120),
-  /** The same with Java's daemons and workers, with SSH hosts or containers, or with hundreds of simulated nodes. */
+  /** Like `cluster`, but with Java daemons and workers, SSH hosts, containers, or hundreds of simulated nodes. */
   largeCluster: scaleSeconds(180),
   /** Work of many steps: an installation, a build, a migration, a whole lab. */
   job: scaleSeconds(300),
@@ -34,7 +34,7 @@ export const timeouts = {
   test: scaleSeconds(600),
 } as const;
 
-/** Returns the factor that `text` holds, and 1 for no text. Throws unless it is a number of at least 1. */
+/** Parses a timeout factor, which defaults to 1. Throws unless it is a number of at least 1. */
 export function parseTimeoutFactor(text: string | undefined): number {
   if (text === undefined || text === "") return 1;
   const factor = Number(text);

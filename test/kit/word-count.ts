@@ -71,7 +71,7 @@ export function countWordsOfFile(path: string | URL): WordCount {
   return countWords(name.endsWith(".gz") ? gunzipSync(bytes) : bytes);
 }
 
-/** SHA-256 over the rows `word TAB count LF` in the order of their bytes. */
+/** Returns the SHA-256 of the rows `word TAB count LF`, sorted bytewise. */
 export function computeDigest(counts: ReadonlyMap<string, number>): string {
   const rows = [...counts].map(([word, count]) => Buffer.from(`${word}\t${count}\n`)).sort(Buffer.compare);
   return createHash("sha256").update(Buffer.concat(rows)).digest("hex");

@@ -1,4 +1,4 @@
-/** Checks the texts of every command: what it is, what it takes, and an example that it accepts. */
+/** Checks the help of every command: its summary, its arguments and options, and that its examples parse. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import ts from "typescript";
@@ -68,7 +68,7 @@ describe("the command table", () => {
     assert.ok(lines.length > 100);
   });
 
-  it("has no command embedded in a hint's text, because suggest takes commands as data", () => {
+  it("is referenced in hints only through `suggest`, never by a command in the hint's text", () => {
     const inSentences = hintFiles.flatMap(({ path, tree }) =>
       findHints(tree).flatMap((hint) => findCommands(hint, inSentence, path)),
     );

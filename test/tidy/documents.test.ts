@@ -103,7 +103,7 @@ describe("error codes and generated documents", () => {
     assert.equal(read("docs/errors.zh.md"), renderErrorsPage(explanations, "zh"));
   });
 
-  it("are in the type ErrorCode and in the table of explain (npm run docs)", () => {
+  it("agree with the ErrorCode type and with the table that `explain` uses (npm run docs)", () => {
     assert.equal(read("src/platform/base/error-code.ts"), renderErrorCodeType(explanations));
     assert.equal(read("src/cli/error-explanations.json"), renderExplanationsJson(explanations));
   });
@@ -163,7 +163,7 @@ describe("documents", () => {
     assert.deepEqual(unknown, []);
   });
 
-  it("and hints never start storm-lab by npx, which would ask the npm registry for a name that is not ours", () => {
+  it("never suggest `npx storm-lab` (nor do hints), because we do not own that name on npm", () => {
     const pattern = /\b(npx|npm (i|install|exec)) (-\S+ )*storm-lab\b/;
     const files = [...textFiles, ...codeFiles].filter(({ text }) => pattern.test(text));
     assert.deepEqual(

@@ -15,7 +15,7 @@ interface Exported {
   readonly example: string;
 }
 
-/** Where both packages export a name, an example of Trident means Trident's. */
+/** The packages' entry points. If both export a name, a Trident example uses the Trident export. */
 const entries = ["src/extensions/trident/index.ts", "src/index.ts"].map((path) => join(repositoryRoot, path));
 const config = ts.readConfigFile(join(repositoryRoot, "tsconfig.json"), ts.sys.readFile).config;
 const options: ts.CompilerOptions = {
@@ -23,7 +23,7 @@ const options: ts.CompilerOptions = {
   noEmit: true,
 };
 
-/** The signature in a hover, without its comment, fits three lines of 80 characters. */
+/** The maximum length of a signature in an editor's hover: three lines of 80 characters. */
 const hoverLengthMax = 240;
 const wordCount = `
 import { BaseBasicBolt, BaseRichSpout, type OutputFieldsDeclarer, TopologyBuilder } from "./storm/topology/index.ts";
@@ -47,7 +47,7 @@ const labEntry = join(repositoryRoot, "src/lab.ts");
 const program = ts.createProgram([...entries, labEntry], options);
 const published = listPublished(program, entries);
 
-it("has a doc comment on every published class, function, type, member and option", () => {
+it("every published class, function, type, member and option has a doc comment", () => {
   assert.ok(published.length > 600);
   const gaps = published.filter(({ documentation }) => documentation === "");
   assert.deepEqual(
@@ -56,7 +56,7 @@ it("has a doc comment on every published class, function, type, member and optio
   );
 });
 
-it("has every published name, comment and example in the API reference, and no internal member", () => {
+it("the API reference has every published name, comment and example, and no internal member", () => {
   const normalize = (text: string) => text.replace(/[\s*]+/g, " ").trim();
   const pages = normalize(["storm-lab", "trident", "lab"].map((name) => read(`docs/api/${name}.md`)).join("\n"));
   // The compiler joins the comments of overloads, so they are compared line by line.
@@ -72,7 +72,7 @@ it("has every published name, comment and example in the API reference, and no i
   assert.equal(/@internal|```ts #?private\b/.exec(pages)?.[0], undefined);
 });
 
-it("shows a compiled example with everything that the packages export", () => {
+it("every export of the packages has an example that compiles", () => {
   const all = entries.flatMap((entry) => listExports(program, entry));
   const values = all.filter(({ isValue }) => isValue);
   assert.ok(values.length > 40);
@@ -91,7 +91,7 @@ it("shows a compiled example with everything that the packages export", () => {
   assert.deepEqual(findCompileErrors(new Map(files), program), []);
 });
 
-it("shows short hovers with plain field names in a word count", () => {
+it("editor hovers in a word count are short, and show plain field names", () => {
   const path = join(repositoryRoot, "src", "example-hover.ts");
   const service = ts.createLanguageService({
     ...ts.sys,

@@ -11,7 +11,7 @@ export function findImportCycles(files: readonly SourceFile[]): string[][] {
   return findCycles(new Map(files.map((file) => [file.path, listEagerImports(file)])));
 }
 
-/** Returns cycles of a module's folders whose files import each other, even if only types. */
+/** Returns the import cycles between a module's folders. Type-only imports count too. */
 export function findFolderCycles(files: readonly SourceFile[], modulePath: string): string[][] {
   const findFolder = (path: string) => new RegExp(`^${modulePath}/[^/]+(?=/)`).exec(path)?.[0];
   const edges = new Map<string, string[]>();
@@ -140,7 +140,7 @@ function listExportedNames(file: SourceFile): string[] {
   });
 }
 
-/** A type that appears in a file's own exports is exported with them. */
+/** Returns whether `name` is a type that its own file uses. Such a type may be exported without being imported. */
 function isPartOfSignature(file: SourceFile, name: string): boolean {
   const declaration = file.tree.statements.find(
     (statement) =>

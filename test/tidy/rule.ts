@@ -1,4 +1,4 @@
-/** Defines a rule, and helps rules to look at a syntax tree. */
+/** Defines the interface of a tidy rule, and helpers for inspecting a syntax tree. */
 import { posix } from "node:path";
 import ts from "typescript";
 import type { SourceFile } from "./repository.ts";
@@ -10,7 +10,7 @@ export interface Rule {
   check(file: SourceFile): string[];
   /** Examples that the rule must refuse, since a rule that finds nothing is useless. */
   readonly bad: readonly Example[];
-  /** Similar examples that it must accept. */
+  /** Similar examples that the rule must accept. */
   readonly good: readonly Example[];
 }
 

@@ -1,11 +1,15 @@
-/** Generates descriptions. It draws loose parts, which shrink well, and then joins them into a valid topology. */
+/**
+ * Generates random topology descriptions. It first generates independent parts, which fast-check shrinks well, and then
+ * connects them into a valid topology.
+ */
 import fc from "fast-check";
 import { awkwardValue, randomFloat } from "../arbitrary-values.ts";
 import type { AcksDescription, Action, Grouping, Input, Subject, Target } from "./description.ts";
 import { hasFixedOrder, type Subscriber } from "./races.ts";
 
 /**
- * `reader` chooses among the tasks that read the direct stream. Null: a plain emit, which is a mistake on that stream.
+ * The target of an emit. `reader` selects one of the tasks that read the direct stream. If it is null, the component
+ * calls plain `emit`, which is an error on a direct stream.
  */
 interface LooseTarget {
   readonly stream: Target["stream"];
@@ -107,7 +111,7 @@ function assemble({ spouts, bolts, ackers, workers }: Parts): AcksDescription {
   };
 }
 
-/** A bolt reads each stream only once. `sources` begins with the nearest component. */
+/** Connects a bolt's generated inputs to `sources` (nearest component first), and drops duplicate subscriptions. */
 function resolveInputs(inputs: Parts["bolts"][number]["inputs"], sources: readonly string[]): Input[] {
   const resolved = inputs.map(({ source, stream, grouping }): [string, Input] => {
     const from = sources[source % sources.length] as string;
@@ -116,7 +120,10 @@ function resolveInputs(inputs: Parts["bolts"][number]["inputs"], sources: readon
   return [...new Map(resolved).values()];
 }
 
-/** `previous` means the same in each run only if the bolt gets its tuples in a fixed order. */
+/**
+ * Turns a generated action into a valid one. If the bolt's input order varies between runs, so does its previous tuple,
+ * and the action then uses the current input instead.
+ */
 function resolveAction(action: LooseAction, id: string, subscribers: readonly Subscriber[]): Action {
   const resolve = (name: Subject) => (hasFixedOrder(id, subscribers) ? name : "input");
   if (action.type !== "emit") return { type: action.type, subject: resolve(action.subject) };

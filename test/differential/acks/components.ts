@@ -222,7 +222,10 @@ function findTask(context: TopologyContext, { bolt, index }: NonNullable<Target[
   return context.getComponentTasks(bolt)[index] as number;
 }
 
-/** A subprocess does not learn the tasks that Storm chooses. Each of those groupings chooses at least one. */
+/**
+ * Returns whether an emit reached any task. In a subprocess, reading `tasks` throws if Storm chose the tasks itself.
+ * The groupings for which that happens always choose at least one task.
+ */
 function hasTasks(tasks: readonly number[]): boolean {
   try {
     return tasks.length > 0;

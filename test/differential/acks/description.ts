@@ -20,7 +20,10 @@ export interface AcksDescription {
   /** Bolt number N is called `bN`. It reads only spouts and earlier bolts. */
   readonly bolts: readonly BoltDescription[];
   readonly ackers: 0 | 1;
-  /** The number of workers on storm-lab. Java uses one and the bridge two, which must not affect the comparison. */
+  /**
+   * The number of workers on storm-lab. Apache Storm uses one worker for Java components and two for TypeScript
+   * components. The results must not depend on this number.
+   */
   readonly workers: number;
 }
 
@@ -31,7 +34,7 @@ export interface SpoutDescription {
 
 export interface Row extends Target {
   readonly key: EncodedValue;
-  /** `null` passes null as the message id, and `none` passes none. */
+  /** `given` emits the row with a message id, `null` passes null as the id, and `none` omits the argument. */
   readonly messageId: "given" | "null" | "none";
   /** `nextTuple` waits this long before it emits the row. Default: it does not wait. */
   readonly pauseMs?: number;
@@ -39,7 +42,7 @@ export interface Row extends Target {
 
 export interface Target {
   readonly stream: (typeof streamIds)[number];
-  /** Asks for `emitDirect`, to the task with this index of this bolt. Default: a plain `emit`. */
+  /** If set, the tuple is sent with `emitDirect` to task number `index` of `bolt`. Default: a plain `emit`. */
   readonly direct?: { readonly bolt: string; readonly index: number };
 }
 
@@ -48,7 +51,7 @@ export interface BoltDescription {
   /** `execute` waits this long before each script. Default: it does not wait. */
   readonly delayMs?: number;
   readonly inputs: readonly Input[];
-  /** A tuple gets the script with the number `turn` modulo their count. */
+  /** The bolt handles a tuple by running `scripts[turn % scripts.length]`. */
   readonly scripts: ReadonlyArray<readonly Action[]>;
 }
 
@@ -58,7 +61,7 @@ export interface Input {
   readonly grouping: Grouping;
 }
 
-/** `custom` chooses by `turn`: no task, one task, or one task twice. */
+/** Depending on a tuple's `turn` field, the `custom` grouping picks no task, one task, or the same task twice. */
 export type Grouping =
   | { readonly type: "shuffle" | "none" | "local-or-shuffle" | "all" | "global" | "direct" | "custom" }
   | { readonly type: "fields" | "partial-key"; readonly fields: readonly string[] };
@@ -75,7 +78,7 @@ export interface AcksResult {
   /** The calls of the spouts' `ack` and `fail`, with their message ids. */
   readonly callbacks: ReadonlyArray<{ readonly type: "ack" | "fail"; readonly row: string | null }>;
   readonly executions: readonly Execution[];
-  /** The emits that have thrown, by the id that the tuple would have had. */
+  /** The ids of the tuples whose emit call threw. */
   readonly refusedEmits: readonly string[];
 }
 
@@ -87,10 +90,10 @@ export interface Execution {
   readonly id: string;
   readonly rows: string;
   readonly key: EncodedValue;
-  /** How many trees the tuple's message id has. */
+  /** The number of tuple trees that the tuple belongs to. */
   readonly roots: number;
   /** What was done with the tuple, in order. `emit` is an emit that was anchored to it and reached a task. */
   readonly history: Array<"ack" | "fail" | "emit">;
-  /** Whether a later `execute` call performed part of `history`. */
+  /** Whether the bolt held the tuple, and acked, failed or anchored to it in a later `execute` call. */
   isHeld: boolean;
 }

@@ -1,4 +1,4 @@
-/** The hand-written descriptions of acks and groupings: a student's first mistakes, and one of each grouping. */
+/** Hand-written test topologies for acks and groupings: typical beginners' mistakes, and one example per grouping. */
 import { awkwardValues } from "../arbitrary-values.ts";
 import type { AcksDescription, Action, BoltDescription, Grouping, Row, Subject, Target } from "./description.ts";
 

@@ -17,7 +17,7 @@ interface Emit extends Step {
   readonly anchors: ReadonlyArray<{ readonly delivery: Delivery; readonly wasSettled: boolean }>;
 }
 
-/** A tuple at a task. */
+/** The delivery of one tuple to one task. */
 interface Delivery {
   readonly rows: readonly string[];
   /** The receiving task, or null if the task or its tuple order varies between runs. */
@@ -45,7 +45,7 @@ export function createRaceTest(
       else if (known.length > 0) return true;
     }
     const acks = [...expected].flatMap(({ answers: [first] }) => (first?.type === "ack" ? [first] : []));
-    // The tree cannot complete in any order.
+    // An ack is missing, so the tree cannot complete, whatever the order of the messages.
     if (acks.length < expected.size) return false;
     const surplus = tree.flatMap((delivery) => delivery.answers.slice(expected.has(delivery) ? 1 : 0));
     return !surplus.every((late) => acks.every((ack) => happensBefore(ack, late)));
@@ -76,7 +76,7 @@ function happensBefore(first: Step, second: Step): boolean {
   return sources.length > 0 && sources.every((source) => happensBefore(first, source));
 }
 
-/** Follows the scripts, bolt by bolt. So a tuple comes after its anchors. */
+/** Replays the bolts' scripts in topology order, so that each tuple is listed after its anchors. */
 function replay({ bolts }: AcksDescription, executions: readonly Execution[]): Delivery[] {
   const emits = new Map<string, Emit[]>();
   return bolts.flatMap(({ scripts }, boltNumber) => {

@@ -1,4 +1,4 @@
-/** The suite of acks and groupings. */
+/** Defines the differential test suite for acks and groupings. */
 import { defineSuite } from "../suite.ts";
 import { acksArbitrary } from "./arbitrary.ts";
 import type { AcksDescription, AcksResult } from "./description.ts";
@@ -28,7 +28,10 @@ function hasDirectMismatch({ bolts }: AcksDescription): boolean {
   return inputs.some(({ stream, grouping }) => (stream === "direct") !== (grouping.type === "direct"));
 }
 
-/** Returns the rows that are sent to a task which does not read their stream. The generator makes none. */
+/**
+ * Returns the ids of the rows that `emitDirect` sends to a bolt that does not subscribe to their stream. Only
+ * hand-written examples have such rows.
+ */
 function listRowsForStrangers({ spouts, bolts }: AcksDescription): string[] {
   return spouts.flatMap(({ rows }, number) =>
     rows.flatMap(({ stream, direct }, turn) => {

@@ -1,12 +1,12 @@
 /**
- * Makes a description of the suite `acks` into a topology whose tasks share no memory, and find out by tuples
- * when the run is over.
+ * Builds a topology from an `acks` description. Its tasks share no memory, so they use marker tuples to detect the end
+ * of the run.
  *
- * - A spout emits `end` behind its rows. A bolt passes it on, anchored, when each task before it has sent one.
- *   Tuples and acks keep their order, so the ack of `end` is a spout's last callback.
- * - The spout then reports, and emits `reported`. A bolt that has this of all spouts reports, too.
- *   Trees do not time out here, so it fails the tracked tuples that its script has left open.
- *   Storm must let go of all others without its help.
+ * - A spout emits `end` after its rows. A bolt forwards `end`, anchored, once every upstream task has sent it. Tuples
+ *   and acks stay in order, so the ack of `end` is a spout's last callback.
+ * - The spout then prints its report, and emits `reported`. A bolt prints its own report once it has received
+ *   `reported` from every spout. Trees do not time out here, so the bolt also fails the tracked tuples that its script
+ *   left unacked. Storm must release all other tuples by itself.
  */
 import { type OutputFieldsDeclarer, TopologyBuilder, type Tuple } from "storm-lab";
 import { createLog, type Environment, RowSpout, ScriptedBolt, subscribe } from "../acks/components.ts";

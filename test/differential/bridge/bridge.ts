@@ -1,6 +1,6 @@
 /**
- * Runs topologies in TypeScript on the oracle's Apache Storm, with two workers.
- * Each task is the built `storm-lab component`.
+ * The bridge: runs TypeScript topologies with two workers on the Apache Storm that oracle.ts starts. Each task is a
+ * `storm-lab component` subprocess.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import { createTemporaryDirectory, type TemporaryDirectory, timeouts } from "../
 import type { Oracle } from "../oracle.ts";
 
 interface BridgeResult {
-  /** One for each task, in any order. */
+  /** One report per task, in any order. */
   readonly reports: readonly string[];
   /** How many tuples Storm's ShellBolts hold at the end. */
   readonly heldTuples: number;
@@ -34,7 +34,7 @@ const bridgeConf: Conf = {
   "topology.workers": 2,
   // Serialize every tuple with Kryo, regardless of task placement.
   "topology.testing.always.try.serialize": true,
-  // Each call of an idle spout is a message to its process and one back.
+  // Poll idle spouts less often, because each poll is a round trip to a subprocess.
   "topology.spout.wait.park.microsec": 50_000,
   "topology.bolt.wait.park.microsec": 30_000,
 };
@@ -72,7 +72,7 @@ export class Bridge implements AsyncDisposable {
     const { topology, conf } = this.#create(argument);
     const { description } = topology;
     const entry = join(this.#folder.path, "topology.mjs");
-    // Java encodes a command line by the locale, which may know only ASCII.
+    // Escape non-ASCII characters, because Java encodes a command line in the locale's charset, which may be ASCII.
     const json = JSON.stringify(argument).replace(
       /[^ -~]/g,
       (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`,

@@ -1,6 +1,6 @@
 /**
- * A spout and a bolt, for what is too slow or too large to be generated: waits beyond Storm's timeouts,
- * many tuples, and Python.
+ * A spout and a bolt for the cases that are too slow or too large for generated tests: waits longer than Storm's
+ * timeouts, many tuples, and a Python bolt.
  */
 import {
   BaseRichBolt,
@@ -23,10 +23,10 @@ export interface Chain {
   readonly count: number;
   readonly hasIds?: boolean;
   readonly acks?: boolean;
-  /** How long each waits before its first tuple. */
+  /** How long the component waits before its first tuple. */
   readonly spoutWaitMs?: number;
   readonly boltWaitMs?: number;
-  /** True: the tuples pass a bolt in Python. */
+  /** Whether the tuples also pass through a Python bolt. */
   readonly hasPython?: boolean;
   readonly conf?: Conf;
 }

@@ -9,7 +9,10 @@ const emit: Action = { type: "emit", anchors: ["input"], stream: "default" };
 const row: Row = { key: "a", messageId: "given", stream: "default" };
 const base = { spouts: [{ rows: [row, row, row] }], ackers: 1, workers: 2 } as const;
 
-/** The second bolt is slow, so the acker receives both of the first bolt's messages before the child's. */
+/**
+ * The first bolt acks a tuple, and then acks or fails it again. The second bolt is slow, so both messages reach the
+ * acker before the child tuple's ack.
+ */
 export const secondAnswers: AcksDescription = {
   ...base,
   bolts: [
@@ -18,7 +21,7 @@ export const secondAnswers: AcksDescription = {
   ],
 };
 
-/** The second bolt keeps the tree open, so the fail of the first one would still count. */
+/** The first bolt fails a tuple after acking it. The second bolt keeps the tree open, so the late fail can matter. */
 export const lateFail: AcksDescription = { ...base, bolts: [createBolt("s0", [ack, fail]), createBolt("s0", [])] };
 
 /** A child has two anchors in one tree, and one of them is acked already. In Java that tree never completes. */

@@ -12,7 +12,7 @@ export const bridgeSuite = defineSuite<AcksDescription, AcksResult>({
   ...(acksSuite as Suite<AcksDescription, AcksResult>),
   name: "bridge",
   observe: (description, result) => {
-    // A subprocess cannot ask for the trees of a tuple.
+    // A subprocess cannot find out which tuple trees a tuple belongs to.
     const executions = result.executions.map((execution) => ({ ...execution, roots: 0 }));
     return observeAcks(description, { ...result, executions });
   },
@@ -34,7 +34,7 @@ export function createBridgeSide(bridge: Bridge): StormSide {
   };
 }
 
-/** storm-lab has failed a tree in which a tuple was used after its ack. On Storm that tree is still open. */
+/** Returns whether a tuple was used after its ack, and its tree failed on storm-lab but stayed open on Storm. */
 function isLateFail(mismatch: AcksMismatch): boolean {
   return (
     mismatch.storm === undefined && String(mismatch.stormLab) === "fail" && hasHistory(mismatch, /ack.*(fail|emit)/)
@@ -42,14 +42,14 @@ function isLateFail(mismatch: AcksMismatch): boolean {
 }
 
 /**
- * On storm-lab, an anchor that was acked already keeps its tree open.
- * Storm has not seen that anchor, and has acked the tree.
+ * Returns whether a bolt anchored to an acked tuple, and the tree stayed open on storm-lab but completed on Storm,
+ * which never sees such an anchor.
  */
 function isLateAnchor(mismatch: AcksMismatch): boolean {
   return String(mismatch.storm) === "ack" && mismatch.stormLab === undefined && hasHistory(mismatch, /ack.*emit/);
 }
 
-/** Returns whether the mismatch is in the callbacks of a tree with a tuple whose history matches `pattern`. */
+/** Returns whether the mismatch concerns a tree's callbacks, and `pattern` matches the history of one of its tuples. */
 function hasHistory({ name, outcomes }: AcksMismatch, pattern: RegExp): boolean {
   if (!("result" in outcomes.storm)) return false;
   return outcomes.storm.result.executions.some(

@@ -4,14 +4,14 @@ import type { Language } from "../../../src/platform/i18n/index.ts";
 type Sentences = Readonly<Record<Language, string>>;
 
 export interface Difference {
-  /** The id used in a suite's `allowed`. Rows that no suite uses were observed manually, and cannot be generated. */
+  /** The id used in a suite's `allowed`. If no suite uses an id, that difference was observed by hand. */
   readonly id: string;
   /** What the program does. */
   readonly when: Sentences;
   readonly storm: Sentences;
   readonly stormLab: Sentences;
   readonly reason: Sentences;
-  /** Whether Storm loses data or gives a wrong result here. The page marks these rows. */
+  /** Whether Storm loses data or gives a wrong result here. docs/differences.md marks these rows. */
   readonly isTrap?: boolean;
 }
 

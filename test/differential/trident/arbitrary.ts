@@ -1,5 +1,6 @@
 /**
- * Generates descriptions. fast-check draws numbers, and these choose among the streams and fields that exist by then.
+ * Generates random Trident topology descriptions. fast-check supplies numbers, which each new operation uses to pick
+ * from the existing streams and fields.
  */
 import fc from "fast-check";
 import { StormLabError } from "../../../src/platform/base/index.ts";
@@ -29,7 +30,7 @@ const draw: fc.Arbitrary<Draw> = fc.record({
   hint,
 });
 
-/** A row has one of a few keys, so that keys repeat; a number; and a number or null. */
+/** A row has three values: a key (from a small set, so that keys repeat), a number, and a nullable number. */
 const row = fc.tuple(fc.nat(4), fc.integer({ min: -2, max: 5 }), fc.constantFrom(null, 0, 1, 2, -1));
 
 const spout = fc.record({

@@ -4,17 +4,17 @@ import type { EncodedValue } from "../values.ts";
 export type Row = readonly EncodedValue[];
 
 export interface TridentDescription {
-  /** Only storm-lab spreads its tasks over these workers. Storm runs one. */
+  /** The number of workers on storm-lab. Apache Storm always uses one worker. */
   readonly workers: number;
   /** `topology.max.spout.pending` */
   readonly pending: number;
-  /** How many batches every spout has. Those that it does not list are empty. */
+  /** The number of batches per spout. If a spout lists fewer, its remaining batches are empty. */
   readonly batches: number;
   /** Each operation makes one stream. Later operations name that stream by its index in this list. */
   readonly operations: readonly Operation[];
 }
 
-/** `hint` is given to `parallelismHint` of the operation's stream. */
+/** `hint` is the parallelism hint of the operation's output stream. */
 export type Operation = (Spout | TupleOperation | Repartition | BatchOperation | StateOperation) & {
   readonly hint?: number;
 };
@@ -35,14 +35,14 @@ export interface Spout {
 /** Per-tuple operations, whose behaviour depends on a value's weight; see `weigh`. */
 export type TupleOperation = { readonly input: number } & (
   | { readonly type: "filter"; readonly field: string; readonly keeps: "odd" | "not-null" }
-  /** Emits the numbers from 0 to below (weight + 1) % 3. */
+  /** Emits the numbers 0 to n - 1, where n is (weight + 1) % 3. */
   | { readonly type: "each"; readonly field: string; readonly output: string }
   /** Reverses the values. */
   | { readonly type: "map"; readonly outputs: readonly string[] }
-  /** Emits the tuple (weight + 1) % 3 times, by its first value. */
+  /** Emits the tuple (weight + 1) % 3 times, using the weight of its first value. */
   | { readonly type: "flatMap" }
   | { readonly type: "project"; readonly fields: readonly string[] }
-  /** Throws a FailedException once, at the tuple with this index among those of all tasks. */
+  /** Throws a FailedException once, on tuple number `at`, counted across all tasks. */
   | {
       readonly type: "failure";
       readonly at: number;
@@ -52,7 +52,7 @@ export type TupleOperation = { readonly input: number } & (
 export interface Repartition {
   readonly type: "repartition";
   readonly input: number;
-  /** `custom` chooses by the weight of the first field. */
+  /** `custom` picks the partition from the weight of the tuple's first field. */
   readonly by: "shuffle" | "localOrShuffle" | "broadcast" | "global" | "batchGlobal" | "custom" | readonly string[];
 }
 
@@ -65,7 +65,7 @@ export type BatchOperation =
       readonly aggregations: readonly Aggregation[];
     }
   | { readonly type: "partitionAggregate"; readonly input: number; readonly aggregation: Aggregation }
-  /** `isGuarded`: Java drops the null that Storm emits for a partition without a value. */
+  /** Storm emits null for a partition without a value. If `isGuarded` is set, the Java interpreter drops that null. */
   | { readonly type: "minBy" | "maxBy"; readonly input: number; readonly field: string; readonly isGuarded: boolean }
   | { readonly type: "merge"; readonly inputs: readonly number[] }
   | { readonly type: "join"; readonly sides: readonly JoinSide[]; readonly outputs: readonly string[] };
@@ -76,7 +76,10 @@ export interface JoinSide {
   readonly isOuter: boolean;
 }
 
-/** The stream of an operation that writes a state is that of its new values. Each task has a state of its own. */
+/**
+ * An operation that uses a state. If it writes the state, its output is the stream of new values. Each task has its own
+ * state.
+ */
 export type StateOperation = { readonly input: number } & (
   | {
       readonly type: "persistentAggregate";
@@ -84,7 +87,7 @@ export type StateOperation = { readonly input: number } & (
       readonly aggregation: Aggregation;
       readonly guarantee: "opaque" | "transactional" | "none";
     }
-  /** Emits the txid of `beginCommit`, the number of commits before, and the number of tuples. */
+  /** Emits the txid passed to `beginCommit`, the number of earlier commits, and the number of tuples. */
   | {
       readonly type: "partitionPersist";
       readonly outputs: readonly [string, string, string];
@@ -97,7 +100,7 @@ export type StateOperation = { readonly input: number } & (
       readonly isGrouped: boolean;
       readonly output: string;
     }
-  /** `isByTime`: length and slide are milliseconds. The run on Storm ends with the first result. */
+  /** If `isByTime` is set, length and slide are in milliseconds, and the run on Storm ends at the first result. */
   | {
       readonly type: "window";
       readonly length: number;
@@ -108,8 +111,8 @@ export type StateOperation = { readonly input: number } & (
 );
 
 /**
- * `count` and `sum` are Trident's own. `least` and `strict-least` find the smallest weight, and their zero is null.
- * In Java only `least` takes a null.
+ * `count` and `sum` are Trident's own. `least` and `strict-least` find the smallest weight, and their zero is null. In
+ * Java, `least` accepts a null argument and `strict-least` does not.
  */
 type CombinerKind = "count" | "sum" | "least" | "strict-least";
 /** `total` adds the weights. `checksum` depends on their order. */
@@ -141,7 +144,7 @@ function listInputs(operation: Operation): readonly number[] {
   return operation.type === "join" ? operation.sides.map(({ input }) => input) : [operation.input];
 }
 
-/** Returns the index of an operation, and those of all operations whose tuples reach it. */
+/** Returns `index` and the indexes of all operations upstream of it. */
 export function listUpstream(operations: readonly Operation[], index: number): readonly number[] {
   const found = new Set([index]);
   // The set grows during the loop.

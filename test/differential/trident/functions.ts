@@ -44,7 +44,7 @@ export function createAggregator(
       return new Sum();
     case "least":
     case "strict-least":
-      // Math.min would take a null for 0, so a null that got here shows in the result.
+      // Math.min treats null as 0, so a null that is wrongly passed to `combine` shows up in the result.
       return {
         init: weighFirst,
         combine: (first: number, second: number) => Math.min(first, second),

@@ -30,11 +30,11 @@ export interface Draw {
 
 interface Field {
   readonly name: string;
-  /** `whole`: a whole number. `nullable`: that or null. */
+  /** `whole` is an integer, and `nullable` is an integer or null. */
   readonly type: "whole" | "nullable" | "any";
 }
 
-/** An operation and the fields of its stream, or null if the streams so far allow no such operation. */
+/** An operation and its output fields, or null if the operation cannot be applied to the existing streams. */
 type Made = readonly [Operation, readonly Field[]] | null;
 
 type Kind = Aggregation["kind"];
@@ -182,7 +182,9 @@ export class GraphBuilder {
     return [{ type: "join", sides, outputs: getNames(fields) }, fields];
   }
 
-  /** The query and the state share a spout. Otherwise their batches would race. */
+  /**
+   * Creates a state query that is fed by the same spout as the state, because batches of different spouts would race.
+   */
   #makeQuery(drawn: number, drawnFields: readonly Field[]): Made {
     const upstream = listUpstream(this.operations, drawn);
     const states = [...this.operations.entries()].flatMap(([index, operation]) =>
@@ -220,7 +222,7 @@ export class GraphBuilder {
     return [...this.operations.keys()].filter((index) => !origins.includes(findOrigin(this.operations, index)));
   }
 
-  /** The first field of a spout has the awkward values, so it is the usual key. */
+  /** Picks the key fields. It prefers the first field, which is where spouts put the edge-case values. */
   #pickKey(fields: readonly Field[]): readonly Field[] {
     return this.#pick([true, false]) ? fields.slice(0, 1) : this.#pickFields(fields, 2);
   }

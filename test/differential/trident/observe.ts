@@ -11,7 +11,10 @@ import {
   type TridentResult,
 } from "./description.ts";
 
-/** Each level includes those before it: which tuples a batch has, which partition has each, and their order there. */
+/**
+ * How much of a stream is deterministic: nothing, the tuples in each batch, also the partition of each tuple, or also
+ * the order within each partition.
+ */
 const levels = { nothing: 0, tuples: 1, partitions: 2, order: 3 } as const;
 
 /** The tuples on their way to an operation. */
@@ -33,7 +36,7 @@ export function observeTrident(description: TridentDescription, result: TridentR
     observations[`partitions of operation ${index}`] = partitions;
     if (level === levels.nothing) continue;
     const outputs = result.filter((output) => output.operation === index);
-    // The clock decides which batch completes a window by time.
+    // Which batch completes a time-based window depends on the clock.
     if (operation.type === "window" && operation.isByTime === true) {
       observations[formatRowsName(index)] = formatBatch(outputs, levels.tuples);
       continue;
@@ -84,7 +87,7 @@ class Analysis {
       case "persistentAggregate": {
         const aggregations = operation.type === "aggregate" ? operation.aggregations : [operation.aggregation];
         const level = aggregate(read(operation.input, "global"), aggregations);
-        // Java's hash map orders the groups.
+        // The order of the groups depends on Java's HashMap, so it is not compared.
         return operation.groupBy === undefined ? level : Math.min(level, levels.partitions);
       }
       case "partitionAggregate":
@@ -141,7 +144,7 @@ function repartition(source: Source, by: Repartition["by"], partitions: number):
   return { level: keepsOrder ? levels.order : levels.partitions, partitions };
 }
 
-/** Returns the level of the results that each partition makes of its tuples. */
+/** Returns how deterministic the output of a per-partition aggregation is, given the level of its input. */
 function aggregate(level: number, aggregations: readonly Aggregation[]): number {
   if (level === levels.order) return level;
   const kinds = aggregations.map(({ kind }) => kind);

@@ -1,4 +1,4 @@
-/** The suite of Trident. */
+/** Defines the differential test suite for Trident. */
 import { defineSuite, type Mismatch } from "../suite.ts";
 import { hasWindowReplay, tridentArbitrary } from "./arbitrary.ts";
 import {
@@ -21,7 +21,7 @@ export const tridentSuite = defineSuite<TridentDescription, TridentResult>({
   arbitrary: tridentArbitrary,
   run: runTrident,
   observe: observeTrident,
-  // The generator makes only the first of these.
+  // Generated topologies trigger only the first of these differences. The others need hand-written examples.
   allowed: {
     "trident-two-groupings": (mismatch) => hasStormRaised(mismatch, "no such vertex in graph"),
     "trident-empty-extreme": (mismatch) =>

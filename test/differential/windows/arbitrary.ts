@@ -10,11 +10,11 @@ import type { EventTime, Extent, InputName, Join, JoinClause, Row, WindowsDescri
 type Shape = Pick<WindowsDescription, "length" | "slide" | "eventTime">;
 
 /**
- * Storm also looks for expired tuples after each 100 tuples and watermarks.
- * The model does not, so a description stays below that.
+ * Storm runs an extra scan for expired tuples after every 100 events (tuples and watermarks). The model omits that
+ * scan, so descriptions must have fewer events.
  */
 const rowsMax = 24;
-/** More than the longest lag and the longest slide together. */
+/** The time step before the final row. It exceeds the longest lag plus the longest slide. */
 const lastStepMs = 60;
 const inputNames: readonly InputName[] = ["a", "b", "c"];
 
@@ -74,10 +74,10 @@ function createRows(
     pause: oftenFalse,
   });
   const rows = fc.array(row, { minLength: 1, maxLength: rowsMax, size: "max" });
-  // Mostly each input ends with a much later row, so that the watermark passes all others.
+  // In most cases, each input ends with a much later row, so that the watermark passes all earlier rows.
   const lastRows = inputs.map((input) => ({ input, step: lastStepMs, key: null, pause: true }));
   const ending = fc.oneof({ arbitrary: fc.constant([]), weight: 1 }, { arbitrary: fc.constant(lastRows), weight: 3 });
-  // The input b may be behind the others all the time.
+  // Input `b` may lag behind the other inputs by a constant time.
   return fc.tuple(rows, ending, firstTime, fc.constantFrom(0, 0, 0, 15)).map(([drafts, last, first, behindMs]) => {
     let time = first;
     return [...drafts, ...last].map(({ input, step, key, pause }, index) => {

@@ -15,14 +15,14 @@ export interface Row {
   readonly key: EncodedValue;
   /** If true, the topology's watermark interval passes after this row. Otherwise no time passes before the next one. */
   readonly pause: boolean;
-  /** If true, the field `nested` is null. Otherwise it is a map of `id` to the key. */
+  /** If true, the field `nested` is null. Otherwise it is the map `{ id: key }`. */
   readonly isFlat?: boolean;
 }
 
 export interface EventTime {
   readonly lagMs: number;
   readonly hasLateStream: boolean;
-  /** The bolt calls `withWatermarkInterval` with this many of the topology's intervals. */
+  /** The bolt's own watermark interval (`withWatermarkInterval`), as a multiple of the topology's interval. */
   readonly intervals?: number;
 }
 
@@ -53,7 +53,7 @@ export interface WindowsDescription {
   readonly join: Join | null;
   /** The input rows, in order of arrival. Each is named by its input and its index, such as `b3`. */
   readonly rows: readonly Row[];
-  /** The last bolt fails each result that holds the name of the row with this index. */
+  /** The index of a row. The last bolt fails every result that contains this row. */
   readonly failedRow: number | null;
 }
 
@@ -67,17 +67,19 @@ export interface SeenWindow {
 
 export interface WindowsResult {
   readonly windows: readonly SeenWindow[];
-  /** The values of what the bolt has emitted, in order. */
+  /** The values of the tuples that the bolt emitted, in order. */
   readonly results: readonly (readonly EncodedValue[])[];
   /** The names of the results' fields, or empty if there is no result. */
   readonly fields: readonly string[];
-  /** The rows on the stream for late tuples. `isTuple`: it came as a tuple, not as its values. */
+  /**
+   * The rows on the late tuple stream. `isTuple` is true if a row arrived as a Tuple object, not as a list of values.
+   */
   readonly late: readonly { readonly row: string; readonly isTuple: boolean }[];
   readonly acked: readonly string[];
   readonly failed: readonly string[];
 }
 
-/** The last field has the row's name again, and no other input has that field. */
+/** Returns an input's fields. The last field is unique to this input, and repeats the row's name. */
 export function listFields(input: string): readonly string[] {
   return ["name", "time", "key", "nested", input];
 }

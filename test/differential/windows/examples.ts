@@ -89,7 +89,7 @@ function describeCounts(length: number, slide: number, size: number): WindowsDes
   return describeRows(rows, { length: { count: length }, slide: { count: slide } });
 }
 
-/** `b12` is a row of the input b with the time 12, and `|` is a pause. */
+/** Builds a description from a short notation: `b12` is a row of input `b` with time 12, and `|` is a pause. */
 function describeTimes(text: string, changes: Partial<WindowsDescription> = {}): WindowsDescription {
   const rows = [...text.matchAll(/([abc])(-?\d+)( \|)?/g)].map(([, input, time, pause]) => ({
     input: input as InputName,

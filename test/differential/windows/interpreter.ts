@@ -27,9 +27,7 @@ import {
 
 type Log = { -readonly [Name in keyof WindowsResult]: Array<WindowsResult[Name][number]> };
 
-/**
- * The topology's watermark interval. Rows come well within it, `rowMs` apart, so only a pause lets the watermark move.
- */
+/** The topology's watermark interval. Rows arrive only `rowMs` apart, so the watermark advances only in a pause. */
 const intervalMs = 1000;
 const firstRowMs = 200;
 const rowMs = 5;

@@ -1,7 +1,7 @@
 /**
- * Predicts the result of a description. Each allowed difference is one switch here:
- * with none it predicts storm-lab, and with all of them Apache Storm. The differences act on each other,
- * so this is the only way to accept them and nothing else. It shares no code with src.
+ * A reference model that predicts the result of a description. Each allowed difference is a switch: with all switches
+ * off the model predicts storm-lab, and with all on it predicts Apache Storm. A model is needed because the differences
+ * interact, so they cannot be recognized one by one. It shares no code with src.
  */
 import { getFailedName, getRowName, type WindowsDescription, type WindowsResult } from "./description.ts";
 import { predictJoin } from "./join-model.ts";

@@ -15,7 +15,7 @@ export function observeWindows({ rows, eventTime }: WindowsDescription, result: 
     observations[`getNew of window ${index}`] = window.fresh;
     observations[`getExpired of window ${index}`] = window.expired;
     observations[`start of window ${index}`] = window.start;
-    // Without event time a window ends at the clock's time.
+    // Without event time, a window's end depends on the clock, so it is not compared.
     if (eventTime !== null) observations[`end of window ${index}`] = window.end;
   }
   for (const name of rows.map(getRowName)) {

@@ -1,4 +1,4 @@
-/** The suite of windows and joins. */
+/** Defines the differential test suite for windows and joins. */
 import { isDeepStrictEqual } from "node:util";
 import { defineSuite, type Mismatch, type Observations } from "../suite.ts";
 import { windowsArbitrary } from "./arbitrary.ts";

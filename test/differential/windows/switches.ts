@@ -1,6 +1,6 @@
 /** Names the allowed differences that model.ts can switch on. */
 
-/** The ids of rows in the table. A mismatch is attributed to the first one that changes its prediction. */
+/** Ids of allowed differences. A mismatch is attributed to the first difference that changes the model's prediction. */
 export const modelledDifferences = [
   "left-join-null-key",
   "join-select-blank",

@@ -22,7 +22,7 @@ export class WindowModel {
   readonly #slide: Extent;
   /** The latest time of each input. */
   readonly #latest = new Map<string, number>();
-  /** The rows that a slide by count has counted. */
+  /** The rows that have already counted towards a count-based slide. */
   readonly #counted = new Set<NamedRow>();
   readonly #left: NamedRow[] = [];
   #kept: NamedRow[] = [];
@@ -30,7 +30,7 @@ export class WindowModel {
   #expired: NamedRow[] = [];
   #pauses = 0;
   #watermark: number;
-  /** The end of the next window if the slide is a time, and of the last one if it is a count. */
+  /** For a time-based slide, the end of the next window. For a count-based slide, the end of the previous window. */
   #end: number;
 
   constructor(description: WindowsDescription, switches: Switches) {
@@ -64,7 +64,7 @@ export class WindowModel {
     return [...this.late, ...this.#left, ...(this.#switches.has("window-ack-time") ? [] : this.#listUnneeded())];
   }
 
-  /** Returns the rows that no further window can have. */
+  /** Returns the rows that cannot be part of any future window. */
   #listUnneeded(): readonly NamedRow[] {
     const { length } = this.#description;
     const slide = this.#slide;
@@ -141,7 +141,7 @@ export class WindowModel {
     return ahead < 0 ? this.#kept : this.#kept.slice(0, ahead);
   }
 
-  /** Divides the rows up to a window's end into its own, and those before it. */
+  /** Splits the candidates into the rows inside the window that ends at `end`, and the rows too old for it. */
   #divide(end: number, candidates: readonly NamedRow[]): Record<"rows" | "leaving", readonly NamedRow[]> {
     const { length } = this.#description;
     if ("ms" in length) {

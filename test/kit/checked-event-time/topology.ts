@@ -1,6 +1,6 @@
 /**
- * A small query in event time for `storm-lab check`.
- * The arguments are its kind, and `memory` for a state that a worker loses.
+ * A small event-time topology for testing `storm-lab check`. The first argument is the kind of query. If the second is
+ * `memory`, the query's state is in memory, and is lost when a worker dies.
  */
 import type { TopologyDefinition } from "storm-lab";
 import {
@@ -20,7 +20,10 @@ const queries: readonly Query[] = [
   { ...watermark, kind: "interval-join", timeToLiveMs: 8 },
 ];
 
-/** Windows, sessions and pairs span the batches of three. The last batch has a late event. */
+/**
+ * Each event is a key and a time. Batches have three events, so windows, sessions and join pairs span several batches.
+ * `a0` is a late event.
+ */
 const keysAndTimes = "a1 b2 a4 a7 b8 b9 a16 a17 b19 b20 a0 a22".split(" ");
 const events = keysAndTimes.map((text, id): Event => [text[0], Number(text.slice(1)), 0, id % 2, id]);
 

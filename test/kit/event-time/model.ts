@@ -1,6 +1,6 @@
 /**
- * Computes by brute force what windows, sessions and joins in event time must emit with each batch. It shares no code
- * with them.
+ * A brute-force model that computes the expected output of event-time windows, sessions and joins for each batch. It
+ * shares no code with the implementation.
  */
 
 /** `side` is 0 unless there is a join. `id` is unique. */
@@ -22,7 +22,9 @@ export function isJoin({ kind }: Query): boolean {
   return kind.endsWith("join");
 }
 
-/** Returns the sorted rows of each batch. One more list has those that only the end of the input closes. */
+/**
+ * Returns the sorted output rows of each batch, followed by one more list with the rows emitted when the input ends.
+ */
 export function computeRows(query: Query, batches: readonly (readonly Event[])[]): Rows[] {
   const accepted: Event[] = [];
   const emitted = new Set<string>();
@@ -38,7 +40,7 @@ export function computeRows(query: Query, batches: readonly (readonly Event[])[]
   });
 }
 
-/** Returns the rows of events that are all on time. */
+/** Returns the output rows that are complete at `watermarkMs`, assuming that no event is late. */
 export function listCompleteRows(query: Query, events: readonly Event[], watermarkMs: number): string[] {
   return [...Map.groupBy(events, ([key]) => JSON.stringify(key)).values()].flatMap((own) =>
     listRowsOfKey(query, own, watermarkMs).map((row) => JSON.stringify([own[0]?.[0], ...row])),

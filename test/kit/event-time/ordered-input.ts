@@ -7,12 +7,15 @@ const droppedKey = "dropped";
 /** The id of the final events, which are late enough to close all other events' windows. */
 const endId = -1;
 
-/** The filter before the query. */
+/** The filter that is applied to the events before they reach the query. */
 export function isKept([key]: readonly unknown[]): boolean {
   return key !== droppedKey;
 }
 
-/** The partitions differ in density and span. The filter drops none, some, the beginning, the end, or all of one. */
+/**
+ * Generates partitions with different event rates and time spans. Of each partition, `isKept` drops no events,
+ * scattered events, the first events, the last events, or all events.
+ */
 export function drawPartitions(random: SeededRandom, query: Query): Event[][] {
   let id = 0;
   return Array.from({ length: 2 + random.below(3) }, (_, partition) => {

@@ -22,7 +22,7 @@ const collectIds: CombinerAggregator<number[]> = {
   zero: () => [],
 };
 
-/** `events` has `eventFields`. */
+/** Adds the query to the topology. The stream `events` must have the fields `eventFields`. */
 export function addQuery(
   topology: TridentTopology,
   events: Stream,

@@ -1,6 +1,7 @@
 /**
- * Runs four queries in event time over a file of events, one in each line. The state "rows" counts how often each row
- * has come, and "read" counts the events. The arguments are the file, the database and the number of tasks.
+ * Runs four event-time queries over a file with one event per line. The state "rows" counts how often each result row
+ * was emitted, and the state "read" counts the events. The arguments are the file, the database and the number of
+ * tasks.
  */
 import type { TopologyDefinition } from "storm-lab";
 import {

@@ -1,5 +1,6 @@
 /**
- * A spout "numbers" and a bolt "sink" with a typical mistake. The first argument names the mistake, and the topology.
+ * A topology with a spout "numbers", a bolt "sink", and one typical mistake. The first argument selects the mistake,
+ * and is also the topology's name.
  */
 import { readFileSync } from "node:fs";
 import * as storm from "storm-lab";
@@ -41,7 +42,7 @@ class Sink extends storm.BaseRichBolt {
     const number = tuple.getNumber(0);
     if (this.mistake === "throws") throw new Error("no such table");
     if (this.mistake === "fails" && number % 10 === 9) this.collector.fail(tuple);
-    // The other tuples stay pending, so the spout rests.
+    // Only the first 1,000 tuples are acked. Later tuples stay pending, which stops the spout from emitting more.
     else if (this.mistake !== "no-ack" && number < 1000) this.collector.ack(tuple);
   }
 }

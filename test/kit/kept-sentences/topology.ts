@@ -1,6 +1,6 @@
 /**
- * Collects the sentences of a recorded text in windows, and counts in a state how often each has come.
- * The state outlives every worker.
+ * Collects the sentences of the recorded word count in windows, and counts how often each sentence arrives. The counts
+ * survive worker restarts.
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";

@@ -31,7 +31,7 @@ export default function manyKeys([folder = "", database = "", keys, tasks]: read
   return { name: "many-keys", conf, topology: topology.build() };
 }
 
-/** Each attempt at a batch has another size. */
+/** A spout that emits a different number of words on each attempt at a batch. */
 class WordSpout implements IOpaquePartitionedTridentSpout<number> {
   readonly componentKind = "opaque-partitioned-trident-spout";
   private readonly limitPath: string;

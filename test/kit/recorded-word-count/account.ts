@@ -1,6 +1,6 @@
 /**
- * Checks the records of a recorded word count. Nothing may be missing, and every word that was counted too often must
- * be explained by a replay.
+ * Checks the record files that topology.ts writes. No word may be missing, and every word that was counted too often
+ * must be explained by a replay.
  */
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
@@ -14,22 +14,22 @@ export interface Account {
   readonly replays: number;
   /** The number of replays by a restarted spout, which did not know what had become of the earlier tuples. */
   readonly afterRestart: number;
-  /** The number of counted words that exceed those of the text. */
+  /** How many more words were counted than the text contains. */
   readonly surplus: number;
 }
 
 interface Records {
-  /** Attempts by sentence, in their order. */
+  /** The emit attempts of each sentence, in order. */
   readonly emits: ReadonlyMap<number, readonly string[]>;
-  /** `index attempt` */
+  /** The failed attempts, each as the string `SENTENCE_INDEX ATTEMPT`. */
   readonly fails: ReadonlySet<string>;
   /** The first acked attempt of each sentence. */
   readonly acks: ReadonlyMap<number, string>;
-  /** Words by position, for each `index attempt`. */
+  /** The counted words of each attempt (keyed as in `fails`), by their position in the sentence. */
   readonly counts: ReadonlyMap<string, ReadonlyMap<number, string>>;
 }
 
-/** `sentences` is the number of sentences. Without it, the emitted ones count. */
+/** Reads and checks the records. `sentences` is the expected number of sentences. Default: all that were emitted. */
 export async function readAccount(folder: string, sentences?: number): Promise<Account> {
   const records = await readRecords(folder);
   const indexes =
@@ -53,7 +53,7 @@ export async function readAccount(folder: string, sentences?: number): Promise<A
       else surplus += counted.size;
     }
     assert.ok(attempts.includes(acked), `sentence ${index} was acked and not emitted`);
-    // A spout that is cut off may still run while another one has taken its place.
+    // A disconnected spout may keep running alongside its replacement, so check each spout instance separately.
     for (const [at, attempt] of attempts.slice(0, -1).entries()) {
       const failed = records.fails.has(`${index} ${attempt}`);
       const again = attempts.slice(at + 1).some((later) => parseIncarnation(later) === parseIncarnation(attempt));

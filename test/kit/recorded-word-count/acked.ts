@@ -1,4 +1,4 @@
-/** Reads from the spouts' records which sentences of a recorded word count are acked. */
+/** Finds out which sentences have been acked, from the record files that the spouts of topology.ts write. */
 
 import { open } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Makes sentence `index` of an endless text. Everybody gets the same text. */
+/** Generates the sentences of an endless text. A sentence depends only on its index, so all processes agree on it. */
 const vocabulary = 60;
 const wordsMin = 3;
 const wordsSpread = 6;

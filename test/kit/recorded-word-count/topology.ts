@@ -1,6 +1,6 @@
 /**
- * A tracked word count that survives everything but the loss of its disk.
- * It records what was emitted, acked, failed and counted. Each line is written before the step itself is acknowledged.
+ * A reliable word count that records every emit, ack, fail and counted word in files, so it survives any crash that
+ * leaves the disk intact. Each step is recorded before it is acknowledged.
  */
 import { appendFileSync, existsSync, mkdirSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
@@ -149,7 +149,7 @@ function addRecord(file: string, line: string): void {
   writeSync(descriptor, `${line}\n`);
 }
 
-/** Returns when the first task started for the first time. The text keeps its pace after restarts. */
+/** Returns the time at which the first task originally started, so that restarts do not shift the emit schedule. */
 function readStartIndex(file: string): number {
   // Another task may have made the file and not written to it yet.
   appendFileSync(file, String(Date.now()));

@@ -1,8 +1,8 @@
 /**
- * Counts the words of a file. The arguments are the file, the kind of the state, its database, and the number of
- * its tasks. The kinds are `bolt` for a stateful bolt, and `memory`, `changelog` and `rows` for Trident.
- * Each publishes its counts, except `rows`. `file-spout` is like `memory`, with a `FileSpout` as the source.
- * With `saved-counts.fails` in the conf, the bolt does not open.
+ * Counts the words of a file. The arguments are the file, the kind of the state, its database, and the number of its
+ * tasks. The kinds are `bolt` for a stateful bolt, and `memory`, `changelog` and `rows` for Trident. Each publishes its
+ * counts, except `rows`. `file-spout` is like `memory`, with a `FileSpout` as the source. If the conf sets
+ * `saved-counts.fails`, the bolt fails to start.
  */
 import {
   BaseBasicBolt,

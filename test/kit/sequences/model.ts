@@ -1,4 +1,4 @@
-/** Models the cluster and the topology, and how each command that succeeds changes it. This code is pure. */
+/** Models the state of the cluster and the topology, and the effect of each successful command. This code is pure. */
 import { type Expectation, expectExact } from "./oracle.ts";
 import { type Part, type Program, type Sequence, stores } from "./sequence.ts";
 
@@ -15,7 +15,7 @@ export interface Model {
   readonly program: Program;
   /** `removed` means that the topology was deleted with its cluster, along with its source position. */
   readonly topology: "new" | "running" | "killed" | "removed";
-  /** Whether a command has named a Redis in place of the program's SQLite file. */
+  /** Whether a command has switched the state from the program's SQLite file to Redis. */
   readonly isMoved: boolean;
   /** Whether the container that may have the SQLite file was removed. */
   readonly isFileDeleted: boolean;
@@ -75,11 +75,11 @@ export function editProgram({ program, first }: Model, { variants }: Command): P
   if (variants.includes("tasks")) return { ...program, tasks: (program.tasks % 3) + 1 };
   if (variants.includes("form")) return { ...program, form: program.form === "rows" ? "changelog" : "rows" };
   if (variants.includes("store")) return { ...program, store: stores[stores.indexOf(program.store) + 1] ?? "memory" };
-  // The conf's database takes the place of SQLite only.
+  // A database in the conf overrides only SQLite, so the `dead` variant needs a program that uses SQLite.
   return variants.includes("dead") ? { ...program, store: "sqlite" } : program;
 }
 
-/** Returns whether a `submit` names the state that belongs to the cluster's position. */
+/** Returns whether the submitted program uses the existing state, which matches the source position in ZooKeeper. */
 export function fitsState(model: Model, command: Command): boolean {
   const { kind, store, form, tasks } = editProgram(model, command);
   const { program } = model;
@@ -88,7 +88,9 @@ export function fitsState(model: Model, command: Command): boolean {
   return store === program.store && form === program.form && (kind === "trident" || tasks === program.tasks);
 }
 
-/** Returns the cluster's size after a `scale`. At one supervisor and at three, the direction reverses. */
+/**
+ * Returns the cluster's size after a `scale`. It reverses the direction if needed, to keep one to three supervisors.
+ */
 function scaleCluster(
   { supervisors, zookeepers }: Model,
   { variants }: Command,
@@ -194,12 +196,12 @@ function applySubmit(model: Model, command: Command): Model {
 function expectAfterSubmit(model: Model, command: Command): Expectation {
   const { variants } = command;
   const { kind, store } = model.program;
-  // Without a consent, `--fresh` does not empty a Trident state in a database.
+  // Without `--accept-state-loss`, `--fresh` does not empty a Trident state in a database.
   const goesOn = kind === "trident" && store !== "memory" && fitsState(model, command) && !variants.includes("accept");
   if (variants.includes("fresh") && !goesOn) return expectExact();
   if (variants.includes("from") && model.saved !== null) return model.saved;
   if (store !== "memory") return interrupt(model, command).expected;
-  // Without a consent, a savepoint carries the state over, so no line is replayed.
+  // Without `--accept-state-loss`, a savepoint carries the state over, so no line is replayed.
   return variants.includes("accept")
     ? { ...interrupt(model, command).expected, loss: "accepted loss" }
     : model.expected;

@@ -6,14 +6,14 @@
 /** Enough keys for each of up to three tasks to receive one. */
 export const keys = ["a", "b", "c", "d", "e", "f"] as const;
 
-/** The rounds that each key has counted. A line that was counted twice is there twice. */
+/** The rounds counted for each key. A round appears twice if its line was counted twice. */
 export type Counted = Readonly<Record<string, readonly number[]>>;
 
 export interface Expectation {
-  /** The state at the last check. No replay may add to its rounds, since the source's position is already past them. */
+  /** The state at the last check. Its rounds must never be counted again, because the source has moved past them. */
   readonly checked: Counted;
   readonly checkedRounds: number;
-  /** Whether a stateful bolt's worker has ended since, so the later rounds count at least once. */
+  /** Whether a stateful bolt's worker has exited since the last check, so that later rounds may be counted twice. */
   readonly mayRepeat: boolean;
   /** Why lines may be missing: the user has accepted a loss, or a state in memory has lost its worker by `kill -9`. */
   readonly loss: "accepted loss" | "memory lost by kill -9" | null;

@@ -44,7 +44,7 @@ export function findPrerequisite(model: Model, { name, variants }: Command): Com
   return lacksSlots || lacksTarget ? parseCommand("start") : null;
 }
 
-/** Returns the commands that follow the refusal's advice, and the words with which the refusal must offer them. */
+/** Returns the commands that a user would run after this error, and the text that the error's hint must contain. */
 export function followAdvice(model: Model, command: Command, code: ErrorCode): { offer: string; next: Command[] } {
   const retryWith = (variant: string) => ({
     offer: `--${variant}`,
@@ -87,6 +87,6 @@ function mayLose(model: Model, command: Command): boolean {
     return model.topology === "killed" || (model.topology === "running" && variants.includes("inactive"));
   }
   if (name === "kill" || name === "kill-9" || !endsWorkers(model, command)) return false;
-  // Without ZooKeeper, nobody can tell what would be lost.
+  // While ZooKeeper is down, the command cannot determine which state would be lost.
   return runsInMemory(model) || deletesFile(model, command) || isStopped(model, "zookeeper");
 }

@@ -1,7 +1,7 @@
 /** Generates sequences of steps with fast-check, shrinks them, and writes each as one line. */
 import fc from "fast-check";
 
-/** `kafka` runs on processes, and reads a topic. The others read a file. */
+/** The setups in which a sequence can run. `kafka` is like `processes`, but reads a Kafka topic instead of a file. */
 const parts = ["processes", "containers", "apache", "kafka"] as const;
 export type Part = (typeof parts)[number];
 
@@ -17,8 +17,8 @@ export interface Program {
 }
 
 /**
- * The cluster is up, and the program is submitted, before the first step.
- * A step is a command's name and its variants, with colons.
+ * A sequence of steps, which starts with the cluster up and the program submitted. A step is a command name and its
+ * variants, separated by colons, such as `submit:replace`.
  */
 export interface Sequence {
   readonly part: Part;
@@ -31,7 +31,8 @@ type Weights = Readonly<Record<string, number>>;
 const stepCount = 10;
 const submitForms: Weights = { "": 2, ":replace": 3, ":from": 1, ":replace:from": 2, ":fresh": 1, ":replace:fresh": 1 };
 /**
- * `first` is the first program again. `database` and `dead` name a Redis in the conf. The others change the program.
+ * The weights of the `submit` variants. `first` resubmits the original program. `database` and `dead` set a Redis
+ * address in the conf. The other variants change the program.
  */
 const submitChanges: Weights = { "": 5, ":first": 1, ":store": 2, ":form": 1, ":tasks": 2, ":database": 2 };
 const ownSteps: Weights = {

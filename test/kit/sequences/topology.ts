@@ -1,7 +1,7 @@
 /**
- * Reads lines `KEY ROUND`, and keeps the list of each key's rounds as its state.
- * So a wrong total shows which lines are wrong. The tasks append what they have to a file.
- * That works on each engine and for each kind of state, also while nimbus is stopped.
+ * Reads lines of the form `KEY ROUND`. The state is the list of rounds for each key, so a test can see exactly which
+ * lines were lost or repeated. The tasks report their state by appending to a file, which works with every engine and
+ * kind of state, even while nimbus is stopped.
  */
 import { appendFileSync } from "node:fs";
 import {
@@ -51,7 +51,7 @@ interface Options {
   readonly database: string;
   readonly isChangelog: boolean;
   readonly tasks: number;
-  /** Null means that the lines are in the folder's input.txt. */
+  /** The Kafka source, or null to read the lines from input.txt in the folder. */
   readonly kafka: KafkaSpoutConfig | null;
 }
 
@@ -114,8 +114,8 @@ function report(folder: string, content: Omit<Report, "loadedMs">): void {
 }
 
 /**
- * No line before the stored position may ever be replayed.
- * No command shows that position, so this reads the spout's private members.
+ * A FileSpout that reports its stored position, so that the test can check that no earlier line is replayed. It reads
+ * private members, because no command shows the position.
  */
 class ReportingSpout extends FileSpout {
   private readonly folder: string;

@@ -1,7 +1,7 @@
 /**
- * Counts the words of two files with Trident. A spout that repeats a batch exactly reads `replayed.txt`,
- * and one that does not reads `other.txt`. That one is also counted into a changelog.
- * The arguments are the folder and the database for the counts.
+ * Counts the words of two files with Trident. A transactional spout reads `replayed.txt`, and an opaque spout reads
+ * `other.txt`. The words of `other.txt` are also counted in a changelog state. The arguments are the folder and the
+ * database for the counts.
  */
 import { open } from "node:fs/promises";
 import { join } from "node:path";
@@ -49,7 +49,7 @@ export default function tridentWordCount([folder = "", database = ""]: readonly 
   return { name: "trident-word-count", conf, topology: topology.build() };
 }
 
-/** A spout whose repeated batches may have another size. */
+/** An opaque spout whose batches may change size when they are replayed. */
 class AnySizeSpout implements IOpaquePartitionedTridentSpout<number> {
   readonly componentKind = "opaque-partitioned-trident-spout";
   private readonly path: string;
@@ -66,7 +66,7 @@ class AnySizeSpout implements IOpaquePartitionedTridentSpout<number> {
     return ["the file"];
   }
 
-  /** Remembers where it stopped. */
+  /** Emits a batch, and returns the file offset at which the next batch starts. */
   async emitPartitionBatch(
     { txid, attempt }: TransactionAttempt,
     collector: TridentCollector,

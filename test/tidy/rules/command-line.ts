@@ -95,7 +95,7 @@ function findCommandCalls(file: SourceFile): string[] {
   return found;
 }
 
-/** A command's `run` is the only one with two parameters. */
+/** Detects a use of a command's `run` method. No other method named `run` takes two arguments. */
 function isCommandRun(node: ts.Node): boolean {
   if (!ts.isPropertyAccessExpression(node) || node.name.text !== "run") return false;
   const { parent } = node;
@@ -103,7 +103,7 @@ function isCommandRun(node: ts.Node): boolean {
   return hasTwoArgs || node.expression.getText().endsWith("Command");
 }
 
-/** Finds an object that has `options` and only the fields of a `ParsedInput`, and a changed copy of a real input. */
+/** Detects a hand-built command input: an object literal shaped like `ParsedInput`, or a spread of a real input. */
 function isCommandInput(node: ts.Node): boolean {
   if (ts.isSpreadAssignment(node)) return /(^|\.)input(\.(args|options))?$/.test(node.expression.getText());
   if (!ts.isObjectLiteralExpression(node)) return false;

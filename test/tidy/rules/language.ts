@@ -23,7 +23,7 @@ const dataFolders = [
   /^src\/storm\/(stateful|coordination|flux)\//,
   /^src\/storm\/(cluster-state|drpc|executor|local|multilang|results|transport|worker)\//,
 ];
-/** These methods take any number of arguments, so they invite a spread. */
+/** Variadic methods, which are often called with a spread argument. */
 const variadicMethods = new Set([
   "push",
   "unshift",
@@ -194,7 +194,9 @@ export function findMatchingLines(text: string, pattern: RegExp, message: string
   });
 }
 
-/** A swap packs nothing, and neither does a list with a spread, whose length is not known. */
+/**
+ * Detects destructuring of an array literal, such as `[a, b] = [1, 2]`. Swaps and literals with a spread are exempt.
+ */
 function isPacking(node: ts.Node): boolean {
   if (ts.isVariableDeclaration(node))
     return ts.isArrayBindingPattern(node.name) && listItems(node.initializer) !== null;

@@ -43,7 +43,7 @@ export const nameRules: readonly Rule[] = [
   {
     name: "has a path that the test runner finds, if it is a test",
     check: ({ path }) => {
-      // These go into a user's new project.
+      // These files are templates that are copied into a user's new project.
       if (path.startsWith("labs/projects/")) return [];
       if (!path.endsWith(".test.ts"))
         return /(\.spec\.|_test\.|\.test\.(js|mjs))/.test(path) ? ["tests end in .test.ts"] : [];

@@ -41,7 +41,7 @@ const exemptPaths = [
   "labs/24-pipeline/starter/",
 ];
 
-/** A call or a value, and what to use instead. */
+/** The banned globals, each with its replacement. */
 const closed: readonly [banned: string, instead: string][] = [
   ["console.*", "runtime.log"],
   ["Date.now", "runtime.clock.nowMs"],
@@ -65,7 +65,7 @@ const closed: readonly [banned: string, instead: string][] = [
 ];
 
 /**
- * Globals that are banned in tests too, because they would wait for the clock or depend on chance. They may use
+ * Globals that are banned in tests too, because they would wait for the clock or depend on chance. Tests may still use
  * processes and the environment.
  */
 const closedInTests = ["console.*", "Date.now", "performance.now", "setTimeout", "setInterval", "Math.random"];

@@ -1,4 +1,4 @@
-/** The rule that keeps the knowledge of where a cluster lives in `Site` and in the traits of its target. */
+/** The rule that code must not branch on where a cluster runs. It must use `Site` or the target's traits instead. */
 import ts from "typescript";
 import { getLineNumber, type Rule, walk } from "../rule.ts";
 

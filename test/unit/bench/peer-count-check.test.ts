@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { findWrongCount } from "../../../bench/peer/count-check.ts";
 
 const sentences = [["a", "b"], ["a"], ["c"]];
-/** These are the sentences 0, 1, 2, 0 and 2, 0. */
+/** The indexes wrap around, so the first range covers the sentences 0, 1, 2, 0, and the second covers 2, 0. */
 const ranges = [
   { first: 0, count: 4 },
   { first: 5, count: 2 },
@@ -15,7 +15,7 @@ describe("the check of a benchmark's counts", () => {
     assert.equal(check("a 4\nc 2\n", "b 3\n"), undefined);
   });
 
-  it("names a word that is counted too often, not at all, by two tasks, or without being emitted", () => {
+  it("names a word that is overcounted, missing, counted by two tasks, or was never emitted", () => {
     assert.equal(check("a 5\nc 2\n", "b 3\n"), '"a" 5 times instead of 4');
     assert.equal(check("a 4\nc 2\n", ""), '"b" 0 times instead of 3');
     assert.match(check("a 4\nc 2\n", "b 3\nc 2\n") ?? "", /^"c"/);

@@ -36,7 +36,7 @@ describe("the comparison with Apache Storm", () => {
     assert.match(formatCosts(["words"], entries), /\nwords +worker +50 +1\.00 +300 +1\.75$/);
   });
 
-  it("replaces the block after its command and nothing else", () => {
+  it("replaces only the block of results that follows its command", () => {
     const createBlock = (text: string) =>
       `# A\n\n\`\`\`\nrun a\n\`\`\`\n\n\`\`\`\n1\n\`\`\`\n\n\`\`\`\nrun b\n\`\`\`\n\n\`\`\`\n${text}\n\`\`\`\n\nend\n`;
     assert.equal(withOutput(createBlock("2\n2"), "B", "run b", "3\n4\n"), createBlock("3\n4"));

@@ -9,7 +9,7 @@ import { repositoryRoot } from "../../kit/index.ts";
 const folder = join(repositoryRoot, "bench");
 const read = (path: string) => readFileSync(join(folder, path), "utf8");
 
-/** The benchmarks that use a file, where they differ from the benchmark of its folder. */
+/** Maps source paths to the benchmarks that use them, for files whose folder does not name the benchmark. */
 const benchmarksByPath = [
   ["peer/pipeline/", ["--peer flink --suite pipeline"]],
   ["peer/windows/bolt-topology.ts", ["--peer flink --suite windows"]],

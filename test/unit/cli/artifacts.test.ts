@@ -1,6 +1,4 @@
-/**
- * Tests artifacts in the form of `storm jar`: from the option to Maven's project, and from Maven's list to the files.
- */
+/** Tests the `--artifacts` and `--artifactRepositories` options, which have the same syntax as in `storm jar`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { parseArtifactsOptions } from "../../../src/cli/commands/topology/jar-options.ts";

@@ -8,7 +8,7 @@ import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const sourcesMs = 2000;
 
-/** Returns the number of builds. `builtMs`: the time of the executable; null: there is none. */
+/** Returns the number of builds. `builtMs` is the executable's modification time, or null if it does not exist. */
 async function countBuilds(builtMs: number | null, exitCode = 0): Promise<number> {
   let builds = 0;
   const stat = async (path: string) => {

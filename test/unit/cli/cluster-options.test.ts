@@ -24,7 +24,7 @@ describe("a command in a hint", () => {
     [{ cluster: "two" }, "docker ps", "docker ps"],
     [{ cluster: "two" }, "storm-lab start nimbus1 --cluster one", "storm-lab start nimbus1 --cluster one"],
   ] as const) {
-    it(`with the options ${JSON.stringify(options)} becomes ${expected}`, () => {
+    it(`becomes ${expected} if the options were ${JSON.stringify(options)}`, () => {
       assert.equal(withClusterOptions(hint, options, commandTable), expected);
     });
   }
@@ -33,7 +33,7 @@ describe("a command in a hint", () => {
     ["up", { file: "cluster.yaml" }, "storm-lab down --file /project/cluster.yaml   storm-lab list"],
     ["plot", { file: "a.svg", config: "storm.yaml" }, "storm-lab down   storm-lab list --config /project/storm.yaml"],
   ] as const) {
-    it(`of ${name} names only the files of the cluster, by paths that work in any folder`, () => {
+    it(`inherits only the cluster's files from ${name}, as absolute paths`, () => {
       const given = resolveHintOptions(name, options, (path) => `/project/${path}`);
       const commands = ["storm-lab down", "storm-lab list"].map((each) =>
         withClusterOptions(each, given, commandTable),

@@ -9,7 +9,7 @@ function format(errors: Record<string, ErrorInfo[]>, language = "en"): string {
   return formatComponentErrors(context as unknown as CommandContext, new Map(Object.entries(errors)), 1_000_000);
 }
 
-it("shows each component's newest error with its lines, the earliest component first", () => {
+it("each component's newest error is shown in full, and the components are sorted by error time", () => {
   const count = [
     {
       error: "java.lang.NullPointerException\r\n\tat Count.execute(Count.java:7)\n",

@@ -1,4 +1,7 @@
-/** Waits for a debugger as `local` does. The first port that it finds free stays taken, as if by another run. */
+/**
+ * A test program that waits for a debugger, as `storm-lab local` does. It keeps the first free port occupied, to
+ * simulate another run that takes the port first.
+ */
 import { waitForNodeDebugger } from "../../../src/cli/commands/topology/local/local-debugger.ts";
 import type { Screen } from "../../../src/cli/commands/topology/local/screen.ts";
 import { createRealRuntime, type Runtime } from "../../../src/runtime/index.ts";

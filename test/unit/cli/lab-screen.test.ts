@@ -19,7 +19,7 @@ const verdicts: Record<string, Evidence> = Object.fromEntries(
   ]),
 );
 
-/** Returns what the screen gets after each save, in a step with these promises. */
+/** Returns the screen output after each save of the student's code. `promises` is merged into the step's definition. */
 async function collectScreens(runtime: Runtime, promises: object, saves: readonly string[]): Promise<string[]> {
   const { fs, timers } = runtime;
   const check = async () => verdicts[(await readTextIfExists(fs, "/lab/code.ts")) ?? "wrong"] as Evidence;
@@ -72,7 +72,7 @@ describe("the screen of a lab, after its step is done", () => {
   });
 });
 
-it("the end of a lab suggests no lab that is finished", () => {
+it("the closing text of a lab suggests the next unfinished lab", () => {
   const describeAfter = (number: number, finished: readonly number[]) => {
     const labs = new Map(labTable.map((lab) => [lab.id, { finishedMs: finished.includes(lab.number) ? 1 : null }]));
     const labContext = {

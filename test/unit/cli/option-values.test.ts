@@ -1,4 +1,4 @@
-/** Tests the Chinese reason for a bad value of an option. */
+/** Tests the Chinese error message for an invalid option value. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { badOptionError } from "../../../src/cli/commands/shared/option-values.ts";

@@ -73,7 +73,7 @@ describe("the command-line parser", () => {
     assert.deepEqual(found?.input.rest, ["--input", "text.txt", "--fast", "more"]);
   });
 
-  it("accepts a name as an optional value, but not a file or an option", async () => {
+  it("takes a name after --cluster as its optional value, but not a file name or another option", async () => {
     for (const [line, cluster, rest] of [
       ["--cluster t.ts a", "", ["a"]],
       ["--cluster lab t.ts", "lab", []],
@@ -109,7 +109,7 @@ describe("the command-line parser", () => {
     });
   });
 
-  it("passes options that are declared as forwarded on unchanged, wherever they are", async () => {
+  it("forwards options that are declared as forwarded, unchanged and from any position", async () => {
     for (const args of ["t.ts -f a -e --filter=b x", "-f a --workers 2 -e t.ts --filter=b x"]) {
       const found = await parse("local", ...args.split(" "));
       assert.deepEqual({ ...found?.input.args }, { file: "t.ts" });
@@ -120,14 +120,14 @@ describe("the command-line parser", () => {
     assert.match(terminal.text, /--pace.*-f, --filter <file> +values.*-e, --env-filter +environment.*-h, --help/s);
   });
 
-  it("passes everything after -- on, even the command's own options", async () => {
+  it("forwards everything after --, even the command's own options", async () => {
     const found = await parse("local", "t.ts", "--", "--workers", "2", "--verbose");
     assert.equal(found?.input.options.workers, "1");
     assert.equal(found?.globals.verbose, false);
     assert.deepEqual(found?.input.rest, ["--workers", "2", "--verbose"]);
   });
 
-  it("passes another program's command line on unchanged, and parses storm-lab's options before it", async () => {
+  it("forwards another program's command line unchanged, and parses storm-lab's options before it", async () => {
     for (const args of [
       ["there", "node2", "df", "-h", "-o", "json"],
       ["--lang", "en", "there", "--cluster", "two", "-v", "node2", "df", "-h", "-o", "json"],

@@ -1,4 +1,4 @@
-/** Checks that a worker releases memory only when it is idle and uses more than before. */
+/** Checks that a worker releases memory only when it is idle and its memory use has grown. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { releaseMemoryWhenIdle } from "../../../src/cli/commands/daemons/release-memory.ts";

@@ -58,7 +58,7 @@ describe("a rendered error", () => {
       );
   });
 
-  it("shows a plain string, which user code without types may give, in every language", () => {
+  it("shows a plain string from untyped user code unchanged in every language", () => {
     const plain = fromErrorData(JSON.parse('{ "code": "SL-USAGE", "what": "a", "why": "b", "hint": "c" }'));
     assert.equal(
       renderError(plain, { ...quiet, language: "zh" }, createRecordedTerminal()),

@@ -6,7 +6,7 @@ import { showPlan } from "../../../src/cli/commands/cluster/steps.ts";
 import { verbatim } from "../../../src/platform/base/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
-it("a plan names a host by its own name, also in the line for its files", () => {
+it("a plan shows each host's real name, not a name derived from its position", () => {
   const hosts = ["node1", "node3", "node4"].map((host) => ({ host }));
   const actions = [{ kind: "folder", path: "/lab" }];
   const parts = [1, 2, 3].map((number) => ({ name: `node${number}`, number, spec: { hosts }, actions }));

@@ -71,7 +71,7 @@ describe("the libraries of a program", () => {
   const list = (code: string, ...libraries: string[]) =>
     listLibraryPackages([parseSourceFile("/A.java", Buffer.from(code))], libraries);
 
-  it("are needed for a connector below Storm's packages, even if it is a jar of the project", () => {
+  it("include a connector whose package name starts like Storm's, even if it is a jar in the project", () => {
     const code = "import org.apache.storm.redis.bolt.*; import storm.trident.mysql.*; import org.apache.storm.tuple.*;";
     assert.deepEqual(list(code, "storm-redis-1.1.1.jar", "trident-mysql"), [
       "org.apache.storm.redis.bolt",
@@ -119,13 +119,13 @@ describe("the libraries of a program", () => {
     assert.equal(await countDownloads("[ERROR] Could not find artifact a:driver:jar:1 in central (URL)"), 1);
   });
 
-  it("are not needed for a nested class of its own", () => {
+  it("are not needed to import one of the program's own nested classes", () => {
     assert.deepEqual(list("package a.b; import a.b.Outer.Inner; class A { Inner inner; }", "jedis"), []);
   });
 });
 
-describe("a build script", () => {
-  it("for Gradle declares its libraries in either notation, with variables", () => {
+describe("the build script reader", () => {
+  it("finds Gradle libraries in either notation, and resolves variables", () => {
     const script = `def jedisVersion = '2.9.0'
       dependencies {
         compileOnly "org.apache.storm:storm-client:\${stormVersion}"
@@ -139,7 +139,7 @@ describe("a build script", () => {
     assert.equal(stormVersion, "2.4.0");
   });
 
-  it("for Gradle declares libraries in a list, in a one-line block, and between file patterns", () => {
+  it("finds Gradle libraries in a list, in a one-line block, and between file patterns", () => {
     const script = `jar { from 'conf/*' }
       dependencies { compile 'a:one:1' }
       dependencies {
@@ -150,7 +150,7 @@ describe("a build script", () => {
     assert.deepEqual(formatArtifacts(parseGradleScript(script, "").dependencies), ["a:one:1", "a:two:2", "a:three:3"]);
   });
 
-  it("for Leiningen declares libraries and resources", () => {
+  it("finds Leiningen libraries and resources", () => {
     const script = `(defproject a "1" :resource-paths ["scripts"]
       :dependencies [[joda-time "2.3"] [redis.clients/jedis "2.9.0" :exclusions [a]]] ; [b "1"]
       :profiles {:dev {:dependencies [[storm "0.9.0.1"]]}} :plugins [[lein-x "1"]])`;

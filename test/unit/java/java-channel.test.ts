@@ -8,7 +8,7 @@ import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 const event = '{"stormLab":"event","method":"onCount","args":[7]}\n';
 const result = '{"stormLab":"result","id":1}\n';
 
-/** Makes one call, to which Java writes `output`, and then closes the scope. */
+/** Makes one call to a simulated JVM that responds with `output`, and then closes the scope. */
 function call(output: string) {
   const world = new SimulatedWorld({ seed: 1 });
   world.registerProgram("java", ({ processes }) => {

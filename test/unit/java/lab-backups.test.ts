@@ -1,4 +1,4 @@
-/** A lab's backups contain older copies of the student's classes. */
+/** Tests that builds ignore a lab's backups, which contain older copies of the student's classes. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { SourceTree } from "../../../src/java/build/source-tree.ts";

@@ -27,7 +27,7 @@ function scan(uses: readonly Use[], settings: readonly string[] = [], hasMysqlDr
 }
 
 describe("the requirements of a Java program", () => {
-  it("are the servers whose clients it calls, whatever addresses it has", () => {
+  it("include a server if the program calls its client library, not if it merely contains its address", () => {
     assert.deepEqual(scan([kafka, jedis], ["url=jdbc:mysql://a/b"], true).servers, ["kafka", "redis"]);
     assert.deepEqual(scan([[put, "x", "a:9092"]]).servers, []);
   });

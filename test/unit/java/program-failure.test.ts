@@ -146,7 +146,7 @@ describe("the error of a program that has failed", () => {
     "java.lang.NoSuchMethodError: 'void b.Tool.add(org.apache.storm.tuple.Tuple)'",
     "java.lang.UnsupportedOperationException\n\tat java.base/java.util.Collections$UnmodifiableCollection.add(Collections.java:1067)",
   ])
-    it(`names no cause for the message alone: ${exception.split("\n")[0]}`, () =>
+    it(`guesses no cause from the message alone: ${exception.split("\n")[0]}`, () =>
       assert.match(explain(exception), /\nit was thrown at a\.Main\.main\(Main\.java:9\)\ncorrect the program/));
 
   it("reports a file that the program failed to find earlier, and the line that failed", () => {
@@ -163,7 +163,7 @@ describe("the error of a program that has failed", () => {
     );
   });
 
-  it("reports the close call that stopped a supervisor", () => {
+  it("points to the user's `close` method if its exception halted a supervisor", () => {
     const printed = [
       "10:00:00 Slot [ERROR] Error when processing event",
       "java.lang.IllegalStateException: my own mistake",
@@ -203,7 +203,7 @@ describe("the error of a program that has failed", () => {
     assert.doesNotMatch(`${hint}`, /correct the program/);
   });
 
-  it("does not blame a LocalCluster for the error of its submission", () => {
+  it("does not blame the use of LocalCluster when its `submitTopology` throws", () => {
     const exception =
       "java.lang.IllegalArgumentException: no\n\tat org.apache.storm.LocalCluster.submitTopology(LocalCluster.java:26)";
     assert.doesNotMatch(explain(exception), /write local/);

@@ -74,7 +74,7 @@ describe("a Java source file", () => {
     assert.deepEqual(await listFor("A.java", files), ["A.java", "B.java", "Several.java"]);
   });
 
-  it("finds other packages in matching folders, below its own folder, and beside it", async () => {
+  it("finds imported packages in its own folder, in subfolders and in sibling folders", async () => {
     const files = {
       "x/A.java":
         "package com.app; import com.app.bolts.*; import com.util.U; import flat.F; class A { B b; U u; F f; }",
@@ -145,7 +145,7 @@ describe("a folder", () => {
     assert.deepEqual([await choose(directory.path), await choose(directory.path, "Try")], [["A"], ["Try"]]);
   });
 
-  it("lists the main class of its pom first, and hides no other topology behind it", async () => {
+  it("lists its pom's main class first, but still lists the other topologies", async () => {
     const code = (name: string) => `class ${name} { LocalCluster cluster; ${main} }`;
     const pom = "<project><build><mainClass>B</mainClass></build></project>";
     await using directory = await createFolder({ "pom.xml": pom, "A.java": code("A"), "B.java": code("B") });
@@ -168,13 +168,13 @@ describe("a folder", () => {
     );
   });
 
-  it("names the files of programs whose chapters repeat a class", async () => {
+  it("lists programs by file path if several subprojects have the same main class", async () => {
     const code = `package p; class A { ${main} }`;
     await using directory = await createFolder({ "one/src/p/A.java": code, "two/src/p/A.java": code });
     await assert.rejects(choose(directory.path, "A"), { hint: /one\/src\/p\/A\.java.*\n.*two\/src\/p\/A\.java/ });
   });
 
-  it("compiles a chapter with its own classes, and with those that it imports from a sibling", async () => {
+  it("compiles a subproject with its own classes, and with those that it imports from a sibling", async () => {
     const { sources } = await listNeeded({
       "one/pom.xml": "<project/>",
       "one/src/jvm/p/Bolt.java": "package p; class Bolt {}",
@@ -199,7 +199,7 @@ describe("a folder", () => {
     assert.deepEqual(sources, ["src/main/java/p/A.java", "src/main/java/q/Named.java", "src/main/java/q/Set.java"]);
   });
 
-  it("compiles the classes of each form of import, whatever the letters of their names", async () => {
+  it("compiles imported classes for every form of import, whatever characters their names contain", async () => {
     const needed = {
       "p/A.java": `package p; import r.Outer.Inner; import r.Open.*; import static Tools.util.f; import 工具.*;
         class A { Inner i; Spouts.Lines lines; 词 word; ${main} }`,
@@ -259,7 +259,7 @@ describe("a folder", () => {
     assert.deepEqual(resources, ["words.txt"]);
   });
 
-  it("with Scala sources gets a hint on how to build a jar", async () => {
+  it("gets a hint on how to build a jar if it has Scala sources", async () => {
     await using directory = await createFolder({ "build.sbt": "", "src/main/scala/A.scala": "" });
     assert.equal(await isJavaSource(fs, directory.path), true);
     await assert.rejects(choose(directory.path), { code: "SL-JAR-CLASS", hint: /^sbt assembly/ });
@@ -292,7 +292,7 @@ describe("a folder with Flux files", () => {
     "a.yaml": flux,
   };
 
-  it("runs the only one with Flux, and compiles the classes that it names", async () => {
+  it("runs its only Flux file, and compiles the classes that the file names", async () => {
     await using directory = await createFolder(files);
     const words = ["org.apache.storm.flux.Flux", "--no-splash", "-e", directory.join("a.yaml")];
     assert.deepEqual(await choose(directory.path, "-e"), words);
@@ -300,7 +300,7 @@ describe("a folder with Flux files", () => {
     assert.deepEqual(await choose(directory.path, "Tool"), ["demo.Tool"]);
   });
 
-  it("lists several, and takes the one that is named", async () => {
+  it("lists the Flux files if there are several, and runs the one that the user names", async () => {
     await using directory = await createFolder({ ...files, "b.yaml": flux });
     await assert.rejects(choose(directory.path), { code: "SL-JAR-CLASS", hint: /a\.yaml.*\n.*b\.yaml/ });
     assert.equal((await choose(directory.path, "b.yaml")).at(-1), directory.join("b.yaml"));

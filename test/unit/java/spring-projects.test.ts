@@ -36,7 +36,7 @@ describe("a project with Spring", () => {
       assert.equal(findDatabases(files)[0], project.replaceAll("-", "_"));
     });
 
-  it("chooses among the documents of one file, also by an argument", () => {
+  it("prefers the active profile's document in a YAML file, and lets an argument set the profile", () => {
     const documents = ["a", "b"].map((name) => `spring:\n  profiles: ${name}\nurl: jdbc:mysql://h/${name}`);
     const files = [{ name: "application.yml", text: ["spring.profiles.active: b", ...documents].join("\n---\n") }];
     assert.deepEqual(findDatabases(files), ["b", "a"]);
@@ -45,7 +45,7 @@ describe("a project with Spring", () => {
 });
 
 describe("the database of an SQL file", () => {
-  it("is the program's database, or else the dump's", () => {
+  it("is the program's database, or else the one named in the SQL dump", () => {
     const dump = { path: "/p/all.sql", text: "/*\n Source Schema   : shop\n*/" };
     assert.equal(chooseDatabase(dump, ["logs", "shop"]), "shop");
     assert.equal(chooseDatabase(dump, ["logs"]), "logs");

@@ -11,13 +11,13 @@ it("the table of rewrites describes the default Storm", () => {
   assert.equal(rewrittenStormVersion, apacheStormVersion);
 });
 
-it("a missing class, name or call of a rewrite is an error", () => {
+it("rewriting a Storm class fails if the expected class, name or call is missing", () => {
   for (const row of Object.values(stormRewrites).flat())
     for (const original of [null, emptyClass])
       assert.throws(() => planRewrite(row, "storm.jar", original), { code: "SL-JAVA-REWRITE" }, row.path);
 });
 
-it("a new name applies to fields only on request, and never to methods or longer names", () => {
+it("renaming a class changes field types only on request, and never method signatures or longer names", () => {
   const listChanged = (changesFields: boolean) => {
     const { replacements } = planRewrite({ jar: "", path: "A", names: { A: "B" }, changesFields }, "", emptyClass);
     return ["A", "LA;", "LA<TE;>;", "(LA;)V", "AA", "a/A"].filter((text) => replacements?.[0]?.pattern.test(text));

@@ -107,9 +107,9 @@ describe("the first server or file that a program failed to reach", () => {
     "java.net.SocketTimeoutException: Read timed out",
     "the word refused: 3",
   ])
-    it(`is not ${output.split("\n")[0]}`, () => assert.equal(explain(output), null));
+    it(`is not inferred from ${output.split("\n")[0]}`, () => assert.equal(explain(output), null));
 
-  it("is what the agent has observed, whatever the program has printed", () => {
+  it("is taken from the Java agent's report rather than from the program's own output", () => {
     const blocked = "storm-lab: connection to node1:9000 (other) by org.apache.hadoop.net.SocketIOWithTimeout: blocked";
     assert.match(
       `${explain(`${refused}: /127.83.0.1:9000\n${blocked}`)}`,
@@ -124,18 +124,18 @@ describe("the first server or file that a program failed to reach", () => {
     assert.equal(explain(report("a", "refused") + report("b", "direct")), null);
   });
 
-  it("is a file, and not an unknown server that was blocked beside it", () => {
+  it("is the missing file, if a connection to an unknown server was also blocked", () => {
     const output =
       "storm-lab: connection to updates:80 (other) by a.B: blocked\njava.nio.file.NoSuchFileException: a.txt";
     assert.match(`${explain(output)}`, /could not read a\.txt/);
   });
 
-  it("may be a table", () =>
+  it("may be a missing database table", () =>
     assert.match(
       `${explain("java.sql.SQLSyntaxErrorException: Table 'shop.sales' doesn't exist")}`,
       /shop has no table sales.*--sql/,
     ));
 
-  it("is started by up for a program that submits", () =>
+  it("gets the hint `up --with` if the program submits to a cluster", () =>
     assert.match(`${explain(`${refused}: /127.0.0.1:6379`, "submit")}`, /\| storm-lab up --with redis /));
 });

@@ -46,7 +46,7 @@ describe("the oracle for command sequences", () => {
       else assert.throws(judge, verdict);
     });
 
-  it("expects an earlier loss to stay as it was, for each key", () => {
+  it("expects a line that was lost before the last check to stay missing", () => {
     const expected = expectExact({ ...count(1), c: [] }, 1);
     assert.equal(judgeState(expected, { ...count(1, 2), c: [2] }, 2), "exact");
     assert.throws(() => judgeState(expected, count(1, 2), 2), /too often: c1$/);
@@ -65,7 +65,7 @@ describe("refused commands in a sequence", () => {
     assert.deepEqual(list("trident sqlite", "up", "submit:replace:tasks"), []);
   });
 
-  it("end when the user follows their advice", () => {
+  it("eventually succeed when the user follows the errors' hints", () => {
     let model = play("trident sqlite", "down");
     const waiting = [parseCommand("submit")];
     const met: string[] = [];
@@ -80,7 +80,7 @@ describe("refused commands in a sequence", () => {
 });
 
 describe("command sequences", () => {
-  it("cover each command, and each kind of state in each part", () => {
+  it("cover each command, and each kind of state in each setup", () => {
     const all = selectSequences("1-240");
     assertEvery(all, ({ steps }) => steps.length === 10);
     const names = new Set(all.flatMap(({ steps }) => steps.map((step) => parseCommand(step).name)));

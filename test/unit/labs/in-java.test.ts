@@ -44,7 +44,7 @@ describe("the labs in Java", () => {
       }
     });
 
-  it("have the same Store", async () => {
+  it("all have an identical Store.java", async () => {
     const copies = await Promise.all(javaLabs.map((lab) => readLabFiles(runtime, root, lab, "starter")));
     const stores = copies.flatMap((files) => files.get("src/main/java/org/example/Store.java")?.join() ?? []);
     assert.equal(new Set(stores).size, 1);

@@ -29,7 +29,7 @@ function readTexts(...chunks: string[]): string[] {
   return read(new LineReader(0, 1), bytes).map((line) => line.text);
 }
 
-/** Implements the same rule in another way. */
+/** Splits the bytes into lines independently of the reader under test. */
 function computeExpectedLines(bytes: Uint8Array): string[] {
   const lines = Buffer.from(bytes).toString("latin1").split("\n");
   if (lines.at(-1) === "") lines.pop();
@@ -62,7 +62,7 @@ test("lines are read correctly when a chunk boundary splits a character or CR LF
   }
 });
 
-test("each line is read once, by the task for its number, for any bytes, chunks and task count", () => {
+test("each line is read once, by the task that its line number selects, for any input, chunking and task count", () => {
   const chunks = fc.array(fc.array(lineBytes, { maxLength: 12 }));
   fc.assert(
     fc.property(chunks, fc.integer({ min: 1, max: 4 }), (parts, taskCount) => {

@@ -12,13 +12,13 @@ describe("the totals of the pipeline", () => {
     assert.deepEqual(sumOrders(lines), toTotals({ Wuhan: 9, Harbin: 1 }));
   });
 
-  it("count as missing the first orders only if they include all later orders", () => {
+  it("are diagnosed as missing the first orders only if they match all later orders exactly", () => {
     assert.equal(countForgotten(toTotals({ Wuhan: 6, Harbin: 1 }), lines), 1);
     assert.equal(countForgotten(toTotals({ Wuhan: 2, Harbin: 1 }), lines), null);
     assert.equal(countForgotten(toTotals({ Wuhan: 9, Harbin: 1 }), lines), null);
   });
 
-  it("are read from each kind of storm-redis value, only one of which is opaque", () => {
+  it("are parsed from storm-redis's plain, transactional and opaque formats", () => {
     const totals = toTotals({ Wuhan: 9 });
     assert.deepEqual(parseHash({ Wuhan: "9" }), { totals, isOpaque: false });
     assert.deepEqual(parseHash({ Wuhan: "[5,9]" }), { totals, isOpaque: false });

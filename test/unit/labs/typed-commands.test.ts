@@ -31,7 +31,7 @@ const terms = ["kill", "kill -9"];
 /** These are typed in the shell of `storm-lab zk`, which is the same on every system. */
 const ofZooKeeper = ["ls /lock", "ls -w /lock"];
 
-/** Returns the text for each target. */
+/** Returns a lab's text as the dashboard shows it on each kind of cluster: processes, containers and SSH hosts. */
 function selectForDashboards(text: string, family: ShellFamily): string[] {
   const values = { "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
   return (["processes", "containers", "ssh"] as const).map((target) =>

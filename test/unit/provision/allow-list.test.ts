@@ -53,7 +53,7 @@ describe("allow: in cluster.yaml", () => {
 describe("a change of the allow list", () => {
   const entries = [{ from: "a", services: ["ui"] }, { from: "b" }] as const;
 
-  it("adds services, and takes none away", () => {
+  it("adds services to an entry without removing its existing ones", () => {
     assert.deepEqual(changeAllowEntries(entries, { sources: ["c", "a", "b"], services: ["drpc"], isRemoval: false }), [
       { from: "a", services: ["ui", "drpc"] },
       { from: "b" },
@@ -78,12 +78,12 @@ describe("a host that has a cluster of the same name", () => {
   const spec = { ...defaultSpec, hosts: ["a1", "a2", "b3"].map((host) => ({ host })) };
   const foreign = { host: "b3", secret: "b", peers: ["b1", "b2"] };
 
-  it("is refused when nothing else connects it with the file", () => {
+  it("is rejected as foreign if nothing but the name matches our cluster file", () => {
     assert.throws(() => refuseForeignHost(spec, [foreign], 3, null), { code: "SL-CLUSTER-FOREIGN" });
     assert.throws(() => refuseForeignHost(spec, [foreign], 3, "a"), { code: "SL-CLUSTER-FOREIGN" });
   });
 
-  it("is ours if we know its password or one of its peers, if another host shares it, or if no other host responds", () => {
+  it("is accepted if its password or a peer matches, if another host has that cluster, or if no other responds", () => {
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign], 3, "b"));
     assert.doesNotThrow(() => refuseForeignHost(spec, [{ ...foreign, peers: ["a1", "b2"] }], 3, "a"));
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign, { ...foreign, host: "a1" }], 3, null));

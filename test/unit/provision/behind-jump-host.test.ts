@@ -67,7 +67,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     await listener.close();
   });
 
-  /** Opens a connection through both hosts, and passes its two ends on. */
+  /** Opens a connection through both hosts, and calls `use` with its two ends. */
   async function withConnection(use: (client: Conversation, server: Conversation) => Promise<void>, answersEnd = true) {
     const arrived = Promise.withResolvers<Conversation>();
     const listener: Listener = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, (socket) =>

@@ -62,7 +62,7 @@ describe("an archive for a container engine", () => {
   });
 });
 
-it("the image is for x64, except on Linux of another architecture, which copies its own programs", () => {
+it("the image is x64, except on non-x64 Linux, where it is built from the local machine's programs", () => {
   const spec = { ...defaultSpec, target: "containers" } as const;
   const choose = (system: string) => [getNodeArch(spec, system), copiesLocalPrograms(spec, system)];
   for (const system of ["linux-x64", "win32-x64", "darwin-arm64"]) assert.deepEqual(choose(system), ["x64", false]);

@@ -1,4 +1,4 @@
-/** Tests how containers are made, replaced and removed, against the part of Docker's HTTP API that this needs. */
+/** Tests how containers are created, replaced and removed, using a fake of Docker's HTTP API. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";

@@ -32,7 +32,7 @@ describe("a container engine", () => {
     assert.deepEqual(listPaths({ DOCKER_HOST: "tcp://10.0.0.1:2376" }), ["tcp://10.0.0.1:2376"]);
   });
 
-  it("that is unreachable is reported with its address and a hint", async () => {
+  it("is reported with its address and a hint if it is unreachable", async () => {
     await using folder = await createTemporaryDirectory();
     const options = {
       runtime: createRealRuntime({ name: "test", self: { command: [] }, level: "error" }),
@@ -53,7 +53,7 @@ describe("a container engine", () => {
     });
   });
 
-  // The files and the order are those of docker 28.2.
+  // The config files and their precedence match Docker 28.2.
   it("is chosen by DOCKER_HOST, then by DOCKER_CONTEXT, then by the current context", async () => {
     await using folder = await createTemporaryDirectory();
     const digests = {
@@ -76,7 +76,7 @@ describe("a container engine", () => {
     assert.match(await explain({ DOCKER_CONTEXT: "desk", DOCKER_CONFIG: folder.path }), /no Docker context desk/);
   });
 
-  it("that is not running is started with the installed engine's command", {
+  it("gets a hint with its start command if it is installed but not running", {
     skip: platform !== "linux" && "needs the engines of Linux",
   }, async () => {
     await using folder = await createTemporaryDirectory();
@@ -89,7 +89,7 @@ describe("a container engine", () => {
     assert.match(await explainFailure(folder.path, environment), /systemctl start docker/);
   });
 
-  it("on another machine must show the host key that known_hosts has", async () => {
+  it("must present the host key in known_hosts if it is on another machine", async () => {
     await using folder = await createTemporaryDirectory();
     await using server = await startSshServer();
     await using other = await startSshServer();

@@ -8,7 +8,7 @@ import { savingFile } from "../../../src/storm/cluster-state/index.ts";
 
 const home = "/c/node1/storm-local/workers/w1";
 
-describe("a worker that outlives the SIGTERM of stop or down", () => {
+describe("a worker that ignores the SIGTERM from `stop` or `down`", () => {
   for (const [when, text, secs] of [
     ["saves nothing", null, 10],
     ["has saved its results for 20 s", "20000", 30],

@@ -56,7 +56,7 @@ describe("logs on hosts", () => {
   });
 });
 
-describe("down on hosts", () => {
+describe("`down` on SSH hosts", () => {
   for (const keepsData of [true, false]) {
     it(keepsData ? "removes nothing there with --keep-data" : "removes the cluster's folder on each host", async () => {
       const world = new SimulatedWorld({ seed: 1, logLevel: "error" });

@@ -51,7 +51,7 @@ describe("known_hosts", () => {
     assert.deepEqual(listKnownKeyTypes(parseKnownHosts(text, "known"), "node1", 22), [ecdsa.type]);
   });
 
-  it("accepts a key without a port on other ports too, but reports no changed key there", () => {
+  it("accepts a key listed without a port on any port, and treats other keys there as unknown, not changed", () => {
     const text = `node1 ${ed25519.type} ${ed25519.base64}`;
     assert.equal(judge(text, "node1", 2222, ed25519).kind, "known");
     assert.equal(judge(text, "node1", 2222, ecdsa).kind, "unknown");

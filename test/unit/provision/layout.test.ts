@@ -55,7 +55,7 @@ describe("the layout of a cluster on one machine", () => {
     );
   });
 
-  it("uses the addresses of ~/.ssh/config from outside, and gives clients the mapping", () => {
+  it("reaches hosts by their addresses in ~/.ssh/config, and gives clients the name-to-address map", () => {
     const hosts = ["node1", "node2", "node3"].map((host) => ({ host }));
     const layout = layoutCluster({ ...defaultSpec, target: "ssh", hosts }, folder, true, ["::1", "::2", "::3"]);
     assert.ok(listPorts(layout).includes("::2:2181"));
@@ -216,7 +216,7 @@ describe("the storm.yaml of a node", () => {
     assert.match(buildClientStormYaml(layout), /topology\.message\.timeout\.secs: 5\n$/);
   });
 
-  it("has each key of cluster.yaml once, overriding the values of the pace and the node", () => {
+  it("has each key of cluster.yaml once, overriding the generated value", () => {
     const storm = { "nimbus.task.timeout.secs": 7, "supervisor.slots.ports": [6800] };
     const changed = layoutCluster({ ...defaultSpec, storm }, folder, true);
     const yaml = buildNodeStormYaml(changed, changed.nodes[1] as ClusterLayout["nodes"][number]);
@@ -228,7 +228,7 @@ describe("the storm.yaml of a node", () => {
     assert.doesNotMatch(yaml, /Worker ports; each port is a slot/, "a comment on nothing");
   });
 
-  it("has Apache's nimbuses copy the code before a submit is done, when there are several", () => {
+  it("makes a submit wait for the code to be replicated if there are several Apache nimbuses", () => {
     const renderText = (engine: "storm-lab" | "apache-storm", count: number): string => {
       const layout = layoutCluster({ ...defaultSpec, target: "containers", engine, nimbus: { count } }, folder, true);
       return buildNodeStormYaml(layout, layout.nodes[0] as ClusterLayout["nodes"][number]);
@@ -239,7 +239,7 @@ describe("the storm.yaml of a node", () => {
       assert.doesNotMatch(text, /replication/);
   });
 
-  it("keeps Storm's default timeouts with pace: storm", () => {
+  it("keeps Storm's default timeouts with `pace: storm`", () => {
     assert.match(text, /nimbus\.task\.timeout\.secs: 5/);
     const slow = layoutCluster({ ...defaultSpec, pace: "storm" }, folder, true);
     const [node] = slow.nodes;

@@ -1,4 +1,4 @@
-/** Tests reading the last entries of a log and the later ones, also while the log is rotated. */
+/** Tests reading the last entries of a log and following new entries, including across a rotation. */
 import assert from "node:assert/strict";
 import { appendFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

@@ -1,4 +1,4 @@
-/** Checks what the plans of each target lose, from facts about a cluster. No host and no container is needed. */
+/** Tests which data losses a plan predicts on each kind of cluster. It needs no real hosts or containers. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
@@ -27,7 +27,9 @@ function createLayout(target: ClusterSpec["target"], count: number, changes: Par
   return layoutCluster({ ...defaultSpec, name: "c", target, hosts, zookeeper, supervisors, ...changes }, folder, true);
 }
 
-/** A topology with a position, whose worker and SQLite file are on `host`. */
+/**
+ * Returns the facts of a topology that has a stored source position, and whose worker and SQLite file are on `host`.
+ */
 function withFile(host: string, file: Partial<NonNullable<StateFacts["files"]>[number]> = {}): StateFacts {
   return {
     topologies: [{ id, name: "words", slots: [{ host, port: 6700 }], inMemory: [], withPosition: ["lines"] }],
@@ -42,7 +44,7 @@ function withMemory(host: string, port = 6700): StateFacts {
   };
 }
 
-/** Returns a line for each loss. One that needs consent begins with "!". */
+/** Returns one line per loss. The line begins with "!" if the loss needs the user's consent. */
 function listLines(
   facts: StateFacts,
   before: ClusterLayout,
@@ -64,7 +66,7 @@ describe("a plan for containers", () => {
   const two = createLayout("containers", 2);
   const one = createLayout("containers", 1);
 
-  it("deletes a state with the node that it removes, and no other", () => {
+  it("deletes only the states on the nodes that it removes", () => {
     assert.deepEqual(listLines(withFile("node3"), two, one), [`! ${state} on node3 is deleted`]);
     assert.deepEqual(listLines(withFile("node2"), two, one), []);
   });
@@ -75,12 +77,12 @@ describe("a plan for containers", () => {
     ]);
   });
 
-  it("leaves a state behind on a node that stays only for ZooKeeper", () => {
+  it("reports a state as left behind if its node keeps ZooKeeper but loses its supervisor", () => {
     const after = createLayout("containers", 1, { zookeeper: { ...defaultSpec.zookeeper, servers: 3 } });
     assert.match(listLines(withFile("node3"), two, after).join(), /^! .* is left behind on node3/);
   });
 
-  it("deletes all states with down, but none that is lost already", () => {
+  it("deletes all states on `down`, but does not list those that are already lost", () => {
     assert.deepEqual(listLines(withFile("node2"), two, null), [...ended, `! ${state} on node2 is deleted`]);
     assert.deepEqual(listLines(withFile("node2", { isLost: true }), two, null), ended);
   });
@@ -110,7 +112,7 @@ describe("a plan for hosts", () => {
     assert.deepEqual(listLines(withFile("gamma"), one, one), []);
   });
 
-  it("keeps the files with down", () => {
+  it("keeps the state files on `down`", () => {
     assert.deepEqual(listLines(withFile("gamma"), two, null), [...ended, `${state} stays on gamma`]);
   });
 
@@ -123,7 +125,7 @@ describe("a plan for hosts", () => {
     assert.deepEqual(listLines(withMemory("other"), two, one), []);
   });
 
-  it("keeps the positions in an external ZooKeeper, and loses them when switching to an external ZooKeeper", () => {
+  it("keeps source positions that are in an external ZooKeeper, but loses them when switching to one", () => {
     const existing = createLayout("ssh", 2, { zookeeper: { ...defaultSpec.zookeeper, existing: ["zk:2181"] } });
     const facts = { ...withFile("beta"), files: [] };
     assert.deepEqual(listLines(facts, existing, null), ended.slice(0, 1));
@@ -152,11 +154,11 @@ describe("a plan for one machine", () => {
     assert.deepEqual(listLines(inMemory, layout, layout, planUpgrade(layout, observe("other-2-1")).actions), []);
   });
 
-  it("loses no file with a node, since all nodes have one disk", () => {
+  it("loses no file when it removes a node, because all nodes share one disk", () => {
     assert.deepEqual(listLines(withFile("127.0.0.3"), layout, createLayout("processes", 1)), []);
   });
 
-  it("deletes a file on down only if it is in the cluster's folder", () => {
+  it("deletes a file on `down` only if it is in the cluster's folder", () => {
     const { actions } = planDown("c", folder, observe(id), false);
     assert.equal(listLines(withFile("127.0.0.2"), layout, null, actions).at(-1), `${state} stays on 127.0.0.2`);
     const inside = withFile("127.0.0.2", { key: `${folder}/a.db` });
@@ -184,7 +186,7 @@ describe("a plan that cannot query the cluster", () => {
   const silent: StateFacts = { topologies: [], files: null };
   const deleted = (node: string) => `! files of the container ${node} are deleted, and may hold a state`;
 
-  it("needs consent for each container that it removes, and for each host that it leaves", () => {
+  it("needs consent for each container or host that it removes", () => {
     const two = createLayout("containers", 2);
     assert.deepEqual(listLines(silent, two, createLayout("containers", 1)), [deleted("node3")]);
     assert.deepEqual(listLines(silent, two, null), ["node1", "node2", "node3"].map(deleted));
@@ -226,7 +228,7 @@ describe("requireConsent", () => {
   const hasHint = (pattern: RegExp) => (error: unknown) =>
     error instanceof StormLabError && error.code === "SL-STATE-LOSS" && pattern.test(error.hint);
 
-  it("offers a savepoint, and names the option or a command that has it", () => {
+  it("suggests a savepoint, and --accept-state-loss on this command or on one that supports it", () => {
     const savepoint = /^storm-lab savepoint words --cluster c {3}.*add --accept-state-loss to the same command$/;
     assert.throws(() => requireConsent("c", [memory], false), hasHint(savepoint));
     assert.throws(
@@ -235,7 +237,7 @@ describe("requireConsent", () => {
     );
   });
 
-  it("passes with the option, and for a topology that has only a position", () => {
+  it("passes with --accept-state-loss, or if only a source position would be lost", () => {
     requireConsent("c", [memory], true);
     requireConsent(
       "c",
@@ -256,14 +258,14 @@ describe("the services in a plan", () => {
   const list = (actions: Action[], before: ClusterLayout, after: ClusterLayout | null) =>
     findAffectedServices({ summary, actions }, before, after).map((each) => Object.values(each).join(" "));
 
-  it("are deleted with the cluster, left when its file drops them, and kept when they only stop", () => {
+  it("are deleted with the cluster, left behind if removed from cluster.yaml, and kept if merely stopped", () => {
     const layout = createLayout("processes", 1, { services });
     assert.deepEqual(list(removal, layout, null), deleted);
     assert.deepEqual(list([stopKafka], layout, createLayout("processes", 1)), ["kafka left running"]);
     assert.deepEqual(list([stopKafka], layout, layout), []);
   });
 
-  it("are deleted when the cluster leaves the host of node1, and with stopped containers", () => {
+  it("are deleted when node1's host is removed, or when their stopped containers are removed", () => {
     const layout = createLayout("ssh", 2, { services });
     const lost = listClusterParts(layout).map((part) =>
       list([{ kind: "hosts", do: "down", parts: [{ ...part, actions: removal }] }], layout, layout),
@@ -272,7 +274,7 @@ describe("the services in a plan", () => {
     assert.deepEqual(list([], createLayout("containers", 1, { services: ["redis"] }), null), ["redis deleted stopped"]);
   });
 
-  it("are used by states and sinks on loopback, whose conf has no password", () => {
+  it("count as used by states and sinks with their loopback address, without exposing passwords in the conf", () => {
     const ofState = (address: string) =>
       listKeptComponents(topologyToThrift(savedCounts(["/a", "rows", address]).topology.description, "a.ts"), {})
         .services;
@@ -287,7 +289,7 @@ describe("the services in a plan", () => {
     assert.doesNotMatch(JSON.stringify(sinks), /sesame/);
   });
 
-  it("report what is omitted, and what could not be inspected", () => {
+  it("are described with a sample of their contents, or a note that they could not be inspected", () => {
     const loss = { kind: "service", service: "redis", outcome: "deleted", topology: null } as const;
     assert.equal(
       describePlannedLoss({ ...loss, contents: { count: 30, names: ["a", "b"] }, usedBy: ["words"] }).en,

@@ -51,7 +51,7 @@ function plan(spec: ClusterSpec, observed: Observed): { summary: string; lines: 
   return { summary: summary.en, lines: actions.map((action) => describeAction(action).en) };
 }
 
-describe("the plan of up", () => {
+describe("the plan of `up`", () => {
   it("stops the daemons whose Apache version changes, and removes the old workers' local state", () => {
     const zookeeper = { ...defaultSpec.zookeeper, servers: 1, engine: "apache" } as const;
     const spec: ClusterSpec = { ...defaultSpec, engine: "apache-storm", zookeeper };
@@ -133,7 +133,7 @@ describe("the plan for a different number of ZooKeeper servers", () => {
     [3, 5, "1 2 3 verify 4 5 verify"],
     [5, 3, "1 2 3 verify"],
   ] as const)
-    it(`lets no majority form without the old data, from ${before} to ${after}`, () => {
+    it(`never lets empty new servers form a majority, going from ${before} to ${after} servers`, () => {
       const { layout, files, folders } = buildDesired(withServers(after));
       const { actions } = deferNewServers(
         planUp(layout, files, folders, observeAllRunning(withServers(before))),
@@ -152,8 +152,8 @@ describe("the plan for a different number of ZooKeeper servers", () => {
     });
 });
 
-describe("the plan of upgrade", () => {
-  it("first starts a stopped supervisor, only once, and ends the workers that it has left", () => {
+describe("the plan of `upgrade`", () => {
+  it("first starts a stopped supervisor, only once, and stops its leftover workers", () => {
     const observed = observeAllRunning(defaultSpec);
     const running = new Map([...observed.running].filter(([id]) => id !== "supervisor1"));
     const { actions } = planUpgrade(buildDesired(defaultSpec).layout, { ...observed, running });
@@ -179,7 +179,7 @@ describe("the plan of upgrade", () => {
   });
 });
 
-describe("the plan of down", () => {
+describe("the plan of `down`", () => {
   it("stops nimbus first, supervisors before their workers, ZooKeeper last, and removes the folder", () => {
     const { actions } = planDown("classroom", folder, observeAllRunning(defaultSpec), false);
     const ids = actions.map((action) => (action.kind === "stop" ? action.process.id : action.kind));

@@ -27,7 +27,7 @@ const cases: Readonly<Record<string, string>> = {
   "an included file is skipped in another host's block": "Host other\n Include INCLUDED\n",
 };
 
-describe("the user in ssh's configuration is the one that ssh finds", { skip }, () => {
+describe("the ssh config reader finds the same user as ssh", { skip }, () => {
   for (const [title, template] of Object.entries(cases))
     it(title, async () => {
       await using folder = await createTemporaryDirectory();

@@ -35,10 +35,10 @@ describe("pipes to a child process", () => {
   });
 
   for (const [name, path] of [
-    ["of the system", PATH],
-    ["of Node where there is no mkfifo", "/no/such/folder"],
+    ["named pipes", PATH],
+    ["the pipes of Node if mkfifo is missing", "/no/such/folder"],
   ] as const)
-    it(`carry data both ways when they are those ${name}`, async () => {
+    it(`carry data both ways through ${name}`, async () => {
       process.env.PATH = path;
       const child = await processes.spawn(repeat);
       const pipe = child.pipe ?? assert.fail("it has a pipe");

@@ -1,6 +1,6 @@
 /**
- * Keeps many batches alive, then makes batches that die at once.
- * Prints by how many bytes those have grown the old generation.
+ * Allocates many long-lived batches, and then short-lived batches. Prints how many bytes the short-lived batches added
+ * to V8's old generation.
  */
 import { getHeapSpaceStatistics } from "node:v8";
 import { realThreads } from "../../../src/runtime/real/threads.ts";

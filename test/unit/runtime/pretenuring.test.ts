@@ -5,7 +5,10 @@ import { it } from "node:test";
 import { startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 
 const megabyte = 1024 * 1024;
-/** Only optimized code pretenures. On a busy machine, a compiler in another thread would finish too late. */
+/**
+ * V8 pretenures only in optimized code. Concurrent compilation is off, because it could finish too late on a busy
+ * machine.
+ */
 const flags = ["--expose-gc", "--max-semi-space-size=8", "--no-concurrent-recompilation"];
 const args = [...flags, join(import.meta.dirname, "pretenuring-program.ts")];
 const measureGrowth = async (mode: string) =>

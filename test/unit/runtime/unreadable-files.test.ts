@@ -36,7 +36,7 @@ for (const [name, read, nothing] of readers)
       await assert.rejects(read(failReads(code), directory.path), { code });
   });
 
-it("ignoreDenied hides no failure of the disk", () => {
+it("`ignoreDenied` does not swallow disk errors", () => {
   assert.equal(ignoreDenied(new FsError("EACCES", "/a", ""), null), null);
   assert.throws(() => ignoreDenied(new FsError("EIO", "/a", ""), null), { code: "EIO" });
 });

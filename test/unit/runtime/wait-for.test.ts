@@ -46,7 +46,7 @@ describe("waitFor", () => {
     assert.equal(await world.finish(waiting, { what: "the wait" }), true);
   });
 
-  it("stretches the timeout by the factor, unless it is exact", async () => {
+  it("multiplies the timeout by the timeout factor, unless it is marked as exact", async () => {
     assert.equal((await wait({}, () => false, 4)).secs, 12);
     assert.equal((await wait({ isExact: true }, () => false, 4)).secs, 3);
   });

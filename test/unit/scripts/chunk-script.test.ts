@@ -30,7 +30,7 @@ export {\n  list as values,\n  second\n};\n`;
     assert.deepEqual(toChunkScript(source).importedChunks, ["chunk-A.cjs"]);
   });
 
-  it("returns a default export, and the names of a package that it exports whole", () => {
+  it("supports `export default` and `export * from`", () => {
     assert.deepEqual(run("export default 1 + 1;\n"), { default: 2 });
     assert.deepEqual(run('export * from "a";\n'), loader.loadPackage("a"));
   });

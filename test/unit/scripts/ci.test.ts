@@ -1,4 +1,4 @@
-/** Tests how the steps of the gate count failures, and how `npm run ci:full` resumes after an interruption. */
+/** Tests how CI steps count failures, and how `npm run ci:full` resumes after an interruption. */
 import assert from "node:assert/strict";
 import { appendFileSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -12,7 +12,7 @@ import { createTemporaryDirectory, posixOnly, repositoryRoot } from "../../kit/i
 const passedFile = { name: "a.test.ts", passed: 3, failed: 0 };
 const failedFile = { name: "b.test.ts", passed: 1, failed: 2 };
 
-describe("a step of the gate", { skip: posixOnly("sh") }, () => {
+describe("a CI step", { skip: posixOnly("sh") }, () => {
   const addFailedFile = `echo '${JSON.stringify(failedFile)}' >> "$2"`;
   const cases: [title: string, script: string, runsTestFiles: boolean, expected: object[]][] = [
     [

@@ -1,4 +1,4 @@
-/** Tests the install in parts with a fake npm. test/e2e/install.test.ts does it with the real one. */
+/** Tests the staged install with a fake npm. test/e2e/install.test.ts uses the real npm. */
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -16,7 +16,10 @@ import {
 const small = ["@scope/bundler"];
 const all = ["@scope/bundler", "@scope/linter"];
 
-/** Each package gets a file with the text of the lockfile. All share one package, and each has a command. */
+/**
+ * A fake npm. It copies the lockfile into each package, so that tests can see which install wrote the package. It also
+ * creates one shared dependency, and a command for each package.
+ */
 const fakeNpm = `
 const fs = require("node:fs");
 const names = Object.values(JSON.parse(fs.readFileSync("package.json"))).flatMap(Object.keys);

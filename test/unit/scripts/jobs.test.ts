@@ -1,4 +1,7 @@
-/** Tests what the runner derives from test/durations.json: estimates, shards and the rotation. */
+/**
+ * Tests what the runner derives from test/durations.json: time estimates, shards, and the order of the rotation (the
+ * optional tests that take turns as time allows).
+ */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -47,7 +50,7 @@ describe("the table of durations", () => {
   });
 });
 
-describe("the rotation", () => {
+describe("the rotation of optional tests", () => {
   it("begins with new and changed tests, then those of a changed feature, then the oldest", () => {
     const expected: Durations = {
       "test/e2e/new": {},
@@ -66,7 +69,7 @@ describe("the rotation", () => {
     assert.deepEqual(listNames(ordered), Object.keys(expected));
   });
 
-  it("follows the required jobs, except for a first job that is longer than all of them", () => {
+  it("runs after the required jobs, but its first job starts first if it is the longest", () => {
     const required = toJobs({ required: { clockSecs: 5 } });
     const rotation = toJobs({ long: { clockSecs: 9 }, short: { clockSecs: 1 } });
     assert.deepEqual(listNames(appendRotation(required, rotation)), ["long", "required", "short"]);

@@ -45,7 +45,7 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
     assert.deepEqual(readdirSync(folder.path), ["link", "my file", "my file.d"]);
   });
 
-  it("uses its loader where the program does not start by itself", async () => {
+  it("falls back to the bundled loader if the program cannot start directly", async () => {
     await using folder = await createTemporaryDirectory();
     const digest = await write(folder, { ...unfit, "lib/storm-lab": 'echo "$4 $5"' });
     assert.equal(await run(folder, "up"), `${folder.join("my file.d", digest, "storm-lab")} up\n`);

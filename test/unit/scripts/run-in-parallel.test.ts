@@ -9,7 +9,7 @@ import { timeouts } from "../../kit/index.ts";
 const createJob = (name: string, cores = 1, seconds = 0): Job => ({ name, files: [name], cores, seconds });
 
 describe("parallel jobs", () => {
-  it("start in their order, while their cores fit", async () => {
+  it("start in order, as long as enough cores are free", async () => {
     const jobs = [createJob("a"), createJob("b", 0.5), createJob("c", 0.5), createJob("d")];
     const events: string[] = [];
     const run = async ({ name }: Job) => {

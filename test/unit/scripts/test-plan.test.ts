@@ -19,7 +19,7 @@ describe("the plan of a test run", () => {
     assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "windows", "web", "tui"]);
   });
 
-  it("gives a new file a tier by its path, and never npm test if its kind starts processes", () => {
+  it("assigns a new file to a tier by its path, and keeps kinds that start processes out of `npm test`", () => {
     const expected = {
       "unit/access/new": "quick",
       "sim/new": "quick",
@@ -42,11 +42,11 @@ describe("the plan of a test run", () => {
     assertEvery(rotation, (file) => getJobName(file) === file);
   });
 
-  it("has every kind in npm test or in the gate", () => {
+  it("runs every kind of test in `npm test` or in the CI gate", () => {
     assert.deepEqual(listKinds([...plan({}).files, ...plan({ set: "gate" }).files]), listKinds(allFiles));
   });
 
-  it("divides the files that need only Node between npm test and npm test -- --long", () => {
+  it("splits the files that need only Node between `npm test` and `npm test -- --long`", () => {
     const quick = plan({});
     const long = plan({ set: "long" });
     const needOnlyNode = allFiles.filter((file) =>

@@ -1,4 +1,4 @@
-/** Tests which of a machine's own servers are suitable. */
+/** Tests which of the servers that are already installed on a machine storm-lab can use. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { hasSuitableServer, parseInventory } from "../../../src/services/programs/index.ts";
@@ -10,7 +10,7 @@ function listServers(processor: string, version: string) {
   return (["redis", "mysql"] as const).filter((each) => hasSuitableServer(inventory.programs, each, inventory.system));
 }
 
-it("an inventory counts a Redis before 6.0 only where no newer one is pinned", () => {
+it("an installed Redis older than 6.0 is used only on systems for which no newer build is pinned", () => {
   assert.deepEqual(listServers("x86_64", "6.0.16"), ["redis"]);
   assert.deepEqual(listServers("x86_64", "3.2.12"), []);
   assert.deepEqual(listServers("aarch64", "3.2.12"), ["redis"]);

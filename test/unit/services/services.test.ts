@@ -7,13 +7,13 @@ import { replaceCollations } from "../../../src/services/mysql/collations.ts";
 import { prepareSql } from "../../../src/services/mysql/sql-text.ts";
 import { chooseLastError } from "../../../src/services/start/last-error.ts";
 
-it("a .sql file begins in the program's database, or else in one with its own name", () => {
+it("a .sql file runs in the program's database, or else in a database named after the file", () => {
   const file = { path: "db/shop.sql", text: "SELECT 1;" };
   assert.equal(prepareSql(file, "a`b"), "CREATE DATABASE IF NOT EXISTS `a``b`; USE `a``b`; SELECT 1;");
   assert.equal(prepareSql(file, null), "CREATE DATABASE IF NOT EXISTS `shop`; USE `shop`; SELECT 1;");
 });
 
-it("a .sql file may create a database that exists, and name another encoding or the collation of MySQL 8", () => {
+it("a .sql file is adapted if it creates an existing database, or uses GBK or a MySQL 8 collation", () => {
   const adapt = (text: string) => prepareSql({ path: "a.sql", text }, null).split("; ").slice(2).join("; ");
   assert.equal(adapt("create database  shop;"), "create database  IF NOT EXISTS shop;");
   assert.equal(adapt(") COLLATE = utf8mb4_0900_ai_ci;"), ") COLLATE = utf8mb4_unicode_520_ci;");

@@ -1,4 +1,4 @@
-/** Tests where Apache's programs are kept, and which files of them and of Java are taken. */
+/** Tests where an Apache distribution comes from, and when it is unpacked or used in place. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";

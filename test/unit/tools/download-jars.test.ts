@@ -33,8 +33,8 @@ function withHome(home: string) {
 }
 
 /**
- * The server answers each jar with its name, or with `answer`.
- * Maven's folder has a good `kept.jar` and a damaged `damaged.jar`.
+ * Downloads from a server that returns `answer`, or else the jar's name, as each jar's content. Maven's folder has a
+ * good `kept.jar` and a damaged `damaged.jar`.
  */
 async function download(formatSettings: (port: number) => string, answer?: string) {
   await using directory = await createTemporaryDirectory();
@@ -111,7 +111,7 @@ describe("pinned jars", () => {
     assert.equal(proxy, null);
   });
 
-  it("are those of the default Apache Storm", () => {
+  it("match the default version of Apache Storm", () => {
     assert.ok(stormChecksums.includes(`:storm-server:${apacheStormVersion} `));
   });
 });

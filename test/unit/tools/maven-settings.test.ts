@@ -7,7 +7,7 @@ import { type MavenSettings, readMavenSettings } from "../../../src/tools/apache
 const mirrors = "<mirrors><mirror><id>a</id><mirrorOf>central</mirrorOf><url>http://h/r</url></mirror></mirrors>";
 const declaration = '<?xml version="1.0" encoding="UTF-8"?>\n';
 const wrap = (inner: string) => `<settings>\n${inner}\n</settings>\n`;
-/** 镜像 in GBK, with a character for each byte. */
+/** The word 镜像 encoded in GBK, as a string with one character per byte. */
 const gbk = "\xbe\xb5\xcf\xf1";
 
 function read(content: string | Buffer): Promise<MavenSettings> {

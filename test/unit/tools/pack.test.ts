@@ -1,5 +1,6 @@
 /**
- * Checks that a host unpacks what a laptop has packed. Windows has no links, so a Storm from there has no `lib-worker`.
+ * Checks that a host unpacks what a laptop has packed. A Storm that was packed on Windows lacks the `lib-worker` link,
+ * so unpacking must create it.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -93,7 +93,7 @@ describe("the lab view", () => {
     );
   });
 
-  it("announces and permits the JDK's download for each later lab in Java", () => {
+  it("announces the JDK download for a Java lab, and starts the lab with --fetch-jdk", () => {
     const labs = recorded.labs.map((lab) => ({ ...lab, language: "java" as const }));
     const model = { ...recordedModel, lab: { ...recorded, labs, activeLab: null } };
     assert.match(renderScreen(model, opened), /installs JDK 17/);
@@ -119,7 +119,7 @@ describe("a step in the lab view", () => {
     assert.doesNotMatch(screen, /`/);
   });
 
-  it("shows all of a long check after +", () => {
+  it("shows a long check result in full after the + key is pressed", () => {
     const evidence = { met: false, seen: "word ".repeat(60), expected: "the end", where: "" };
     const model = withStep({ body: "long\n\n".repeat(30), evidence });
     assert.match(renderScreen(model, opened), /\+ more(?!.*the end)/s);
@@ -155,7 +155,7 @@ describe("a step in the lab view", () => {
     assert.doesNotMatch(render("task 2: {the=3, …") + render("task 2: {the=3}", ["1"]), /counts:/);
   });
 
-  it("asks which of several commands Ctrl-C ends", () => {
+  it("asks which command to stop when Ctrl-C is pressed while several are running", () => {
     const model = { ...recordedModel, commands: [createRun("open", 2, [], null), createRun("logs -f", 1, [], null)] };
     assert.deepEqual(pressKeys(["C-c", "C-c"], opened, model).effects, [{ kind: "interrupt", id: 2 }]);
     assert.deepEqual(pressKeys(["C-c", "down", "enter"], opened, model).effects, [{ kind: "interrupt", id: 1 }]);

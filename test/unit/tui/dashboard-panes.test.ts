@@ -137,11 +137,11 @@ describe("a curve", () => {
   });
 });
 
-describe("an error", () => {
+describe("the error display", () => {
   const cause = "ENOENT: no such file or directory, open '/srv/classroom/words.txt'";
   const error = `SL-COMPONENT-FAILED component "split" (task 4) of the topology word-count threw Error: ${cause}`;
 
-  it("of a component is shown with its cause at 80 columns, wherever it appears", () => {
+  it("shows a component's error with its cause at 80 columns, in every view that has it", () => {
     const { health, component, nowMs } = recordedModel;
     const place = { host: "127.0.0.2", port: 6700 };
     const older = [90, 80, 70].map((secs) => ({ error: `old ${secs}`, errorLapsedSecs: secs }));
@@ -175,7 +175,7 @@ describe("an error", () => {
       assert.ok(toWords(renderScreen(model, pressKeys([key]).state)).includes(cause), key);
   });
 
-  it("of a command is shown with its reason and its hint for a minute", () => {
+  it("shows a command's error with its reason and its hint for a minute", () => {
     const output = ["submitting", `✗ ${error}`, "  why  the file is not on node2", "  try  storm-lab logs"];
     const { nowMs } = recordedModel;
     const model = {

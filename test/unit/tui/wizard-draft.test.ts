@@ -1,6 +1,6 @@
 /**
- * Checks that an existing cluster.yaml keeps everything that the wizard does not ask about.
- * A file for which this is impossible is refused at the start.
+ * Checks that the wizard preserves everything in an existing cluster.yaml that it does not ask about, and rejects a
+ * file up front if it cannot.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

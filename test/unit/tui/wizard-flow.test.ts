@@ -1,6 +1,6 @@
 /**
- * Checks that any answers give a valid cluster.yaml, however often the person goes back,
- * and that flags give the same one.
+ * Checks that any answers produce a valid cluster.yaml, however often the user goes back, and that the equivalent flags
+ * produce the same file.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -108,7 +108,7 @@ describe("the flow of the wizard", () => {
     await assert.rejects(buildFileFromFlags(["--hosts", "a b@"]), { code: "SL-COMMAND-VALUE" });
   });
 
-  it("gives a valid file, and the same bytes by flags, after any sequence of answers and steps back", async () => {
+  it("gives a valid file, identical to the one from equivalent flags, after any answers and steps back", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.option(arbitraryText(), { freq: 4 }), { maxLength: 40 }), async (steps) => {
         let flow = begin();

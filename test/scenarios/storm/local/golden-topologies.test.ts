@@ -1,5 +1,5 @@
 /**
- * Runs each text beside this file, and compares the result with the text.
+ * Runs the scenario in each .txt file of this folder, and compares the output with the expected output in that file.
  * `npm test -- --kinds scenarios --rewrite` writes the new results into the texts.
  */
 import assert from "node:assert/strict";

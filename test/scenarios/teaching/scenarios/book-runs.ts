@@ -18,7 +18,10 @@ const rewrites = process.env.STORM_LAB_REWRITE === "1";
 const commandLine = /Ctrl-C stops it$| local mode$|^ +\d+ s {2}|^the run ends/;
 const env = { STORM_LAB_LANG: "en", NO_COLOR: "1" };
 
-/** Tests each golden text of a folder, in an empty folder. The lines below a command are its standard input. */
+/**
+ * Defines a test for each golden text in `folder`. Commands run in an empty working folder, and the lines below a
+ * command are its standard input.
+ */
 export function describeRuns(folder: string): void {
   describe("an example run in the book", { concurrency: 2 }, () => {
     for (const name of readdirSync(folder).filter((each) => each.endsWith(".txt"))) {
@@ -55,7 +58,7 @@ export async function assertProgramOutputs(blocks: readonly GoldenBlock[]): Prom
   }
 }
 
-/** Returns the program's own lines, sorted. They precede the command's table. */
+/** Returns the lines that the program printed before the summary table of `storm-lab local`, sorted. */
 export function listPrintedLines(stdout: string): string[] {
   const [own = ""] = stdout.split(/^component /m);
   return own

@@ -1,10 +1,10 @@
-/** Tests that deleted records count once, also in a new worker. */
+/** Tests that records which Kafka deleted before they were read are counted once, even across worker restarts. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { DeletedRecords } from "../../../../src/extensions/connectors/index.ts";
 import { createClusterTask } from "../../../kit/summing-loss-store.ts";
 
-it("each deleted offset of a Trident stream counts once, in any order, and again in a recreated topic", async () => {
+it("a Trident stream counts each deleted offset once, but counts a recreated topic separately", async () => {
   const { losses, context } = createClusterTask();
   for (const [topicId, from, to, total] of [
     ["a", 4, 6, 2],
@@ -19,7 +19,7 @@ it("each deleted offset of a Trident stream counts once, in any order, and again
   }
 });
 
-it("an ordinary spout that restarts at an old commit does not count what it had read before the gap", async () => {
+it("an ordinary spout that restarts at an older offset does not count already read records as deleted", async () => {
   const { losses, context } = createClusterTask();
   for (const [from, to] of [
     [3, 50],

@@ -113,7 +113,7 @@ export function createSpout(topic: Topic, runtime: Runtime, options: Partial<Kaf
   });
 }
 
-/** Offsets, and values that begin with `name`. */
+/** Creates one record per offset, with a value that begins with `name`. */
 export function createRecords(offsets: readonly number[], name: string): [number, string][] {
   return offsets.map((each) => [each, `${name}${each}`]);
 }

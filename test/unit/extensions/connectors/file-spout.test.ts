@@ -6,7 +6,7 @@ import { pause } from "../../../../src/runtime/index.ts";
 import { bolt } from "../../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
-/** A topology that records what it reads below /logs. */
+/** A topology that reads the files in /logs, and records the lines. */
 class Reading {
   readonly cluster = new VirtualCluster();
   readonly lines: string[] = [];

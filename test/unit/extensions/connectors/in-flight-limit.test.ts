@@ -58,12 +58,12 @@ for (const seconds of [15, 18, 24])
   });
 
 for (const seconds of [0, 60])
-  it(`the limit drops below an initial value of 500 that causes timeouts from ${seconds} s on`, () => {
+  it(`the limit drops from 500 until timeouts stop, if the sink slows down after ${seconds} s`, () => {
     const { acks, timeouts } = run((nowMs) => countPerStep(nowMs < seconds * 1000 ? 50 : 10), { first: 500 });
     assert.deepEqual([countSince(acks, 300_000), countSince(timeouts, 300_000)], [3000, 0]);
   });
 
-it("the limit does not starve a bolt that collects 1,000 tuples, and fails its first write", () => {
+it("the limit does not starve a bolt that buffers 1,000 tuples and whose first write fails", () => {
   const { acks, timeouts } = run((_nowMs, queued) => queued - (queued % 1000), { failedWrites: 1 });
   assert.ok(acks.length >= 50_000);
   assert.deepEqual([countSince(acks, 60_000), timeouts.length], [0, 0]);

@@ -7,7 +7,7 @@ import { bolt } from "../../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { createRecords, createSpout, idleFetchMs, Topic } from "./fake-topic.ts";
 
-/** Starts a topology that records its tuples. `ack` decides whether a tuple is acked, or neither acked nor failed. */
+/** Starts a topology that records its tuples. A tuple is acked if `ack` returns true, and otherwise stays pending. */
 async function begin(
   topic: Topic,
   tasks: number,

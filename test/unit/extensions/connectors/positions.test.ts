@@ -89,7 +89,7 @@ async function save(part: SavepointPart | undefined) {
   return { saved, refusal: content?.kind === "refused" ? content.why.en : "" };
 }
 
-it("acked ranges give the next run exactly what no run has acked", () => {
+it("a run that resumes from stored acked ranges emits exactly the records that no earlier run acked", () => {
   const all = listNumbers(12);
   const runs = fc.array(fc.record({ readTo: fc.nat(all.length), acks: fc.shuffledSubarray(all) }));
   fc.assert(
@@ -128,14 +128,14 @@ for (const source of ["file", "kafka"] as const)
       assert.deepEqual((await run({ from: saved })).acked, ["a0", "a10"]);
     });
 
-    it("refuses a savepoint with too many gaps, and loses none of them", async () => {
+    it("cannot go into a savepoint if too many records are unacked, but still replays them all", async () => {
       const { run } = await setUp(source, 2004);
       const fails = (value: string) => /[13579]$/.test(value);
       assert.match((await run({ fails })).refusal, /the first is (t-0@1|\/a\.log:3)$/);
       assert.equal((await run()).acked.filter(fails).length, 1002);
     });
 
-    it("starts over once in a new generation, and with an empty savepoint", async () => {
+    it("is reset once by a new state generation, and is also reset by an empty savepoint", async () => {
       const { run } = await setUp(source, 2);
       const conf = { [stateKeys.generation]: 7, [stateKeys.resetsOffsets]: true };
       const counts: number[] = [];
@@ -145,7 +145,7 @@ for (const source of ["file", "kafka"] as const)
   });
 
 describe("a KafkaSpout", () => {
-  it("keeps its group's offset in a new generation that the user has not asked for", async () => {
+  it("keeps its consumer group's offset in a new state generation, unless the user asked for a reset", async () => {
     const { topic, run } = await setUp("kafka", 3);
     topic.committed.set("t-0", 2);
     assert.deepEqual((await run({ conf: { [stateKeys.generation]: 7 } })).acked, ["a2"]);
@@ -158,7 +158,7 @@ describe("a KafkaSpout", () => {
     assert.deepEqual((await run()).acked, ["a0", "a1", "a2"]);
   });
 
-  it("keeps its later gaps when Kafka has deleted the first one", async () => {
+  it("still replays later unacked records after Kafka has deleted the first unacked record", async () => {
     const { topic, run } = await setUp("kafka", 9);
     await run({ fails: (value) => ["a1", "a6"].includes(value) });
     topic.firstOffset = 4;

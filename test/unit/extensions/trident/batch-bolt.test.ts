@@ -1,7 +1,4 @@
-/**
- * Tests how a task of Trident answers messages about a batch.
- * If a task dies in the middle of a batch, this must be noticed.
- */
+/** Tests how a Trident task acks and fails a batch's tuples, so that a task that dies mid-batch is detected. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { BatchBolt } from "../../../../src/extensions/trident/batch-bolt.ts";

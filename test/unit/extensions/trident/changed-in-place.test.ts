@@ -119,7 +119,7 @@ for (const [place, createFactory] of Object.entries(factories)) {
 }
 
 describe("a state in a database", () => {
-  it("gives a new worker the values that JSON cannot hold, and undoes a batch with them", async () => {
+  it("preserves non-JSON values for a new worker, and restores them when a batch is undone", async () => {
     const texts = new Map<string, string | undefined>();
     const database = {
       get: async (keys: readonly string[]) => keys.map((key) => texts.get(key)),
@@ -177,7 +177,7 @@ describe("a copy of a value", () => {
     assert.deepEqual(value, create());
   });
 
-  it("shares the objects that a copy would break", () => {
+  it("shares the objects that cannot be copied safely", () => {
     class Hidden {
       #count = 1;
       getCount(): number {

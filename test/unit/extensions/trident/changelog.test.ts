@@ -58,7 +58,9 @@ async function reopenTask(store: StateStore, partition: number, partitions: numb
   }
 }
 
-/** Some submits end before all their tasks have opened. */
+/**
+ * Reopens the state with a random number of tasks. It also simulates submits that stop before all tasks have opened.
+ */
 async function resubmit(store: StateStore, random: SeededRandom): Promise<State[]> {
   for (;;) {
     const partitions = 1 + random.below(4);
@@ -108,7 +110,7 @@ describe("a Trident state in changelogs", () => {
     ["a few keys change all the time", 40, 0],
     ["its worker restarts all the time", 2000, 0.5],
   ] as const) {
-    it(`stays within a few times its size when ${name}`, async () => {
+    it(`uses at most a few times the size of its data when ${name}`, async () => {
       const random = new SeededRandom(1);
       const store = createStore();
       const words = listWords(2000);
@@ -140,7 +142,7 @@ describe("a Trident state in changelogs", () => {
     assert.ok(store.readCharactersMax < store.storedCharacters / 2);
   });
 
-  it("is not written by a worker that was replaced, with the same number of tasks or another", async () => {
+  it("rejects writes from a replaced worker, whether or not the number of tasks has changed", async () => {
     for (const partitions of [2, 1]) {
       const store = createStore();
       const replaced = await openTask(store, partitions - 1, 2);
@@ -161,12 +163,12 @@ describe("a Trident state in changelogs", () => {
     for (const partition of [0, 1]) await commit(await openTask(store, partition, 2), 2, [["storm"]]);
   });
 
-  it("refuses a key that it has given to another task, when one task's state is divided, and loses nothing", async () => {
+  it("rejects a key that moved to another task when a single task's state was split, and loses nothing", async () => {
     const store = createStore();
     await commit(await openTask(store), 1, [["storm"]]);
     const other = 1 - choosePartition(["storm"], 2);
     await openTask(store, 1 - other, 2);
-    // The second start finds the import done, and the third one imports again.
+    // The second start reuses the imported state. Before the third, the task count changes, which forces a new import.
     for (const start of [1, 2, 3]) {
       if (start === 3) await openTask(store, 0, 3);
       const refusal = { code: "SL-TRIDENT-PARTITIONS", message: /written by 1 task,/ };
@@ -177,7 +179,7 @@ describe("a Trident state in changelogs", () => {
     assert.deepEqual(await single.multiGet([["storm"]]), [2]);
   });
 
-  it("refuses to load without one of its records", async () => {
+  it("refuses to load if a changelog record is missing", async () => {
     const store = createStore();
     await commit(await openTask(store), 1, [["storm"]]);
     await store.write(new Map([["counts/changelog/1/0/0", undefined]]));

@@ -1,6 +1,6 @@
 /**
- * Checks that a batch with many keys gives the same results in chunks as tuple by tuple,
- * and what each state does with it.
+ * Checks, for each kind of state, that a batch gives the same results whether its keys are sent in chunks (many keys in
+ * one tuple) or one per tuple.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

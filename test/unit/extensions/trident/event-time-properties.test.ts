@@ -29,8 +29,8 @@ function forAllInputs(
 }
 
 for (const kind of queryKinds) {
-  describe(`each batch yields the same rows as the model for ${kind}`, () => {
-    it("through replays with different tuples, partial commits, restarts and task count changes", () =>
+  describe(`an event-time query of kind ${kind}`, () => {
+    it("matches the model despite changed replays, partial commits, restarts and task count changes", () =>
       forAllInputs(kind, async (query, batches, random) => {
         const tasks = new EventTimeTasks(query, true);
         const drawTasks = () => (random.chance(0.02) ? 25 : 1 + random.below(4));
@@ -49,7 +49,7 @@ for (const kind of queryKinds) {
         assert.equal(tasks.losses.total, 0);
       }));
 
-    it("if nobody reads the late tuples, and each of those is counted once, across kills and other replays", () =>
+    it("matches the model without a late stream, and counts each late tuple once despite restarts and replays", () =>
       forAllInputs(kind, async (query, batches, random) => {
         const tasks = new EventTimeTasks(query, false);
         await tasks.start(1 + random.below(3));

@@ -138,7 +138,7 @@ describe("a local run in event time", () => {
     assert.deepEqual(rows.flat(), ["1", "12", "123", "1234", "2345", "3456", "456", "56", "6"]);
   });
 
-  describe("with its state in a database", () => {
+  describe("a window with its state in a database", () => {
     const run = (cluster: VirtualCluster, aggregator: CombinerAggregator<unknown>, field: string) => {
       const topology = new TridentTopology();
       const state = new DatabaseMapStateFactory("redis://db/0", "open");
@@ -158,7 +158,7 @@ describe("a local run in event time", () => {
       return assert.rejects(run(createCluster(), mean, "mean"), { code: "SL-STATEFUL-VALUE", message: /is a Mean/ });
     });
 
-    it("refuses the state of an aggregate with another name", async () => {
+    it("refuses a state that was written by an aggregate with a different name", async () => {
       const cluster = createCluster();
       await run(cluster, new Count(), "count");
       await assert.rejects(run(cluster, new Sum(), "sum"), { code: "SL-TRIDENT-JOURNAL" });
@@ -211,7 +211,7 @@ describe("windows over a Kafka source", () => {
   });
 });
 
-describe("an operation in event time refuses", () => {
+describe("an operation in event time", () => {
   const topology = new TridentTopology();
   const times = addTimes(topology, 1);
   const side = { stream: times, keyFields: [] };
@@ -227,7 +227,7 @@ describe("an operation in event time refuses", () => {
   for (const [name, windows] of Object.entries(wrongWindows))
     it(name, () => assert.throws(() => count(times, windows), { code: "SL-TRIDENT-WINDOW" }));
 
-  it("an unknown field, a reducer, an outer join, mismatched keys and a missing input", () => {
+  it("rejects an unknown field, a reducer, an outer join, mismatched keys and a missing input", () => {
     assert.throws(() => count(times, { ...tens, timeField: "tiem" }), { code: "SL-FIELD-UNKNOWN" });
     const reducer = { init: () => 0, reduce: () => 0 } as unknown as Count;
     const outer = { ...side, type: "outer" };
@@ -240,7 +240,7 @@ describe("an operation in event time refuses", () => {
       assert.throws(build, { code: "SL-TRIDENT-WINDOW" });
   });
 
-  it("a state that cannot undo a batch", () => {
+  it("rejects a state that cannot undo a batch", () => {
     for (const guarantee of ["transactional", "none"] as const) {
       const state = new DatabaseMapStateFactory("sqlite:/open.db", "open", guarantee);
       assert.throws(() => topology.persistentJoin([side, side], tens, state, ["left", "right"]), {

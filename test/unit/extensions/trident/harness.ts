@@ -12,7 +12,7 @@ import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
 export const quick = { "topology.trident.batch.emit.interval.millis": 1, "topology.workers": 2 };
 
-/** Returns the tuples of the stream that `make` makes, in any order. */
+/** Runs the stream that `make` builds, and returns its tuples in any order. */
 export async function collectOutput(
   make: (topology: TridentTopology) => Stream,
   conf = {},

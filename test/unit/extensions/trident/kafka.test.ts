@@ -95,7 +95,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     assert.match(JSON.stringify(running.report()), /"deleted-records":2\b/);
   });
 
-  it("counts the records that Kafka deletes between two batches, although none follows", async () => {
+  it("counts the records that Kafka deletes after a batch, even if no further records arrive", async () => {
     const topic = new Topic(createRecords([0], "a"));
     const { running, wait } = await startCount(topic);
     await wait();
@@ -151,12 +151,12 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     assert.deepEqual(sizes, [8, 8]);
   });
 
-  it("refuses batches without records", () => {
+  it("rejects a batch size of zero records", () => {
     assert.throws(() => new KafkaTridentSpoutOpaque({ ...source, maxPollRecords: 0 }), withCode("SL-KAFKA-CONFIG"));
   });
 });
 
-it("only an ordinary spout that feeds a state with a guarantee gets a warning", () => {
+it("a warning is given only when a non-Trident spout feeds a state that promises exactly-once updates", () => {
   const topology = new TridentTopology();
   const ordinary = new KafkaSpout({ ...source, groupId: "g" });
   for (const [name, spout, guarantee] of [

@@ -21,7 +21,8 @@ function streamKeys(topology: TridentTopology, name: string, batchSize = tuples.
 }
 
 /**
- * Returns the highest count of each row. `seen` has tuples that begin with a row's index or key, and end with a count.
+ * Returns the highest count for each row of `equalKeys`. `getRow` maps a tuple to its row, and the tuple's last value
+ * is the count.
  */
 function getCounts(seen: readonly Values[], getRow: (values: Values) => unknown): number[] {
   const counts = equalKeys.map(() => 0);
@@ -82,7 +83,7 @@ describe("keys that are equal by value", () => {
   const aggregators = { combiner: new Count(), reducer: { init: () => 0, reduce: (count: number) => count + 1 } };
   for (const [place, createFactory] of Object.entries(factories)) {
     for (const [kind, aggregator] of Object.entries(aggregators)) {
-      it(`share a value of a ${kind} in ${place}`, async () => {
+      it(`are aggregated together by a ${kind} in ${place}`, async () => {
         const count = (topology: TridentTopology) =>
           streamKeys(topology, "row", 5)
             .groupBy(["key"])

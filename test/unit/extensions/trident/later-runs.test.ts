@@ -56,7 +56,7 @@ for (const Factory of [ChangelogMapStateFactory, DatabaseMapStateFactory]) {
       await assert.rejects(commitBatches(await open(database, null), [1]), { code: "SL-TRIDENT-EARLIER-RUN" });
     });
 
-    it("only fails the batch on a cluster, and within one local run", async () => {
+    it("fails just the batch, not the run, on a cluster or within the same local run", async () => {
       const database = new MemoryStore();
       const state = await open(database, null);
       await commitBatches(state, [1, 2, 3]);
@@ -111,7 +111,7 @@ it("counts a replay once in rows if the tasks restart during their first commit 
 });
 
 describe("windows in a changelog", () => {
-  it("continue in their own tasks after the number of tasks has changed", async () => {
+  it("stay with their original tasks after the number of tasks has changed", async () => {
     const database = new MemoryStore();
     const factory = new ChangelogMapStateFactory<WindowContents>(address, "windows");
     const windows: unknown[] = [];

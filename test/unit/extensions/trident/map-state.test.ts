@@ -99,7 +99,7 @@ describe("an opaque state", () => {
     assert.deepEqual(getValues(shelf), {});
   });
 
-  it("removes a key whose update returns undefined, and restores it for a replay that leaves it alone", async () => {
+  it("removes a key whose update returns undefined, and restores it if the replay omits that key", async () => {
     const { shelf, open } = createFixture("opaque");
     const state = await open();
     await add(state, 1, { a: 1, b: 1 });

@@ -157,7 +157,7 @@ describe("aggregations", () => {
     ]);
   });
 
-  it("with a reducer yield one result for each batch, across all partitions", async () => {
+  it("yield one result per batch across all partitions when they use a reducer", async () => {
     const longest = {
       init: () => "",
       reduce: (best: string, tuple: TridentTuple) =>

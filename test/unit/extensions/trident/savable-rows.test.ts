@@ -5,7 +5,7 @@ import { SavableRows } from "../../../../src/extensions/trident/state/savable-ro
 import type { Timers } from "../../../../src/runtime/index.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 
-it("replaces the large transaction records before it touches a row, and yields after each page", async () => {
+it("a restore replaces the large transaction records before any row, and yields after each page of rows", async () => {
   const store = new MemoryStore();
   await store.write(
     new Map([

@@ -59,7 +59,7 @@ describe("the cache of a Trident state in a database", () => {
     assert.deepEqual(await read(listKeys(1, droppedAtOnce + 2)), listKeys(2, droppedAtOnce + 2));
   });
 
-  it("returns a cached value that the same read evicts", async () => {
+  it("returns a cached value even if the same read evicts it", async () => {
     const read = await openState();
     await read(listKeys(0, rememberedMax - 1));
     const others = listKeys(rememberedMax, 2 * rememberedMax - 2);
@@ -96,7 +96,7 @@ describe("the cache of a Trident state in a database", () => {
   });
 });
 
-describe("several tasks on the rows of one Trident state", () => {
+describe("several tasks that share the database rows of one Trident state", () => {
   async function openTask(
     database: MemoryStore,
     use: StateUse,
@@ -121,7 +121,7 @@ describe("several tasks on the rows of one Trident state", () => {
     await state.commit(txid);
   }
 
-  it("do not let a replaced worker write, with the same number of tasks or another", async () => {
+  it("reject writes from a replaced worker, whether or not the number of tasks has changed", async () => {
     for (const replacedIndex of [0, 1]) {
       const database = new MemoryStore();
       const replaced = await openTask(database, "results", replacedIndex, replacedIndex === 0 ? [1] : [1, 2]);

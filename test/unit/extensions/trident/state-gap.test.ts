@@ -5,7 +5,7 @@ import { type CommitRecord, KeyedMapState } from "../../../../src/extensions/tri
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 import { createBatchSpout, quick } from "./harness.ts";
 
-/** Returns what is reported when a state that has `lastTxid` gets `txid`. */
+/** Returns the errors reported when a state whose last transaction is `lastTxid` receives transaction `txid`. */
 async function listGaps(lastTxid: number | null, txid: number): Promise<string[]> {
   const notes: CommitRecord<number>[] =
     lastTxid === null ? [] : [{ txid: lastTxid, partition: 0, partitions: 1, checksum: 0, before: [] }];

@@ -29,7 +29,7 @@ describe("a query of a state that the same batch writes", () => {
   });
 });
 
-describe("a task without tuples of a batch", () => {
+describe("a task that receives no tuples in a batch", () => {
   it("calls neither its state nor its updater", async () => {
     const calls: string[] = [];
     const state = {

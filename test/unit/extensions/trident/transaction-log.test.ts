@@ -5,7 +5,7 @@ import { noPlan } from "../../../../src/extensions/trident/batch-plan.ts";
 import { TransactionLog } from "../../../../src/extensions/trident/transaction-log.ts";
 
 describe("the coordinator's transaction log", () => {
-  it("continues from a record without plans, and keeps only the last committed transaction", () => {
+  it("loads a record that has no batch plans, and keeps only the last committed transaction", () => {
     const log = new TransactionLog();
     log.load({ currtx: 5, attempts: { 5: 1 }, metadata: { 4: { s: 40 }, 5: { s: 50 } }, by: "a" });
     assert.equal(log.getPlan(5), noPlan);

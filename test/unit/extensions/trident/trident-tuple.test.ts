@@ -4,7 +4,7 @@ import { it } from "node:test";
 import { TridentTuple } from "../../../../src/extensions/trident/trident-tuple.ts";
 import { Fields } from "../../../../src/storm/topology/index.ts";
 
-it("select takes Fields, or a list of names as declare does", () => {
+it("`select` accepts a Fields object or a list of names, as `declare` does", () => {
   const tuple = new TridentTuple(["tea", 3], new Fields("word", "count"));
   assert.deepEqual(tuple.select(new Fields("count", "word")), [3, "tea"]);
   assert.deepEqual(tuple.select(["count", "word"]), [3, "tea"]);

@@ -62,7 +62,7 @@ describe("a Kafka partition", () => {
     assert.deepEqual(await send(2, [], [4]), ["late 4"]);
   });
 
-  it("is waited for again after a pause of the whole stream", async () => {
+  it("holds back the watermark again when the whole stream resumes after a pause", async () => {
     const { send } = await startWindows();
     assert.deepEqual(await send(70, [5], [1]), []);
     assert.deepEqual(await send(20, [105]), []);
@@ -87,7 +87,7 @@ describe("a Kafka partition", () => {
     assert.deepEqual(await send(2, [], [2, 15]), ["0: 3"]);
   });
 
-  it("does not become idle behind an open transaction", async () => {
+  it("does not become idle while an open transaction blocks its records", async () => {
     const { topic, send } = await startWindows({ isolationLevel: "read_committed" });
     topic.stableOffset = 2;
     assert.deepEqual(await send(70, [5, 105], [1, 2, 3, 15]), []);
@@ -144,7 +144,7 @@ for (const query of [
     assert.deepEqual(await tasks.run(4, toEvents(50)), ['["late",50]']);
   });
 
-describe("user-defined live sources close their windows", () => {
+describe("user-defined live sources", () => {
   const createSpout = (more = {}): IOpaquePartitionedTridentSpout<null> => ({
     componentKind: "opaque-partitioned-trident-spout",
     getOutputFields: () => ["shard", "time"],
@@ -169,7 +169,7 @@ describe("user-defined live sources close their windows", () => {
     return rows;
   };
 
-  it("if they are merged", async () => {
+  it("close their windows when they are merged", async () => {
     const spout: ITridentSpout<null> = {
       componentKind: "trident-spout",
       guarantee: "transactional",
@@ -183,7 +183,7 @@ describe("user-defined live sources close their windows", () => {
     );
   });
 
-  it("beside a partition that is filtered out, only if it has no backlog", async () => {
+  it("close their windows despite a fully filtered partition, unless that partition has a backlog", async () => {
     for (const hasBacklog of [false, true]) {
       const spout = createSpout({ hasBacklog: (shard: string) => hasBacklog && shard === "b" });
       const addTimes = (topology: TridentTopology) =>

@@ -61,7 +61,7 @@ async function commitBatch(state: WindowState, window: TridentWindow, attempt: A
   return windows.map((each) => each.flat());
 }
 
-/** Returns all windows of the batches, from the definition. */
+/** Computes the expected windows of the batches directly from the window's length and slide. */
 function listWindows({ length, slide }: TridentWindow, batches: readonly Attempt[]): number[][] {
   const windows: number[][] = [];
   if (typeof length === "number" && typeof slide === "number") {
@@ -86,7 +86,7 @@ const anyWindow = fc
 const anyAttempt = fc.record({ size: fc.nat(5), pauseMs: fc.oneof(fc.nat(3), fc.nat(30)), isRestart: fc.boolean() });
 const anyBatches = fc.array(fc.array(anyAttempt, { minLength: 1, maxLength: 3 }), { maxLength: 30, size: "max" });
 
-/** Commits each attempt, and compares the windows of those that count with the definition. */
+/** Commits every attempt, and compares the windows from each batch's final attempt with `listWindows`. */
 async function checkRun(
   open: () => Promise<WindowState> | WindowState,
   guarantee: Guarantee,
@@ -120,7 +120,7 @@ describe("the windows of a Trident stream", () => {
         const shelf = new Shelf();
         await checkRun(() => shelf.open(guarantee), guarantee, window, batches);
         await commitBatch(await shelf.open(guarantee), window, { txid: batches.length + 2, numbers: [] });
-        // Each remaining part must contain a tuple of the next count-based window.
+        // Each stored batch that remains must contain a tuple of the next count-based window.
         const partsMax = typeof window.length === "number" ? window.length - 1 : 0;
         assert.ok(shelf.texts.size <= 1 + partsMax, [...shelf.texts].join("\n"));
       });
@@ -136,7 +136,7 @@ describe("the windows of a Trident stream", () => {
     await fc.assert(property);
   });
 
-  it("are undone by their own tasks after the number of tasks has changed", async () => {
+  it("are rolled back for a replay by their original tasks, even after the number of tasks has changed", async () => {
     const shelf = new Shelf();
     const window = { length: 2, slide: 2 };
     for (const task of [0, 1, 2]) {
@@ -153,7 +153,7 @@ describe("the windows of a Trident stream", () => {
     }
   });
 
-  it("fail the batch if a part has vanished", async () => {
+  it("fail the batch if some of their stored tuples are missing", async () => {
     const shelf = new Shelf();
     const window = { length: 2, slide: 2 };
     await commitBatch(await shelf.open(), window, { txid: 1, numbers: [1] });
@@ -162,7 +162,7 @@ describe("the windows of a Trident stream", () => {
   });
 });
 
-describe("the cost of a batch", () => {
+describe("a batch", () => {
   /** Returns the averages of 400 batches with 50 tuples each. */
   async function measure(window: TridentWindow): Promise<{ bytes: number; keysRead: number }> {
     const shelf = new Shelf();
@@ -175,7 +175,7 @@ describe("the cost of a batch", () => {
     return { bytes: shelf.bytesWritten / 400, keysRead: shelf.keysRead / 400 };
   }
 
-  it("in bytes written does not grow with the window's length", async () => {
+  it("does not write more bytes when the window is longer", async () => {
     const shapes: ((length: number) => TridentWindow)[] = [
       (length) => ({ length, slide: 50 }),
       (length) => ({ length, slide: length }),
@@ -188,7 +188,7 @@ describe("the cost of a batch", () => {
     }
   });
 
-  it("in keys read is small while no window ends", async () => {
+  it("reads few keys unless a window ends", async () => {
     assert.equal((await measure({ length: 100_000, slide: 100_000 })).keysRead, 2);
   });
 });

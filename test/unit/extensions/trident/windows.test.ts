@@ -21,7 +21,7 @@ const ten = () => createBatchSpout(["n"], [[1], [2], [3]], [[4], [5], [6]], [[7]
 const store = () => new MemoryMapStateFactory<WindowContents>("windows");
 
 describe("windows of a Trident stream", () => {
-  it("by count span batch boundaries", async () => {
+  it("span batch boundaries if they are count-based", async () => {
     const computeSums = async (length: number, slide: number) => {
       const made = await collectOutput((topology) =>
         topology.newStream<"n">("n", ten()).slidingWindow({ length, slide }, store(), ["n"], new Sum(), ["sum"]),
@@ -41,7 +41,7 @@ describe("windows of a Trident stream", () => {
     }
   });
 
-  it("belong to each partition, also in a shared database", async () => {
+  it("are separate for each partition, even in a shared database", async () => {
     const join = { init: () => "", reduce: (text: string, tuple: TridentTuple) => text + tuple.getString(0) };
     for (const factory of [store(), new DatabaseMapStateFactory<WindowContents>("sqlite:/windows.db", "windows")]) {
       const made = await collectOutput((topology) =>
@@ -56,7 +56,7 @@ describe("windows of a Trident stream", () => {
   });
 });
 
-describe("windows by time of a Trident stream", () => {
+describe("time-based windows of a Trident stream", () => {
   /** Submits a topology that sums its windows. It does not wait for the end, so it runs as on a cluster. */
   async function submitSums(make: (topology: TridentTopology) => Stream) {
     const cluster = new VirtualCluster();

@@ -1,7 +1,4 @@
-/**
- * Tests the limits of an HTTP server for connections and unfinished requests.
- * A client that only holds them must not keep others out.
- */
+/** Tests an HTTP server's limits on connections and unfinished requests. A stalled client must not lock others out. */
 
 import assert from "node:assert/strict";
 import { it } from "node:test";

@@ -275,7 +275,7 @@ describe("a handler", () => {
     assert.equal(await harness.finish(answered, "the other"), "here");
     await harness.finish(stays.close(), "the other leaves");
     await harness.waitUntil(() => server.connectionCount === 0, "nobody is left");
-    // A connection stays open after a call on it was answered.
+    // `stays` itself is not listed, because that call was answered before its connection closed.
     assert.deepEqual(gone, ["leaves", "the connection of leaves", "leaves again", "the connection of stays"]);
   });
 

@@ -13,7 +13,7 @@ const serverHost = "server";
 type Served<M extends Methods> = Omit<ServeOptions<M>, "runtime" | "port">;
 type Connected<M extends Methods> = Omit<ConnectOptions<M>, "runtime" | "port" | "host" | "service">;
 
-/** A connection that the test writes to byte by byte, with the received frames. */
+/** A raw connection on which the test writes arbitrary bytes, and the frames received on it. */
 export interface RawLine {
   readonly socket: Socket;
   readonly received: Buffer;

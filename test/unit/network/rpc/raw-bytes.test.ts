@@ -1,4 +1,4 @@
-/** Tests other clients byte by byte: old headers, one sequence id for all calls, and messages that no client sends. */
+/** Tests Thrift with hand-written bytes: old headers, one sequence id for all calls, and malformed messages. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {

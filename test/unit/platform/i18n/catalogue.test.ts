@@ -21,7 +21,7 @@ describe("a template", () => {
     assert.equal(createTranslator(texts, "zh")("slots", { count: 1, host: "a" }), "a 的 1 个 slot");
   });
 
-  it("keeps the braces of code and of values", () => {
+  it("leaves braces in code samples and in substituted values unchanged", () => {
     assert.equal(t("code"), "write { a: 1 }");
     assert.equal(t("awaited", { name: "{name} $&" }), "waits for {name} $&");
   });

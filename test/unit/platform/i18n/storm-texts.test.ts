@@ -5,7 +5,7 @@ import { describeScheduling, describeUptime, describeWindow } from "../../../../
 describe("the texts for Storm's responses", () => {
   const detail = { en: "Placed", zh: "已放好", lacksSlots: false, isWithheld: false };
 
-  it("derive a scheduling status from its detail, regardless of its English wording", () => {
+  it("derive a scheduling status from its structured detail, regardless of its English wording", () => {
     assert.deepEqual(describeScheduling("Placed", detail), { en: "Placed", zh: "已放好" });
   });
 
@@ -16,7 +16,7 @@ describe("the texts for Storm's responses", () => {
     });
   });
 
-  it("translate only the usual status of Apache's nimbus", () => {
+  it("translate Apache nimbus's 'Fully Scheduled', and leave its other statuses unchanged", () => {
     assert.deepEqual(
       ["Fully Scheduled", "No room", null].map((status) => describeScheduling(status, undefined).zh),
       ["已全部调度", "No room", ""],

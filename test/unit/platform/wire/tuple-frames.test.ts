@@ -1,4 +1,4 @@
-/** Tests the layout of a frame: golden bytes, order and ids. Hostile bytes can only cause one clear error. */
+/** Tests the layout of a tuple frame: golden bytes, order and ids. Malformed input may only throw SL-TUPLE-FRAME. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -35,7 +35,7 @@ function decodeRows(frame: Uint8Array): Row[] {
   return rows;
 }
 
-/** Returns a frame with one tuple, whose only value has these bytes, in hexadecimal. */
+/** Returns a frame with one single-value tuple. `hex` is the encoded value in hexadecimal. */
 function encodeFrameWithValue(hex: string): Uint8Array {
   const head = encodeFrame([[1, 1, 0, 0, 0, 0, 0, null, [0]]]).subarray(0, -1);
   return Buffer.concat([head, Buffer.from(hex.replaceAll(" ", ""), "hex")]);
@@ -102,7 +102,7 @@ test("a frame can be read at any offset of a larger buffer", () => {
   assert.deepEqual(decodeRows(larger.subarray(3, 3 + frame.length)), goldenRows);
 });
 
-test("an untracked tuple uses no bytes for ids, and a repeated route none for the route", () => {
+test("a frame omits the ids of an untracked tuple, and a route that repeats the previous one", () => {
   const first: Row = [8, 4, 1, 0, 0, 0, 0, null, [1]];
   const tracked: Row = [8, 4, 1, 1, 2, 3, 4, null, [1]];
   const one = encodeFrame([first]).length;

@@ -1,6 +1,6 @@
 /**
- * Checks that values keep their type and content between workers.
- * A value that cannot be sent is refused with its name and place.
+ * Checks that values keep their type and content between workers. A value that cannot be sent is rejected with an error
+ * that gives its type and path.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";

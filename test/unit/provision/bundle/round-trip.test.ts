@@ -93,7 +93,7 @@ describe("bundle export and import", () => {
     }
   });
 
-  it("include no Node for a system that npm has none for, because the start script then uses the machine's Node", async () => {
+  it("omit Node if npm has no build for the system, so that the start script uses the machine's own Node", async () => {
     await using test = await setUp();
     const exported = await exportBundle(test.context, { ...test.installation, system: "linux-riscv64" }, test.options);
     assert.equal(exported.files, Object.keys(installed).length);
@@ -116,7 +116,7 @@ describe("bundle export and import", () => {
     await assert.rejects(again, { code: "SL-BUNDLE-DAMAGED" });
   });
 
-  it("carry the single executable as storm-lab, which imports without a folder for the program", async () => {
+  it("carry the single executable under the name storm-lab, and can import without a target folder", async () => {
     await using test = await setUp();
     const { directory, context, options } = test;
     const installation = { ...test.installation, singleFile: directory.join("package/bin/storm-lab.mjs") };

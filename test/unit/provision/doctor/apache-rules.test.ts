@@ -1,6 +1,6 @@
 /**
- * Checks the verdict and the causes for usual files.
- * test/interop/provision/doctor compares the rules with Apache's parsers.
+ * Tests the doctor's validation of typical zoo.cfg and storm.yaml files. test/interop/provision/doctor compares the
+ * rules with Apache's parsers.
  */
 
 import assert from "node:assert/strict";

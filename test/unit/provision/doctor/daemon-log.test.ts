@@ -67,7 +67,7 @@ describe("worker exits in a supervisor's log", () => {
     );
   });
 
-  it("count as over after a minute without an exit, or later if they were far apart", () => {
+  it("are considered to have stopped after a quiet minute, or longer if the exits were far apart", () => {
     const haveStopped = (exitSecs: number[], nowSecs: number) =>
       haveExitsStopped(
         exitSecs.map((secs) => ({ atMs: secs * 1000 })),

@@ -39,7 +39,7 @@ type OfFiles = Extract<
 /** Codes about components that the doctor talks with. Other tests check them. */
 type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
 
-/** Codes of the diagnosis that all views share. Its own tests check them, apart from what the doctor adds. */
+/** Codes from the shared health diagnosis, which has its own tests. Codes that the doctor adds to are excluded. */
 type Shared = Exclude<Problem["code"], `SL-DOCTOR-${"STOPPED" | "PAUSED" | `ZK-${string}`}`>;
 
 const { machine, createServerFacts, createYamlFacts } = good;
@@ -256,7 +256,7 @@ describe("the doctor", () => {
     );
   });
 
-  it("names a host by its own name, which may be that of another node", () => {
+  it("uses a host's real name, even if another node has that name", () => {
     const replaced = { ...good.createHostFacts("node2", { release: "2.6.32" }), host: "node3" };
     assert.deepEqual(
       checkHosts([replaced], program).findings.map((finding) => localizeFinding(finding, "en").what),

@@ -33,7 +33,7 @@ const emit = (fields: object) => formatMessage({ command: "emit", tuple: ["a"], 
 const goodBolt: Script = {
   respond: ({ stream }) => (stream === "__heartbeat" ? sync : emit({ anchors: ["1"] }) + ack),
 };
-/** This spout does not know tuples. */
+/** A correct spout. It exits with code 1 if it is sent a tuple, as a bolt would be. */
 const goodSpout: Script = {
   respond: ({ command }) => {
     if (command === undefined) return 1;

@@ -26,7 +26,7 @@ describe("the conf of a topology that goes to another cluster", () => {
     assert.deepEqual(restoreSubmittedConf({ ...cluster, ...own }, cluster, base), { ...own, "topology.workers": 3 });
   });
 
-  it("keeps a number of ackers that is not one for each worker", () => {
+  it("keeps the number of ackers if it differs from the default of one per worker", () => {
     const rebalanced = { ...base, component_executors: new Map([["__acker", 1]]) };
     assert.equal(restoreSubmittedConf({}, cluster, rebalanced)["topology.acker.executors"], 1);
   });

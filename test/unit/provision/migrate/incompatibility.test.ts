@@ -1,4 +1,4 @@
-/** Checks what `migrate storm-lab` finds while Apache Storm still runs a topology. */
+/** Tests the incompatibilities that `migrate storm-lab` detects while the topology is still running on Apache Storm. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { findIncompatibility } from "../../../../provision/migrate/incompatibility.ts";
@@ -12,7 +12,7 @@ async function findLack(conf: Conf, storm: Conf = {}, to = "storm-lab"): Promise
   const builder = new TopologyBuilder();
   builder.setSpout("spout", spout({ declares: ["word"], nextTuple: () => {} }));
   builder.setBolt("bolt", basicBolt({ execute: () => {} })).fieldsGrouping("spout", ["word"]);
-  // Apache Storm has this form, with a direct grouping.
+  // This is the form in which the topology runs on Apache Storm: the fields grouping becomes a direct grouping.
   const topology = topologyToThrift(toSubprocessDescription(builder.createTopology().description), "topology.js");
   const lack = await findIncompatibility(
     { to, desiredLayout: { spec: { storm } } } as Migration,
@@ -21,7 +21,7 @@ async function findLack(conf: Conf, storm: Conf = {}, to = "storm-lab"): Promise
   return lack === null ? null : `${lack.code} ${lack.message}`;
 }
 
-it("a key that storm-lab refuses stops a migration to storm-lab only", async () => {
+it("a conf key that storm-lab rejects blocks a migration to storm-lab, but not to Apache Storm", async () => {
   const conf = { "topology.spread.components": ["spout"] };
   assert.match(`${await findLack(conf)}`, /^SL-CONF-REFUSED .*topology\.spread\.components/);
   assert.equal(await findLack(conf, {}, "apache-storm"), null);

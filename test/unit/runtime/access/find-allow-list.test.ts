@@ -4,7 +4,7 @@ import { it } from "node:test";
 import { findAllowList } from "../../../../src/runtime/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
-it("binds the daemons of a cluster to its allow list, even while that file is missing", async () => {
+it("a cluster's daemons use the path of its allow list, even while that file is missing", async () => {
   await using folder = await createTemporaryDirectory();
   const files = [folder.join("node1/conf/storm.yaml"), folder.join("zk-cluster/8001/conf/zoo.cfg")];
   await writeFile(folder.join("start-all.sh"), "");

@@ -133,7 +133,7 @@ describe("a listener with an allow list", () => {
     assert.equal(strangers.filter(({ isClosed }) => !isClosed).length, 0);
   });
 
-  it("gives a closed listener no connection that has waited for a lookup", async () => {
+  it("does not deliver a connection if the listener closed during its name lookup", async () => {
     const { listener, open, advance } = await createMachine([]);
     const client = open("10.0.0.2");
     void listener.close();
@@ -141,7 +141,7 @@ describe("a listener with an allow list", () => {
     assert.deepEqual([client.isAccepted(), client.isClosed], [false, true]);
   });
 
-  it("explains a refusal when the request is long enough, and closes on a silent client", async () => {
+  it("explains a refusal once enough of the request has arrived, and disconnects a silent client", async () => {
     const explainRefusal: ListenOptions["explainRefusal"] = (request, refusal) =>
       request.length < 4 ? null : Buffer.from(describeRefusal(refusal).en);
     const { open, advance } = await createMachine([], { service: "nimbus", explainRefusal });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { type NimbusClient, parseAcl, writeBlob } from "../../../../src/storm/client/index.ts";
 
-it("reads the access lists that storm blobstore takes, and no others", () => {
+it("exactly the ACL syntax of `storm blobstore` is accepted", () => {
   assert.deepEqual(parseAcl("u:alice:rwa,o::r--,bob:w,a"), [
     { type: "USER", name: "alice", access: 7 },
     { type: "OTHER", access: 1 },

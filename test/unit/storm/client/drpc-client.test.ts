@@ -23,7 +23,7 @@ class Harness {
     return process;
   }
 
-  /** Answers every call of the server with its name. */
+  /** Responds to every call on this server with the server's host name. */
   async serveWith(host: string): Promise<void> {
     const { runtime } = this.world.start({ host: `topology-of-${host}` });
     const service = DistributedRPCInvocations;

@@ -9,7 +9,7 @@ import { LinearDRPCTopologyBuilder } from "../../../../src/storm/drpc/topology/i
 import { BaseBasicBolt, ComponentNames, type OutputFieldsDeclarer } from "../../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
 
-/** Lab 6's reach in base64, as Storm 2.8.3 serializes it. It has two basic bolts and two batch bolts. */
+/** The reach topology of lab 6, serialized by Storm 2.8.3, in base64. It has two basic bolts and two batch bolts. */
 const recorded = readFileSync(new URL("java-reach-topology.txt", import.meta.url), "utf8");
 const inJava = StormTopology.decode(gunzipSync(Buffer.from(recorded, "base64")));
 

@@ -25,7 +25,7 @@ export class Nimbuses {
     this.leader = leader;
   }
 
-  /** Starts a nimbus. A call that changes something fails without effect on a host that does not lead. */
+  /** Starts a nimbus. Unless it is the leader, it rejects calls that would change anything. */
   async start(host: string, handlers: (host: string) => NimbusHandlers = () => ({})): Promise<void> {
     const { runtime, pid } = this.world.start({ host });
     this.#pids.set(host, pid);

@@ -1,5 +1,5 @@
 /**
- * Reads what Apache Storm 3 writes. The bytes are made by hand, after its storm.thrift: zstd, and a time of 64 bits.
+ * Tests reading Apache Storm 3's data, which uses zstd and 64-bit times. The bytes are hand-made from its storm.thrift.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -24,7 +24,7 @@ describe("a DRPC call", () => {
     await harness.finish(topology.result({ id: request.request_id, result: "late" }), "a second result");
   });
 
-  it("without arguments gets empty arguments, and may have an empty result", async () => {
+  it("may omit its arguments, and may have an empty result", async () => {
     const harness = new Harness();
     await harness.serve();
     const { calls: client } = await harness.connectClient();

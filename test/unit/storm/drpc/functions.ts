@@ -88,7 +88,10 @@ export function buildExclamation(): LinearDRPCTopologyBuilder {
   return builder;
 }
 
-/** Counts the different words of the arguments with four tasks, and with one of three tasks that sums up. */
+/**
+ * Builds a function that counts the distinct words in its argument. Four tasks deduplicate the words, and one task per
+ * request adds up their counts.
+ */
 export function buildUniqueWords(): LinearDRPCTopologyBuilder {
   const builder = new LinearDRPCTopologyBuilder("unique-words");
   builder.addBolt(new SplitBolt(), 2).shuffleGrouping();
@@ -97,7 +100,10 @@ export function buildUniqueWords(): LinearDRPCTopologyBuilder {
   return builder;
 }
 
-/** Sorts the different words of the arguments with four tasks, and with one of three tasks that joins them. */
+/**
+ * Builds a function that sorts the distinct words in its argument. Four tasks collect the words, and one task per
+ * request merges their lists.
+ */
 export function buildSortedWords(): LinearDRPCTopologyBuilder {
   const builder = new LinearDRPCTopologyBuilder("sorted-words");
   builder.addBolt(new SplitBolt(), 2).shuffleGrouping();

@@ -37,7 +37,7 @@ async function connect(harness: Harness): Promise<Line> {
   };
 }
 
-/** Answers calls of f with their arguments and a mark. Calls that begin with "fail" fail. */
+/** Serves the function `f`, which returns its argument with "!" appended. It fails arguments that begin with "fail". */
 async function serveCalls(harness: Harness): Promise<void> {
   const { calls } = await harness.connectTopology();
   const loop = async (): Promise<void> => {
@@ -125,7 +125,7 @@ describe("a DRPC call over HTTP", () => {
     const stays = await connect(harness);
     const talks = await connect(harness);
     goes.send("GET /drpc/f/goes HTTP/1.1\r\n\r\n");
-    // More bytes follow the first call than the server reads while that call waits.
+    // Pipeline more requests than the server will buffer while the first call is pending.
     talks.send("GET /drpc/f/talks HTTP/1.1\r\n\r\n".repeat(9000));
     stays.send("GET /drpc/f/stays HTTP/1.1\r\n\r\n");
     await harness.settle();

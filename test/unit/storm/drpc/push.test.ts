@@ -84,7 +84,7 @@ describe("a topology that polls a DRPC server", () => {
     assert.deepEqual(await harness.finish(Promise.all(ends), "calls"), ["a", "b", "c"]);
   });
 
-  it("fails a call when it is the third to disconnect while holding it", async () => {
+  it("makes a call fail once three spouts have disconnected while holding that call", async () => {
     const harness = new Harness();
     await harness.serve();
     const { calls: client } = await harness.connectClient();
@@ -115,7 +115,7 @@ describe("a topology that polls a DRPC server", () => {
     assert.deepEqual(again, []);
   });
 
-  it("with Storm's fetchRequest keeps its calls when its connection closes", async () => {
+  it("does not have its calls requeued on disconnect if it uses Storm's fetchRequest", async () => {
     const harness = new Harness();
     await harness.serve();
     const { calls: client } = await harness.connectClient();

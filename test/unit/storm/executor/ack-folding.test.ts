@@ -54,7 +54,7 @@ function listAllAcks(options: TreeOptions): Array<readonly [number, string]> {
 const byTask = (a: readonly [number, string], b: readonly [number, string]) => a[0] - b[0];
 
 describe("the XOR values that workers send to the ackers", () => {
-  it("complete every root exactly once when all tuples are acked, folded or not, in any order", () => {
+  it("complete every root exactly once when all tuples are acked, merged or not, in any order", () => {
     fc.assert(
       fc.property(trees, (options) => {
         const grown = new AckTrees(options);
@@ -83,7 +83,7 @@ describe("the XOR values that workers send to the ackers", () => {
     );
   });
 
-  it("need fewer messages when folded, and complete the same roots", () => {
+  it("need fewer messages when merged, and complete the same roots", () => {
     const options = { seed: 3, workers: 1, roots: 2, emits: 30 };
     const folded = new AckTrees({ ...options, folding: true });
     folded.runUntil(0);

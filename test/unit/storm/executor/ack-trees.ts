@@ -113,7 +113,7 @@ export class AckTrees {
     return this.#held.length;
   }
 
-  /** The roots of the open tuple, if exactly one is left. */
+  /** The root ids of the last unacked tuple, if exactly one is left. */
   get lastRoots(): string[] {
     return this.#held.flatMap(({ tuple }) => [...tuple.getMessageId().keys()]);
   }

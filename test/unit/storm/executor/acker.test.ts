@@ -92,7 +92,7 @@ describe("the acker's ledger", () => {
     assert.deepEqual(bench.notified, [[spoutTask, ackAck, [1, 2, 0]]]);
   });
 
-  it("acks a root that went to no task, or was processed within one turn: an init of 0", () => {
+  it("acks a root at once on an init of 0, which means that no tuple of its tree is pending", () => {
     const bench = new Bench();
     bench.send(ackInit, 1, 2, 0, 0, spoutTask);
     assert.deepEqual(bench.notified, [[spoutTask, ackAck, [1, 2, 0]]]);
@@ -186,7 +186,7 @@ describe("the acker's timeouts", () => {
   });
 });
 
-describe("the acker as the student's part in lab 15", () => {
+describe("the real acker, run in place of the student's acker in lab 15", () => {
   const part = partTable.find(({ lab }) => lab === "acker") ?? assert.fail("there is such a part");
   const streams: Readonly<Record<string, string>> = { init: ackInit, ack: ackAck, fail: ackFail, tick: tickStream };
   const benches = new WeakMap<object, Bench>();

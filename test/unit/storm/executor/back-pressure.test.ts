@@ -47,7 +47,7 @@ describe("an executor's queue", () => {
     assert.equal(queue.size, 0);
   });
 
-  it("of capacity 1 is full with one tuple and drained with none", () => {
+  it("is full with one tuple and drained with none if its capacity is 1", () => {
     const { queue, events } = createQueue(1);
     queue.push(tuple(1));
     queue.shift();
@@ -108,8 +108,8 @@ describe("back-pressure", () => {
         most = Math.max(most, counts.made * 3 - counts.done);
       }
       assert.ok(counts.done > 1500, `the slow bolt got its time: ${counts.done}`);
-      // There are two queues of 100, and the first one counts three times. Add the emits of one step, and the tuples
-      // between workers.
+      // Both queues hold 100 tuples, and each tuple in the first queue fans out into three. The bound also allows for
+      // the emits of one step, and for tuples in transit between workers.
       const bound = 3 * (100 + 32) + 100 + 3 * 100 + (workers === 1 ? 0 : 3 * 40_000);
       assert.ok(most <= bound, `${most} tuples between spout and slow bolt`);
       await cluster.finish(running.kill(), "killed");
@@ -127,7 +127,7 @@ describe("back-pressure", () => {
     await cluster.world.run({ forMs: 2000 });
     const madeAtTwo = counts.made;
     await cluster.world.run({ forMs: 2000 });
-    // The bolt takes two seconds for its tuples, one in a millisecond. The spout may run ahead only for short times.
+    // The bolt handles about 2,000 tuples in two seconds, and the spout must not get far ahead of it.
     assert.ok(counts.made - madeAtTwo < 4000, `${counts.made - madeAtTwo} tuples in two seconds`);
     assert.ok(counts.done > 3000);
     await cluster.finish(running.kill(), "killed");

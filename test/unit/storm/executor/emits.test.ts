@@ -65,7 +65,7 @@ async function assertRejected(topology: StormTopology, code: string, message: Re
 /** Any value that a user may pass in JavaScript. */
 const asValues = (value: unknown) => value as readonly unknown[];
 
-describe("emit refuses", () => {
+describe("an invalid emit", () => {
   const wrongValues: ReadonlyArray<readonly [what: string, values: unknown, message: RegExp]> = [
     ["undefined", undefined, /given undefined instead of a list/],
     ["null", null, /instead of a list/],
@@ -78,7 +78,7 @@ describe("emit refuses", () => {
   ];
   for (const [what, values, message] of wrongValues) {
     const code = typeof values === "string" ? "SL-EMIT-STREAM" : "SL-EMIT-VALUES";
-    it(`${what}, from a spout, a bolt and a bolt that anchors`, async () => {
+    it(`throws for ${what}, from a spout, a bolt and a bolt that anchors`, async () => {
       await assertRejected(
         buildSpoutTopology((out) => void out.emit(asValues(values))),
         code,
@@ -103,7 +103,7 @@ describe("emit refuses", () => {
     });
   }
 
-  it("a stream that is not declared, and names those that are", async () => {
+  it("throws for an undeclared stream, and lists the declared streams", async () => {
     await assertRejected(
       buildSpoutTopology((out) => void out.emit("wrong", [1])),
       "SL-EMIT-STREAM",
@@ -121,7 +121,7 @@ describe("emit refuses", () => {
     );
   });
 
-  it("emitDirect on a stream that is not direct", async () => {
+  it("throws for emitDirect on a stream that is not direct", async () => {
     await assertRejected(
       buildSpoutTopology((out) => out.emitDirect(3, [1, 2])),
       "SL-EMIT-DIRECT",
@@ -134,7 +134,7 @@ describe("emit refuses", () => {
     );
   });
 
-  it("emitDirect to a task that does not subscribe, and names those that do", async () => {
+  it("throws for emitDirect to a task that does not subscribe, and lists the tasks that do", async () => {
     const builder = new TopologyBuilder();
     builder.setSpout("s", spout({ declares: ["v"], direct: true, nextTuple: (out) => out.emitDirect(99, [1]) }));
     builder.setBolt("b", sink, 2).directGrouping("s");
@@ -146,7 +146,7 @@ describe("emit refuses", () => {
     });
   });
 
-  it("values after cleanup, and after close", async () => {
+  it("throws after cleanup, and after close", async () => {
     const cluster = new VirtualCluster();
     const collectors: { spout?: SpoutOutputCollector; bolt?: OutputCollector } = {};
     const builder = new TopologyBuilder();
@@ -212,7 +212,7 @@ describe("emit", () => {
     assert.deepEqual(got, values.flat());
   });
 
-  it("by emitDirect goes to the task that is named, tracked and anchored like any other", async () => {
+  it("reaches the named task with emitDirect, tracked and anchored as usual", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const got: number[] = [];
@@ -256,7 +256,7 @@ describe("emit", () => {
     assert.deepEqual([record.acks.length, record.fails.length], [3, 0]);
   });
 
-  it("of a spout by emitDirect is tracked, or acked at once without ackers", async () => {
+  it("tracks a spout's emitDirect, or acks it at once if there are no ackers", async () => {
     for (const ackers of [1, 0]) {
       const cluster = new VirtualCluster();
       const acked: unknown[] = [];

@@ -169,7 +169,7 @@ describe("errors of user code", () => {
   ];
   for (const [what, make] of where) {
     for (const workers of [1, 2]) {
-      it(`in ${what} end the topology, and name the component (${workers} worker(s))`, async () => {
+      it(`end the topology and name the component when thrown in ${what} (${workers} worker(s))`, async () => {
         const cluster = new VirtualCluster();
         await assert.rejects(
           async () => cluster.complete(make(), { "topology.workers": workers, "topology.acker.executors": 1 }),
@@ -237,7 +237,7 @@ describe("errors of user code", () => {
     );
   });
 
-  it("passed to reportError leave the topology running", async () => {
+  it("leave the topology running when they are passed to reportError", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({
@@ -254,7 +254,7 @@ describe("errors of user code", () => {
     );
   });
 
-  it("in a custom grouping end the topology: in prepare, in chooseTasks, or for an invalid target", async () => {
+  it("end the topology if a custom grouping throws in prepare or chooseTasks, or picks an invalid task", async () => {
     const groupings = [
       {
         prepare: () => {
@@ -282,7 +282,7 @@ describe("errors of user code", () => {
     }
   });
 
-  it("in the callback of a published value or a gauge end the topology", async () => {
+  it("end the topology when thrown in the callback of a published value or a gauge", async () => {
     for (const what of ["publish", "gauge"]) {
       const cluster = new VirtualCluster();
       const read = (): number => {
@@ -304,7 +304,7 @@ describe("errors of user code", () => {
     }
   });
 
-  it("in a custom grouping's refreshLoad end the topology", async () => {
+  it("end the topology when thrown in a custom grouping's refreshLoad", async () => {
     const cluster = new VirtualCluster();
     const grouping = {
       prepare: () => {},

@@ -57,7 +57,7 @@ describe("fields grouping", () => {
     assert.equal(route.pick(["polygenelubricants"]), ((hash % 7) + 7) % 7);
   });
 
-  it("sends the same key to the same task, and a key of several fields by all of them in their order", () => {
+  it("sends equal keys to the same task, and hashes all fields of a compound key in order", () => {
     fc.assert(
       fc.property(fc.string(), fc.integer(), fc.integer({ min: 1, max: 20 }), (word, number, count) => {
         const route = new FieldsRoute(createTargets(count), [2, 0]);
@@ -74,7 +74,7 @@ describe("fields grouping", () => {
 
 describe("partial key grouping", () => {
   it("generates the same numbers as java.util.Random does", () => {
-    // Java's new Random(42) draws these two by nextInt(10). For a bound that is a power of two, it uses the high bits.
+    // Java's `new Random(42).nextInt(10)` yields 0 and then 3. If the bound is a power of two, Java uses the high bits.
     assert.deepEqual(pickJavaRandomPair(42, 10), [0, 3]);
     assert.deepEqual(pickJavaRandomPair(42, 16), [11, 0]);
   });
@@ -119,7 +119,7 @@ describe("partial key grouping", () => {
 });
 
 describe("shuffle grouping", () => {
-  it("without load awareness cycles through a list shuffled once, so all tasks get equal shares", () => {
+  it("cycles through a shuffled list if load awareness is off, so all tasks get equal shares", () => {
     const route = new ShuffleRoute(createTargets(7), createEdgeIds());
     const first = Array.from({ length: 7 }, () => route.pick());
     assert.deepEqual(first.toSorted(), [0, 1, 2, 3, 4, 5, 6]);

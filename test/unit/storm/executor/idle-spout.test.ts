@@ -5,7 +5,7 @@ import { TopologyBuilder, toSystemContext } from "../../../../src/storm/topology
 import { bolt, spout } from "../../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
-/** Returns just after a call of a spout that has emitted one tuple a second ago, which is not acked yet. */
+/** Starts a spout that emits one tuple, which stays unacked. Returns a second later, just after a `nextTuple` call. */
 async function startIdleSpout() {
   const cluster = new VirtualCluster();
   const idle = {

@@ -112,7 +112,7 @@ describe("an asynchronous execute", () => {
     assert.ok(most >= 2 && most <= 6, `${most} at once`);
   });
 
-  it("that rejects ends the topology with that error", async () => {
+  it("ends the topology with its error if it rejects", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     builder.setSpout("s", listSpout(numberTuples(3), new ListRecord()));
@@ -124,7 +124,7 @@ describe("an asynchronous execute", () => {
     });
   });
 
-  it("of a basic bolt acks when it has settled, and anchors to its own tuple while others overlap", async () => {
+  it("acks a basic bolt's tuple once it settles, and anchors to that tuple even while calls overlap", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const roots: boolean[] = [];
@@ -230,7 +230,7 @@ describe("an asynchronous nextTuple", () => {
     assert.equal(events.filter((event) => event.startsWith("ack")).length, 5);
   });
 
-  it("that rejects ends the topology", async () => {
+  it("ends the topology if it rejects", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     builder.setSpout("s", spout({ declares: ["v"], nextTuple: () => Promise.reject(new TypeError("no file")) }));
@@ -241,7 +241,7 @@ describe("an asynchronous nextTuple", () => {
     );
   });
 
-  it("that emits nothing is called again after the wait strategy's delay, not at once", async () => {
+  it("is called again only after the wait strategy's delay if it emits nothing", async () => {
     const cluster = new VirtualCluster();
     let calls = 0;
     const builder = new TopologyBuilder();

@@ -5,7 +5,9 @@ import { pause } from "../../../../src/runtime/index.ts";
 import { bolt, buildSpoutBoltPair, spout } from "../../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
-/** The spout emits one tuple, and pauses. Returns what happens to it, with latencies in tenths of a second. */
+/**
+ * Runs a spout that emits one tuple and then pauses. Returns the tuple's events, with latencies in tenths of a second.
+ */
 async function listEvents(pauseMs: number, boltMs: number, answer: "ack" | "fail"): Promise<string[]> {
   const cluster = new VirtualCluster();
   const { timers } = cluster.runtime;

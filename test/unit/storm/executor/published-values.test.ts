@@ -10,12 +10,12 @@ const createCounts = (size: number, count: (index: number) => number) =>
 const add = (numbers: readonly number[]) => numbers.reduce((sum, number) => sum + number, 0);
 
 describe("a published value", () => {
-  it("of up to 10,000 entries is kept in full, whatever the limit", () => {
+  it("is kept in full up to 10,000 entries, whatever the limit", () => {
     const counts = createCounts(10_000, (index) => index);
     assert.deepEqual(readPublished(counts, 3), { value: counts, omission: null });
   });
 
-  it("that is larger keeps its largest numbers, and the exact count and sum of the others", () => {
+  it("is otherwise cut to its largest numbers, with the exact count and sum of the rest", () => {
     const sizes = fc.integer({ min: 10_001, max: 35_000 });
     const limits = fc.constantFrom(1, 100, 10_000, 12_000);
     const property = fc.property(sizes, limits, fc.constantFrom(0, 1, -1, 7919), (size, limit, step) => {
@@ -30,7 +30,7 @@ describe("a published value", () => {
     fc.assert(property, { numRuns: 25 });
   });
 
-  it("that is a state of a million entries is asked for the kept keys only", () => {
+  it("reads only the keys that it keeps from a state with a million entries", () => {
     const formatted: number[] = [];
     const entries: PublishedEntries<number> = {
       forEach: (visit) => {
@@ -45,14 +45,14 @@ describe("a published value", () => {
     assert.deepEqual(formatted, [500, 0]);
   });
 
-  it("that is a KeyValueState is read like a Map", () => {
+  it("is read like a Map if it is a KeyValueState", () => {
     const entries: [unknown, number][] = [[["north", 1], 2]];
     const state = { put: () => {}, [Symbol.iterator]: () => entries.values() };
     for (const limit of [5, Number.POSITIVE_INFINITY])
       assert.deepEqual(readPublished(state, limit).value, new Map([['["north",1]', 2]]));
   });
 
-  it("keeps the first entries of a list, and never looks like a map of numbers unless it is one", () => {
+  it("keeps the first entries of a long list, and a non-numeric entry of a mixed map", () => {
     const list = Array.from({ length: 20_000 }, (_, index) => index);
     assert.deepEqual(readPublished(list, 2), { value: [0, 1], omission: { entries: 19_998, sum: 0 } });
     const mixed = { ...Object.fromEntries(createCounts(20_000, () => 1)), last: "text" };

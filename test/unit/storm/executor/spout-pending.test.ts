@@ -115,7 +115,7 @@ describe("exhausted()", () => {
       },
     });
     const got: number[] = [];
-    // The first stays pending until the spout has emitted the second, which fails once.
+    // The first tuple stays pending until the spout has emitted the second tuple, which fails once.
     const first: (() => void)[] = [];
     const sink = bolt({
       execute: (tuple, out) => {
@@ -131,7 +131,7 @@ describe("exhausted()", () => {
     assert.equal(got.length, 3);
   });
 
-  it("of one task does not end a run while another task still emits", async () => {
+  it("does not end a run while another task is still emitting", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const builder = new TopologyBuilder();

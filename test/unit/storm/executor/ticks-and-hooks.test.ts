@@ -44,7 +44,7 @@ describe("tick tuples (Storm, topology.tick.tuple.freq.secs)", () => {
     await cluster.finish(topology.kill(), "killed");
   });
 
-  it("of the topology's conf go to all bolts, and never to a spout's code", async () => {
+  it("go to all bolts, but never to a spout's code, if the topology's conf enables them", async () => {
     const cluster = new VirtualCluster();
     let ticks = 0;
     const builder = new TopologyBuilder();

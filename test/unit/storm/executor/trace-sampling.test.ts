@@ -6,7 +6,7 @@ import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import type { TopologyPlan } from "../../../../src/storm/executor/index.ts";
 import { TupleTracer } from "../../../../src/storm/executor/tuple-tracer.ts";
 
-/** Returns how many of these roots of one second are marked. */
+/** Returns how many of `roots` spout tuples, emitted within one second, are selected for tracing. */
 function countTraced(roots: number, tracedShare: number): number {
   const { clock } = new SimulatedWorld({ seed: 1 }).start({ host: "a" }).runtime;
   const random = new SeededRandom(1);

@@ -35,7 +35,7 @@ describe("variables of a Flux file", () => {
     assert.deepEqual(fillVariables(`x\n\${lines}\ny`, { properties, environment: null }).lines, [1, 2, 2, 3]);
   });
 
-  it("are substituted from the args --filter and --env-filter", async () => {
+  it("take their values from the sources that --filter and --env-filter select", async () => {
     const files = {
       "topology.yaml": `name: \${name}\nconfig:\n  a: \${ENV-PLACE} # \${nobody}\n`,
       "conf/dev.properties": "name: by-filter",
@@ -66,7 +66,7 @@ describe("variables of a Flux file", () => {
     );
   });
 
-  it("are the only use of args: unknown args and a missing filter file are refused", async () => {
+  it("cause an error for an unknown argument or a missing filter file", async () => {
     const files = { "topology.yaml": "name: a" };
     assert.match(
       (await catchErrorLines(readFiles(files, { args: ["--input", "x"] }))).join(),

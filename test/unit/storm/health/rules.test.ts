@@ -12,7 +12,10 @@ import {
   withTopology,
 } from "../../../kit/health-facts.ts";
 
-/** `problems`: severity, code and subject of each. `text` matches their sentences and next steps. */
+/**
+ * A test case. `problems` lists each expected problem's severity, code and subject. `text` must match their messages
+ * and hints.
+ */
 type Case = readonly [title: string, facts: HealthFacts, problems: string, text?: RegExp];
 
 const healthy = withTopology();

@@ -1,4 +1,4 @@
-/** Tests the steps from a first JVM to a class archive, with a simulated `java`. */
+/** Tests how a JVM's first run produces a class data sharing archive for later runs, with a simulated `java`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Runtime } from "../../../../src/runtime/index.ts";

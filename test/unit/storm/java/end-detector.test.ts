@@ -9,8 +9,8 @@ const toCounts = (emitted: number, executed: number) => ({
 });
 
 /**
- * Polls once a second for at most 100 s. The spout is called 10,000 times a second. Returns each step but the waits,
- * with its second.
+ * Polls the detector once a second for up to 100 s, with a spout that is called 10,000 times a second. Returns the
+ * detector's decisions other than "wait", each with its time in seconds.
  */
 function watch(
   change: (second: number) => Partial<Activity>,
@@ -30,7 +30,7 @@ function watch(
 describe("the local run of a Java topology", () => {
   const isSelfContained = true;
 
-  it("ends at once only if it is self-contained, and each spout was polled often enough", () => {
+  it("ends early only if it has no external input, and each spout was polled often enough", () => {
     assert.equal(
       watch(() => ({}), { isSelfContained }),
       "hurry 1, end 2",

@@ -5,7 +5,7 @@ import { isOwnLogger, LocalLog } from "../../../../src/storm/java/local/local-lo
 const event = (level: string, logger: string, text: string) =>
   `storm-lab: event ${level} ${logger} 10:00:00 X [${level}] ${text}\u2424`;
 
-it("the log of a local run shows each kind of a library's warning once, and none of the cluster's", () => {
+it("the log of a local run shows similar library warnings once, and hides the warnings of Storm's daemons", () => {
   const log = new LocalLog(() => false);
   const lines = [
     event("WARN", "org.apache.storm.daemon.nimbus.Nimbus", "usual"),
@@ -20,7 +20,7 @@ it("the log of a local run shows each kind of a library's warning once, and none
   assert.equal(log.firstWarning, "X [WARN] no node 1");
 });
 
-it("the log detects a missing requirement in a hidden event, but not in the cluster's events", () => {
+it("the log detects an unreachable server even in a hidden debug line, but not in Storm's own lines", () => {
   const log = new LocalLog(() => false);
   const refused = (port: number) => `lost\u2424java.net.ConnectException: Connection refused: /127.0.0.1:${port}`;
   assert.deepEqual(log.add(event("WARN", "org.apache.storm.utils.NimbusClient", refused(6627))), []);

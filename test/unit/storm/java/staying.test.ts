@@ -68,7 +68,7 @@ describe("a run in Java", () => {
     assert.equal(watch("auto", start), "stays; 8: waiting a,b 0");
   });
 
-  it("says once that the program waits at its end", () => {
+  it("reports once that the program has reached its end and is being kept alive", () => {
     assert.equal(
       watch("ctrl-c", (second) => ({ kafkaTopics: null, isHeld: second > 3 })),
       "stays; 4: held",

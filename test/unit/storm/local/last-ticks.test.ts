@@ -57,7 +57,7 @@ async function run(
 describe("the last tick", () => {
   for (const workers of [1, 3]) {
     for (const holds of [false, true]) {
-      it(`follows the graph, in ${workers} workers, if bolts ack ${holds ? "at their ticks" : "at once"}`, async () => {
+      it(`goes upstream first (${workers} workers) if bolts ack ${holds ? "on ticks" : "at once"}`, async () => {
         const builder = createBuilder();
         builder.setBolt("last", sumAtTicks(holds)).shuffleGrouping("numbers").shuffleGrouping("second");
         builder.setBolt("second", sumAtTicks(holds)).shuffleGrouping("first");
@@ -151,7 +151,7 @@ describe("a local run with a bolt that is a process", () => {
     assert.deepEqual(emitted("split"), ["1", "2", "3", `${longSecs}`]);
   });
 
-  it("sends the last tick to a process that acks only then", async () => {
+  it("sends the last tick to a process that acks only on ticks", async () => {
     const emitted = await runProcess(["gathers", 4], { [tickKey]: longSecs }, true);
     assert.deepEqual(emitted("split"), ["1", "2", "3", `${longSecs}`]);
   });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { noHandshakeError } from "../../../../src/storm/multilang/errors.ts";
 
-it("the hint for a failed handshake gives doctor the script's path from the topology's folder", () => {
+it("the hint for a failed handshake suggests `doctor` with the script's path relative to the topology's folder", () => {
   const getHint = (...command: string[]) => noHandshakeError({ command, pid: 1 }, "it said nothing").hint;
   assert.equal(
     getHint("python3", "-u", "split.py"),

@@ -4,7 +4,7 @@ import { it } from "node:test";
 import { ReportingLossStore } from "../../../../src/storm/multilang/child/reporting-loss-store.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
-it("a component that is a process reports its last total, although no further tuple comes", async () => {
+it("a subprocess component reports its final count of late tuples, even if no further tuple arrives", async () => {
   const { runtime, world } = new VirtualCluster();
   const reported: unknown[] = [];
   const reportError = (error: unknown) => reported.push(/dropped (\d+)/.exec(String(error))?.[1]);

@@ -7,7 +7,7 @@ import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "scripts", self: { command: [] } });
 
-it("the scripts of a Maven project get storm.py in a copy of their folder, unless they have their own", async () => {
+it("a Maven project's scripts run in a copy of their folder with storm.py added, if they lack it", async () => {
   await using directory = await createTemporaryDirectory();
   const scripts = directory.join("multilang/resources");
   await mkdir(scripts, { recursive: true });

@@ -9,7 +9,7 @@ import type { ListingRequest, WorkerResults } from "../../../../src/storm/result
 const cut = { values: { text: "cut" }, omitted: { text: { entries: 0, sum: 0 } } };
 const createWorker = (port: number): WorkerResults => ({ port, state: "running", isJava: false, printed: [], ...cut });
 
-it("a listing is complete for a slow worker, and stays truncated for a worker that restarts or never responds", async () => {
+it("paged results are complete for a slow worker, and truncated for one that restarts or never responds", async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "node1" });
   const text = "a🐂".repeat(600_000);

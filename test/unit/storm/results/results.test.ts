@@ -49,7 +49,7 @@ describe("published values", () => {
     assert.match(text, /^small: \[1,2\]$/m);
   });
 
-  it("are read for a limited share of the time, however often they are requested", async () => {
+  it("are cached, so that frequent requests use only a bounded share of the time", async () => {
     let nowMs = 0;
     let reads = 0;
     const clock = { monotonicMs: () => nowMs } as Parameters<typeof throttle>[0]["clock"];
@@ -72,7 +72,7 @@ describe("printed lines", () => {
     return printed.list().map(({ component, tasks, lines }) => [component, tasks, lines.map(({ text }) => text)]);
   };
 
-  it("of a Java program are distinguished from the lines of Apache Storm 2.8.3", () => {
+  it("are told apart from Apache Storm 2.8.3's log lines in a Java program's output", () => {
     assert.deepEqual(
       parse(
         "@o.a.s.e.b.BoltExecutor Thread-18-count-executor[8, 8] [INFO] Prepared bolt count:[8]",
@@ -95,7 +95,7 @@ describe("printed lines", () => {
     );
   });
 
-  it("of a quiet task are kept while another task prints many long ones", () => {
+  it("are kept for a quiet task while another task prints many long lines", () => {
     const many = Array.from(
       { length: 50 },
       (_, index) => `@STDIO a b-executor[2, 2] [INFO] ${"x".repeat(600)}${index}`,

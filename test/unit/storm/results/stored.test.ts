@@ -1,4 +1,4 @@
-/** Tests how stored rows become charts, and how viewers share a reading. */
+/** Tests how stored rows become charts, and how several viewers share one database read. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createRealRuntime, type Database, getSelfCommand } from "../../../../src/runtime/index.ts";

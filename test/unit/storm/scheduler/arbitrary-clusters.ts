@@ -78,7 +78,7 @@ export function assertBalanced({ assignments }: Schedule): void {
   }
 }
 
-/** Returns `node:port` by `topology executor`. */
+/** Maps each executor, keyed as `TOPOLOGY EXECUTOR`, to its slot as `NODE:PORT`. */
 export function mapExecutorSlots(assignments: ClusterSnapshot["assignments"]): Map<string, string> {
   const addresses = new Map<string, string>();
   for (const [id, workers] of assignments)

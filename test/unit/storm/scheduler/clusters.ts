@@ -1,4 +1,4 @@
-/** Makes small clusters for tests of schedulers from a few words, and shows them as text. */
+/** Builds small clusters for scheduler tests, and formats their schedules as text. */
 
 import assert from "node:assert/strict";
 import type { Text } from "../../../../src/platform/i18n/index.ts";

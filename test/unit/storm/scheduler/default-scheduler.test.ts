@@ -43,7 +43,7 @@ b: Not enough slots for 2 of 2 executors: 2 in all, 0 free
     );
   });
 
-  it("gives a topology a port that it avoids only when the node has no other", () => {
+  it("uses one of a topology's `avoidedPorts` only when the node has no other port", () => {
     const avoidedPorts = new Map([["s1", [6700]]]);
     const run = (workers: number) =>
       runScheduler({

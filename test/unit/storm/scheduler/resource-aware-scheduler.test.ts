@@ -90,7 +90,7 @@ urgent: Running - Fully Scheduled by DefaultResourceAwareStrategy (4 states trav
     );
   });
 
-  it("gives each new worker its acker, and counts memory that is shared once", () => {
+  it("gives each new worker its acker, and counts shared memory only once", () => {
     const base = withConf(topology("a", 1, [4]), { "topology.worker.max.heap.size.mb": 400 });
     const ackers: ComponentDetails = {
       id: "__acker",

@@ -16,8 +16,8 @@ import {
 const file = join(repositoryRoot, "test", "unit", "storm", "scheduler", "storm-schedules.json");
 const cases = JSON.parse(readFileSync(file, "utf8")) as readonly StormCase[];
 
-describe("Apache Storm and storm-lab make the same schedule", () => {
-  it("with the default scheduler, down to the port, when at most one topology needs slots", () => {
+describe("storm-lab's schedule", () => {
+  it("matches Storm's default scheduler down to the port, when at most one topology needs slots", () => {
     const scheduler = createScheduler({});
     const alone = cases.filter((one) => one.scheduler === "default" && listNeedy(one).length <= 1);
     assert.ok(alone.length > 60, `${alone.length} cases`);
@@ -27,7 +27,7 @@ describe("Apache Storm and storm-lab make the same schedule", () => {
     }
   });
 
-  it("with the resource-aware scheduler, down to the node, including users, priorities and evictions", () => {
+  it("matches Storm's resource-aware scheduler down to the node, including users, priorities and evictions", () => {
     const scheduler = createScheduler({
       "storm.scheduler": "org.apache.storm.scheduler.resource.ResourceAwareScheduler",
       "resource.aware.scheduler.user.pools": { ann: { cpu: 200, memory: 2000 } },

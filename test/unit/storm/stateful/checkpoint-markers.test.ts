@@ -56,7 +56,7 @@ describe("a checkpoint marker", () => {
     assert.deepEqual(await bench.receive("COMMIT", 3, 1, 2), [], "an old one");
   });
 
-  it("that only some tasks had sent is discarded by a rollback", async () => {
+  it("is discarded by a rollback if only some tasks had sent it", async () => {
     const bench = new Bench();
     await bench.receive("PREPARE", 4, 1);
     assert.deepEqual(await bench.receive("ROLLBACK", 4, 1, 2), ["ROLLBACK 4", "→ ROLLBACK 4"]);
@@ -64,7 +64,7 @@ describe("a checkpoint marker", () => {
     assert.deepEqual(await bench.receive("PREPARE", 4, 1), ["PREPARE 4", "→ PREPARE 4"]);
   });
 
-  it("INITSTATE from a spout that lost its state rolls back, and restarts the transaction ids", async () => {
+  it("rolls back and restarts the transaction ids if it is an INITSTATE from a spout that lost its state", async () => {
     const bench = new Bench();
     await bench.receive("PREPARE", 40, 1, 2);
     const begun = ["ROLLBACK -1", "INITSTATE -1", "→ INITSTATE -1"];

@@ -1,4 +1,7 @@
-/** Compares both forms of a bolt's state with a Map, through rollbacks, restarts and writes that fail. */
+/**
+ * Compares both storage formats of a bolt's state (rows and changelog) with a Map, through rollbacks, restarts and
+ * writes that fail.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
@@ -120,7 +123,7 @@ for (const isChangelog of [false, true]) {
       for (const row of rows) assert.equal(again.get(row[0] as StateKey), row.length);
     });
 
-    it("rolls back a mutation of an object that was not put", async () => {
+    it("rolls back an in-place change to a value, even if `put` was not called", async () => {
       const state = await load(createStore(), isChangelog);
       state.put("a", [1]);
       await checkpoint(state, 0);
@@ -146,7 +149,7 @@ for (const isChangelog of [false, true]) {
       assert.ok(store.writtenCharacters + store.readCharactersMax < 2000);
     });
 
-    it("is not written by a worker that was replaced", async () => {
+    it("rejects writes from a worker that was replaced", async () => {
       const store = createStore();
       const replaced = await load(store, isChangelog);
       const state = await load(store, isChangelog);

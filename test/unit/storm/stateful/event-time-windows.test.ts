@@ -56,7 +56,7 @@ describe("event-time windows", () => {
     assert.deepEqual([record.acks.length, record.fails.length], [5, 0]);
   });
 
-  it("by count also order tuples by timestamp", async () => {
+  it("order tuples by timestamp even if they are count-based", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();

@@ -63,7 +63,7 @@ describe("a value table", () => {
 });
 
 describe("the records of a changelog", () => {
-  it("are bounded by their length, not only by their keys", () => {
+  it("are limited in size as well as in their number of keys", () => {
     const keys = new KeyTable(1);
     const numbers = Array.from({ length: 12 }, (_, key) => keys.add(key));
     const values = numbers.map((number) => String(number).padEnd(1_000_000));

@@ -29,7 +29,7 @@ function build(record: ListRecord, execute: Reader, make: () => Join = () => new
   return builder.createTopology();
 }
 
-/** Does `once` in place of the ack of the first result with the number 3, and acks all others. */
+/** Returns a reader that acks every result, except that it calls `once` for the first result numbered 3. */
 function ackAllBut(once: Reader): Reader {
   let isDone = false;
   return (tuple, collector) => {
@@ -43,7 +43,7 @@ for (const workers of [1, 3]) {
   const conf = { "topology.workers": workers, "topology.message.timeout.secs": 10 };
 
   describe(`the results of a long window, with ${workers} workers`, () => {
-    it("belong to one tree each, and complete all trees of the window", async () => {
+    it("each belong to a single tuple tree, and acking them all acks every input of the window", async () => {
       const record = new ListRecord();
       const trees: number[] = [];
       const count: Reader = (tuple, collector) => {
@@ -91,7 +91,7 @@ for (const workers of [1, 3]) {
       assert.deepEqual([ackedEarly, record.acks.length, record.fails], [0, length, []]);
     });
 
-    it("are all waited for, although the bolt pauses between them and names the anchors itself", async () => {
+    it("are all tracked, even if the bolt pauses between emits and passes the anchors explicitly", async () => {
       const cluster = new VirtualCluster();
       const record = new ListRecord();
       const trees = new Set<string>();

@@ -20,12 +20,12 @@ describe("the state provider", () => {
     assert.equal(getAddress("memory"), null);
   });
 
-  it("sqlite uses one file for each topology, unless a file is configured", () => {
+  it("uses one SQLite file for each topology, unless a file is configured", () => {
     assert.equal(getAddress("sqlite"), "sqlite:/srv/storm-lab/state/word-count.db");
     assert.equal(getAddress("sqlite", "sqlite:/data/counts.db"), "sqlite:/data/counts.db");
   });
 
-  it("redis takes a URL, or the JSON config of Storm's own provider", () => {
+  it("accepts a Redis URL, or the JSON config of Storm's own Redis provider", () => {
     const provider = "org.apache.storm.redis.state.RedisKeyValueStateProvider";
     assert.equal(getAddress("redis"), "redis://127.0.0.1:6379/0");
     assert.equal(getAddress("redis", "redis://db:7000/1"), "redis://db:7000/1");
@@ -62,7 +62,7 @@ describe("the generations of a state", () => {
   const get = async (store: MemoryStore, context: SystemContext) =>
     (await store.get([`${await findState(store, context)}/value/a`]))[0];
 
-  it("keep a late worker of the replaced topology out of the fresh state, also within one second", async () => {
+  it("keep a replaced topology's late writes out of the fresh state, even within the same second", async () => {
     for (const before of [0, 5000]) {
       const store = new MemoryStore();
       const old = createContext(10, before);

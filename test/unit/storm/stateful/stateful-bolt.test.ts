@@ -130,7 +130,7 @@ describe("a stateful bolt", () => {
     const report = await cluster.complete(builder.createTopology(), { "topology.workers": 3 });
     assert.deepEqual(cluster.errors, []);
     assert.deepEqual({ ...(report.results.count as object) }, { a: 2, b: 1, c: 1, d: 1 });
-    // Five words come in pairs, and each of the lines alone.
+    // The five words fill three windows of up to two words, and the three lines arrive individually.
     assert.equal(seen.values.length, 3 + 3);
     assert.equal(report.components.lines?.acked, 3);
   });

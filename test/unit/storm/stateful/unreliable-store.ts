@@ -1,4 +1,4 @@
-/** A store whose writes fail at random: some before they are done, and some afterwards. */
+/** A store whose writes fail at random, either before or after they take effect. */
 
 import type { SeededRandom } from "../../../../src/runtime/index.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/index.ts";

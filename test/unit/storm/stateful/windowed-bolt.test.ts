@@ -64,7 +64,7 @@ describe("a windowed bolt", () => {
     ]);
   });
 
-  it("that is slow gets its windows one at a time, and misses none", async () => {
+  it("gets its windows one at a time even if it is slow, and misses none", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     let working = 0;
@@ -105,7 +105,7 @@ describe("a windowed bolt", () => {
     assert.deepEqual(seen, ["1 2", "5 6", "3 4"]);
   });
 
-  it("downstream of another gets all of its output, also at the end of a run", async () => {
+  it("gets all the output of an upstream windowed bolt, even at the end of a run", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
@@ -146,7 +146,7 @@ describe("a sliding window", () => {
     assert.deepEqual(await listReplays(new AnchoredToNew()), [5, 6]);
   });
 
-  it("that is long still has its tuples when the bolt reads it much later", async () => {
+  it("keeps its tuples even if it is long and the bolt reads it much later", async () => {
     const kept: TupleWindow[] = [];
     class Keeping extends Join {
       override execute(window: TupleWindow): void {

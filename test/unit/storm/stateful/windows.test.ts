@@ -47,7 +47,7 @@ class Bench {
 const arriveAt = (...times: readonly number[]): Came[] => times.map((atMs, index) => ({ item: index + 1, atMs }));
 
 describe("windows", () => {
-  it("that tumble by count fire when full, without overlap", () => {
+  it("fire when full, without overlap, if they tumble by count", () => {
     const bench = new Bench({ length: Count.of(2), slide: Count.of(2) }).add(...arriveAt(0, 0, 0, 0, 0));
     assert.deepEqual(bench.items, [
       [1, 2],
@@ -56,7 +56,7 @@ describe("windows", () => {
     assert.deepEqual([bench.left, bench.made.size, bench.made.dueMs], [[1, 2, 3, 4], 1, null]);
   });
 
-  it("that slide by count fire at each slide, the first ones partly filled", () => {
+  it("fire at each slide, at first partly filled, if they slide by count", () => {
     const bench = new Bench({ length: Count.of(4), slide: Count.of(2) }).add(...arriveAt(0, 0, 0, 0, 0, 0));
     assert.deepEqual(bench.items, [
       [1, 2],
@@ -72,7 +72,7 @@ describe("windows", () => {
     });
   });
 
-  it("by time include tuples up to their end, and fire just after it", () => {
+  it("include tuples up to their end time, and fire just after it", () => {
     const bench = new Bench({ length: Duration.of(10), slide: Duration.of(5) }, 100).add(...arriveAt(101, 105, 106));
     assert.deepEqual([bench.items, bench.made.dueMs], [[[1, 2]], 111]);
     bench.poll(110);
@@ -83,7 +83,7 @@ describe("windows", () => {
     assert.deepEqual([bench.left, bench.made.size, bench.made.dueMs], [[1, 2, 3], 0, null]);
   });
 
-  it("with a time length and a count slide expire old tuples even when none arrive", () => {
+  it("expire old tuples even when none arrive, given a time length and a count slide", () => {
     const bench = new Bench({ length: Duration.of(10), slide: Count.of(2) }).add(...arriveAt(0, 8, 9));
     assert.deepEqual([bench.items, bench.made.dueMs], [[[1, 2]], 10]);
     bench.poll(18);
@@ -92,7 +92,7 @@ describe("windows", () => {
     assert.deepEqual(bench.windows.at(-1), { items: [4], fresh: [4], expired: [1, 2, 3], startMs: 10, endMs: 20 });
   });
 
-  it("with a count length and a time slide fire only if new tuples have arrived", () => {
+  it("fire only if new tuples have arrived, given a count length and a time slide", () => {
     const bench = new Bench({ length: Count.of(2), slide: Duration.of(5) }).add(...arriveAt(1, 2, 3)).poll(1000);
     assert.deepEqual([bench.items, bench.left, bench.made.dueMs], [[[2, 3]], [1], null]);
     bench.add({ item: 4, atMs: 1001 }).poll(1006);
@@ -102,7 +102,7 @@ describe("windows", () => {
     ]);
   });
 
-  it("with gaps between them release tuples that belong to no window at once", () => {
+  it("immediately release tuples that fall in a gap between two windows", () => {
     const countRetained = (length: Count | Duration, slide: Count | Duration, times: number[]) =>
       new Bench({ length, slide }).add(...arriveAt(...times)).made.size;
     assert.equal(countRetained(Count.of(10), Count.of(500), Array(150).fill(0)), 0);

@@ -6,7 +6,7 @@ import { spout } from "../../../kit/scripted-components.ts";
 
 const key = "topology.kryo.register";
 
-it("registers the classes of Storm's JSON parser only for other languages, and keeps those of the user or the cluster", () => {
+it("Storm's JSON classes are registered with Kryo only for shell components, and other registrations are kept", () => {
   const builder = new TopologyBuilder();
   builder.setSpout("prices", spout({ declares: { default: ["price"] }, nextTuple: () => {} }));
   assert.deepEqual(registerJsonClasses(builder.createTopology().description, {}, {}), {});

@@ -42,7 +42,7 @@ describe("the state of a topology's last run", () => {
     assert.deepEqual(listChosenHosts(["node2"], { "storm-lab.state.database": "redis://host" }), []);
   });
 
-  it("is awaited by its own topology, and by a later one of that name that has moved to its host", () => {
+  it("makes its topology wait for its host, as well as a later topology of that name that is bound to the host", () => {
     const count = (id: string, name: string, host?: string) =>
       findAwaitedFiles([file], { id, name, host }, ["node2"]).length;
     assert.equal(count(file.topologyId, "words"), 1);

@@ -68,7 +68,7 @@ describe("the sections of a savepoint", () => {
     assert.throws(() => fitSections([...sections, second], topology), refusal(/"b-2-count"/));
   });
 
-  it("are left to the task if a factory is the user's own", () => {
+  it("are left for the task to check if the state factory is user-defined", () => {
     const own: Factory = {
       guarantee: "opaque",
       makeState: (conf, context) => inMemory("counts").makeState(conf, context),
@@ -86,7 +86,7 @@ describe("the sections of a savepoint", () => {
   });
 });
 
-describe("a restore beside other topologies", () => {
+describe("a restore while other topologies exist", () => {
   const restored = countInto("lines", inDatabase("counts"));
   const toOther = (topology: RestoredTopology, conf = {}) => ({ ...topology, name: "other", conf });
 
@@ -123,19 +123,19 @@ describe("the state of a bolt with a different number of tasks", () => {
   }
 
   // In Java, the hash of the list ["a"] is 128, and that of ["b"] is 129.
-  it("fits if the grouping has sent each key to its task", async () => {
+  it("can be restored if each saved key is in the task that the fields grouping picks for it", async () => {
     assert.deepEqual(
       (await fit(["a", "b"])).map(({ groupingFields }) => groupingFields),
       [1, 1],
     );
   });
 
-  it("does not fit if a key belongs to another task, unless the task count is unchanged", async () => {
+  it("cannot be restored if a key was saved by another task, unless the task count is unchanged", async () => {
     await assert.rejects(fit(["a", "a"]), refusal(/its key "a" is not the value/));
     assert.equal((await fit(["a", "a", "a"])).length, 3);
   });
 
-  it("does not fit without a fields grouping", async () => {
+  it("cannot be restored without a fields grouping", async () => {
     const inputs = [{ componentId: "split", streamId: "default", grouping: { type: "shuffle" } }] as const;
     const shuffled = description.components.map((each) => (each.id === "count" ? { ...each, inputs } : each));
     await assert.rejects(fit(["a", "b"], shuffled), refusal(/had 2 tasks and has 3/));

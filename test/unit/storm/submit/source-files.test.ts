@@ -8,7 +8,7 @@ for (const kind of ["bolt", "memory", "file-spout"]) {
     const { components } = savedCounts(["/data/in.txt", kind]).topology.description;
     const refusal = { code: "SL-DATA-ELSEWHERE", message: /in\.txt, which is on node2 but not on node3/ };
 
-    /** The savepoint has read the file on node2. */
+    /** When the savepoint was taken, the topology was reading the file on node2. */
     const check = (hostsWithFiles: readonly string[], placement: Partial<Placement> = {}) =>
       requireSourceFiles(
         async (host) => ({ databases: [], hasFiles: [hostsWithFiles.includes(host)] }),
@@ -17,7 +17,7 @@ for (const kind of ["bolt", "memory", "file-spout"]) {
         ["node2"],
       );
 
-    it("may be on one host, if the topology can move there", async () => {
+    it("may exist on just one host, if the topology can run on that host", async () => {
       await check(["node2"]);
       await check(["node2"], { chosenHost: "node2" });
       await assert.rejects(check(["node2"], { chosenHost: "node3" }), refusal);

@@ -1,4 +1,4 @@
-/** Tests the table of a slot's states row by row, and what must be true in every case. */
+/** Tests each transition of a slot's state machine, and its invariants. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

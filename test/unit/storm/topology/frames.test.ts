@@ -10,7 +10,7 @@ import {
 } from "../../../../src/storm/topology/index.ts";
 import { LineSpout, SinkBolt } from "./components.ts";
 
-/** Passes marks on. */
+/** A bolt that requires the helper components of `frame`, and declares the stream "mark". */
 class Marking extends BaseRichBolt {
   readonly frame = frame;
   override prepare(): void {}

@@ -1,4 +1,4 @@
-/** Tests the count of a loss across replays, new workers, and writes whose responses are lost. */
+/** Tests that lost tuples are counted correctly despite replays, worker restarts and unacknowledged writes. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { countBatchLoss, LossCounter } from "../../../../src/storm/topology/index.ts";

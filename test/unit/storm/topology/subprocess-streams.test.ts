@@ -23,7 +23,7 @@ builder
 const { description } = builder.createTopology();
 const sent = toSubprocessDescription(description);
 
-it("Storm gets direct groupings for our keyed streams, and unencoded values for streams that external programs read", () => {
+it("on Apache Storm, our fields groupings become direct, and streams read by external programs stay unencoded", () => {
   const types = sent.components.map(({ inputs }) => inputs.map(({ grouping }) => grouping.type));
   assert.deepEqual(types, [["direct", "shuffle", "fields"], [], [], ["direct"]]);
   const streams = listSubprocessStreams(sent.components[0]?.conf ?? {});

@@ -58,7 +58,7 @@ describe("a topology for Apache Storm", () => {
     assert.deepEqual(found, [features.resetTimeout.name.en, features.metrics.name.en]);
   });
 
-  it("gets no warning about SQLite once a Redis has taken its place", () => {
+  it("gets no warning about SQLite once its state has moved to Redis", () => {
     const sources = ['const conf = { "topology.state.provider": "sqlite" };'];
     assert.deepEqual(findLimitedFeatures(sources), [features.states]);
     assert.deepEqual(findLimitedFeatures(sources, { "storm-lab.state.database": "redis://node1:6379/0" }), []);

@@ -7,7 +7,10 @@ import { findForeignAddons, openModule, packCode, unpackCode } from "../../../..
 import { createTemporaryDirectory, posixOnly, type TemporaryDirectory } from "../../../kit/index.ts";
 import { buildSpoutSource, buildTopologySource, runtime, writeFiles } from "./user-code.ts";
 
-/** It is laid out like @node-rs/jieba 2.0.3: a dictionary, and one optional package with an addon for each system. */
+/**
+ * A project with a package that is laid out like @node-rs/jieba 2.0.3: a dictionary, and one optional native package
+ * per system.
+ */
 const project = {
   "topology.mjs": buildTopologySource(`import "@rs/cut";\n${buildSpoutSource("1")}`),
   "node_modules/@rs/cut/package.json": JSON.stringify({

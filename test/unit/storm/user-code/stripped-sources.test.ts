@@ -7,7 +7,10 @@ import { loadCode, unpackCode } from "../../../../src/storm/user-code/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 import { buildSpoutSource, buildTopologySource, pack, runtime, writeFiles } from "./user-code.ts";
 
-/** Packs a word in TypeScript, lets `edit` change one file on the worker, and returns the word there. */
+/**
+ * Packs a TypeScript topology that reports `word`, applies `edit` to one unpacked file, and returns the word that the
+ * worker then reports.
+ */
 async function runEdited(word: string, file: string, edit: (text: string) => string, packageJson = "{}") {
   await using userDir = await createTemporaryDirectory();
   await using worker = await createTemporaryDirectory();
@@ -28,7 +31,7 @@ async function runEdited(word: string, file: string, edit: (text: string) => str
 }
 
 describe("TypeScript in an archive", () => {
-  it("is not stripped again on a worker, whether or not its package has a type", async () => {
+  it("is not stripped again on a worker, whether or not its package.json has a `type`", async () => {
     for (const [word, packageJson] of Object.entries({ apple: "{}", pear: '{ "type": "module" }' })) {
       const edit = (text: string) => text.replace(word, "from the manifest");
       assert.equal(await runEdited(word, "storm-lab.json", edit, packageJson), "from the manifest");

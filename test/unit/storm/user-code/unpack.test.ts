@@ -33,7 +33,7 @@ async function packTopology(): Promise<Map<string, Uint8Array>> {
 }
 
 describe("an archive", () => {
-  it("without a storm-lab manifest has only its resources folder unpacked", async () => {
+  it("has only its resources folder unpacked if it lacks a storm-lab manifest", async () => {
     const jar = zip(
       new Map([
         ["META-INF/MANIFEST.MF", toBytes("x")],
@@ -53,7 +53,7 @@ describe("an archive", () => {
     "resources\\x",
     "C:/x",
   ]) {
-    it(`with a path outside its folder is refused: ${path}`, async () => {
+    it(`is refused if a path leaves its folder: ${path}`, async () => {
       const archive = zip(
         new Map([
           ["resources/a", toBytes("a")],
@@ -86,18 +86,18 @@ describe("an archive", () => {
       await assert.rejects(listUnpacked(archive.subarray(0, length)), { code: "SL-CODE-ARCHIVE" }, `${length}`);
   });
 
-  it("of random bytes unpacks to an empty resources folder", async () => {
+  it("unpacks to an empty resources folder if it consists of random bytes", async () => {
     const noise = Uint8Array.from({ length: 10_000 }, (_, index) => (index * 7919) % 251);
     assert.deepEqual(await listUnpacked(noise), ["new", "new/resources"]);
   });
 
-  it("that understates its size is refused when unpacking reaches the limit", () => {
+  it("is refused when unpacking reaches the size limit, even if it understates its size", () => {
     const bomb = forgeEntry("resources/bomb", deflateRawSync(new Uint8Array(8 * 1024 * 1024)), 10);
     const open = () => unzip(bomb, () => true, { bytesMax: 1024 * 1024, filesMax: 1 });
     assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /unpacks to more than 1048576 bytes/ });
   });
 
-  it("in a blob is refused when a path leaves its folder, or when it is not a zip file", async () => {
+  it("is refused as a blob if a path leaves its folder, or if it is not a zip file", async () => {
     await using node = await createTemporaryDirectory();
     for (const blob of [zip(new Map([["../x", toBytes("x")]])), toBytes("no archive")]) {
       await runtime.fs.writeFile(node.join("blob"), blob);
@@ -106,7 +106,7 @@ describe("an archive", () => {
     assert.deepEqual(await readdir(node.path), ["blob"]);
   });
 
-  it("with too many files to unpack is refused", () => {
+  it("is refused if it has too many files", () => {
     const many = zip(new Map(Array.from({ length: 11 }, (_, index) => [`resources/${index}`, toBytes("")] as const)));
     const open = () => unzip(many, () => true, { bytesMax: 10, filesMax: 10 });
     assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /more than 10 files/ });

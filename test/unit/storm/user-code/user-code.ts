@@ -1,4 +1,4 @@
-/** Writes a user's files into a folder of the test, and takes them to a worker and back. */
+/** Helpers that write a user's source files into a test folder, and pack them for a worker. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "../../../../src/platform/base/paths.ts";
 import type { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
@@ -8,7 +8,7 @@ import type { TemporaryDirectory } from "../../../kit/index.ts";
 
 export const runtime: Runtime = createRealRuntime({ name: "test", self: { command: [] } });
 
-/** `files` gives the contents by the path below the folder. */
+/** Writes `files`, which maps relative paths to their contents. */
 export async function writeFiles(
   directory: TemporaryDirectory,
   files: Readonly<Record<string, string>>,

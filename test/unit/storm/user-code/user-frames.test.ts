@@ -34,18 +34,18 @@ describe("the stack frames of user code", () => {
   });
 });
 
-describe("an error is attributed to", () => {
+describe("an error", () => {
   const createError = () =>
     new StormLabError({ code: "SL-USAGE", what: verbatim("w"), why: verbatim("y"), hint: verbatim("h") });
   const cases: ReadonlyArray<readonly [what: string, error: unknown, by: ReturnType<typeof findErrorOrigin>]> = [
-    ["the user, whose line is uppermost", withStack([...nodes, userFrame, ours]), "user-code"],
-    ["the user, who calls a package", withStack([packaged, userFrame, ours]), "user-code"],
-    ["this program, whose line is uppermost", withStack([ours, userFrame]), "storm-lab"],
-    ["this program, which calls a package", withStack([packaged, ours, userFrame]), "storm-lab"],
-    ["the user, for whom this program made it", withStack([ours, userFrame, ours], createError()), "user-code"],
-    ["this program, when it made it with no user near", withStack([ours, ...nodes], createError()), "storm-lab"],
-    ["nobody known, when only Node and packages are in it", withStack([...nodes, packaged]), null],
-    ["nobody known, when it has no stack", "odd", null],
+    ["is the user's if user code is on top", withStack([...nodes, userFrame, ours]), "user-code"],
+    ["is the user's if user code called a package", withStack([packaged, userFrame, ours]), "user-code"],
+    ["is storm-lab's if its code is on top", withStack([ours, userFrame]), "storm-lab"],
+    ["is storm-lab's if its code called a package", withStack([packaged, ours, userFrame]), "storm-lab"],
+    ["is the user's if it rejects a user's call", withStack([ours, userFrame, ours], createError()), "user-code"],
+    ["is storm-lab's if no user code is involved", withStack([ours, ...nodes], createError()), "storm-lab"],
+    ["has no origin if only Node and packages are on the stack", withStack([...nodes, packaged]), null],
+    ["has no origin if it has no stack", "odd", null],
   ];
   for (const [what, error, by] of cases) it(what, () => assert.equal(findErrorOrigin(error), by));
 });

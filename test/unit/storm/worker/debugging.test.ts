@@ -164,14 +164,14 @@ describe("a traced tuple", () => {
     for (const { step } of steps) assert.deepEqual(parseTupleStep(JSON.stringify(step)), step);
   });
 
-  it("that fails is recorded as failed, and its tree as given up", async () => {
+  it("is recorded as failed if it fails, and its tree as abandoned", async () => {
     const { steps } = await run({ "topology.acker.executors": 1 }, () => 100);
     const failed = steps.find(({ step }) => step.step === "failed")?.step.root;
     assert.ok(failed !== undefined, "a sentence with a bad word was followed");
     assert.ok(steps.some(({ step }) => step.step === "given-up" && step.root === failed));
   });
 
-  it("is at most one in five at ten tuples a second, and the others are not recorded", async () => {
+  it("is sampled: at ten tuples a second, at most one in five is recorded", async () => {
     const { steps, settled } = await run({ "topology.acker.executors": 1 }, () => 100);
     const roots = new Set(steps.map(({ step }) => step.root));
     assert.ok(settled.length >= 20 && roots.size <= 1 + settled.length / 5, `${roots.size} of ${settled.length}`);

@@ -20,7 +20,7 @@ function isNamed(stats: ExecutorStats | undefined): boolean {
   return findProblems(withTopology({ executors: [summary] })).some(({ severity }) => severity === "error");
 }
 
-describe("status", () => {
+describe("`storm-lab status`", () => {
   it("flags a spout as failing from four seconds after its tuples began to fail, until the next ack", () => {
     const failing = new FailingSpouts();
     const readings = [

@@ -65,7 +65,7 @@ describe("the worker memory monitor", () => {
     assert.deepEqual(deaths, []);
   });
 
-  it("warns in time, and ends the worker once, when the heap grows faster than collections are due", async () => {
+  it("warns in time and stops the worker once, even if the heap grows fast between collections", async () => {
     const { warnings, deaths } = await watch(null, (secs) => [40 * secs, 0]);
     assert.ok(warnings.length === 1 && (warnings[0]?.usedMb ?? 1000) < 880, JSON.stringify(warnings));
     assert.deepEqual(
@@ -88,7 +88,7 @@ it("Storm's default of worker.heap.memory.mb is a limit only if the topology set
   assert.throws(() => readMemoryLimitMb(conf("2g")), { code: "SL-CONF-VALUE" });
 });
 
-it("a full Map is explained, and keeps the user's stack", () => {
+it("the error 'Map maximum size exceeded' becomes SL-MAP-FULL, and keeps the user's stack", () => {
   const thrown = new RangeError("Map maximum size exceeded");
   assert.partialDeepStrictEqual({ ...(explainFullMap(thrown) as object) }, { code: "SL-MAP-FULL" });
   assert.equal((explainFullMap(thrown) as Error).stack, thrown.stack);

@@ -20,27 +20,27 @@ function merge(...values: Published[]): ResultValue | undefined {
 }
 
 describe("results of several tasks", () => {
-  it("that are numbers are summed", () => {
+  it("are summed if they are numbers", () => {
     assert.equal(merge(1, 2, 3.5), 6.5);
   });
 
-  it("that are lists are concatenated in task order", () => {
+  it("are concatenated in task order if they are lists", () => {
     assert.deepEqual(merge([1], [], [2, [3]]), [1, 2, [3]]);
   });
 
-  it("that are maps or objects merge key by key, at any depth", () => {
+  it("are merged key by key, at any depth, if they are maps or objects", () => {
     const value = merge(new Map([["a", new Map([["x", 1]])]]), { a: { x: 2, y: [1] }, b: 1 }, { a: { y: [2] } });
     assert.deepEqual(JSON.parse(JSON.stringify(value)), { a: { x: 3, y: [1, 2] }, b: 1 });
   });
 
-  it("of any other or mixed types resolve to the last one", () => {
+  it("resolve to the last task's value if they have other or mixed types", () => {
     assert.equal(merge("a", "b"), "b");
     assert.equal(merge(true, null), null);
     assert.equal(merge(1, "b"), "b");
     assert.deepEqual(merge([1], new Map([["a", 1]])), Object.assign(Object.create(null), { a: 1 }));
   });
 
-  it("that JSON cannot represent become a number, a string or null", () => {
+  it("become a number, a string or null if JSON cannot represent them", () => {
     const odd = [10n, 2n ** 70n, undefined, () => 1, Symbol("s"), [undefined]] as unknown as Published;
     assert.deepEqual(merge(odd), [10, "1180591620717411303424", null, null, null, [null]]);
   });

@@ -15,7 +15,7 @@ const vmware = {
 };
 const wlan = { WLAN: createAdapter(room, "02:00:00:00:00:01") };
 
-describe("the first address of a class", () => {
+describe("the preferred address for a class's join code", () => {
   it("is that of the default route", () => {
     const cable = { Ethernet: createAdapter("192.168.1.2", "02:00:00:00:00:02") };
     assert.equal(listReachableAddresses({ ...vmware, ...cable, ...wlan }, room)[0], room);

@@ -86,7 +86,7 @@ describe("a grade", () => {
     assert.doesNotMatch(explain("stop-words.txt"), /hard-coded path/);
   });
 
-  it("has a share of a check's points for each input on which it holds", async () => {
+  it("awards a share of a check's points for each input on which the check passes", async () => {
     assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhh")), "anna,passed,7,7,1,2,4,");
     assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhf")), "anna,partial,5,7,1,2,2,1: words");
     assert.equal(await getRow(printReport(7, "hhfh")), "anna,partial,1,7,1,0,0,0: words");
@@ -160,7 +160,7 @@ describe("a grade", () => {
       assert.equal(await getRow(output), "anna,error,0,7,0,0,0,0: The check ended without a report.");
   });
 
-  it("shows a student's words as text, in pages and in a spreadsheet", async () => {
+  it("escapes student-supplied text in pages and in spreadsheets", async () => {
     const graded = await grade([printReport(7, "hhfh", "<b>bold\u001b")], '=1+"<b>');
     const page = renderStudentPage(context, graded);
     const table = renderTablePage(context, [graded], { en: "", zh: "" });

@@ -7,7 +7,7 @@ import { findTopologyArgs } from "../../../../src/teaching/homework/topology-arg
 const toTree = (paths: readonly string[], owner: string) => new Map(paths.map((path) => [path, Buffer.from(owner)]));
 const starter = toTree(["topology.ts", "bolt.ts", "src/Main.java", "src/Bolt.java"], "starter");
 
-/** Returns each path with the owner of its contents. */
+/** Overlays the student's files on the starter. Returns each resulting path, and whose version of the file it has. */
 function lay(...paths: string[]): Record<string, string> {
   const files = layOverStarter({ topology: "topology.ts", mainClass: "Main" }, starter, toTree(paths, "student"));
   return Object.fromEntries([...files].map(([path, bytes]) => [path, String(bytes)]));
@@ -43,7 +43,7 @@ describe("a submission applied on top of the starter", () => {
     assert.deepEqual(find(new Map([["a.jar", zip(toTree(["zoe/Main.class"], ""))]])), ["./a.jar", "zoe.Main"]);
   });
 
-  it("is never the starter alone", () => {
+  it("gets no starter files if it has no recognizable topology, so the starter is never graded in its place", () => {
     assert.deepEqual(lay(), {});
     assert.deepEqual(lay("report.pdf"), { "report.pdf": "student" });
     assert.deepEqual(lay("a.ts", "b.ts"), { "a.ts": "student", "b.ts": "student" });

@@ -89,19 +89,19 @@ describe("totals by key", () => {
   });
 });
 
-describe("a guarantee", () => {
-  it("earns nothing with a fixed answer, even if that is right for one input", async () => {
+describe("the mark for a processing guarantee", () => {
+  it("is zero for a hard-coded answer, even if that answer is right for one input", async () => {
     const fixed = async () => createReport(wrong);
     assert.match(await mark(fixed), /^0 review The result does not depend on the input.*hidden and visible/);
     assert.match(await mark(fixed, 1, { a: running, b: wrong }), /^30 review/);
   });
 
-  it("earns nothing with a random answer", async () => {
+  it("is zero for a random answer", async () => {
     let runs = 0;
     assert.match(await mark(async () => createReport(`["shop",${++runs}]`)), /^0 review .*gave different results/);
   });
 
-  it("has no mark if the extra run did not finish", async () => {
+  it("is withheld if the extra run did not finish", async () => {
     const unfinished = { kind: "unfinished", sentence: { en: "", zh: "" }, output: [] } as const;
     assert.equal(
       await mark(async (input) => (input === "hidden" ? createReport(wrong) : unfinished)),

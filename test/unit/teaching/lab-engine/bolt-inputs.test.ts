@@ -6,7 +6,7 @@ import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
 import { listBoltInputs } from "../../../../src/teaching/lab-engine/bolt-inputs.ts";
 import { basicBolt, spout } from "../../../kit/scripted-components.ts";
 
-it("lists a fields grouping, also where Apache Storm has a direct one", () => {
+it("a fields grouping is listed as such, even though it runs as a direct grouping on Apache Storm", () => {
   const builder = new TopologyBuilder();
   builder.setSpout("words", spout({ declares: ["word"], nextTuple: () => {} }));
   builder.setBolt("count", basicBolt({ execute: () => {} })).fieldsGrouping("words", ["word"]);

@@ -1,4 +1,4 @@
-/** Applies the edits of each lab's solution and proof without a cluster. A changed starter may no longer fit them. */
+/** Checks, without a cluster, that the edits in each lab's solution and proof still apply to its starter files. */
 import { it } from "node:test";
 import { labTable } from "../../../../labs/lab-table.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
@@ -9,7 +9,7 @@ import { repositoryRoot } from "../../../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 
-/** A file that a command writes is unknown here, so its edits are left out. */
+/** Applies the edits to `files`. It skips files that a command would create, because no commands run here. */
 async function applyActions(lab: Lab, files: Map<string, string>, actions: readonly Action[] = []): Promise<void> {
   for (const action of actions) {
     if (typeof action === "string")

@@ -55,7 +55,7 @@ function createCheck(folder: string, runs: PlannedRun[]) {
 }
 
 describe("a check that runs the student's program", () => {
-  it("gives no verdict at its time limit, retries with more time, and keeps only the verdict", async () => {
+  it("gives no verdict when it times out, retries with more time, and then caches the verdict", async () => {
     await using folder = await createTemporaryDirectory();
     const { ask } = createCheck(folder.path, [{ secs: 130 }, { secs: 130 }]);
     assert.match(await ask(), /did not finish/);

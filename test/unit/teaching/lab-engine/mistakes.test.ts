@@ -1,4 +1,4 @@
-/** Tests that each step that is judged has a half-right answer, or a reason why it has none. */
+/** Tests that each checked lab step has a partly correct sample answer, or a stated reason for having none. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { labTable } from "../../../../labs/lab-table.ts";

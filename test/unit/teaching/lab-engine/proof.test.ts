@@ -118,7 +118,7 @@ describe("the verification of a lab without a cluster", () => {
     );
   });
 
-  it("lets the expected message hold beyond the time limit of its stage", async () => {
+  it("does not time out when `holdMs` is longer than the stage's time limit", async () => {
     const slow = { name: "it", actions: [], fails: /^dark/, holdMs: 130_000 };
     assert.ok((await prove({ fails: /^dark/, solution: [lamp] }, [slow])).isProven);
   });

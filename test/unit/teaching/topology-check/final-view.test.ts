@@ -25,7 +25,7 @@ describe("the final value of a key", () => {
     assert.deepEqual(read([7.5, 9]), [9]);
   });
 
-  it("is the outdated one if two tasks disagree, whichever was faster", () => {
+  it("is the outdated value if two tasks disagree, regardless of which task was faster", () => {
     assert.deepEqual(read([7.5], [9]), [9]);
     assert.deepEqual(read([9], [7.5]), [9]);
     assert.deepEqual(read([7.5], [9, 7.5]), [7.5]);

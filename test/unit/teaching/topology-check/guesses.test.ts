@@ -23,17 +23,17 @@ import {
   splitRecords,
 } from "../../../../src/teaching/topology-check/analysis/guesses.ts";
 
-describe("a check infers", () => {
+describe("the heuristics of `check`", () => {
   const task = { id: 5, index: 0 };
 
-  it("that a published count of tuples is a metric", () => {
+  it("treat a published count of tuples as a metric", () => {
     assert.deepEqual(
       [40, 0, 39, { all: 40 }].map((value) => isMetric(value, 40)),
       [true, true, false, false],
     );
   });
 
-  it("a trend only from enough changes in one direction", () => {
+  it("infer a trend only from enough changes in one direction", () => {
     const trend = (...numbers: number[]) => findTrend(numbers.map((each) => flatten({ tea: each }, [])));
     assert.equal(trend(1, 2, 3, 4, 5, 6, 7), 1);
     assert.equal(trend(7, 6, 5, 4, 3, 2, 1), -1);
@@ -41,12 +41,12 @@ describe("a check infers", () => {
     assert.equal(trend(1, 2, 3, 4, 5, 6, 7, 6), 0);
   });
 
-  it("that a map whose numbers never change is a cache", () => {
+  it("treat a map whose numbers never change as a cache", () => {
     assert.equal(hasTotals([{ tea: 1 }, { tea: 2, oil: 1 }]), true);
     assert.equal(hasTotals([{ tea: 3 }, { tea: 3, rice: 4 }]), false);
   });
 
-  it("that numbers which grow are running totals", () => {
+  it("treat growing numbers as running totals", () => {
     assert.equal(areRunningTotals([[1, 2], [1]]), true);
     assert.equal(
       areRunningTotals([
@@ -58,7 +58,7 @@ describe("a check infers", () => {
     assert.equal(areRunningTotals([[1, 1]]), false);
   });
 
-  it("the key of a tuple", () => {
+  it("infer the key of a tuple", () => {
     assert.deepEqual(
       [0, 1, 2].map((column) => isKeyColumn([60, "tea", 3], column)),
       [true, true, false],
@@ -66,14 +66,14 @@ describe("a check infers", () => {
     assert.equal(isKeyColumn([3], 0), false);
   });
 
-  it("that a key or a line contains its task id", () => {
+  it("detect that a key or a line contains its task id", () => {
     assert.equal(namesTask({ path: ["seen", "task 5"] }, task), true);
     assert.equal(namesTask({ path: ["top5", "task 15"] }, task), false);
     assert.equal(beginWithTask(["task 5: tea 1", "task 5: oil 2"], task), true);
     assert.equal(beginWithTask(["tea 5", "oil 2"], task), false);
   });
 
-  it("which parts of a line change from run to run", () => {
+  it("detect which parts of a line change from run to run", () => {
     assert.equal(
       maskVolatileText("2026-01-02T03:04:05.678Z tea 1700000000000 Order@1b6d3586 12"),
       "…… tea … Order… 12",
@@ -82,7 +82,7 @@ describe("a check infers", () => {
     assert.equal(maskVolatileText("tea: 12345 at 10:30"), "tea: 12345 at 10:30");
   });
 
-  it("which tuple a printed line or a result entry refers to", () => {
+  it("find the tuple that a printed line or a result entry refers to", () => {
     assert.equal(isAboutTuple("new visitor ada", ["ada", 3]), true);
     assert.equal(isAboutTuple("--- report ---", ["ada", ""]), false);
     assert.equal(concernsTuple({ path: ["counts", "tea"] }, ["tea", 1]), true);
@@ -90,7 +90,7 @@ describe("a check infers", () => {
     assert.equal(concernsTuple({ path: ["counts", "tea.pot"] }, ["tea", 1]), false);
   });
 
-  it("the tuples of a key that joins several values", () => {
+  it("find the tuples that match a key made of several values", () => {
     const rows = [
       [10000, "#goal", 2],
       [10000, "#rain", 1],
@@ -102,7 +102,7 @@ describe("a check infers", () => {
     assert.deepEqual(keep("total"), rows);
   });
 
-  it("a replay with a new id only from rare values", () => {
+  it("recognize a replay with a new message id only if its values are rare", () => {
     assert.equal(isReplayWithNewId(["tea"], ["tea"], [["tea"]]), true);
     assert.equal(isReplayWithNewId(["tea"], ["tea"], Array(30).fill(["tea"])), false);
     assert.equal(isReplayWithNewId(["tea"], ["oil"], [["tea"]]), false);
@@ -130,14 +130,14 @@ describe("a check infers", () => {
     );
   });
 
-  it("which inputs a tuple of a batch comes from", () => {
+  it("find the inputs that a batch's tuple comes from", () => {
     assert.deepEqual(
       [["tea", 9], [9], ["oil", 9]].map((emitted) => mayBePartOf(["o1", "tea", 4], emitted)),
       [true, true, false],
     );
   });
 
-  it("whether a spout has an input", () => {
+  it("detect whether a spout has an input", () => {
     assert.deepEqual([isGenerator(100, 5), isGenerator(100, 90)], [true, false]);
     assert.equal(onlyAddsStamps(["a line", 17], [true, false]), true);
     assert.equal(onlyAddsStamps([1, 0.37], [true, false]), false);

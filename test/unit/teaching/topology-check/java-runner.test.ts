@@ -58,7 +58,7 @@ describe("a run whose Java workers are idle", () => {
 
   it("waits until a stateful bolt has its state", () => assert.equal(choose({}, { awaitsState: true }), "wait"));
 
-  it("does not wait for a checkpoint as long as the timeout of a long window", () => {
+  it("waits at most 30 s for a checkpoint, even if the message timeout is much longer", () => {
     const spout = { ...task, isSpout: true };
     const tasks = [
       { ...spout, pending: 1 },
@@ -74,7 +74,7 @@ describe("a run whose Java workers are idle", () => {
     assert.equal(choose({}, { hasTicks: true }, { sent: ["tick"] }), "complete");
   });
 
-  it("replays nothing that times out without a fault", () => {
+  it("does not replay tuples that time out when no fault was injected", () => {
     const after = (...sent: IdleRun["sent"]) => choose({ pending: 1 }, { pending: 1 }, { isDisturbed: false, sent });
     assert.deepEqual([after(), after("stop"), after("stop", "expire")], ["stop", "expire", "unfinished"]);
   });
@@ -131,7 +131,7 @@ describe("a Java run with open windows", () => {
     assert.equal(choose({}, { hasTicks: true }, { sent: ["tick", "close-windows bolt"] }), "tick");
   });
 
-  it("only lets time pass while input still waits", () => {
+  it("advances time instead of closing them while more input is waiting", () => {
     for (const [spout, bolt] of [
       [{ isThrottled: true }, {}],
       [{}, { held: 1 }],

@@ -20,13 +20,13 @@ function emitAll(batches: TridentBatches, size: number, filled = 1000) {
   return [batches.lastTxid, batches.isLimited];
 }
 
-it("Trident's input ends after four empty batches, and gets more after a restart", () => {
+it("Trident's input ends after four empty batches, and four more batches are allowed after a restart", () => {
   const batches = new TridentInput().begin({ seed: 0, tuplesMax: 10 }, false);
   assert.deepEqual(emitAll(batches, 2, 3), [7, false]);
   assert.deepEqual([batches.askAgain(), batches.restart()], [null, "allow 11"]);
 });
 
-it("an endless input ends at the last batch of the reference", () => {
+it("an endless input is cut off at the same batch as in the reference run", () => {
   const input = new TridentInput();
   assert.deepEqual(emitAll(input.begin({ seed: 0, tuplesMax: 10 }, false), 2), [9, true]);
   const later = input.begin({ seed: 4, tuplesMax: 10 }, false);
@@ -42,7 +42,7 @@ const record: RunRecord = {
   stored: {},
 };
 
-it("the fields of a state count without its bookkeeping, unless they may be a cache", () => {
+it("a state's fields count as results, except for its transaction ids, unless they may be a cache", () => {
   const messages = [1, 2].map(
     (task) =>
       ({

@@ -1,4 +1,4 @@
-/** Tests how the values of the reference and of the three further runs tell a loss from a duplicate. */
+/** Tests how `check` tells lost tuples from duplicates, by comparing the reference run with three further runs. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ResultValue } from "../../../../src/storm/results/values.ts";
@@ -17,7 +17,7 @@ describe("a difference after a fault", () => {
   const areDuplicates = (reference: ResultValue, faultRun: ResultValue, secondRun: ResultValue) =>
     compare(reference, faultRun).map((difference) => isDuplicate(difference, toEntries(secondRun)));
 
-  it("is a duplicate if the replays alone move the number that way, up or down", () => {
+  it("is a duplicate if a run with only the replays changes the number in the same direction", () => {
     assert.deepEqual(areDuplicates({ sold: 9, stock: 91 }, { sold: 12, stock: 88 }, { sold: 14, stock: 86 }), [
       true,
       true,
@@ -28,7 +28,7 @@ describe("a difference after a fault", () => {
     ]);
   });
 
-  it("is not a duplicate if an entry is missing that the second run has", () => {
+  it("is not a duplicate if an entry is missing that the run with only the replays has", () => {
     assert.deepEqual(areDuplicates({ tea: 1 }, {}, { tea: 2 }), [false]);
     assert.deepEqual(areDuplicates(["a", "b"], ["a", "a"], ["a", "a", "b"]), [true, false]);
   });

@@ -94,20 +94,20 @@ describe("the result of a check", () => {
 });
 
 describe("the reports of several tasks", () => {
-  it("may each have a heading and a part of a map", () => {
+  it("match the reference if each task prints the heading and its own part of a map", () => {
     assert.equal(
       judgeReports(["window 1", "{east=3, west=5}"], ["window 1", "{east=3}", "window 1", "{west=5}"]),
       "same",
     );
   });
 
-  it("must not split a key, a ranking or the only total", () => {
+  it("differ from the reference if they split a key, a ranking or the only total", () => {
     assert.equal(judgeReports(["西区最高5元"], ["西区最高5元", "西区最高4元"], [["西区"], ["西区"]]), "西区最高4元");
     assert.equal(judgeReports(["1. west 5"], ["1. west 5", "1. east 3"]), "1. east 3");
     assert.equal(judgeReports(["sum 8"], ["sum 3", "sum 5"]), "sum 8");
   });
 
-  it("are inconclusive on whether the totals next to correct keys add up", () => {
+  it("are inconclusive if the keys are correct but each task prints a partial total", () => {
     assert.equal(judgeReports(["east 3", "west 5", "sum 8"], ["east 3", "sum 3", "west 5", "sum 5"]), "unknown");
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Tests what a check reads from the events of a run:
- * replays, dropped tuples, and what the lines and fields of a last bolt are.
+ * Tests what `check` infers from a run's events: replays, dropped tuples, and the role of a terminal bolt's output and
+ * fields.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -78,7 +78,7 @@ describe("a replay", () => {
     assert.deepEqual(listIndexes(emit("tea", "a"), fail("a"), emit("tea", "b")), [0]);
   });
 
-  it("keeps its id while the spout reads its input again, although the next line is equal", () => {
+  it("is recognized by its id while a restarted spout rereads its input, even if the next line is identical", () => {
     const first = emit("tea", "a");
     const second = emit("tea", "b");
     assert.deepEqual(
@@ -87,7 +87,7 @@ describe("a replay", () => {
     );
   });
 
-  it("is each tuple of an input that a spout reads again after its death", () => {
+  it("includes every tuple that a spout rereads after a restart", () => {
     const input = [emit("tea", null), emit("oil", null)];
     assert.deepEqual(listIndexes(...input, { task: spout, kind: "death" }, ...input, emit("jam", null)), [0, 1]);
   });

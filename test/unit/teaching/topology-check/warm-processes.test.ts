@@ -7,7 +7,10 @@ import {
 } from "../../../../src/teaching/topology-check/java/warm-processes.ts";
 import type { RunRecord } from "../../../../src/teaching/topology-check/runner.ts";
 
-/** Returns the processes of two runs. `errors` has the exception that each kind shows. */
+/**
+ * Does two runs, and returns the kinds of process that they used: warm (reused) or new. `errors` gives the exception
+ * that occurs in each kind.
+ */
 async function listKinds(errors: { warm?: string | Error; new?: string }): Promise<string> {
   const choice = new ProcessChoice("warm");
   const kinds: string[] = [];
@@ -22,7 +25,7 @@ async function listKinds(errors: { warm?: string | Error; new?: string }): Promi
   return kinds.join(" ");
 }
 
-it("runs stay in warm processes, unless an exception occurs there that does not occur in new processes", async () => {
+it("runs reuse warm processes, unless that causes an exception that new processes do not have", async () => {
   assert.equal(await listKinds({}), "warm warm");
   assert.equal(await listKinds({ warm: "no price", new: "no price" }), "warm new warm");
   assert.equal(await listKinds({ warm: "no class" }), "warm new new");

@@ -91,7 +91,7 @@ describe("the search", () => {
     assert.match(html, /<mark>a<\/mark> b absent/);
   });
 
-  it("shows a query as text", () => {
+  it("escapes HTML in a query", () => {
     const query = '"><b>处理';
     const html = renderLayout(
       renderSearchResults(query, index.search(query), "zh"),

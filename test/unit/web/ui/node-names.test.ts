@@ -4,7 +4,7 @@ import { it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { listNodeNames } from "../../../../src/web/ui/log-folders.ts";
 
-it("only a node with a loopback address of its own has a name", async () => {
+it("a node is shown by name only if it has its own loopback address", async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "here", name: "ui" });
   const listNames = async () => {

@@ -48,7 +48,7 @@ function listArrows(topology: StormTopology): string[] {
     .sort();
 }
 
-it("draws Java's Trident from the topic to the database", () => {
+it("the graph of a Java Trident topology runs from its Kafka topic to its database", () => {
   assert.deepEqual(listArrows(inJava), ["Parse() > total(Redis)", "exact-1(Kafka) > Parse()"]);
   const combining = outlineTopology(inJava, {}, createStore()).filter(({ isCombining }) => isCombining);
   assert.deepEqual(
@@ -57,7 +57,7 @@ it("draws Java's Trident from the topic to the database", () => {
   );
 });
 
-it("finds the committed offsets of Java's Trident, and the broker that its workers reach", async () => {
+it("a Java Trident topology's committed offsets are found, as is the broker that its workers use", async () => {
   const store = createStore({
     "exact-1/coordinator/currtx": 10,
     "exact-1/user/cups@0/9": { lastOffset: 59 },
@@ -72,7 +72,7 @@ it("finds the committed offsets of Java's Trident, and the broker that its worke
   assert.deepEqual(await findSource()?.readOffsets?.([partition]), new Map([["cups-0", 60]]));
 });
 
-it("draws TypeScript's Trident, and finds its committed offsets", async () => {
+it("a TypeScript Trident topology is drawn, and its committed offsets are found", async () => {
   const trident = new TridentTopology();
   trident
     .newStream("orders", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["cups"] }))
@@ -85,7 +85,7 @@ it("draws TypeScript's Trident, and finds its committed offsets", async () => {
   assert.deepEqual(await orders?.sources[0]?.readOffsets?.([partition]), new Map([["cups-0", 7]]));
 });
 
-it("counts the records on an arrow that carries partial results", async () => {
+it("an edge that carries partial aggregates shows the number of original records", async () => {
   const trident = new TridentTopology();
   const tasks: SystemContext[] = [];
   const spout = new FixedBatchSpout(["word"], 50, ...Array.from({ length: 100 }, () => ["same"]));
@@ -120,7 +120,7 @@ it("counts the records on an arrow that carries partial results", async () => {
   assert.deepEqual(measure(records, 4000), [25]);
 });
 
-it("asks the workers for their progress, and reads no database for it", async () => {
+it("progress is requested from the workers, without reading a database", async () => {
   const { runtime } = new VirtualCluster();
   const progress = [{ componentId: "parse", watermarks: [], late: 0, recordsByStream: { s1: 7 } }];
   const worker = { port: 6700, state: "running", values: {}, omitted: {}, printed: [], progress };

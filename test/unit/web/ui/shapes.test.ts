@@ -1,4 +1,4 @@
-/** Tests what shapes refuse, and how Storm formats times. */
+/** Tests the JSON validators, the route patterns, and Storm's formats for durations and numbers. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -5,7 +5,7 @@ import { createMajorityVerifier } from "../../../../src/zookeeper/server/quorum/
 
 const epoch = 0x1_0000_0000;
 
-/** Makes server 3 of three, with epoch 4 and its seventh transaction. */
+/** Creates the negotiation for server 3 of three, whose last transaction is number 7 of epoch 4. */
 function createEstablishment(): EpochNegotiation {
   return new EpochNegotiation(3, createMajorityVerifier([1, 2, 3]), 4, 4 * epoch + 7);
 }
@@ -38,7 +38,7 @@ describe("a leader that establishes its epoch", () => {
     assert.equal(createEstablishment().ackEpoch(1, 3, 9 * epoch), "counted");
   });
 
-  it("treats the start of its still empty current epoch as its last zxid", () => {
+  it("uses the start of its current epoch as its last zxid if that epoch has no transactions yet", () => {
     const leader = new EpochNegotiation(3, createMajorityVerifier([1, 2, 3]), 4, 3 * epoch + 7);
     assert.equal(leader.ackEpoch(1, 4, 4 * epoch), "counted");
   });

@@ -44,7 +44,7 @@ describe("a data folder of Apache ZooKeeper", () => {
   });
 
   for (const method of ["gz", "snappy"] as const)
-    it(`opens with snapshots that are compressed by ${method}, or not at all`, async () => {
+    it(`opens with ${method} snapshots, and refuses to open if its only snapshot is unreadable`, async () => {
       const folder = "/data/version-2";
       const disk = new Disk();
       await disk.run(disk.runtime.fs.makeDirectory(folder));
@@ -145,8 +145,8 @@ describe("storm-lab's ZooKeeper server", () => {
       const enoughBytes = isWhoAmI ? 20 : reply.length / 2;
       await world.until(() => received.length >= enoughBytes, { what: `an answer to ${request.toString("hex")}` });
       await world.run({ forMs: 5 });
-      // The addresses of the two clients differ.
-      // ZooKeeper 3.8 sends no zxid with an event. The contract suite compares that with a newer one.
+      // Mask the zxid in watch events, because ZooKeeper 3.8 sends none. The contract suite checks that zxid against a
+      // newer ZooKeeper. The whoAmI response is only partly compared, because it contains the client's address.
       const ours = stripTimes(received.toString("hex")).replace(
         /ffffffff0{14}..(?=0{15}[1-4]00000003)/g,
         "f".repeat(24),

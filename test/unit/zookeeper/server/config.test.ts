@@ -121,7 +121,7 @@ describe("zoo.cfg", () => {
     assert.equal(getHost("", 0), null);
   });
 
-  it("with one server line means standalone, unless standaloneEnabled is false", () => {
+  it("means standalone if it has one server line, unless standaloneEnabled is false", () => {
     assert.equal(isEnsemble(parseZooConfig(`${minimal}server.1=a:1:2`, "zoo.cfg")), false);
     assert.equal(isEnsemble(parseZooConfig(`${ensemble}standaloneEnabled=false\nserver.1=a:1:2`, "zoo.cfg")), true);
   });
@@ -220,7 +220,7 @@ describe("a known zoo.cfg key", () => {
     assert.deepEqual(unanswered, []);
   });
 
-  it("without effect is accepted, with a warning that says why", () => {
+  it("is accepted with an explanatory warning if it has no effect", () => {
     const text =
       minimal +
       Object.keys(keysWithoutEffect)
@@ -229,7 +229,7 @@ describe("a known zoo.cfg key", () => {
     assert.equal(parseZooConfig(text, "zoo.cfg").warnings.length, Object.keys(keysWithoutEffect).length);
   });
 
-  it("under metricsProvider selects the default or the Prometheus provider, and rejects others", () => {
+  it("may set metricsProvider to the default or the Prometheus provider, but to no other", () => {
     const parseMetrics = (lines: string) => parseZooConfig(minimal + lines, "zoo.cfg").metrics;
     const provider = "metricsProvider.className=org.apache.zookeeper.metrics.";
     assert.equal(parseMetrics(""), null);

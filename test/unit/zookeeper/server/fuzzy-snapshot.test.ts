@@ -81,7 +81,9 @@ function buildHistory(choices: readonly (readonly [number, number, number])[]): 
   return proposals;
 }
 
-/** Runs `between` after every node that is written. A real snapshot is never so fuzzy. */
+/**
+ * Writes a snapshot as storm-lab does, and calls `between` after every node, which is fuzzier than any real snapshot.
+ */
 function writeLikeOurs(tree: DataTree, zxid: number, between: () => void): DataTree {
   const decoder = new SnapshotDecoder();
   for (const piece of serializeImage({ tree, sessions }, zxid, 1)) {
@@ -134,7 +136,7 @@ describe("a snapshot", () => {
 
 describe("a fuzzy snapshot", () => {
   for (const writer of ["us", "Apache"] as const) {
-    it(`written by ${writer} ends in the same tree when the transactions are replayed`, () => {
+    it(`yields the same tree after the transactions are replayed, if it was written by ${writer}`, () => {
       fc.assert(
         fc.property(choices, fc.nat(60), fc.nat(60), (steps, begin, step) => {
           const proposals = buildHistory(steps);
@@ -177,7 +179,7 @@ describe("a fuzzy snapshot", () => {
     assert.deepEqual(dumpTree(image), dumpTree(tree));
   });
 
-  it("written by storm-lab has no path twice", () => {
+  it("never has a path twice if storm-lab wrote it", () => {
     const tree = buildTree(createProposal(1, createTxn("/a")), createProposal(2, createTxn("/b")));
     let left = [
       createProposal(3, deleteTxn("/a")),
@@ -186,7 +188,7 @@ describe("a fuzzy snapshot", () => {
     ];
     let visited = 0;
     const image = writeLikeOurs(tree, 2, () => {
-      // The nodes "/", the three of /zookeeper and /a itself are written by now.
+      // Wait until five nodes have been written: "/", the three /zookeeper nodes, and /a.
       if (++visited < 5) return;
       for (const proposal of left) tree.apply(proposal);
       left = [];

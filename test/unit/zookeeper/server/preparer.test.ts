@@ -1,6 +1,6 @@
 /**
- * Tests how requests become transactions: with each check of ZooKeeper, in its order,
- * and with outstanding transactions.
+ * Tests how requests become transactions. ZooKeeper's checks must run in ZooKeeper's order, and must take outstanding
+ * (not yet applied) transactions into account.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -159,7 +159,7 @@ describe("versions", () => {
     assert.equal(getError(world.prepare(opCode.setData, setDataBody("/a", "4"))), errorCode.noNode);
   });
 
-  it("of the ACL are counted separately from those of the data", () => {
+  it("are counted separately for the ACL and for the data", () => {
     const world = new WorldClient();
     world.create("/a");
     const body = new JuteWriter().ustring("/a");
@@ -189,7 +189,7 @@ describe("delete", () => {
 });
 
 describe("sessions", () => {
-  it("that are closing, unknown or moved have their requests rejected", () => {
+  it("have their requests rejected if they are closing, unknown or moved", () => {
     const world = new WorldClient();
     const here = {};
     const there = {};
@@ -301,7 +301,7 @@ describe("malformed bodies", () => {
   });
 });
 
-describe("outstanding records", () => {
+describe("changes that are prepared but not yet applied", () => {
   const paths = ["/a", "/b", "/a/c", "/a/d", "/b/e"] as const;
   const step = fc.tuple(
     fc.nat(4),
@@ -323,7 +323,7 @@ describe("outstanding records", () => {
     return world.prepare(opCode.multi, encodeMulti(parts), { sessionId });
   }
 
-  it("give the same results as an applied tree would", () => {
+  it("affect later requests exactly as if they had been applied", () => {
     fc.assert(
       fc.property(
         fc.array(step, { maxLength: 40 }),

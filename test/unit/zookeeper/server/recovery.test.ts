@@ -146,8 +146,8 @@ describe("a torn last write", () => {
   });
 });
 
-describe("damage", () => {
-  it("to any byte of an acknowledged transaction prevents the start, and leaves the log unchanged", async () => {
+describe("a server with damaged files", () => {
+  it("does not start if any byte of an acknowledged transaction is corrupt, and leaves the log unchanged", async () => {
     const disk = await writeTenTransactions();
     const path = `${logs}/log.1`;
     const original = await disk.readBytes(path);
@@ -164,7 +164,7 @@ describe("damage", () => {
     assert.equal((await disk.open()).lastProcessedZxid, 10);
   });
 
-  it("by a missing log file between two others prevents the start", async () => {
+  it("does not start if a log file between two others is missing", async () => {
     const disk = new Disk();
     const database = await disk.open();
     for (const first of [1, 4, 7]) {
@@ -178,13 +178,13 @@ describe("damage", () => {
     assert.equal(await catchError(disk.open()), "SL-ZK-LOG-DAMAGED");
   });
 
-  it("to every snapshot prevents the start; only missing ones can be overridden by an option", async () => {
+  it("does not start if every snapshot is corrupt; trustEmptySnapshot helps only if there is no snapshot", async () => {
     const disk = await writeTenTransactions();
     await disk.replace(`${snapshots}/snapshot.0`, Buffer.from("nonsense"));
     assert.equal(await catchError(disk.open()), "SL-ZK-NO-SNAPSHOT");
     assert.equal(await catchError(disk.open({ trustEmptySnapshot: true })), "SL-ZK-NO-SNAPSHOT");
     await disk.run(disk.runtime.fs.remove(`${snapshots}/snapshot.0`));
-    // ZooKeeper 3.4.14 leaves such a folder, so there may be no snapshot to put back.
+    // ZooKeeper 3.4.14 can leave logs without any snapshot, so the hint must offer the option to start without one.
     await assert.rejects(disk.open(), {
       code: "SL-ZK-NO-SNAPSHOT",
       why: /ZooKeeper 3\.4/,

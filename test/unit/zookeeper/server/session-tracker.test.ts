@@ -1,7 +1,4 @@
-/**
- * Tests sessions. They expire in whole ticks and never too early.
- * It also tests their owners, and ids and passwords that any server can compute.
- */
+/** Tests session expiry (in whole ticks, and never early), session owners, and the derivation of ids and passwords. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

@@ -11,7 +11,7 @@ import { createProposal, createTxn, deleteTxn, openAcl, setDataTxn } from "./pro
 
 class Recorder implements Watcher {
   readonly events: string[] = [];
-  /** The access lists by which a connection hides what its client may not read. */
+  /** The ACL delivered with each event. A connection uses it to hide events on znodes that its client may not read. */
   readonly lists: (readonly Acl[] | null)[] = [];
   deliver(type: number, path: string, acl: readonly Acl[] | null): void {
     this.events.push(`${names.get(type)} ${path}`);
@@ -63,7 +63,7 @@ describe("one-shot watches", () => {
     assert.equal(watches.count, 0);
   });
 
-  it("on data fire for a data change, but not for a new child", () => {
+  it("fire a data watcher for a data change, but not for a new child", () => {
     const { watches, apply, one, two } = setUp();
     apply(createTxn("/a"));
     watches.addData("/a", one);

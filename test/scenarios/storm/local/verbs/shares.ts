@@ -1,6 +1,6 @@
 /**
- * `shares COMPONENT [loosely]` shows what each of its tasks has executed.
- * If chance decides this, it shows only how many tuples.
+ * `shares COMPONENT [loosely]` shows what each of its tasks has executed. With `loosely`, meant for random groupings,
+ * it shows only tuple counts.
  */
 import type { Block } from "../../../../kit/golden-text.ts";
 import type { Event, ScenarioHarness } from "../harness.ts";

@@ -1,4 +1,4 @@
-/** `topology [KEY=VALUE …]` makes a topology of the components below, and shows their tasks. */
+/** `topology [KEY=VALUE …]` builds a topology from the components in the block's input lines, and shows their tasks. */
 
 import { type Conf, TopologyBuilder } from "../../../../../src/index.ts";
 import { planTopology } from "../../../../../src/storm/executor/index.ts";

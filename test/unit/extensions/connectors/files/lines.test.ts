@@ -90,7 +90,7 @@ describe("lines of a file", () => {
       );
     }));
 
-  it("have a stable fingerprint of the preceding bytes that differs between offsets", () =>
+  it("have a fingerprint at each offset, which is repeatable and differs between offsets", () =>
     withFile("2026-01-01 one\n2026-01-02 two\n", async (file) => {
       const marks = new Set(await Promise.all([0, 1, 15, 30].map((position) => markAt(file, position))));
       assert.equal(marks.size, 4);

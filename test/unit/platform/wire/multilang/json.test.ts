@@ -23,7 +23,7 @@ function readIn(pieceBytes: number, bytes: Uint8Array): unknown[] {
 const read = (text: string) => readIn(1 << 20, Buffer.from(text));
 
 describe("multilang JSON", () => {
-  it("terminates each message with the line end, as Storm's protocol specifies", () => {
+  it("terminates each message with the line `end`, as Storm's protocol specifies", () => {
     assert.equal(
       Buffer.from(encode({ command: "next", id: "" }, [3, 4])).toString(),
       '{"command":"next","id":""}\nend\n[3,4]\nend\n',

@@ -16,7 +16,7 @@ interface GoldenStruct {
 }
 
 interface GoldenReply {
-  /** 0: the result. −1: the handler has failed with an undeclared error. */
+  /** The id of the response's field: 0 for the result, or −1 if the handler failed with an undeclared error. */
   readonly field: number;
   readonly exception?: string;
   readonly value?: unknown;
@@ -91,7 +91,7 @@ describe("a struct of Apache Storm", () => {
   }
 });
 
-/** Methods that Storm does not have. A Storm server answers that it does not know them. */
+/** The methods that only storm-lab has. Apache Storm rejects them as unknown. */
 const ownMethods = [
   "DistributedRPCInvocations.fetchRequests",
   "DistributedRPCInvocations.results",

@@ -1,4 +1,4 @@
-/** Tests structs, unions and enumerations. They are read back as written, as in Java, and invalid ones are refused. */
+/** Checks that Thrift structs, unions and enums round-trip as they do in Java, and that invalid ones are rejected. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
@@ -60,7 +60,7 @@ describe("a Thrift struct", () => {
   });
 
   it("gets default values for absent fields", () => {
-    // Field 1, a string of one byte; stop.
+    // The bytes are field 1 (a one-byte string), followed by the stop marker.
     assert.deepEqual(Assignment.decode(Buffer.from("0b00010000000164" + "00", "hex")), {
       master_code_dir: "d",
       node_host: new Map(),

@@ -100,7 +100,7 @@ export class FakeWorker {
     await this.#world.until(condition, { what: `${what}; it said ${JSON.stringify(this.received)}` });
   }
 
-  /** Returns the child's messages when there are this many. */
+  /** Waits until the child has sent `count` messages, and returns them. */
   async waitForMessages(count: number): Promise<readonly ChildMessage[]> {
     await this.waitUntil(() => this.received.length >= count, `${count} messages`);
     return this.received;
