@@ -1,4 +1,4 @@
-/** The executable under test. scripts/test.ts builds it before the first of these files runs. */
+/** Locates the executable under test. scripts/test.ts builds it before any test in this folder runs. */
 import { join } from "node:path";
 import { it } from "node:test";
 import { repositoryRoot } from "../kit/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Tests a cluster whose daemons and workers are all the executable.
- * The other commands for clusters run with it in test/hosts.
+ * Tests a cluster in which every daemon and worker runs from the executable. test/hosts covers the other cluster
+ * commands with the executable.
  */
 import { rerunWithBinary } from "./built.ts";
 

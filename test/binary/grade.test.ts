@@ -5,7 +5,10 @@ import { it } from "node:test";
 import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { binarySkipped, executable } from "./built.ts";
 
-/** A program that had unpacked itself in the sandbox would be writable. */
+/**
+ * Code for a submission. It asserts that the running program is read-only, which a copy unpacked inside the sandbox
+ * would not be.
+ */
 const requireReadOnly = `import { accessSync, constants } from "node:fs";
 import { throws } from "node:assert";
 throws(() => accessSync("/proc/self/exe", constants.W_OK), { code: "EROFS" });

@@ -131,7 +131,7 @@ describe("the executable", { skip: binarySkipped }, () => {
   });
 });
 
-/** The numbers for processors in a program's ELF header. */
+/** The machine type of each architecture in an ELF header. */
 const elfMachines = { x64: 62, arm64: 183 };
 
 /** Makes a folder with the executable and a home folder. PATH is empty. */

@@ -13,7 +13,7 @@ describe("a bundle for a classroom without a network", () => {
   it("is exported, verified and imported, and the imported copy runs a word count", async () => {
     await using directory = await createTemporaryDirectory();
     const cwd = directory.path;
-    // The cluster of this file runs one of Apache's programs, which is installed here already.
+    // Fake an installed Apache Storm, so that the export does not have to download it.
     const lib = "apache/apache-storm-2.8.3/lib";
     const jar = "storm-client.jar";
     await mkdir(directory.join("home", lib), { recursive: true });

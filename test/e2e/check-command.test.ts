@@ -1,4 +1,4 @@
-/** Tests what `storm-lab check` prints, its exit codes, and what it leaves alone. */
+/** Tests the output and the exit codes of `storm-lab check`, and that it does not change the user's files. */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
@@ -9,7 +9,7 @@ import { corpusFolder, createCheckFolder } from "./check-runs.ts";
 import { assertThreeLines, starter } from "./local-runs.ts";
 
 describe("storm-lab check", () => {
-  it("names the three mistakes of the tutorial's word count, and draws each", async () => {
+  it("reports the three mistakes of the tutorial's word count, with a diagram for each", async () => {
     await using folder = await createCheckFolder();
     const { stdout } = await folder.run(8, "--seeds", "3", starter);
     const text = stdout.replaceAll(/\s+/g, " ");
@@ -40,7 +40,7 @@ describe("storm-lab check", () => {
       ["replay-counted"],
     );
     assert.deepEqual(await listFindings("--seed", `${findings[0]?.seed}`), findings);
-    // The topology's state would be in the home's folder `state`.
+    // A real run would have stored the topology's state in this folder.
     assert.equal(existsSync(folder.directory.join("home", "state")), false);
   });
 
@@ -78,7 +78,7 @@ describe("storm-lab check", () => {
     );
   });
 
-  it("starts no program without --yes", async () => {
+  it("requires --yes for a topology that starts a subprocess", async () => {
     await using folder = await createCheckFolder();
     await folder.writeTopology('try { execSync("mkdir sent"); } catch {} collector.ack(tuple);');
     const { stderr } = await folder.run(2, "topology.mjs");
@@ -101,7 +101,7 @@ describe("storm-lab check", () => {
     assert.equal(await readFile(folder.directory.join("sent.log"), "utf8"), "earlier\n");
   });
 
-  it("writes no real file from a window that a timer closes", async () => {
+  it("writes no real file when a timer closes a window whose bolt writes to a file", async () => {
     await using folder = await createCheckFolder();
     await folder.run(0, "--seeds", "0", join(corpusFolder, "written-windows.ts"));
     assert.equal(existsSync(folder.directory.join("windows.log")), false);

@@ -8,7 +8,7 @@ import { createCheckFolder } from "./check-runs.ts";
 const topology = join(repositoryRoot, "test", "kit", "checked-event-time", "topology.ts");
 
 for (const kind of ["windows", "sessions", "interval-join"]) {
-  it(`check --exhaustive finds exactly once for ${kind}`, async (context) => {
+  it(`check --exhaustive confirms exactly-once for ${kind}`, async (context) => {
     await using folder = await createCheckFolder();
     const { stdout } = await folder.run(0, "--exhaustive", "--expect", "exactly-once", topology, kind);
     context.diagnostic(stdout);

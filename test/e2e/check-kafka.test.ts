@@ -45,7 +45,7 @@ describe("check of a topology that reads Kafka", { concurrency: 2 }, () => {
   });
 
   for (const kind of ["state", "trident-opaque"])
-    it(`says that the topic is empty, although "${kind}" writes its state`, async () => {
+    it(`reports an empty topic, and gives no verdict (${kind})`, async () => {
       const { verdict, properties } = await check(kind, { topics: { lines: [] } });
       assert.equal(verdict, "unknown");
       assert.match(properties[0]?.reason?.en ?? "", /"lines" has no records.*--topic/);

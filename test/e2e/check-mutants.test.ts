@@ -1,6 +1,6 @@
 /**
- * Compares the default run of `check` with `--exhaustive`, on planted mistakes.
- * `npm run soak -- check` takes 300 of them.
+ * Injects mistakes into correct topologies, and compares what `check` finds by default and with `--exhaustive`. `npm
+ * run soak -- check` tests 300 mutants.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";

@@ -14,7 +14,7 @@ import { isAlive, listDescendants } from "./local-runs.ts";
 const startProgram = 'globalThis.started ??= execSync("echo > started");';
 
 describe("storm-lab check on real workers", () => {
-  it("cannot tell whether a bolt loses a result that it does not show", async () => {
+  it("is inconclusive when it cannot see a bolt's result", async () => {
     await using folder = await createCheckFolder();
     await folder.writeTopology(`${startProgram} collector.ack(tuple);`);
     const { stdout, stderr } = await folder.run(7, "--yes", "--seed", "10", "--output", "json", "topology.mjs");

@@ -18,7 +18,10 @@ export async function createCheckFolder() {
       await child.assertExit(code, timeouts.job);
       return { stdout: child.stdout, stderr: child.stderr };
     },
-    /** Writes `topology.mjs`: the orders of the corpus go to the bolt `work`, whose `execute` has this body. */
+    /**
+     * Writes `topology.mjs`, in which the corpus's OrderSpout feeds a bolt named `work`. `body` is the body of the
+     * bolt's `execute`.
+     */
     writeTopology: (body: string) =>
       writeFile(
         directory.join("topology.mjs"),

@@ -1,4 +1,4 @@
-/** `lab start` with a lab whose files the class keeps. */
+/** Tests `lab start` in a class, where the teacher's server stores the student's files. */
 import assert from "node:assert/strict";
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { describe, it } from "node:test";
@@ -7,7 +7,7 @@ import { createTemporaryDirectory } from "../kit/index.ts";
 import { createComputer, runAt, serveAt } from "./class-term.ts";
 
 describe("storm-lab lab start in a class", () => {
-  it("does not start over in a deleted folder, and adds the inputs of a lab that was accepted after joining", async () => {
+  it("refuses to start over in a deleted folder, and restores work and inputs on another computer", async () => {
     await using room = await createTemporaryDirectory();
     const teacher = await createComputer(room.join("teacher"));
     await runAt(teacher, "new lab orders");

@@ -72,12 +72,14 @@ class Player {
   }
 }
 
-/** Returns a command's arguments; the lab's other acts only write files. */
+/** Returns the action's arguments if it is a command, and an empty list otherwise. */
 function toArgs(act: Action): readonly string[] {
   return Array.isArray(act) ? (act as readonly string[]) : [];
 }
 
-/** The first student acts on the cluster, and everybody's own check examines it. */
+/**
+ * Takes all students through one step. Only the first student changes the shared cluster, but each one runs the check.
+ */
 async function playStep(players: readonly Player[], step: (typeof wordCount.steps)[number]): Promise<void> {
   if (step.choices !== undefined) {
     for (const player of players) await player.runOk("lab", "predict", step.choices[0] ?? "");

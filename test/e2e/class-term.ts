@@ -46,7 +46,10 @@ export async function serveAt(teacher: TestComputer, ...args: string[]) {
   return { process, code, [Symbol.asyncDispose]: () => process[Symbol.asyncDispose]() };
 }
 
-/** Student 101 moves between `pc` and `other`. Student 201, of another class, takes her seat without a sign-out. */
+/**
+ * Student 101 alternates between the computers `pc` and `other`. In between, student 201 of another class uses `other`
+ * while student 101 is still signed in.
+ */
 export async function playShortTerm(root: string, other: TestComputer): Promise<void> {
   const teacher = await createComputer(join(root, "teacher"));
   const pc = await createComputer(join(root, "pc"));

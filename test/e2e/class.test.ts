@@ -56,7 +56,7 @@ describe("a class", () => {
     assert.equal((await readBoard(teacher)).length, 60);
   });
 
-  it("needs consent, receives earlier and killed commands, resets a PIN, and deletes data on request", async () => {
+  it("requires consent, records progress of killed commands, resets a PIN, and deletes data on request", async () => {
     const teacher = await createComputer(home.join("teacher"));
     const anna = await createComputer(home.join("anna"));
     await using server = await serveAt(teacher);

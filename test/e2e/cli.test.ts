@@ -46,7 +46,7 @@ describe("the command in a shell", () => {
     assert.match(explaining.stdout, /^SL-USAGE\n\n/);
   });
 
-  it("names its own file in hints when npm has started it and storm-lab is not on the PATH", async () => {
+  it("uses its full path in hints when npm has started it and storm-lab is not on the PATH", async () => {
     for (const npm_command of ["exec", "start"]) {
       await using child = startStormLab(["explain", "SL-NONE"], {
         env: { ...plain, npm_command, PATH: "/usr/bin:/bin" },

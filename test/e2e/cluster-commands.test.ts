@@ -1,4 +1,7 @@
-/** Makes clusters of real processes, and examines, stops, starts, changes, breaks and removes them. */
+/**
+ * Tests the commands that create, inspect, stop, start, change and remove a cluster, and inject faults, on real
+ * processes.
+ */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
@@ -160,7 +163,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     await lab.up();
     assert.match(await readFile(file, "utf8"), /^ports: \d+$/m);
     await lab.run(["submit", join(repositoryRoot, "labs/02-word-count/solution/topology.ts"), "--inactive"]);
-    // The first nimbus restarts too, so the second may be elected before it has the topology's code.
+    // Scaling also restarts the first nimbus, so the second may be elected before it has the topology's code.
     await lab.run(["scale", "nimbus=2"]);
     assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# One nimbus leads.*\n {2}count: 2$/m);
     assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);

@@ -51,10 +51,10 @@ it("a command reports which computer started a cluster, and changes nothing", { 
   const file = `${lab.getFolder()}/run/computer`;
   const own = await readFile(file, "utf8");
   await writeFile(file, "pc2\n");
-  // Only the name of this computer has changed.
+  // The processes are still running, so this counts as the same computer under a new name.
   assert.match(await lab.run(["status"]), /processes: \d+ run/);
 
-  // To this computer, the pid files of another one look like those of dead processes.
+  // Imitate a cluster that runs on another computer: its pid files name processes that do not exist here.
   await lab.killAll();
   for (const args of [["up"], ["start"], ["stop"], ["status"], ["down", "--yes"]])
     assert.match(await lab.run(args, 5), /SL-CLUSTER-ELSEWHERE .* started on the computer pc2/);

@@ -15,7 +15,7 @@ import { chooseVictims, type Kind, killProcesses, shuffleKinds } from "./process
 import { runtime } from "./zookeeper-process.ts";
 
 export interface Kills {
-  /** A running cluster. It is down at the end. */
+  /** A running cluster. The test removes it at the end. */
   readonly lab: ClusterHome;
   readonly seconds: number;
   readonly kinds: readonly Kind[];
@@ -24,7 +24,7 @@ export interface Kills {
 }
 
 const perSecond = 200;
-/** The text continues for this time after the last kill. */
+/** How long the input continues after the last kill. */
 const textMarginSeconds = 15;
 /** The maximum number of pending tuples in each of the two spout tasks. */
 const pendingMax = 200;
@@ -66,7 +66,7 @@ export async function assertAcksUnderKills(
     const what = killProcesses(rows).join(", ");
     const startMs = runtime.clock.monotonicMs();
     await acked.poll();
-    // Tuples that were pending at the kill may still be acked. So this waits for more than can be pending.
+    // Wait for more acks than there can be pending tuples, because tuples from before the kill may still be acked.
     const target = Math.min(sentences, acked.sentences.size + 2 * pendingMax + 100);
     if (strike.includes("all zookeepers"))
       await new Promise<void>((resolve) => runtime.timers.after(outageMs, resolve));

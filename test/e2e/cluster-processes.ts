@@ -52,7 +52,9 @@ export class ClusterHome implements AsyncDisposable {
     return `${this.home}/clusters/${name}`;
   }
 
-  /** Lets `submit` send Apache Storm a script that starts this checkout. Packing the executable takes seconds. */
+  /**
+   * Makes `submit` send Apache Storm a script that starts this checkout, because packing the executable takes seconds.
+   */
   useStartScript(): void {
     // `submit` falls back on the script if this file is not a Linux binary.
     this.#executable = `${repositoryRoot}/bin/storm-lab.mjs`;
@@ -77,8 +79,8 @@ export class ClusterHome implements AsyncDisposable {
   }
 
   /**
-   * Linux shares the processor among sessions, and each daemon has one.
-   * Many commands in the test's own session would starve.
+   * Runs the command in a new session. Linux divides CPU time among sessions, and each daemon has its own, so many
+   * commands that share the test's session would starve.
    */
   startInOwnSession(args: readonly string[]): RunningProcess {
     return startStormLab(args, { cwd: this.directory.path, env: this.env, detached: true });
@@ -140,7 +142,7 @@ export class ClusterHome implements AsyncDisposable {
     );
   }
 
-  /** `up` waits only for a majority of the ZooKeeper servers. */
+  /** Waits until all ZooKeeper servers are serving. `up` waits only for a majority. */
   async waitUntilAllServe(): Promise<void> {
     await this.runUntilMatch(["status"], /✓ ZooKeeper/);
   }
@@ -208,8 +210,8 @@ export async function createClusterHome(): Promise<ClusterHome> {
 }
 
 /**
- * Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons and their workers cannot.
- * Our Java workers can.
+ * Returns a process's listening sockets that are not on loopback. Apache Storm's own daemons and workers are exempt,
+ * because their listen address cannot be configured.
  */
 function openSockets(pid: number): readonly ListeningSocket[] {
   // A process that is ending has no command line: Linux frees its memory before it closes its sockets.

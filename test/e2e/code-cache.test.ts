@@ -19,7 +19,7 @@ async function copyProgram() {
   return {
     folder,
     file: join(folder, `clusters-${process.version}-${process.arch}`),
-    /** `clusters` opens a Runtime, as most commands do. */
+    /** Runs `storm-lab clusters` with these Node flags. Like most commands, it opens a Runtime. */
     run: (...flags: string[]) => {
       const args = [...flags, directory.join("bin", "storm-lab.mjs"), "clusters", "-o", "json"];
       const env = { STORM_LAB_HOME: directory.join("home") };

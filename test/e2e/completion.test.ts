@@ -16,19 +16,19 @@ import {
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 
-/** How each shell prints what it would offer for a line. `$LINE` is the line. */
+/** For each shell, a script that prints the completions of the command line in `$LINE`. */
 const askers: Readonly<Record<string, string>> = {
   bash: `eval "$(storm-lab completion bash)"
     COMP_LINE=$LINE; COMP_POINT=\${#LINE}; read -ra COMP_WORDS <<< "$LINE"
     [[ $LINE == *" " ]] && COMP_WORDS+=("")
     COMP_CWORD=$(( \${#COMP_WORDS[@]} - 1 ))
     _storm_lab; printf '%s\\n' "\${COMPREPLY[@]}"`,
-  // zsh's own completion needs a terminal, so the test looks at what zsh is given.
+  // zsh's completion needs a terminal, so stub its functions and print the candidates that they receive.
   zsh: `compdef() { }; _describe() { print -rl -- "\${(@P)2%%:*}" }; _files() { print -rl -- * }
     eval "$(storm-lab completion zsh)"
     words=("\${(@s: :)LINE}"); CURRENT=\${#words}; _storm_lab`,
   fish: `storm-lab completion fish | source; complete -C "$LINE" | string split -f 1 \\t; true`,
-  // Legacy: arguments are passed as by Windows PowerShell 5.1.
+  // 'Legacy' passes arguments the way Windows PowerShell 5.1 does.
   pwsh: `$PSNativeCommandArgumentPassing = 'Legacy'
     storm-lab completion powershell | Out-String | Invoke-Expression
     (TabExpansion2 $env:LINE $env:LINE.Length).CompletionMatches.ListItemText`,
@@ -66,7 +66,7 @@ for (const shell of shells) {
   });
 }
 
-describe("completion beside a running cluster", () => {
+describe("completion with a running cluster", () => {
   it("offers the topologies that nimbus lists, in each installed shell", async () => {
     await using cluster = await createClusterHome();
     await cluster.up("--zookeeper", "1", "--supervisors", "1");
@@ -75,7 +75,7 @@ describe("completion beside a running cluster", () => {
       await cluster.run(["submit", file, "--name", name, "--inactive", "--no-wait"]);
     for (const shell of shells.filter(isInstalled)) {
       const complete = (line: string) => completeInShell(shell, line, cluster.directory, cluster.directory.path);
-      // A shell waits at most two seconds for nimbus. On a busy machine, the key may have to be pressed again.
+      // Retry, because completion waits at most two seconds for nimbus, which may be too short on a busy machine.
       const offersBoth = async () =>
         (await complete("storm-lab rebalance ")).sort().join(" ") === "first-count second-count";
       await eventually(

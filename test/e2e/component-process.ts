@@ -68,7 +68,7 @@ export class ComponentUnderTest implements AsyncDisposable {
     this.send({ id, comp: "words", stream: "default", task: 1, tuple: [word] });
   }
 
-  /** Returns all messages except the pid, once there are this many. The pid file must also exist. */
+  /** Waits for `count` messages and returns them, excluding the pid message. Also checks that the pid file exists. */
   async waitForMessages(count: number): Promise<readonly ChildMessage[]> {
     const checkEnough = () => (this.received.length > count ? true : undefined);
     await eventually(checkEnough, timeouts.process, `${count} messages`).catch((error: Error) =>

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { get } from "node:http";
 import { timeouts, withDeadline } from "../kit/index.ts";
 
-/** `address` is an address with a port. */
+/** Asserts that the server rejects requests from other sites. `address` must include the port. */
 export async function assertRefusesOtherPages(address: string, path: string): Promise<void> {
   for (const headers of [{ Host: "elsewhere.example" }, { Origin: "http://elsewhere.example" }])
     assert.equal(await fetchStatusCode(address, path, headers), 403, `${address}${path} ${JSON.stringify(headers)}`);

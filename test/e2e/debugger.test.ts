@@ -9,7 +9,7 @@ import { eventually, timeouts, withDeadline } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { components, wrapInModule } from "./topologies-page.ts";
 
-/** Longer than the supervisor's classroom timeout and the topology's own timeouts. */
+/** How long a process stays at the breakpoint: longer than the timeouts of the supervisor and of the topology. */
 const holdMs = timeouts.reaction;
 const portLine = /debugger at 127\.0\.0\.1:(\d+)$/gm;
 const listeningLine = /^Debugger listening on ws:\/\/127\.0\.0\.1:(\d+)/;
@@ -55,7 +55,7 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
     await hold([String(port)]);
   });
 
-  it("keeps its two workers and its tuple on a cluster", async () => {
+  it("still acks its tuple after a long pause at a breakpoint on a cluster", async () => {
     await using lab = await createHome();
     await lab.up();
     const printed = await lab.run(["submit", "topology.ts", "--debugger", "-c", "topology.workers=2"]);

@@ -58,7 +58,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await waitForNames("mine");
   });
 
-  it("dev --cluster uses a standby worker, whose channel is then closed; an unused one exits with its supervisor", async () => {
+  it("dev --cluster uses a standby worker, and an unused standby worker exits with its supervisor", async () => {
     const { lab } = engine;
     const { processes } = createRealRuntime({ name: "test", self: { command: [] } });
     const waitForStandby = () =>
@@ -89,7 +89,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await waitForNames("mine");
   });
 
-  it("dev --cluster looks for no other cluster when its own is removed", async () => {
+  it("dev --cluster reports SL-CLUSTER-NONE after its cluster is removed", async () => {
     await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
     await dev.waitForLine(/acked third/, timeouts.cluster);
     await engine.run(["down", "--yes"]);

@@ -9,7 +9,10 @@ import { createTemporaryDirectory, eventually, findFreePorts, startStormLab, tim
 import { fetchFindingCodes, readFindings } from "./doctor-findings.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
-/** The tutorial's three servers on one machine, without their myid; server N serves clients on the Nth port. */
+/**
+ * Writes the tutorial's configuration of three servers on one machine, without myid files. Server N uses the Nth client
+ * port.
+ */
 async function writeEnsemble(root: string, ports: readonly number[]): Promise<string[]> {
   const lines = [1, 2, 3].map((id) => `server.${id}=127.0.0.1:${ports[id + 2]}:${ports[id + 5]}`);
   return Promise.all(
@@ -50,7 +53,7 @@ function connectRequest(timeoutMs: number): Buffer {
 /** Source: RequestHeader of ZooKeeper's protocol, with the xid and the type of a ping. */
 const ping = Buffer.from("00000008fffffffe0000000b", "hex");
 
-/** The session lives as long as its connection, and ends a second after it. */
+/** Opens a session that stays alive while the socket is open, and expires a second after it closes. */
 async function openSession(port: number): Promise<Socket> {
   const socket = connect(port, "127.0.0.1");
   socket.on("error", () => {});

@@ -13,7 +13,9 @@ export interface ReportedFinding {
 /** Findings about the test machine itself, which these tests ignore. */
 const ofMachine = new Set(["MEMORY", "DISK", "OPEN-FILES", "HOST-NAME", "ZK-FSYNC"].map((name) => `SL-DOCTOR-${name}`));
 
-/** `exitCode` is the code for a run that finds no problem of the machine. */
+/**
+ * Returns the doctor's findings. `exitCode` is the expected exit code, unless the test machine itself has a problem.
+ */
 export async function readFindings(child: RunningProcess, exitCode?: number): Promise<ReportedFinding[]> {
   await using running = child;
   const { code } = await running.exit(timeouts.command);

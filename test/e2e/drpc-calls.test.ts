@@ -1,7 +1,7 @@
 /**
- * Makes many calls at two real servers. One is killed with kill -9 again and again, and connections to topologies
- * break. Every call must get its own response. STORM_LAB_DRPC_CALLS sets the number of calls, and `npm run soak --
- * drpc-calls` makes a million.
+ * Sends many DRPC calls to two real servers. Meanwhile one server is killed repeatedly with kill -9, and connections to
+ * topologies break. Every call must get its own response. STORM_LAB_DRPC_CALLS sets the number of calls, and `npm run
+ * soak -- drpc-calls` makes a million.
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -85,7 +85,7 @@ describe("DRPC calls", () => {
         (result) => result === computeDigest(`${number}`),
       ),
     );
-    // When a client's later probe is answered, all its earlier calls are waiting at the server.
+    // Each client sends a probe call last. Its response proves that the client's earlier calls have reached the server.
     await using probe = startResponder(invocationsPort, "probe", (args) => args);
     await withDeadline(
       Promise.all(clients.map((client) => client.execute("probe", "x"))),

@@ -33,7 +33,7 @@ describe("the DRPC labs on a cluster", () => {
   it("answer calls, and return no wrong result while their workers and the DRPC server are killed", async () => {
     await using lab = await createClusterHome();
     await lab.up();
-    // A call that is lost with a worker fails within twice this time.
+    // Use a short message timeout: a call that was in a killed worker fails within twice this timeout.
     await lab.run(["submit", "-c", "topology.message.timeout.secs=5", driver, "exclamation-drpc"]);
     await lab.run(["submit", reach, "--tasks", "4", "--workers", "2"]);
     assert.equal(await lab.run(["drpc", "call", "exclamation", "hello"]), "hello!\n");
@@ -54,7 +54,7 @@ describe("the DRPC labs on a cluster", () => {
       const ends = await Promise.all(under);
       assertEvery(ends, (end) => ["right", "FAILED_REQUEST", "SL-RPC-LOST", "SL-DRPC-NO-SERVER"].includes(end), id);
       await lab.run(["start"]);
-      // Calls fail until the killed worker is back, and nothing above waits for that.
+      // Retry, because calls fail until the killed worker has restarted.
       await eventually(
         async () => (await call("back")) === "right" || undefined,
         timeouts.command,

@@ -16,7 +16,7 @@ interface DRPCProcess extends AsyncDisposable {
 /** The server chooses the ports itself. */
 export const freePorts = ["drpc.port=0", "drpc.invocations.port=0", "drpc.http.port=0"];
 
-/** `conf` has the form `key=value`. */
+/** Starts the server. Each entry of `conf` has the form `key=value`. */
 export function startDRPCProcess(folder: TemporaryDirectory, conf: readonly string[]): DRPCProcess {
   const args = conf.flatMap((arg) => ["-c", arg]);
   const process = startStormLab(["drpc", "--standalone", "-o", "json", ...args], {

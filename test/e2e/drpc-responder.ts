@@ -47,7 +47,7 @@ export function startResponder(
   };
 }
 
-/** A long result is sent alone, because messages have a maximum size. */
+/** Splits results into batches. A long result gets its own batch, because messages have a maximum size. */
 function toBatches<T extends { readonly result: string }>(results: readonly T[]): T[][] {
   const long = results.filter(({ result }) => result.length > longResult);
   const short = results.filter(({ result }) => result.length <= longResult);

@@ -60,7 +60,7 @@ export class EventFile {
 
   /** Closes all windows with much later events, checks the rows, and returns a summary of the comparison. */
   async assertRows(): Promise<string> {
-    // When the second of these batches is read, the first is committed everywhere.
+    // Send two batches: once the second has been read, the first is committed in every task.
     for (const round of [0, 1]) {
       await this.#append([0, 1, 2, 3].map((at): Event => [`end${round}${at}`, 2 * startMs, at % 2, at >> 1, -1]));
       await this.waitUntilRead();

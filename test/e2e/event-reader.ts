@@ -30,7 +30,7 @@ export class EventReader implements AsyncDisposable {
     return reader;
   }
 
-  /** Resolves with the first event of this kind that `holds` accepts. It may have come already. */
+  /** Resolves with the first event of this kind, past or future, for which `holds` returns true. */
   waitFor(event: string, holds: (data: ServerSentEvent["data"]) => boolean = () => true): Promise<ServerSentEvent> {
     const found = new Promise<ServerSentEvent>((resolve) => {
       const check = (): void => {

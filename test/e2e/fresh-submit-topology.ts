@@ -1,6 +1,6 @@
 /**
- * Topologies that count the lines of a file, and append `RUN TOTAL` to another file for each.
- * Arguments: kind, folder, run, tasks.
+ * Topologies that count the lines of a file. For each line, they append `RUN TOTAL` to an output file. Arguments: kind,
+ * folder, run, tasks.
  */
 import { appendFileSync } from "node:fs";
 import {

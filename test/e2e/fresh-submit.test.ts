@@ -33,7 +33,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     );
   const listNodes = async (path: string): Promise<readonly string[]> =>
     (await engine.run(["zk", "ls", `/transactional/${path}`])).match(/\d+/g) ?? [];
-  /** Waits until the spout of the only generation has stored that the input is acked up to this byte. */
+  /** Waits until the spout has stored this byte offset in ZooKeeper. */
   const waitForOffset = (position: number) =>
     eventually(
       async () => {

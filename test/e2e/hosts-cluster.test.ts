@@ -83,7 +83,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
         ],
       );
       assert.deepEqual(await up(), [], "nothing is done twice");
-      // These are the same hosts, although they are reached in another way.
+      // A different SSH port does not make them different hosts, so nothing is restarted or removed.
       assert.doesNotMatch((await up("", { port: 2222 })).join("\n"), /stop|start|remove/);
 
       const layout = await loadCluster(context, "three");
@@ -134,7 +134,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
     }
   });
 
-  it("starts no daemon while a host gets its program, and starts the others if that upload fails", async (context) => {
+  it("starts no daemon during an upload to a host, and starts the other hosts if the upload fails", async (context) => {
     const { directory, hosts, up, down, rows } = await createThreeHosts();
     const [slow, ...others] = hosts as [LocalHost, ...LocalHost[]];
     const uploads = others.map((host) => context.mock.method(host, "upload").mock);
@@ -213,7 +213,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       assert.equal(await context.runtime.fs.stat(`${context.home}/clusters/three`), null);
       second.isOff = false;
       assert.notEqual((await second.run(["ls", "-A", second.home])).stdout, "");
-      // Making the cluster again finds what was left behind.
+      // Create the cluster again, so that `down` also removes the files left on the host that was off.
       await up(`${small}1\n`);
     } finally {
       for (const host of hosts) host.isOff = false;

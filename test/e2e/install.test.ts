@@ -21,7 +21,7 @@ const skip =
   process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:release, or set STORM_LAB_INSTALL=1";
 
 describe("a fresh clone", { skip }, () => {
-  it("builds the same without the tools, and adds them at the first test without replacing a package", async () => {
+  it("builds without the development tools, which the first npm test adds without reinstalling packages", async () => {
     await using dir = await createFreshClone();
     const run = (...args: string[]) => waitForOutput(startNpm(dir, args), timeouts.job);
     const tools = ["@biomejs/biome", "oxlint", "playwright-core", "typescript"];
@@ -63,7 +63,7 @@ describe("a fresh clone", { skip }, () => {
   });
 });
 
-describe("Node 24.0, the oldest that runs the program itself", { skip }, () => {
+describe("Node 24.0, the oldest version that runs the program directly", { skip }, () => {
   it("runs a topology on several threads", async () => {
     await using dir = await createTemporaryDirectory();
     const run = (program: string, ...args: string[]) =>

@@ -49,7 +49,7 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
     ["darwin-arm64", "aarch64/mac", "Contents/Home/bin/java"],
     ["win32-x64", "x64/windows", "bin/java.exe"],
   ] as const)
-    it(`installs the JDK for ${system} from a mirror, and replaces no folder`, async () => {
+    it(`installs the JDK for ${system} from a mirror, and never overwrites it`, async () => {
       await using machine = await createMachine("/Adoptium/");
       assert.deepEqual(await readFile(`${await machine.install(system)}/${program}`), java);
       assert.match(machine.paths[1] ?? "", new RegExp(`^/Adoptium/17/jdk/${folder}/OpenJDK17U`));

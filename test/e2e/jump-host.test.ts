@@ -16,7 +16,7 @@ import { assertThreeLines } from "./local-runs.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 describe("a cluster behind a jump host", () => {
-  /** Makes the home folder of a person with such a cluster, which has one host. */
+  /** Creates the home folder of a user whose cluster has one host, behind a jump host. */
   async function createHome(jump: SshServer, node: SshServer, nimbusPort: number): Promise<TemporaryDirectory> {
     const home = await createTemporaryDirectory();
     const folder = home.join(".storm-lab", "clusters", "far");

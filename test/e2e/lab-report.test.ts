@@ -1,4 +1,4 @@
-/** Writes lab reports from real runs: one on a cluster that is down by then, and one without a cluster. */
+/** Generates lab reports from real runs: one after its cluster has been removed, and one without a cluster. */
 import assert from "node:assert/strict";
 import { appendFile, readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
@@ -29,7 +29,7 @@ describe("storm-lab lab report", () => {
     assert.match(html, /<svg .*fields\(word\).*<pre>[^<]*counts.*<td>\+<\/td><td>\/\/ my change/s);
   });
 
-  it("shows a class member's name, and the graph and wrong result of homework from another computer", async () => {
+  it("shows the student's name, graph and failed check for homework done on another computer", async () => {
     await using room = await createTemporaryDirectory();
     await using server = await serveAt(await createComputer(room.join("teacher")), "monday");
     const first = await createComputer(room.join("first"));

@@ -100,7 +100,7 @@ describe("storm-lab lab", () => {
     assert.match(bare.stderr, /lab 2 needs JDK 17/);
   });
 
-  it("says without a terminal that a lab exists in Java, and lists the languages", async () => {
+  it("mentions a lab's Java version when there is no terminal, and lists the languages", async () => {
     await using lab = await createClusterHome();
     assert.match(await lab.run(["lab", "start", "20"]), /begins in TypeScript.*lab start 20 --in java/);
     assert.doesNotMatch(await lab.run(["lab", "start", "20", "--in", "typescript"]), /--in java/);

@@ -173,7 +173,7 @@ describe("a local run rejects a topology file", () => {
   }
 });
 
-describe("validation of a topology", () => {
+describe("a topology", () => {
   const wrong: ReadonlyArray<readonly [what: string, wire: string, code: string]> = [
     [
       "with an unknown component in a grouping",
@@ -215,7 +215,7 @@ describe("validation of a topology", () => {
     await assertRefused([await writeTopologyFile(directory, { conf })], "SL-CONF-VALUE", usage);
   });
 
-  it("with a cycle prints a warning, and lets it run", async () => {
+  it("with a cycle gets a warning, but still runs", async () => {
     await using directory = await createTemporaryDirectory();
     const wire =
       'for (const [id, from] of [["c", "d"], ["d", "c"]]) builder.setBolt(id, () => new Base()).shuffleGrouping(from);';
@@ -319,7 +319,7 @@ describe("a bolt", () => {
     });
   }
 
-  it("in TypeScript that throws is reported with its line in the TypeScript file", async () => {
+  it("that throws in TypeScript is reported with its line in the TypeScript file", async () => {
     await using directory = await createTemporaryDirectory();
     const file = directory.join("topology.ts");
     await writeFile(
@@ -375,7 +375,7 @@ export default () => {
     }
   });
 
-  it("that never acks: its tuples time out and are replayed, and the table shows it", async () => {
+  it("that never acks causes timeouts and replays, which the table shows", async () => {
     await using directory = await createTemporaryDirectory();
     const conf = '{ "topology.message.timeout.secs": 1 }';
     await using run = startLocal([await writeTopologyFile(directory, { bolt: "execute() {}", conf })]);

@@ -186,7 +186,7 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
       it(`ends a run with ${what} (${workers} worker(s))`, async () => {
         await using directory = await createTemporaryDirectory();
         await using run = startLocal([await writeTopologyFile(directory, parts), "--workers", workers]);
-        // On a busy machine, the notice may come before the workers have loaded the topology.
+        // Also wait for "ready": on a busy machine, the notice may appear before the workers load the topology.
         if (what.startsWith("an open")) await run.waitForLine(/^ready$/, timeouts.command);
         await run.waitForLine(begun, timeouts.command);
         const pids = [run.pid, ...listDescendants(run.pid)];
@@ -246,7 +246,7 @@ describe("a run whose output goes into a pipe", () => {
       const pids = await eventually(
         () => {
           const found = listDescendants(shell.pid);
-          // `head` ends after the first line, so it may never be seen.
+          // Do not count on seeing `head`, because it exits after the first line.
           return found.length >= (workers === "1" ? 1 : 3) ? found : undefined;
         },
         timeouts.command,

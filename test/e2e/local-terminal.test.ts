@@ -57,7 +57,7 @@ function assertStaysOnScreen(text: string): void {
     assert.ok(Number(up) < rows, `${up} lines up`);
 }
 
-/** Checks that nothing is left after the table's own movements and colours are removed. */
+/** Asserts that the output has no control codes other than the table's own cursor movements and colours. */
 function assertNoControlCodes(text: string): void {
   const own = new RegExp(`${esc}\\[(\\?25[lh]|\\d+A\r?|J|[0-9;]*m)`, "g");
   const rest = text.replaceAll(own, "").replaceAll(/[\r\n]/g, "");

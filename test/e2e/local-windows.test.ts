@@ -6,8 +6,8 @@ import { createTemporaryDirectory } from "../kit/index.ts";
 import { runLocalJson } from "./local-runs.ts";
 
 /**
- * Puts 5 numbers into windows of 2, and these into a window of one minute.
- * The message timeout is longer than this test may take.
+ * A topology that groups 5 numbers into windows of 2, and feeds those into a one-minute window. Its message timeout is
+ * longer than the test's.
  */
 const topology = `import { BaseRichSpout, BaseWindowedBolt, Count, Duration, TopologyBuilder } from "storm-lab";
 class Numbers extends BaseRichSpout {
@@ -42,7 +42,7 @@ export default () => {
 };
 `;
 
-/** Emits the time 60,000. Once that has closed the first window, it emits two earlier times. */
+/** A topology that emits the timestamp 60,000, and then two late timestamps once the first window has closed. */
 const lateTopology = `import { BaseRichSpout, BaseWindowedBolt, Duration, TopologyBuilder } from "storm-lab";
 let isClosed = false;
 class Times extends BaseRichSpout {
@@ -66,7 +66,7 @@ export default () => {
 `;
 
 describe("a local run with windows", () => {
-  it("ends with a warning that counts the late tuples, also beside JSON", async () => {
+  it("ends with a warning that counts the late tuples, even with JSON output", async () => {
     await using directory = await createTemporaryDirectory();
     const path = directory.join("topology.ts");
     await writeFile(path, lateTopology);

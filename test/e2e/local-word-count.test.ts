@@ -46,9 +46,9 @@ function toMap(counts: Readonly<Record<string, number>>): Map<string, number> {
   return new Map(Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-describe("the repaired word count equals the independent count", () => {
+describe("the repaired word count", () => {
   for (const workers of [1, 2, 4]) {
-    it(`of the bundled text, with ${workers} worker(s)`, async () => {
+    it(`counts the bundled text correctly, with ${workers} worker(s)`, async () => {
       const { result } = await runLocalJson([solution, "--workers", String(workers)]);
       const counts = toMap(result.counts);
       assert.equal(computeDigest(counts), bundledTextTotals.sha256);
@@ -62,7 +62,7 @@ describe("the repaired word count equals the independent count", () => {
   }
 
   for (const [name, bytes] of inputs) {
-    it(`of ${name}, with 1 and 2 workers`, async () => {
+    it(`counts ${name} correctly, with 1 and 2 workers`, async () => {
       await using directory = await createTemporaryDirectory();
       const path = directory.join("input.txt");
       await writeFile(path, bytes);
@@ -73,7 +73,7 @@ describe("the repaired word count equals the independent count", () => {
     });
   }
 
-  it("of one line of 100 MB, in bounded memory", async () => {
+  it("counts one line of 100 MB correctly, in bounded memory", async () => {
     await using directory = await createTemporaryDirectory();
     const path = directory.join("long.txt");
     const words = 100_000;
@@ -102,7 +102,7 @@ describe("the repaired word count equals the independent count", () => {
     assert.equal(result.counts[`0${"x".repeat(998)}`], words / 10);
   });
 
-  it("and warns once about lines of invalid UTF-8, whatever the number of tasks", async () => {
+  it("warns once about lines of invalid UTF-8, whatever the number of tasks", async () => {
     await using directory = await createTemporaryDirectory();
     const path = directory.join("input.txt");
     await writeFile(
@@ -192,7 +192,7 @@ describe("the output of a run", () => {
     }
   });
 
-  it("in text says that nothing was counted in an empty file", async () => {
+  it("says that nothing was counted when the file is empty", async () => {
     await using directory = await createTemporaryDirectory();
     const path = directory.join("empty.txt");
     await writeFile(path, "");
@@ -201,7 +201,7 @@ describe("the output of a run", () => {
     assert.match(run.stdout, /^counts: 0 in all, 0 different$/m);
   });
 
-  it("in text is plain lines when piped: components, totals, the next commands to try", async () => {
+  it("is plain lines when piped: components, totals, and the next commands to try", async () => {
     await using run = startLocal([solution]);
     await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout.includes("\u001b"), false);

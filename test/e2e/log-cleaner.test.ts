@@ -66,7 +66,7 @@ it("the ui daemon deletes the logs of dead workers, and the oldest logs of worke
   await using ui = startStormLab(["ui", "--config", directory.join("storm.yaml")], { cwd: directory.path });
   await waitUntilGone(`${artifacts}/dead-1-1`);
   await waitUntilGone(`${artifacts}/full-3-1/6701/worker.log.2`);
-  // The cleaner would remove a folder that is still empty.
+  // Fill the folder elsewhere and then move it in, because the cleaner would remove it while it is empty.
   await putFile("later-4-1/6700/worker.log", "a line\n");
   await backdate("later-4-1/6700");
   await rename(directory.join("later-4-1"), directory.join(`${artifacts}/later-4-1`));

@@ -58,7 +58,7 @@ describe("storm-lab logs", () => {
     await tail.assertExit(130, timeouts.cluster);
     assert.equal(tail.stderr, "");
 
-    // A name means the topology that was submitted last, once it has a log. An earlier one needs its id.
+    // A name selects the most recent topology of that name that has a log. Earlier ones are selected by id.
     await lab.run(["kill", "printer", "-w", "0"]);
     await lab.run(["submit", "printer.mjs"]);
     const isNew = async () =>

@@ -19,7 +19,7 @@ const kills = process.env.STORM_LAB_KEYS === undefined ? 2 : 5;
 
 export const manyKeysTimeoutMs = (kills + 2) * timeouts.cluster + timeouts.job;
 
-/** `getAddress` returns the database of the counts, for a folder. */
+/** Runs the test. `getAddress` returns the address of the database for the counts, given the test's folder. */
 export async function countManyKeys(context: TestContext, getAddress: (folder: string) => string): Promise<void> {
   const random = new SeededRandom(1);
   await using lab = await createClusterHome();

@@ -13,7 +13,7 @@ const small = "zookeeper: { servers: 1 } # small\nsupervisors: { count: 1, slots
 const shout = join(repositoryRoot, "test/kit", "shout-topology.ts");
 
 describe("storm-lab migrate", () => {
-  it("prints a plan, and refuses a topology that Apache Storm cannot run without changing anything", async () => {
+  it("prints a plan, and changes nothing if Apache Storm cannot run one of the topologies", async () => {
     await using lab = await createClusterHome();
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, small);

@@ -28,8 +28,8 @@ export class NimbusProcess {
   }
 
   /**
-   * `name` is the name of its file and its local directory in the folder.
-   * `conf` holds lines of storm.yaml, besides the classroom's pace.
+   * Prepares a nimbus in `folder`. `name` names its configuration file and its local directory. `conf` adds storm.yaml
+   * settings to the classroom timeouts.
    */
   static async prepare(
     folder: TemporaryDirectory,

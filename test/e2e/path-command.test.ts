@@ -64,7 +64,7 @@ describe("storm-lab path", { skip }, () => {
     assert.equal(existsSync(`${user.home}/.local/bin/storm-lab`), false);
   });
 
-  it("removes a startup file that has only its own line", async () => {
+  it("deletes a startup file that contains only the line that it added", async () => {
     await using user = await createUser();
     await user.run(0, "add", "--yes");
     assert.ok(existsSync(`${user.home}/.bashrc`));

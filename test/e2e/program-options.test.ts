@@ -5,7 +5,7 @@ import { exitCodes } from "../../src/platform/base/index.ts";
 import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 import { writeTopologyFile } from "./local-runs.ts";
 
-/** Each line is refused for its last option. */
+/** Command lines that must be refused, each because of its last option. */
 const refused = [
   "local a.ts --jars a.jar",
   "local a.jar --workers 7",
@@ -33,7 +33,7 @@ const bolt = `prepare(conf, context, out) {
   throw new Error("drink " + conf.drink);
 }`;
 
-it("check passes --conf to a TypeScript topology, and also an otherwise refused option after --", async () => {
+it("check passes --conf to a TypeScript topology, and accepts any option after --", async () => {
   await using folder = await createTemporaryDirectory();
   const file = await writeTopologyFile(folder, { bolt, conf: '{ drink: "water" }' });
   await using run = startStormLab(["check", file, "--conf", "drink=tea", "--", "--workers", "2"]);

@@ -202,7 +202,7 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
   });
 });
 
-/** Nimbus assigns the workers before their supervisors have started them. */
+/** Waits for the worker processes, which start some time after nimbus has assigned them. */
 async function waitForWorkers(lab: Awaited<ReturnType<typeof createClusterHome>>, count: number): Promise<number[]> {
   const checkAll = async () => {
     const pids = await listWorkerPids(lab);

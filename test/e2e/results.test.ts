@@ -1,4 +1,4 @@
-/** Tests `storm-lab results` on a real cluster, with two workers that have further threads. */
+/** Tests `storm-lab results` on a real cluster, with two workers that each run several threads. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -54,7 +54,7 @@ describe("storm-lab results", () => {
     await lab.runUntilMatch(["results", "kept"], /^count \(SQLite\): 3 in all, 2 different\n +tea +2\n +milk +1$/m);
   });
 
-  it("merges the values of all workers, shows each task's lines, names a blocked worker, and follows a new topology", async () => {
+  it("merges the workers' values, shows task output, reports a blocked worker, and follows a resubmit", async () => {
     await using lab = await createClusterHome();
     await lab.up();
     assert.match(await lab.run(["results", "numbers"], 11), /numbers is not alive[\s\S]*storm-lab list/);
@@ -98,7 +98,7 @@ describe("storm-lab results", () => {
     );
   });
 
-  it("shows the largest of a million entries, also of a blocked worker, lists all of them, and saves them at the end", async () => {
+  it("shows the top of a million entries even if a worker is paused, lists all, and saves them on exit", async () => {
     await using lab = await createClusterHome();
     await lab.up();
     const bolt = `

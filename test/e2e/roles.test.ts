@@ -10,7 +10,7 @@ import { assertEvery, repositoryRoot } from "../kit/index.ts";
 const dist = join(repositoryRoot, "dist");
 
 describe("the CLI, before it dispatches a command", () => {
-  it("has loaded no package except commander, and the table of widths that help needs", () => {
+  it("has loaded no package except commander and the character width table for the help", () => {
     const { packages, chunks } = listLoadedModules("cli.js");
     assert.deepEqual(packages, ["commander", "get-east-asian-width"]);
     assert.ok(chunks.length > 1, "it is cut into chunks at all");
@@ -39,7 +39,7 @@ describe("the package that topologies import", () => {
       const load = (path: string) => import(pathToFileURL(join(repositoryRoot, path)).href);
       const source = await load(programEntryPoints[name] ?? "");
       const built = (await load("dist/loader.js")).loadChunk(listCalls(`${name}.js`, "loadChunk")[0]);
-      // These two names only mark a CommonJS package.
+      // Ignore these two names, which only mark a module as CommonJS.
       const names = Object.keys(source).filter((key) => key !== "module.exports" && key !== "__esModule");
       assertEvery(names, (key) => typeof built[key] === typeof source[key]);
     });
@@ -68,7 +68,7 @@ function listAllChunks(entry: string): string[] {
   return [...chunks];
 }
 
-/** Returns the argument of each call of a function of the loader. */
+/** Finds the calls of a loader function in a built file, and returns the argument of each. */
 function listCalls(name: string, pattern: string): string[] {
   return [...readChunk(name).matchAll(new RegExp(`\\b${pattern}\\("([^"]+)"\\)`, "g"))].map(
     ([, argument = ""]) => argument,

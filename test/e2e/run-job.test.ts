@@ -1,4 +1,4 @@
-/** Tests how the runner stops a test file, and that it counts the processor time of a daemon. */
+/** Tests how the test runner stops a test file, and that it counts the CPU time of daemons that a test starts. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -17,12 +17,12 @@ const endless = `test("first", (context) => context.diagnostic("stop now"));
   test("endless", () => new Promise(() => setInterval(() => {}, 1000)));`;
 
 describe("a job of the test runner", () => {
-  it("has neither passed nor failed if it is stopped", async () => {
+  it("counts as neither passed nor failed if it is stopped", async () => {
     const { outcome, results } = await runSource(endless);
     assert.deepEqual({ outcome, results }, { outcome: "stopped", results: [] });
   });
 
-  it("keeps a failure that came before the stop", async () => {
+  it("still reports a failure that occurred before it was stopped", async () => {
     const { outcome, results } = await runSource(`test("bad", () => { throw Error("bad"); }); ${endless}`);
     assert.deepEqual([outcome, results[0]?.failed], ["failed", 1]);
   });
@@ -44,7 +44,7 @@ describe("a job of the test runner", () => {
   });
 });
 
-/** Runs one file for each source, all in one process. Stops it when a file says "stop now". */
+/** Writes each source to a test file, and runs them all in one process. Stops the job when a file prints "stop now". */
 async function runSource(...sources: string[]): Promise<JobResult> {
   await using directory = await createTemporaryDirectory();
   const files = sources.map((_, index) => `${index}.test.mjs`);

@@ -1,5 +1,5 @@
 /**
- * Writes and restores a savepoint on a terminal, and one of ten times as many keys.
+ * Compares the peak memory of writing and restoring two savepoints, one with ten times as many keys as the other.
  * STORM_LAB_KEYS sets the larger number.
  */
 import assert from "node:assert/strict";
@@ -10,7 +10,7 @@ import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { CountedText, name, save, savedCounts } from "./savepoints.ts";
 
 const keys = Number(process.env.STORM_LAB_KEYS ?? 3000);
-/** Makes keys so long that holding a million in memory would need twice the allowance. */
+/** A key prefix so long that a million keys in memory would take twice `allowanceMib`. */
 const prefix = "k".repeat(120);
 /** The allowed memory growth. V8 frees used buffers only after many have accumulated. */
 const allowanceMib = 56;
@@ -54,7 +54,7 @@ async function saveAndRestore(lab: ClusterHome, count: number) {
   const written = await measure(lab, ["savepoint", name, "--to", file, "--kill"]);
   assertProgress(written.lines, /^The tasks are saving their states… [\d,]+ keys?$/, isLarge);
   assertProgress(written.lines, /^Writing the file… [\d.]+ \/ [\d.]+ MB$/, isLarge);
-  // Without its file, the spout cannot count the keys again.
+  // Empty the input file, so that the restored counts can only come from the savepoint.
   await writeFile(text.path, "");
   const restored = await measure(lab, ["submit", "--from", file, ...topology]);
   assertProgress(restored.lines, /^Uploading the savepoint… [\d.]+ \/ [\d.]+ MB$/, isLarge);

@@ -59,7 +59,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await lab.run(["submit", "--replace", "--from", "rows.savepoint", ...changelog]);
     await text.addRound();
     await text.assertCounted();
-    // The database has newer counts than this savepoint.
+    // Restore a savepoint that is older than the counts in the database.
     await lab.run(["submit", "--replace", "--from", "memory.savepoint", ...changelog]);
     await text.assertCounted();
     await lab.run([
@@ -74,14 +74,14 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       "2",
     ]);
     await save(lab, "last.savepoint", "--kill");
-    // A stream into a database keeps its position, also with --fresh. A later case would read the rest of this file.
+    // Delete the stream's position, which survives even --fresh. Otherwise a later test would continue in this file.
     await lab.run(["zk", "delete", "--recursive", "--yes", "/transactional/lines"]);
     await lab.run(["submit", "--from", "last.savepoint", savedCounts, text.path, "memory", "-", "1"]);
     await text.assertCounted();
     await assertNoBlobsLeft(lab);
   });
 
-  it("moves a stateful bolt's state and its offset to more tasks, and a topology that it does not fit keeps running", async () => {
+  it("moves a stateful bolt's state and offset to more tasks, and a mismatched restore stops nothing", async () => {
     const text = new CountedText(lab, "bolt.txt", words);
     await text.addRound();
     await lab.run([
@@ -133,7 +133,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   });
 
   for (const kind of ["bolt", "changelog"]) {
-    it(`resumes in a copy of its file, and reports a file with different content (${kind})`, async () => {
+    it(`resumes in a copy of the input file, and reports a file with different content (${kind})`, async () => {
       const createText = (file: string) => new CountedText(lab, `${kind}-${file}.txt`, 100);
       const submit = ({ path }: CountedText, ...options: string[]) =>
         lab.run(["submit", "--replace", ...options, savedCounts, path, kind, toAddress(`${kind}-copies.db`), "1"]);
@@ -147,13 +147,13 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       await copyFile(original.path, copy.path);
       copy.rounds = original.rounds;
       await submit(copy, "--from", `${kind}-original.savepoint`);
-      // The position in the copy outlasts the topology, although no line of it was read.
+      // The restored position in the copy must survive a resubmit, although no new line has been read.
       await submit(copy);
       await copy.addRound();
       await save(lab, `${kind}-copy.savepoint`);
       await copy.assertCounted();
 
-      // The text just before the position is the same.
+      // Change only the start of the file, so that the text just before the saved position still matches.
       await writeFile(original.path, (await readFile(original.path, "utf8")).replace("word0", "other"));
       await submit(original, "--from", `${kind}-original.savepoint`);
       await lab.runUntilMatch(["get-errors", name], /The savepoint has read \S+original\.txt \(690 B\), but no file/);
@@ -205,7 +205,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await text.assertCounted();
   });
 
-  it("says that the tasks of a topology that was never active are not open", async () => {
+  it("is refused for a topology that was never active, with a hint to activate it", async () => {
     await lab.run([
       "submit",
       "--replace",

@@ -8,7 +8,7 @@ import type { ClusterHome } from "./cluster-processes.ts";
 export const savedCounts = join(repositoryRoot, "test", "kit", "saved-counts", "topology.ts");
 export const name = "saved-counts";
 
-/** A file that gets the same words again and again, so that all have the same count. */
+/** An input file that grows in rounds. Each round appends every word once, so that all words have the same count. */
 export class CountedText {
   readonly path: string;
   /** How many times each word occurs in the file. */
@@ -31,7 +31,7 @@ export class CountedText {
     this.rounds++;
   }
 
-  /** Waits until the topology's results have each word as often as the file does. No count may ever be higher. */
+  /** Waits until the topology's count of each word equals its count in the file. Fails if a count is ever higher. */
   async assertCounted(topology = name): Promise<void> {
     const look = async () => {
       const { values } = JSON.parse(await this.#lab.run(["results", topology, "--all", "--output", "json"]));

@@ -1,4 +1,7 @@
-/** Puts a secret in every setting that accepts one, and searches for it in all that the cluster sends or writes. */
+/**
+ * Puts a secret in every setting that accepts one, and checks that it appears in nothing that the cluster sends or
+ * writes.
+ */
 import assert from "node:assert/strict";
 import { glob, readFile, stat, writeFile } from "node:fs/promises";
 import { unzipSync } from "fflate";
@@ -18,7 +21,7 @@ export async function withSecret(lab: ClusterHome): Promise<{ readonly up: strin
   return { up: ["--file", file], submit: conf.flatMap((arg) => ["--conf", arg]) };
 }
 
-/** `paths` are below the API's root, for a running topology. */
+/** Asserts that no output contains the secret. `paths` are the API paths to fetch, relative to the API's root. */
 export async function assertSecretNotLeaked(lab: ClusterHome, url: string, paths: readonly string[]): Promise<void> {
   delete process.env.STORM_LAB_SSH_PASSWORD;
   const outputs = new Map<string, string>();
@@ -28,11 +31,11 @@ export async function assertSecretNotLeaked(lab: ClusterHome, url: string, paths
   outputs.set("remoteconfvalue", await lab.run(["remoteconfvalue", "storm-lab.ui.token"]));
   const processes = await lab.listProcesses();
   assert.ok(processes.some(({ role }) => role === "worker"));
-  // Without /proc, other users see arguments only with ps, which shows the same.
+  // Only Linux has /proc. On other systems, `ps` would show the same arguments.
   for (const { id, pid } of process.platform === "linux" ? processes : [])
     for (const what of ["cmdline", "environ"])
       outputs.set(`${id} ${what}`, await readFile(`/proc/${pid}/${what}`, "utf8"));
-  // Other files and folders of a running cluster come and go. Only its logs stay.
+  // Search only the logs, because a running cluster may delete other files while they are read.
   for await (const path of glob("**/*.{log,out,err}", { cwd: lab.getFolder() })) outputs.set(path, await lab.log(path));
   assert.match([...outputs].find(([path]) => path.endsWith("nimbus.log"))?.[1] ?? "", /"database.password":"\*{5}"/);
   await using events = await EventReader.open(`${url}${apiRoot}events`);

@@ -1,5 +1,6 @@
 /**
- * Checks what a running `storm-lab docs topologies/02-groupings --lang zh` serves. Each form of installation must pass.
+ * Checks what a running `storm-lab docs topologies/02-groupings --lang zh` serves. Every kind of installation is tested
+ * with these checks.
  */
 import assert from "node:assert/strict";
 import { type RunningProcess, timeouts } from "../kit/index.ts";

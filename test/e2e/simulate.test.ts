@@ -1,4 +1,4 @@
-/** Tests `storm-lab simulate`: the timeline for people, the same one for programs, and the errors. */
+/** Tests `storm-lab simulate`: its timeline as text and as JSON, and its errors. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

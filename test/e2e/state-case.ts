@@ -1,6 +1,6 @@
 /**
- * Checks that windows and states survive kill -9.
- * Each acked sentence is in the state, and none is there more often than it was emitted.
+ * Checks that windows and states survive kill -9. The state must count each acked sentence at least once, and no more
+ * often than it was emitted.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -46,7 +46,7 @@ export async function assertKeepsState(engine: Engine): Promise<void> {
   }
 }
 
-/** Returns the numbers of both tasks together. */
+/** Returns how often each sentence was counted, summed over both tasks. */
 async function readCountedTimes(folder: string): Promise<Map<number, number>> {
   const database = await runtime.databases.open(`sqlite:${join(folder, "state.db")}`);
   const times = new Map<number, number>();

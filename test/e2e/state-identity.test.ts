@@ -8,11 +8,11 @@ import { timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { CountedText, name, save, savedCounts } from "./savepoints.ts";
 
-describe("a state and its position", { timeout: timeouts.test }, () => {
+describe("a state and its source's position", { timeout: timeouts.test }, () => {
   let lab: ClusterHome;
   const toAddress = (file: string) => `sqlite:${lab.directory.join(file)}`;
 
-  /** Submits a new count in place of the last one. `submit` returns what the command has printed to standard error. */
+  /** Replaces the running word count with a new one. The returned `submit` resolves with the command's stderr. */
   async function begin(file: string, kind: string, database: string) {
     const text = new CountedText(lab, file, 20);
     const submit = async (options: readonly string[], exitCode: number = exitCodes.done) => {

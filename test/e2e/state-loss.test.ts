@@ -47,7 +47,7 @@ it("commands report each state loss, and lose a state only with --accept-state-l
       );
   }
   await lab.run(["start"]);
-  // Workers outlive their supervisor.
+  // This loses no state, because workers keep running while their supervisor restarts.
   await lab.run(["restart", "supervisor"]);
   assert.match(await lab.run(["stop", "workers", "--accept-state-loss"]), /^stopped worker \S+, worker /);
 

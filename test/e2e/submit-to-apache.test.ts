@@ -1,4 +1,6 @@
-/** Tests what `storm-lab submit` sends to Apache Storm's nimbus. The nimbus here only accepts it, as Storm would. */
+/**
+ * Tests what `storm-lab submit` sends to Apache Storm's nimbus, with a fake nimbus that only accepts the submission.
+ */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { machine } from "node:os";

@@ -1,6 +1,6 @@
 /**
- * Tests a program that calls StormSubmitter, like the tutorial's driver.
- * It runs by `storm-lab local`, in one process and in two, and by itself.
+ * Tests a program that calls StormSubmitter, like the tutorial's driver. The program runs under `storm-lab local`, with
+ * one and two workers, and directly with Node.
  */
 import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";

@@ -8,7 +8,7 @@ import { findErrorJson } from "../../src/platform/base/index.ts";
 import { createTemporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertThreeLines, runLocalJson, startLocal, writeTopologyFile } from "./local-runs.ts";
 
-/** Publishes the tuples of each thread. */
+/** Returns the source of a bolt that publishes how many tuples each thread has processed. */
 const buildCountingBolt = (workMs: number) => `
   done = 0;
   prepare(_conf, context, out) {
@@ -23,7 +23,7 @@ const buildCountingBolt = (workMs: number) => `
   cleanup() { console.error("cleaned"); }`;
 const sumCounts = (counts: Readonly<Record<string, number>>) =>
   Object.values(counts).reduce((sum, each) => sum + each, 0);
-/** Otherwise chance decides whether the executor that is timed gets any of the five tuples. */
+/** Spreads tuples evenly. Otherwise the executor whose load is measured might get none of the five tuples. */
 const evenShuffle = '{ "topology.disable.loadaware.messaging": true }';
 const byHand = '"storm-lab.worker.threads": 3';
 
@@ -52,7 +52,7 @@ describe("threads of a local run", () => {
     ["a package's signal handler", "setUp()", 'process.on("SIGUSR2", () => {})', /uses process\.on\("SIGUSR2"\)/],
   ] as const;
   for (const [where, call, inPackage, expected] of mainThreadCalls) {
-    it(`are not added for a bolt that needs the first thread in ${where}`, async () => {
+    it(`are not added for a bolt that needs the main thread in ${where}`, async () => {
       await using directory = await createTemporaryDirectory();
       const bolt = buildCountingBolt(210).replace("this.out = out;", `this.out = out; ${call};`);
       const file = await writeTopologyFile(directory, { bolt, conf: evenShuffle });

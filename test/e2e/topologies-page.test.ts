@@ -46,8 +46,8 @@ const blobs = () => {
     builder.setBolt("filter", () => new StopWords()).shuffleGrouping("words");`);
 };
 
-describe("in a local run, the example of docs/topologies.md", () => {
-  it("at the top counts words until Ctrl-C", async () => {
+describe("docs/topologies.md in a local run", () => {
+  it("the first example counts words until Ctrl-C", async () => {
     await using lab = await createHome({ "first.mjs": getExample("Writing a topology") });
     await using local = lab.start(["local", "first.mjs"]);
     await local.waitForLine(/^(storm|spout|bolt) 2$/, timeouts.command);
@@ -56,20 +56,20 @@ describe("in a local run, the example of docs/topologies.md", () => {
     assert.doesNotMatch(local.stderr, /✗/);
   });
 
-  it("of a module counts the words of the file that its argument names", async () => {
+  it("the module example counts the words of the file that its argument names", async () => {
     const module = `import { CountBolt, LineSpout } from "./components.ts";\n${getExample("The module")}`;
     await using lab = await createHome({ "topology.ts": module });
     assert.deepEqual((await runLocal(lab, "topology.ts", "text.txt")).results.counts, counts);
   });
 
-  it("of a program runs its submitted topology, and its LocalCluster", async () => {
+  it("the program examples run a submitted topology and a LocalCluster", async () => {
     await using lab = await createHome({ "driver.ts": driver() });
     assert.ok((await runLocal(lab, "driver.ts")).printed.includes("got storm"));
     await using own = lab.start(["local", "driver.ts", "local"]);
     await own.waitForLine(/^got storm$/, timeouts.command);
   });
 
-  it("in YAML counts words with a bolt in Python", { skip: onlyWithProgram("python3") }, async () => {
+  it("the YAML example counts words with a bolt in Python", { skip: onlyWithProgram("python3") }, async () => {
     const resources = join(repositoryRoot, "labs", "12-python", "starter", "resources");
     const split = `import storm
 class Split(storm.BasicBolt):
@@ -88,7 +88,7 @@ Split().run()`;
     assert.deepEqual((await runLocal(lab, "topology.yaml", "--filter", "dev.properties")).results.counts, counts);
   });
 
-  it("of a window gives the average", async () => {
+  it("the window example computes the average", async () => {
     const module = wrapInModule(`const cars = builder.setSpout("cars", new Rows(["speed"], [[30], [40], [80]]));
       ${getExample("Windows")}
       builder.setBolt("print", new Print()).shuffleGrouping("average");`);
@@ -97,14 +97,14 @@ Split().run()`;
     assert.ok((await runLocal(lab, "topology.ts")).printed.includes("got 50"));
   });
 
-  it("of a join prints what the page shows", async () => {
+  it("the join example prints the documented output", async () => {
     await using lab = await createHome({ "join.mjs": getExample("Joins") });
     const { printed } = await runLocal(lab, "join.mjs");
     const rows = printed.filter((line) => line.startsWith("["));
     assert.deepEqual(rows, getExample("Joins 2").trimEnd().split("\n"));
   });
 
-  it("of a state continues counting in a second run", async () => {
+  it("the state example continues counting in a second run", async () => {
     const module = wrapInModule(`${getExample("State")}
       class Shown extends WordCount { cleanup() { console.log("got", ...[...this.counts].sort().flat()); } }
       builder.setSpout("words", new Rows(["word"], [["the"], ["cow"], ["the"]]));
@@ -114,7 +114,7 @@ Split().run()`;
       assert.ok((await runLocal(lab, "topology.ts")).printed.includes(expected), expected);
   });
 
-  it("of a Trident window prints how often each word occurred", async () => {
+  it("the Trident window example prints how often each word occurred", async () => {
     const example = getExample("Each tuple once: Trident 2", { "/var/log/": "logs/" });
     await using lab = await createHome({
       "topology.ts": `${imports}export default () => {${example}};`,
@@ -124,27 +124,27 @@ Split().run()`;
     assert.deepEqual(printed.filter((line) => /^\w+ \d+$/.test(line)).sort(), ["cow 1", "end 1", "the 2"]);
   });
 
-  it("of windows in event time prints what the page shows", async () => {
+  it("the event-time window example prints the documented output", async () => {
     await using lab = await createHome({ "clicks.mjs": getExample("Windows in event time") });
     const rows = (await runLocal(lab, "clicks.mjs")).printed.filter((line) => /^(window|late) /.test(line));
     assert.deepEqual(rows, getExample("Windows in event time 2").trimEnd().split("\n"));
   });
 
-  it("of a join across batches prints the one order that was paid in time", async () => {
+  it("the example of a join across batches prints the one order that was paid in time", async () => {
     const example = getExample("Joins across batches");
     await using lab = await createHome({ "topology.ts": `${imports}export default () => {${example}};` });
     const rows = (await runLocal(lab, "topology.ts")).printed.filter((line) => line.startsWith("paid"));
     assert.deepEqual(rows, example.match(/(?<=\/\/ )paid.*/g));
   });
 
-  it("of a blob reads the file of that name", async () => {
+  it("the blob example reads a local file with the blob's name", async () => {
     await using lab = await createHome({ "topology.ts": blobs(), "stop.txt": "a\nthe" });
     assert.ok((await runLocal(lab, "topology.ts")).printed.includes("stop a the"));
   });
 });
 
 describe("on a cluster, the examples of docs/topologies.md", () => {
-  /** Counts, the order of the words, and the task that prints depend on chance. */
+  /** Masks the parts of a line that vary between runs: counts, words and task ids. */
   const toShape = (line: string) =>
     line
       .replace(/\d+/g, "N")

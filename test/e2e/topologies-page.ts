@@ -1,5 +1,5 @@
 /**
- * Reads the examples of docs/topologies.md and of its tasks, and provides the surrounding code that their fragments
+ * Reads the examples of docs/topologies.md and of its subpages, and provides the surrounding code that their fragments
  * assume.
  */
 import assert from "node:assert/strict";
@@ -61,7 +61,9 @@ export function readExamples(): Map<string, string> {
   return examples;
 }
 
-/** Returns an example as it is printed. `replacements`: paths and addresses that the test's machine does not have. */
+/**
+ * Returns an example's code. `replacements` substitutes the paths and addresses that do not exist on the test machine.
+ */
 export function getExample(name: ExampleName, replacements: Readonly<Record<string, string>> = {}): string {
   let code = readExamples().get(name) ?? assert.fail(`docs/topologies.md has no example "${name}"`);
   for (const [printed, actual] of Object.entries(replacements)) {
@@ -82,7 +84,7 @@ export const components = `
 import { readFileSync } from "node:fs";
 import { BaseBasicBolt, BaseRichSpout } from "storm-lab";
 
-/** Its first task emits each row once. */
+/** A spout whose first task emits each row once. */
 export class Rows extends BaseRichSpout {
   constructor(fields, rows) { super(); this.fields = fields; this.rows = rows; }
   open(conf, context, collector) { this.collector = collector; this.left = context.thisTaskIndex === 0 ? [...this.rows] : []; }

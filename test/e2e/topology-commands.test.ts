@@ -142,7 +142,7 @@ describe("the topology commands", () => {
   });
 
   it("time out with an error when nimbus accepts connections but does not respond", async () => {
-    // The system accepts the connection, as for a paused process.
+    // Accept connections but never respond, like a paused process.
     await using server = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;

@@ -1,6 +1,6 @@
 /**
- * Appends to an input file while every process of its cluster is killed. In the end, each word is counted as often as
- * the text contains it.
+ * Appends to an input file while each kind of cluster process is killed. In the end, each word's count must match the
+ * file.
  */
 import assert from "node:assert/strict";
 import { appendFile, mkdir } from "node:fs/promises";
@@ -15,7 +15,7 @@ import { runtime } from "./zookeeper-process.ts";
 
 export interface KillsOptions {
   readonly seconds: number;
-  /** Returns the database of the counts, for a folder. */
+  /** Returns the address of the database for the counts, given the test's folder. */
   readonly database: (folder: string) => string;
   /** Kills the database too, and starts it again. It is omitted if the database is a file. */
   readonly killDatabase?: () => Promise<void>;
@@ -31,7 +31,7 @@ const linesAtOnce = 20;
 /** The time to wait for a duplicate count to appear. */
 const settleMs = 5000;
 
-/** Both files get the same lines. */
+/** Two growing input files, which get the same lines. */
 class GrowingText {
   readonly counts = new Map<string, number>();
   #folder: string;

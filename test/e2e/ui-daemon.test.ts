@@ -1,6 +1,6 @@
 /**
- * Tests `storm-lab ui` of a real cluster: the fields of Storm's paths, the actions, the events,
- * and the clients that it refuses.
+ * Tests `storm-lab ui` of a real cluster: the fields of Storm's REST API, the actions, the events, and the clients that
+ * it refuses.
  */
 import assert from "node:assert/strict";
 import { connect } from "node:net";
@@ -175,7 +175,7 @@ describe("the ui daemon", () => {
     const tree = await eventually(
       async () => {
         const { trees } = (await get(`storm-lab/topology/${id}/tuples`)) as unknown as TracedTuples;
-        // Each worker writes its own file, and the spout's may be the first to report the end.
+        // Also wait for the acks: each worker writes its own trace, and the spout's worker may report first.
         return trees.find(
           ({ end, tuples }) => end === "completed" && tuples.every(({ settled }) => settled === "acked"),
         );
@@ -280,7 +280,7 @@ async function checkLogs({ url, get }: Ui, id: string): Promise<void> {
   assert.equal((await fetch(`${origin}${apiRoot}log?file=../../conf/storm.yaml`)).status, 404);
 }
 
-/** Each action changes nimbus' description of the topology. */
+/** Checks that each UI action changes the topology as nimbus reports it. */
 async function checkActions({ get, post }: Ui, id: string): Promise<void> {
   const buildSuccess = (operation: string) => ({
     status: 200,
@@ -356,7 +356,7 @@ async function checkRefusals({ url, post }: Ui, id: string): Promise<void> {
   );
   assert.equal((await post(`topology/${id}/rebalance/soon`)).status, 400);
   assert.equal((await post(`topology/${id}/debug/enable/101`)).status, 400);
-  // fetch sets these headers itself.
+  // Use raw requests, because `fetch` does not let the caller set these headers.
   assert.match(await sendRaw(url, "GET / HTTP/1.1\r\nHost: evil.example:8080\r\n\r\n"), /^HTTP\/1.1 403 /);
   const cross = `Host: ${new URL(url).host}\r\nSec-Fetch-Site: cross-site\r\nContent-Length: 0\r\n\r\n`;
   assert.match(

@@ -1,7 +1,7 @@
 /** Reads what `storm-lab lab verify` has printed. */
 import assert from "node:assert/strict";
 
-/** Each starter and each half-right answer must have failed as intended, and each solution must have passed. */
+/** Asserts that each starter and each partly correct answer failed as intended, and that each solution passed. */
 export function assertEveryStageHolds(printed: string): void {
   const stages = printed.split("\n").filter((line) => / (starter|solution|mistake ".*"): /.test(line));
   assert.ok(stages.length >= 2, printed);

@@ -1,4 +1,7 @@
-/** Runs a cluster as macOS must: without /proc and 127.0.0.2. Linux's `ps` takes the same options as that of macOS. */
+/**
+ * Runs a cluster under the restrictions of macOS, which has neither /proc nor 127.0.0.2. This works on Linux because
+ * `ps` takes the same options there.
+ */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
@@ -13,7 +16,7 @@ import {
 } from "../kit/index.ts";
 
 describe("a cluster without /proc", { skip: posixOnly("ps and bash") }, () => {
-  it("is found from another time zone, can be paused, and obeys its scripts", async () => {
+  it("is recognised from another time zone, can be paused, and works with its scripts", async () => {
     await using folder = await createTemporaryDirectory();
     const getOptions = (TZ: string) => ({
       cwd: folder.path,

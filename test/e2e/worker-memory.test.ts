@@ -1,4 +1,7 @@
-/** Lets a state outgrow small limits in real workers: in one process, in worker processes, and on a cluster. */
+/**
+ * Grows a state beyond a small memory limit in real workers: in a single-process run, in worker processes, and on a
+ * cluster.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, type TemporaryDirectory, timeouts } from "../kit/index.ts";
@@ -31,14 +34,14 @@ function writeGrowing(directory: TemporaryDirectory, value: string, keysMax: num
 const named = 'its largest state is "seen" of component "b", with [\\d,]+ keys';
 const smallHeap = { NODE_OPTIONS: "--max-old-space-size=150" };
 
-describe("a local run", () => {
+describe("the memory limit of a local run", () => {
   const cases = [
     ["one thread", ["--conf", "storm-lab.worker.threads=1"]],
     ["further threads", ["--conf", "storm-lab.worker.threads=3"]],
     ["worker processes", ["--workers", "2"]],
   ] as const;
   for (const [name, args] of cases)
-    it(`with ${name} warns, and ends when buffers pass worker.heap.memory.mb`, async () => {
+    it(`causes a warning, and ends the run when buffers exceed it (${name})`, async () => {
       await using directory = await createTemporaryDirectory();
       const file = await writeGrowing(directory, values.buffers, 5000);
       await using run = startLocal([file, ...args, "--conf", "worker.heap.memory.mb=200"]);
@@ -51,14 +54,14 @@ describe("a local run", () => {
       assertThreeLines(run.stderr, "SL-MEMORY-FULL");
     });
 
-  it("in worker processes names the state when V8's heap is full", async () => {
+  it("is reported with the state's name when the heap of a worker process is full", async () => {
     await using directory = await createTemporaryDirectory();
     await using run = startLocal([await writeGrowing(directory, values.objects, 5000), "--workers", "2"], smallHeap);
     await run.assertExit(11, timeouts.cluster);
     assert.match(run.stderr, new RegExp(`SL-MEMORY-FULL .* 150 MB \\(V8's heap limit\\)\n.*${named}`));
   });
 
-  it("in worker processes names a heap that one call has filled", async () => {
+  it("is reported when a single call fills the heap of a worker process", async () => {
     await using directory = await createTemporaryDirectory();
     const file = await writeTopologyFile(directory, { bolt: fillAtOnce });
     await using run = startLocal([file, "--workers", "2", "--conf", "worker.heap.memory.mb=100"]);

@@ -17,7 +17,7 @@ import { createClusterHome } from "./cluster-processes.ts";
 
 const file = resolve(repositoryRoot, "labs/02-word-count/solution/topology.ts");
 
-/** The size that Storm uses. */
+/** The size of an upload chunk, as in Storm. */
 const chunkBytes = 307_200;
 
 /** Submits like `storm-lab submit`. */
@@ -46,7 +46,7 @@ interface Results {
   readonly report: { readonly tasks: readonly { componentId: string; acked: number }[] };
 }
 
-/** Returns what the workers of node2 and node3 have reported, also those that have ended. */
+/** Returns the results that the workers of node2 and node3 have reported, including workers that have exited. */
 async function readResults(folder: string): Promise<Results[]> {
   const found: Results[] = [];
   for (const node of ["node2", "node3"]) {

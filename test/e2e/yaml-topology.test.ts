@@ -1,6 +1,6 @@
 /**
- * Runs topologies in YAML with `storm-lab local` and `submit`: with Flux's options, the user's classes and a program.
- * The workers must get all of it.
+ * Runs YAML topologies with `storm-lab local` and `submit`. They use Flux's options, the user's classes and an external
+ * program, all of which must reach the workers.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -86,8 +86,8 @@ describe("storm-lab zk", () => {
   });
 
   /**
-   * Returns the lines of the output, without the empty ones and the heading of an event,
-   * and the first line of each error.
+   * Runs the lines in the `zk` shell. Returns the output without empty lines and event headings, and the first line of
+   * each error.
    */
   async function runScript(exitCode: number, ...lines: string[]): Promise<{ output: string[]; errors: string[] }> {
     await using child = startStormLab(["zk", "-server", address], { env: plain, input: lines.join("\r\n") });

@@ -12,7 +12,7 @@ import { eventually, timeouts } from "../kit/index.ts";
 
 const seconds = Number(process.env.STORM_LAB_KILL_SECONDS ?? 12);
 const writers = 8;
-/** The time between the moment when all servers serve and the next kill. */
+/** The delay before the next kill, once all servers are serving again. */
 const calmMs = 1000;
 const failoverMs = 2000;
 

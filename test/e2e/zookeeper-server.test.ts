@@ -1,6 +1,6 @@
 /**
- * Tests one server as a real process: it works, it shuts down cleanly, and it keeps acknowledged writes through kill
- * -9.
+ * Tests one server as a real process: it serves clients, shuts down cleanly, and keeps acknowledged writes after
+ * SIGKILL.
  */
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";

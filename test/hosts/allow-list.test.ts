@@ -1,4 +1,4 @@
-/** Tests the allow lists of two groups that share a network and a login. This machine is on neither list. */
+/** Tests the allow lists of two student groups that share a network and a login. This machine is on neither list. */
 import assert from "node:assert/strict";
 import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -100,7 +100,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.equal((await getPage()).status, 200);
   });
 
-  it("restricts the reachable hosts while one is off, and that host when it is back", async () => {
+  it("applies a removal to the reachable hosts at once, and to an offline host when it is back", async () => {
     const second = must(lab.hosts[1], "node2");
     second.unplug();
     const error = await runFailing(lab, exitCodes.partlyDone, "allow", lab.ownAddress, "--remove").finally(() =>

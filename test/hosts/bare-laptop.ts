@@ -1,6 +1,6 @@
 /**
- * A laptop whose user is not root, and that has Node, JDK 8 and a fresh clone, but no other Java, Maven, Redis or
- * MariaDB. It has ports of its own. It reaches the package registries through a proxy.
+ * Imitates a laptop whose user is not root. It has Node, JDK 8 and a fresh clone, but no other Java, Maven, Redis or
+ * MariaDB. It runs in its own network namespace, and reaches the package registries through a proxy.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -88,7 +88,10 @@ function listVariables(): string[] {
   }).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
 }
 
-/** A child opens the port in the network of the process `pid`, and hands it over. */
+/**
+ * Serves the proxy inside the network namespace of process `pid`. A child process opens the port there, and passes the
+ * listener back.
+ */
 async function serveProxy(pid: number): Promise<Disposable> {
   const script = `const server = net.createServer().listen(${proxyPort}, "127.0.0.1", () => process.send("", server))`;
   using child = spawn("nsenter", ["--net", "--target", `${pid}`, process.execPath, "-e", script], {

@@ -13,8 +13,8 @@ export function getCgroupPath(name: string): string {
 }
 
 /**
- * Removes the group of each controller, since some machines have separate ones.
- * The kernel permits it once the last process is gone.
+ * Removes the cgroup from every controller, because some machines have a hierarchy for each. The kernel allows this
+ * only after the group's last process has exited.
  */
 export async function removeCgroup(name: string): Promise<void> {
   const folders = ["", ...(await readdir(cgroups))].map((folder) => join(cgroups, folder, name));

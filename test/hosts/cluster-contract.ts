@@ -11,7 +11,7 @@ export interface Steering {
   readonly topology: string;
   /** The nodes that have Java. */
   readonly javaNodes: readonly string[];
-  /** Returns what is on the hosts, or on one of them, that was not there before the cluster. */
+  /** Lists what the cluster has left behind on all hosts, or only on `node`. */
   listLeftovers(node?: string): Promise<readonly string[]>;
 }
 
@@ -29,7 +29,7 @@ interface Row {
  */
 export function describeClusterContract(steering: () => Steering, changeProgram: (() => Promise<void>) | null): void {
   const isHere = changeProgram === null;
-  /** A step on a node with a machine of its own names the node. */
+  /** Returns the node prefix of a step in a plan. A cluster of local processes has no such prefix. */
   const on = (node: string) => (isHere ? "" : `${node}: `);
   const run = (...args: string[]): Promise<string> =>
     waitForOutput(steering().stormLab(...args), timeouts.largeCluster);

@@ -48,7 +48,7 @@ export type EngineKind = "Docker" | "Podman";
 
 export async function startContainerEngine(engine: EngineKind = "Docker"): Promise<ContainerEngine> {
   const folder = await createTemporaryDirectory();
-  // Podman's group has a fixed name. A group that is in use cannot be removed.
+  // Podman's cgroup has a fixed name. Sharing it is safe, because a cgroup in use cannot be removed.
   const cgroup = engine === "Docker" ? getCgroupPath("docker") : "libpod_parent";
   const host = `unix://${folder.join("docker.sock")}`;
   const daemon = startProcess(
@@ -75,7 +75,7 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
   const enter = ["--net", "--mount", `--pid=/proc/${daemon.pid}/ns/pid_for_children`, "--target", String(daemon.pid)];
   const runInside = (...argv: string[]) =>
     waitForOutput(startProcess("nsenter", [...enter, ...argv]), timeouts.largeCluster);
-  // This `podman` sees the engine's containers, as that of a user does.
+  // Provide a `podman` wrapper that enters the engine's namespaces, so that it sees the test's containers.
   const podman = ["nsenter", ...enter, "/usr/bin/podman", ...buildPodmanOptions(folder)].join(" ");
   await mkdir(folder.join("bin"));
   await writeFile(folder.join("bin", "podman"), `#!/bin/sh\nexec ${podman} "$@"\n`, { mode: 0o755 });

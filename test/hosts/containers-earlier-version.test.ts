@@ -9,7 +9,7 @@ import { startContainerLab } from "./container-lab.ts";
 import { program } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
-it("containers of eb3eacc05 keep their tables in an upgrade and in a new container", {
+it("containers from commit eb3eacc05 keep their tables when upgraded and recreated", {
   skip: hostsSkipped,
 }, async () => {
   const earlier = buildExecutable(fileURLToPath(buildCommit("eb3eacc05")));

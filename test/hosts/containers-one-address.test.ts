@@ -20,7 +20,7 @@ describe("containers without 127.0.0.2", { skip: hostsSkipped }, () => {
     await run("status", "--exit-code");
     await run("stop", "nimbus1");
     await eventually(() => run("list").catch(() => undefined), timeouts.largeCluster, "the second nimbus to lead");
-    // The first seed now names a leader that has another port on this machine.
+    // nimbus1 now refers clients to the leader, nimbus2, which is published on a different port.
     await run("start", "nimbus1");
     await run("list");
   });

@@ -1,4 +1,4 @@
-/** Checks which daemons a container restarts, its health status, and the keys for an image and for mounts. */
+/** Checks which daemons a container restarts, its health status, and the `image` and `mounts` settings. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
@@ -101,7 +101,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
 
   it("stay down after a plan has removed them, while the others still restart", async () => {
     await writeFile(lab.folder.join("cluster.yaml"), `${small}drpc: { count: 0 }\n`);
-    // The new container begins to start the old daemons while the plan is made.
+    // The recreated container is already starting the old daemons while `up` makes its plan.
     assert.match(await run("up", "--yes"), /✓ node1: recreate its container with different ports/);
     const old = await getPid("ui1");
     await run("ssh", "node1", `kill -9 ${old}`);
@@ -109,7 +109,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     assert.equal(await run("ssh", "node1", "ps -e -o args= | grep -c ' drp[c] ' || :"), "0\n");
   });
 
-  it("run in the user's image with a mounted folder, and a mistake in these keys changes nothing", async () => {
+  it("run in the user's image with a mounted folder, and an invalid image or mount changes nothing", async () => {
     const keys = "drpc: { count: 0 }\ncontainers: { image: mine:1, mounts: [./texts:/texts:ro] }\n";
     await writeFile(lab.folder.join("cluster.yaml"), `${small}${keys}`);
     const before = await listRows();

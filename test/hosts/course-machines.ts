@@ -24,7 +24,9 @@ export interface CourseMachines extends StudentMachine {
   assertUntouched(): Promise<void>;
 }
 
-/** The JDK and the profile belong to the student, so storm-lab could change them. */
+/**
+ * Installs the student's JDK, profile and ZooKeeper. The student owns them, so a bug in storm-lab could change them.
+ */
 const setUpScript = `cp -r ${oldJavaHome} jdk8
 echo 'export JAVA_HOME=$HOME/jdk8 PATH=$HOME/jdk8/bin:$PATH' >.bashrc
 echo '. ~/.bashrc' >.bash_profile
@@ -32,11 +34,14 @@ echo '. ~/.bashrc' >.bash_profile
 setsid jdk8/bin/java -Xint -XX:+UseSerialGC -Dzookeeper.jmx.log4j.disable=true -cp "$1/*" \\
   org.apache.storm.shade.org.apache.zookeeper.server.ZooKeeperServerMain 2181 zookeeper >zookeeper.out 2>&1 </dev/null &`;
 
-/** Even a session would add a log file to ZooKeeper's folder. */
+/** Prints the state of the JDK, the profile and ZooKeeper. Even one client session would show, as a new log file. */
 const describeScript = `java -version 2>&1; echo "$JAVA_HOME $PATH"; cat .bashrc .bash_profile
 find jdk8 -printf '%p %s %T@\\n' | sort | cksum; find zookeeper; pgrep -f 'ZooKeeperServer[M]ain'`;
 
-/** `brings` is what the student has copied to node1. Either way, the program is then `~/storm-lab`. */
+/**
+ * Starts the machines. `brings` is the file that the student has copied to node1. In both cases the program ends up at
+ * `~/storm-lab`.
+ */
 export async function startCourseMachines(brings: "executable" | "bundle"): Promise<CourseMachines> {
   await using stack = new AsyncDisposableStack();
   const lab = stack.use(await startNamedHosts({ system: "centos7" }));
@@ -85,7 +90,10 @@ async function shareFiles({ localHome, shared }: SshHosts): Promise<void> {
   for (const file of files) await writeFile(join(shared, basename(file)), await readFile(file));
 }
 
-/** The teacher has only the executable, and no Maven that works. Returns the command that it prints for students. */
+/**
+ * Exports a bundle as a teacher who has only the executable and no working Maven. Returns the command that the export
+ * prints for students.
+ */
 async function exportBundle({ localHome, shared }: SshHosts): Promise<string> {
   const env = { STORM_LAB_HOME: join(localHome, "teacher"), JAVA_HOME: "/nonexistent" };
   shareDownloads(env.STORM_LAB_HOME);

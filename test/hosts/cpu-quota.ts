@@ -16,7 +16,7 @@ export function limitCpu(cores: number): CpuQuota {
   const mount = isVersion1 ? "/sys/fs/cgroup/cpu" : "/sys/fs/cgroup";
   const ownLine = isVersion1 ? /^\d+:[^:]*\bcpu\b[^:]*:(.*)$/m : /^0::(.*)$/m;
   const former = ownLine.exec(readFileSync("/proc/self/cgroup", "utf8"))?.[1] ?? "/";
-  // By this name the reaper finds the group of a run that was killed.
+  // The name includes the test run, so that the cgroup can be cleaned up if the run is killed.
   const name = `${basename(process.env.STORM_LAB_TEST_RUN ?? "storm-lab-run")}-quota-${process.pid}`;
   const folder = `${mount}/${name}`;
   mkdirSync(folder);

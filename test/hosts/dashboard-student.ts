@@ -31,7 +31,7 @@ export interface Student {
 const enter = "\r";
 const down = "\u001b[B";
 
-/** File edits by lab number and step. The Java proofs include their own edits. */
+/** The file edits for TypeScript labs, by lab number and step. Java labs define their edits in each step's `proof`. */
 const typeScriptEdits: Readonly<Record<string, readonly Edit[]>> = {
   "2 first": firstTopology,
   "2 once": readOnce,

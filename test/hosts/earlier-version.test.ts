@@ -11,7 +11,7 @@ import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
 
-it("a cluster of eb3eacc05 upgrades with its topology, its state and its znodes", { skip: hostsSkipped }, async () => {
+it("an older version's cluster upgrades with its topology, state and znodes", { skip: hostsSkipped }, async () => {
   const earlier = buildExecutable(fileURLToPath(buildCommit("eb3eacc05")));
   await using lab = await startNamedHosts({}, "pace: classroom\n");
   const run = (...argv: string[]) => waitForOutput(startAtHome(lab.localHome, argv), timeouts.job);
@@ -27,7 +27,7 @@ it("a cluster of eb3eacc05 upgrades with its topology, its state and its znodes"
   const conf = ["-c", "storm-lab.topology.host=node3", "-c", "topology.workers=1"];
   await run(earlier, "submit", "--name", "words", ...conf, statefulTopology, ...paths);
   await waitForTotals();
-  // A topology that restarted from scratch would reach the same totals, but in new files.
+  // Compare the state files too: a topology that started over would reach the same totals, but in new files.
   const listStates = () =>
     lab.hosts
       .flatMap(({ disk }) => globSync(join(disk, hostsHome, "**/*.{db,sqlite}")))

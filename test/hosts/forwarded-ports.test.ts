@@ -11,7 +11,10 @@ import { preinstallProgram, startStormLab, writeClusterFile } from "./control-ma
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
-/** Makes sshd do reverse DNS lookups. 192.0.2.53 never responds, and initially no name server is queried. */
+/**
+ * Turns on sshd's reverse DNS lookups, at first without a name server. A test can then add 192.0.2.53, which never
+ * responds.
+ */
 const setUp = `sed -i 's/UseDNS no/UseDNS yes/' /run/sshd_config
 : >/run/resolv.conf && mount --bind /run/resolv.conf /etc/resolv.conf
 ip link add void arp off type veth peer name void2 && ip addr add 192.0.2.1/24 dev void

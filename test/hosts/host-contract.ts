@@ -46,23 +46,23 @@ export function describeHostContract(open: () => Promise<Host>): void {
     assert.ok(text.includes(`[${host.home}]`), text);
   });
 
-  describe("runs a program", () => {
-    it("and returns its exit code, stdout and stderr", async () => {
+  describe("run()", () => {
+    it("returns the exit code, stdout and stderr", async () => {
       assert.deepEqual(await sh("echo out; echo err >&2; exit 7"), { code: 7, stdout: "out\n", stderr: "err\n" });
       assert.deepEqual(await sh("printf 'no end'"), { code: 0, stdout: "no end", stderr: "" });
     });
 
-    it("and returns exit code 127 when it does not exist", async () => {
+    it("returns exit code 127 when the program does not exist", async () => {
       const { code, stderr } = await host.run(["storm-lab-no-such-program"]);
       assert.equal(code, 127);
       assert.match(stderr, /storm-lab-no-such-program/);
     });
 
-    it("and returns no exit code when a signal kills it", async () => {
+    it("returns no exit code when a signal kills the program", async () => {
       assert.equal((await sh("kill -KILL $$")).code, null);
     });
 
-    it("and passes its args unchanged", async () => {
+    it("passes args unchanged", async () => {
       const args = [
         "two words",
         "",
@@ -78,14 +78,14 @@ export function describeHostContract(open: () => Promise<Host>): void {
       assert.equal(stdout, args.map((arg) => `<${arg}>`).join(""));
     });
 
-    it("and passes it input, followed by end of file", async () => {
+    it("passes input, followed by end of file", async () => {
       const input = "first\nsecond\n汉字\n".repeat(50_000);
       const { stdout } = await host.run(["cat"], { input });
       assert.equal(stdout, input);
       assert.equal((await host.run(["cat"])).stdout, "");
     });
 
-    it("to completion, although its input stays open", async () => {
+    it("returns when the program exits, even if its input is still open", async () => {
       const input = new PassThrough();
       input.write("first\n");
       const { stdout } = await withDeadline(host.run(["head", "-n", "1"], { input }), timeouts.process, "its end");
@@ -93,7 +93,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       input.end();
     });
 
-    it("with an environment that does not show in the process list", async () => {
+    it("passes an environment that does not show in the process list", async () => {
       const secret = "it's $HOME\nand a second line";
       const env = { STORM_LAB_TEST_SECRET: secret, STORM_LAB_TEST_EMPTY: "" };
       const script =
@@ -103,7 +103,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       assert.equal(stdout.split("and a second line").length, 2);
     });
 
-    it("and streams its output line by line", async () => {
+    it("streams output line by line", async () => {
       const lines: string[] = [];
       const first = Promise.withResolvers<void>();
       const ending = new AbortController();
@@ -121,7 +121,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       await withDeadline(assert.rejects(running), timeouts.process, "the end of what was given up");
     });
 
-    it("and captures 8 MB of output completely", async () => {
+    it("captures 8 MB of output completely", async () => {
       let lines = 0;
       const { stdout } = await host.run(["sh", "-c", "yes 0123456789abcde | head -c 8000000"], {
         onLine: (line) => {
@@ -133,7 +133,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       assert.equal(lines, 500_000);
     });
 
-    it("30 times concurrently, and returns each exit code", async () => {
+    it("runs 30 programs concurrently, and returns each exit code", async () => {
       const ended = await Promise.all(Array.from({ length: 30 }, (_, index) => sh(`exit ${index}`)));
       assert.deepEqual(
         ended.map(({ code }) => code),
@@ -141,7 +141,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       );
     });
 
-    it("and kills it and its children on abort", async () => {
+    it("kills the program and its children on abort", async () => {
       const begun = Promise.withResolvers<string>();
       const ending = new AbortController();
       const script = "sleep 1000 & echo $! $$; wait";
@@ -156,23 +156,23 @@ export function describeHostContract(open: () => Promise<Host>): void {
     });
   });
 
-  describe("uploads a file", () => {
+  describe("upload()", () => {
     const content = randomBytes(fileBytes);
 
-    it("into a folder that does not exist yet, with its mode", async () => {
+    it("creates a missing folder, and sets the file's mode", async () => {
       const there = `${host.home}/contract/new folder/it's.sh`;
       await writeFile(local.join("program"), "#!/bin/sh\necho it runs\n");
       await host.upload(local.join("program"), there, { mode: 0o755 });
       assert.equal((await host.run([there])).stdout, "it runs\n");
     });
 
-    it("that is empty", async () => {
+    it("sends an empty file", async () => {
       await writeFile(local.join("empty"), "");
       await host.upload(local.join("empty"), `${host.home}/contract/empty`);
       assert.equal((await sh('wc -c <"$1"', `${host.home}/contract/empty`)).stdout.trim(), "0");
     });
 
-    it("and resumes at the same offset after an interruption", async () => {
+    it("resumes at the same offset after an interruption", async () => {
       const there = `${host.home}/contract/cut`;
       await writeFile(local.join("cut"), content);
       const cut = new AbortController();
@@ -188,7 +188,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       await assertSame(there, content);
     });
 
-    it("only once: an identical remote file is not sent again", async () => {
+    it("does not send a file that the host already has", async () => {
       const there = `${host.home}/contract/cut`;
       const readInode = async () => (await sh('ls -i "$1"', there)).stdout;
       const before = await readInode();
@@ -196,7 +196,7 @@ export function describeHostContract(open: () => Promise<Host>): void {
       assert.equal(await readInode(), before);
     });
 
-    it("over an existing one, even when a partial upload of a different file is there", async () => {
+    it("replaces an existing file, even after a partial upload of a different file", async () => {
       const there = `${host.home}/contract/cut`;
       const changed = Buffer.from(content);
       changed.writeUInt8(changed.readUInt8(9) ^ 1, 9);

@@ -1,4 +1,4 @@
-/** Skips tests on several hosts unless the user is root, because only root may make such hosts on this machine. */
+/** Skips the multi-host tests unless the user is root, because creating test hosts requires root. */
 
 /** The reason for skipping these tests, or false to run them. */
 export const hostsSkipped: string | false =

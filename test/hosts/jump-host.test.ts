@@ -12,7 +12,7 @@ import { hostsHome, program, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
-/** A host that is off may delay a command by this time, which is less than the ten seconds that `up` waits. */
+/** The longest that an offline host may delay a command. This is below the ten seconds that `up` waits for a host. */
 const offMs = 9000;
 
 describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
@@ -44,7 +44,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
 
   const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
 
-  it("cannot be reached without it", async () => {
+  it("cannot be reached directly", async () => {
     for (const port of [22, 6627]) {
       const straight = runtime.net.connect({ host: must(nodes[0], "node1").address, port, timeoutMs: 1000 });
       await assert.rejects(straight, { code: "ETIMEDOUT" });

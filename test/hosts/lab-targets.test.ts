@@ -1,7 +1,7 @@
 /**
- * Runs `lab verify` on each target. The soak `lab-targets` does that for every lab with a cluster; by default, only the
- * labs that write files or kill a process on a node run, in containers.
- * STORM_LAB_CASES is a regular expression that selects others, such as `^ssh (2|6) java`.
+ * Runs `lab verify` on each kind of cluster. By default, it runs only in containers, and only the labs that write files
+ * or kill a process on a node. `npm run soak -- lab-targets` runs every lab that needs a cluster. STORM_LAB_CASES
+ * selects cases by a regular expression, such as `^ssh (2|6) java`.
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -49,7 +49,10 @@ for (const { name, target, flags, labs } of clusters) {
       await using _ = machine;
       await run("down", "--yes", "--accept-state-loss");
     });
-    /** The lab begins without topics, and the machine of containers has no network. */
+    /**
+     * Installs the pipeline lab's libraries, because the container machine has no network. Removes a cluster that
+     * already has Kafka, because the lab must start without topics.
+     */
     const prepareForPipeline = async () => {
       await shareKafka(machine.home);
       await getLibrarySet(runtime, join(machine.home, ".storm-lab"), librarySets.kafkaAndRedis, () => {});

@@ -57,7 +57,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
 
   let dataHost = "";
 
-  it("gathers its workers on the host of its SQLite state, without an error", async () => {
+  it("runs all its workers on the host of its SQLite state, without an error", async () => {
     file.append(50);
     await run("submit", ...args);
     await countMore();
@@ -69,7 +69,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     assert.doesNotMatch(status, /✗/);
   });
 
-  it("reports that it waits for that host, then continues from its totals, even after a new submit", async () => {
+  it("reports that it waits for its state's host, then resumes its totals, even after a new submit", async () => {
     await kill("stateful");
     await findHost(dataHost).powerOff();
     await run("submit", ...args);

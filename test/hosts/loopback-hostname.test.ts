@@ -28,7 +28,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
   after(() => lab?.[Symbol.asyncDispose]());
 
   const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
-  /** With a terminal, the command ends when `ssh` does. */
+  /** Runs storm-lab on a host. `-tt` allocates a terminal, so that the command exits when `ssh` does. */
   const startOn = (host: string, args: string): RunningProcess =>
     startAtHome(lab.localHome, ["ssh", "-tt", `root@${host}`, `NO_COLOR=1 exec ${lab.shared}/storm-lab ${args}`]);
 

@@ -1,6 +1,5 @@
 /**
- * Checks that the commands name the states that are lost with a host or its processes, and the commands in their hints
- * work.
+ * Checks that commands report which states are lost with a host or its processes, and that the suggested commands work.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";

@@ -37,7 +37,7 @@ export function describeNodesInContainers(kind: EngineKind): void {
     acceptHostKey: async () => false,
   });
 
-  /** `at` is the address on which node1 is published. `changes`: further options. */
+  /** `at` is the address on which node1's ports are published. `changes` overrides other options. */
   const open = async ({ cluster = "c1", at = "127.0.0.1", changes = {} } = {}): Promise<[Host, Host]> => {
     const nodes = [
       { name: "node1", address: at, ports: [{ inner: 8080, outer: 8081 }] },
@@ -84,7 +84,7 @@ export function describeNodesInContainers(kind: EngineKind): void {
     await assert.rejects(serving);
   });
 
-  it("are reached over SSH, as DOCKER_HOST says", async () => {
+  it("are reached over SSH when DOCKER_HOST is an ssh address", async () => {
     await using server = await startSshServer();
     await using folder = await createTemporaryDirectory();
     await mkdir(folder.join(".ssh"));

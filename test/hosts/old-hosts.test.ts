@@ -97,7 +97,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     assert.match(up.stderr, /SL-DOCTOR-HOST-LIBRARY .*the host lacks glibc 2\.28/);
   });
 
-  it("is accepted by the wizard, which names a host like CentOS 6 at the first login", async () => {
+  it("is accepted by the wizard, which reports a host like CentOS 6 at the first login", async () => {
     const argv = [program, "init", "--file", "other.yaml"];
     await using terminal = new TestTerminal(argv, buildEnv(), { columns: 200, rows: 50 }, lab.localHome);
     await terminal.waitFor(/Where does it run/);

@@ -23,7 +23,7 @@ const titles = [
   "a supervisor is killed",
 ] as const;
 
-describe("on hosts, status, doctor, the dashboard and the page agree", { skip: hostsSkipped }, () => {
+describe("on hosts, `status`, `doctor`, the dashboard and the page", { skip: hostsSkipped }, () => {
   const resources = new AsyncDisposableStack();
   let lab: SshHosts;
   let views: Views;
@@ -44,9 +44,9 @@ describe("on hosts, status, doctor, the dashboard and the page agree", { skip: h
   });
   after(() => resources.disposeAsync());
 
-  for (const title of titles) it(`when ${title}`, () => testFault(views, faults[title]));
+  for (const title of titles) it(`agree when ${title}`, () => testFault(views, faults[title]));
 
-  it("when a host is off", async () => {
+  it("agree when a host is off", async () => {
     await must(lab.hosts[2], "node3").powerOff();
     await assertShown(views, faults["a supervisor is killed"]);
   });

@@ -12,7 +12,7 @@ import { type RunningProcess, repositoryRoot, timeouts, waitForOutput } from "..
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 
-/** A running cluster of three machines, with the pace of a classroom. */
+/** A running cluster of three machines, with the short classroom timeouts. */
 export interface UnsteadyMachines {
   stormLab(...args: string[]): RunningProcess;
   /** A folder shared by all machines, as with NFS: its path on them, and on the test machine. */

@@ -11,7 +11,10 @@ import { preinstallProgram, program, startKnownHosts, startStormLab, writeCluste
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 
-/** Neither half is changed by URL encoding, so a search also finds the encoded password. */
+/**
+ * The password has two alphanumeric halves. URL encoding does not change them, so a search for leaks finds the encoded
+ * form too.
+ */
 const password = "tulip4711&@/orchid0815";
 const passwordHalves = /tulip4711|orchid0815/;
 
@@ -72,7 +75,7 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
     assert.match(await run("status", "--exit-code"), /Redis: \S+:6379 \(your own server\)/);
   });
 
-  it("passes lab 24, whose files stay without addresses and passwords", async () => {
+  it("passes lab 24 without any address or password in the lab's files", async () => {
     const folder = join(lab.localHome, "lab");
     await writeFile(join(lab.localHome, "diary.txt"), "rain\nsun\n");
     await run("kafka", "send", "diary", "diary.txt");

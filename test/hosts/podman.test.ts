@@ -1,6 +1,6 @@
 /**
- * Tests Podman's containers. The suites share a file, so that one runs after the other: every Podman has the same
- * cgroup, and the end of one suite removes the empty groups in it, also that of a container which is just starting.
+ * Tests Podman's containers. The suites are in one file so that they never run concurrently. All Podman instances share
+ * a cgroup, and a suite that ends removes the empty groups in it, which would break a container that is just starting.
  */
 import { describe } from "node:test";
 import { describeHostInContainer } from "./host-in-container.ts";

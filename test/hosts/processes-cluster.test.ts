@@ -10,7 +10,7 @@ describe("a cluster of processes on this machine", { skip: hostsSkipped }, () =>
   let home: TemporaryDirectory;
   before(async () => {
     home = await createTemporaryDirectory();
-    // `up --ports free` of another test takes no block below 10000.
+    // These ports cannot clash with other tests, because `up --ports free` uses none below 10000.
     await writeFile(home.join("cluster.yaml"), "name: three\nports: 9600\n");
   });
   after(() => home?.[Symbol.asyncDispose]());

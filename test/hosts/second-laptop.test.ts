@@ -42,7 +42,7 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
   });
   after(() => first?.[Symbol.asyncDispose]());
 
-  it("keeps its password and its processes in up, and leaves the first machine nothing to do", async () => {
+  it("keeps its password and its processes when either machine runs up", async () => {
     await resetSecond();
     assert.match(await run(second, "up"), /^the cluster three is up: nothing to do\n/);
     assert.equal(await readPassword(second), await readPassword(first));

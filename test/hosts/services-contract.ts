@@ -39,13 +39,13 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     );
   };
 
-  it("are started by up", async () => {
+  it("are started by `up`", async () => {
     await shareKafka(getMachine().home);
     assert.match(await run("up", "--with", "kafka,redis,mysql"), /Kafka +127.0.0.1:9092 on every node/);
     await getMachine().installClients?.();
   });
 
-  it("get the topics and tables of submit, and serve the other nodes at localhost", async () => {
+  it("get their topics and tables from `submit`, and serve the other nodes at localhost", async () => {
     await writeFile(join(getMachine().home, "shop.sql"), "CREATE TABLE tea (cups INT); INSERT INTO tea VALUES (7);");
     await run("submit", join(import.meta.dirname, "services-topology.ts"), "--sql", "shop.sql");
     assert.match(await run("kafka", "topics"), /^words +1 +0$/m);
@@ -54,19 +54,19 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     assert.equal(await pipe("SELECT cups FROM shop.tea", "ssh", "node3", "mysql --no-defaults -N -h 127.0.0.1"), "7\n");
   });
 
-  it("are read by results", async () => {
+  it("have their data shown by `results`", async () => {
     const stored = /^counts \(Redis\): 3 in all, 2 different\n +茶 +2\n[\s\S]*^shop\.tea \(MySQL\):\n +cups\n +7$/m;
     await eventually(async () => stored.exec(await run("results", "words"))?.[0], timeouts.cluster, "stored results");
   });
 
-  it("are named with their data by the plan of down", async () => {
+  it("are listed with their data in the plan of `down`", async () => {
     const plan = await run("down", "--dry-run");
     assert.match(plan, /Kafka loses 1 topic \(words\); it is used by /);
     assert.match(plan, /Redis loses \d+ keys \(.*counts.*\); it is used by /);
     assert.match(plan, /MySQL loses 1 table \(shop\.tea\)$/m);
   });
 
-  it("are shown by status, even after a fault", async () => {
+  it("are shown by `status`, even after a fault", async () => {
     await run("fault", "kill", "redis");
     assert.match(await run("status"), /^✓ Kafka: [\s\S]+^✗ redis1 on node1 does not run$/m);
   });

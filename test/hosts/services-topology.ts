@@ -1,4 +1,4 @@
-/** Counts the records of the topic `words` in Redis. It knows the servers only as localhost. */
+/** Counts the records of the topic `words` in Redis. It connects to both servers at localhost. */
 import type { TopologyDefinition } from "storm-lab";
 import { Count, DatabaseMapStateFactory, KafkaTridentSpoutOpaque, TridentTopology } from "storm-lab/trident";
 

@@ -26,7 +26,7 @@ export interface SshHosts extends AsyncDisposable {
 
 export interface SshHostMachine {
   readonly name: string;
-  /** The present address. */
+  /** The current address. */
   readonly address: string;
   /** The host's key with its type, as in known_hosts. */
   readonly hostKey: string;
@@ -165,7 +165,7 @@ function createNetworkControls(net: string, getPid: () => number): Pick<SshHostM
   };
 }
 
-/** The network exists as long as the process. */
+/** Starts a process in a new network namespace, which exists for as long as the process runs. */
 function startInNamespaces(kinds: readonly string[], args: readonly string[]): RunningProcess {
   return startProcess("setpriv", ["--pdeathsig", "KILL", "unshare", "--net", ...kinds, ...args]);
 }
@@ -195,7 +195,8 @@ function startMachine(
 }
 
 /**
- * systemd makes groups for its services below its own group. On some machines, this is one group for each controller.
+ * Runs a command in the cgroup `$1`, so that systemd creates its service groups below it. Some machines have a
+ * hierarchy for each controller.
  */
 const inCgroup = `for folder in /sys/fs/cgroup /sys/fs/cgroup/*/; do
   [ -e "$folder/cgroup.procs" ] && mkdir -p "$folder/$1" && echo $$ >"$folder/$1/cgroup.procs"
@@ -241,7 +242,7 @@ function formatIpv6Command(address: string, device: string): string {
   return `ip -6 addr add ${toIpv6(address)}/64 dev ${device} nodad || :`;
 }
 
-/** Host N begins with the address that ends in N. */
+/** Allocates the hosts' addresses. The initial address of host N ends in N. */
 function leaseAddresses(net: string, count: number, hostsFiles: readonly string[]) {
   const changed = new Map<number, string>();
   let leases = count;
@@ -254,7 +255,10 @@ function leaseAddresses(net: string, count: number, hostsFiles: readonly string[
   return { getAddress, changeAddress };
 }
 
-/** `pid` is absent for a machine that is off. The files are changed in place, because they are mounted. */
+/**
+ * Changes a host's address. `pid` is undefined if the host is off. The hosts files are edited in place, because they
+ * are bind-mounted.
+ */
 function moveAddress(pid: number | undefined, hostsFiles: readonly string[], before: string, after: string): void {
   if (pid !== undefined) runInside(pid, `ip addr del ${before}/24 dev eth0 && ip addr add ${after}/24 dev eth0`);
   for (const file of hostsFiles.filter((path) => existsSync(path)))

@@ -26,7 +26,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  /** Makes a user with a key that the hosts know. The user also knows the hosts. */
+  /** Creates a user whose key the hosts accept, and who has the hosts in known_hosts. */
   beforeEach(() => {
     mkdirSync(join(home, ".ssh"), { recursive: true, mode: 0o700 });
     cpSync(join(lab.localHome, ".ssh"), join(home, ".ssh"), { recursive: true });
@@ -160,10 +160,10 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     });
   }
 
-  describe("to an unknown host", () => {
+  describe("the first login to an unknown host", () => {
     const login = ["-o", "BatchMode=yes", "-o", "StrictHostKeyChecking=yes"];
 
-    it("is refused unless its fingerprint is accepted", async () => {
+    it("is refused unless the host's fingerprint is accepted", async () => {
       writeFileSync(knownHosts, "");
       assert.match(await expectRefusal("SL-HOST-KEY-UNKNOWN"), /SHA256:[\w+/]{43} \(ssh-ed25519\)/);
       await expectRefusal("SL-HOST-KEY-UNKNOWN", { acceptHostKey: async () => false });

@@ -89,7 +89,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     };
     await waitForLag((lag) => lag === 0);
     await run("deactivate", name);
-    // The worker may still read the first records.
+    // Keep sending, because the worker may read the first records before it sees the deactivation.
     await waitForLag(
       (lag) => lag > 0,
       () => run("kafka", "send", "words", join(lab.localHome, "shop.sql")),
@@ -107,7 +107,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     assert.deepEqual(await ask(4, 1), ["", "", ""]);
   });
 
-  it("are stopped by down", async () => {
+  it("are stopped by `down`", async () => {
     await run("down", "--yes", "--accept-state-loss");
     for (const host of lab.hosts)
       assert.doesNotMatch(

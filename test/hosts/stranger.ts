@@ -12,15 +12,16 @@ const zeromq = Buffer.from("ff00000000000000017f03", "hex");
 /** What a Java worker sends after its tuples. Source: ControlMessage.EOB_MESSAGE of Storm 2.8. */
 const endOfBatch = Buffer.from("ff37", "hex");
 /**
- * Server 9 begins to observe: type 16, zxid 0, then its id, protocol and configuration. Source: ZooKeeper's Learner.
+ * The first packet of an observer with id 9: type 16, zxid 0, then its id, protocol and configuration. Source:
+ * ZooKeeper's Learner.
  */
 const observerInfo = Buffer.from(
   `00000010${"0".repeat(16)}00000014${"9".padStart(16, "0")}00010000${"0".repeat(16)}ffffffff`,
   "hex",
 );
 /**
- * Server 9 names its election port: the protocol's version, its id, and its address.
- * Source: ZooKeeper's QuorumCnxManager.
+ * The election greeting of server 9: the protocol version, its id, and its address. Source: ZooKeeper's
+ * QuorumCnxManager.
  */
 const electionHello = Buffer.concat([
   Buffer.from(`ffffffffffff0000${"9".padStart(16, "0")}0000000e`, "hex"),

@@ -45,7 +45,10 @@ export async function startStudentMachine(target: Target): Promise<StudentMachin
   };
 }
 
-/** `prefix` has the further arguments of `env` with which a command reaches the nodes. */
+/**
+ * Starts the target's machines. The returned `prefix` holds the extra `env` arguments that a command needs to reach
+ * them.
+ */
 async function startTarget(target: Target, stack: AsyncDisposableStack) {
   if (target === "processes") return { home: stack.use(await createTemporaryDirectory()).path, prefix: [] };
   if (target === "containers") {

@@ -1,4 +1,7 @@
-/** Solves the lab with the student's own three machines. These have nothing yet: no names, no keys and no program. */
+/**
+ * Solves the lab in which students set up three machines of their own. The machines start without host names, SSH keys
+ * or storm-lab.
+ */
 import assert from "node:assert/strict";
 import { appendFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";

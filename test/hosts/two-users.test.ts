@@ -8,7 +8,10 @@ import { solution } from "../e2e/local-runs.ts";
 import { createTemporaryDirectory, getStormLabCommand, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
-/** The arguments are the command of storm-lab. The end of the namespace's first process ends the daemons. */
+/**
+ * The test's script, whose arguments are the storm-lab command. The daemons die when the namespace's first process
+ * exits.
+ */
 const script = `ip link set lo up
 mkdir ann bob
 HOME=$PWD/ann "$@" up --zookeeper 1 --supervisors 1 >/dev/null

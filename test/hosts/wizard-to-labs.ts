@@ -1,7 +1,8 @@
 /**
- * Tests the whole path of a student, with the executable in one terminal and with default settings: the wizard starts a
- * cluster, the dashboard leads through labs 1, 2 and 6, and the one-key scripts stop and start the cluster. Over SSH,
- * the student works on the first of the course's old machines. In Java, she has a bundle there, and does lab 24.
+ * Tests a student's whole workflow, with the executable in one terminal and default settings. The wizard starts a
+ * cluster, the dashboard guides through labs 1, 2 and 6, and stop-all.sh and start-all.sh restart the cluster. With SSH
+ * hosts, the student works on the first of three hosts like CentOS 7. In Java, the student installs a bundle on that
+ * host, and also does lab 24.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -68,14 +69,14 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       });
 
     it("serves the logs of other nodes through the ui daemon", async () => {
-      // This is the last topology of lab 2. The logs of all its topologies do not fit on the screen.
+      // Filter for the last topology of lab 2, because the logs of all its topologies do not fit on the screen.
       terminal.type(`6/wordcount2-6-${enter}`);
       await terminal.waitFor(/wordcount2-.*worker\.log +node3/);
       terminal.type(`/\u0015supervisor.log${enter}${enter}`);
       await terminal.waitFor(/INFO.*(reach-drpc|sales|exact)-/);
     });
 
-    it("stops and starts the cluster with the one-key scripts", async () => {
+    it("stops and starts the cluster with stop-all.sh and start-all.sh", async () => {
       terminal.type("q");
       assert.equal(await terminal.exit(), 0);
       const folder = join(".storm-lab", "clusters", "classroom");

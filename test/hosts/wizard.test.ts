@@ -80,7 +80,7 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     assert.doesNotMatch(terminal.raw, /\btuple\b/);
 
     assert.match(await stormLab("up", "--yes"), /The cluster classroom is up/);
-    // Here only ~/.ssh/config knows these addresses.
+    // On this machine, the hosts' addresses are defined only in ~/.ssh/config.
     assert.match(await stormLab("status", "--exit-code"), /supervisors: 2 of 2/);
     // Other programs are cut off too, not only the cluster's own.
     const knock = "timeout 3 bash -c '</dev/tcp/node3/2181' 2>/dev/null && echo open || echo cut";

@@ -34,8 +34,8 @@ export class ApacheCluster implements AsyncDisposable {
   }
 
   /**
-   * `conf` holds further lines of storm.yaml. `version` is the version of Apache Storm.
-   * Without it, all tests use the same one.
+   * Starts the cluster. `conf` adds storm.yaml settings. `version` overrides the tests' default version of Apache
+   * Storm.
    */
   static async start(conf: Readonly<Record<string, unknown>> = {}, version?: string): Promise<ApacheCluster> {
     if (version === undefined) await useClassArchive();
@@ -58,7 +58,7 @@ export class ApacheCluster implements AsyncDisposable {
     return this.#parts.disposeAsync();
   }
 
-  /** Runs a command of storm-lab, which must end with this code. The command has an executable for the workers. */
+  /** Runs a storm-lab command, and asserts its exit code. */
   async run(args: readonly string[], exitCode = 0): Promise<RunningProcess> {
     await using child = this.startCommand(args);
     await child.assertExit(exitCode, timeouts.cluster);

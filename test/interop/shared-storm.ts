@@ -17,7 +17,7 @@ export async function useClassArchive(): Promise<void> {
   const real = createRealRuntime({ name: "class-archive", self: { command: [] } });
   const java = await findLocalJava(real);
   if (typeof java === "string") throw new Error("these tests need a JDK");
-  // With the JAVA_TOOL_OPTIONS of interop.ts, storm-lab would make no archive.
+  // Clear the environment, because storm-lab creates no archive under the JAVA_TOOL_OPTIONS that interop.ts sets.
   const runtime = { ...real, processes: { ...real.processes, environment: {} } };
   const jars = await fetchStormJars();
   const options = { javaHome: java.home, prefix: jars, classPath: [`${jars}/*`], isDetached: false };
@@ -38,13 +38,13 @@ export async function useClassArchive(): Promise<void> {
   if (!archive.isListing) process.env.JAVA_TOOL_OPTIONS = [process.env.JAVA_TOOL_OPTIONS, ...archive.flags].join(" ");
 }
 
-/** Puts Apache Storm where storm-lab would download it to. `home`: STORM_LAB_HOME. */
+/** Installs the tests' shared Apache Storm into `home` (a STORM_LAB_HOME), so that storm-lab does not download it. */
 export async function shareStorm(home: string): Promise<void> {
   await useClassArchive();
   await linkStorm(home);
 }
 
-/** Like `shareStorm`, without the archive. Returns the folder of Storm. */
+/** Like `shareStorm`, but without the class archive. Returns Storm's folder. */
 export async function linkStorm(home: string): Promise<string> {
   const storm = join(home, "apache", `apache-storm-${apacheStormVersion}`);
   await mkdir(storm, { recursive: true });

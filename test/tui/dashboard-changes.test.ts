@@ -9,7 +9,7 @@ import { tuiSkipped } from "./terminal.ts";
 
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 
-/** Every tenth number makes its bolt throw. */
+/** A topology whose bolt throws on every tenth number. */
 const faulty = `import { BaseRichBolt, BaseRichSpout, TopologyBuilder } from "storm-lab";
 class Numbers extends BaseRichSpout {
   number = 0;

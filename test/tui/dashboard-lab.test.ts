@@ -62,7 +62,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
       await terminal.waitFor(/step 1 of/);
     };
     await terminal.waitFor(/● live/);
-    // This lab checks in a thread, and the next one in a process.
+    // The checks of this lab run in a thread, and those of the next lab below run in a process.
     terminal.type("7:lab start 15\r");
     await edit("acker.ts", "process.exit(3);");
     terminal.type("n");

@@ -1,7 +1,7 @@
 /**
  * Simulates a new user's first hour, from `npm start` to the end of lab 2, in two terminals. The commands are read from
- * the screen. What the lab leaves to the student is written below. With `STORM_LAB_TRANSCRIPT=1`, the test also plays
- * it in Chinese, and writes docs/first-hour.md and its translation again. Then run `npm run translated --
+ * the screen. The student's own edits and answers are scripted. With `STORM_LAB_TRANSCRIPT=1`, the test also plays it
+ * in Chinese, and writes docs/first-hour.md and its translation again. Then run `npm run translated --
  * docs/first-hour.zh.md`.
  */
 import assert from "node:assert/strict";
@@ -22,7 +22,7 @@ import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 /** The terminal is so large that all output stays on the screen and no line wraps. */
 const size = { columns: 400, rows: 700 };
-/** The number of counter outputs to keep. */
+/** How many of the counting bolt's printouts the transcript keeps. */
 const printsKept = 2;
 const prompt = "$ ";
 const enter = "\r";
@@ -90,7 +90,7 @@ async function playFirstHour(language: Language): Promise<void> {
   left.type(`2${enter}`);
   await left.waitFor(new RegExp(t("step", { step: 1 })));
   await using right = await openShell(home.directory.path, home.home, language);
-  // The shells of this test read no startup file by themselves.
+  // Source ~/.bashrc explicitly, because this test's shells read no startup file.
   right.type(`${findCommand(left.text, /^ +(cd .*lab-2-word-count)$/gm)}${enter}. ~/.bashrc${enter}`);
 
   const lab = { left, right, t, folder: join(home.directory.path, "lab-2-word-count") };

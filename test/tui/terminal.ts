@@ -70,7 +70,7 @@ export class TestTerminal implements AsyncDisposable {
     return this.#screen.buffer.active.type === "alternate";
   }
 
-  /** Whether the program gets the clicks, and the terminal does not use them to select text. */
+  /** Whether the program has enabled mouse reporting. */
   get hasMouse(): boolean {
     return this.#screen.modes.mouseTrackingMode !== "none";
   }

@@ -191,7 +191,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
 });
 
 describe("npm start on a terminal", { skip: tuiSkipped }, () => {
-  it("starts a cluster and counts words with the defaults, and keeps the PATH if told to; init names the ports' owner", async () => {
+  it("counts words on a new cluster, and asks before it changes the PATH; `init` names the ports' owner", async () => {
     await using directory = await createTemporaryDirectory();
     const commandLine = [...getStormLabCommand(), "quickstart", "--ask"];
     const env = { ...createEnv(directory), HOME: directory.path, SHELL: "/bin/bash", PATH: "/usr/bin:/bin" };

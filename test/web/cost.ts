@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import type { Page, TestBrowser } from "./browser.ts";
 
 /**
- * Measures from now on: the longest time between two frames, and the longest task that has kept the page from drawing
- * for more than 50 ms.
+ * Frame statistics: the longest gap between two frames, and the longest task that blocked drawing (only tasks over 50
+ * ms count).
  */
 export interface Frames {
   readonly longestGapMs: number;
@@ -61,7 +61,7 @@ export async function measureMemory(browser: TestBrowser, page: Page): Promise<M
   return { heapMb: heap / mb, elements, privateMb: Math.max(...all) / mb };
 }
 
-/** The process of a closed page may end at any moment. Source: Linux, proc_pid_smaps(5). */
+/** Returns a process's private memory, or 0 if it has exited. Source: Linux, proc_pid_smaps(5). */
 async function readPrivateBytes(pid: number): Promise<number> {
   const text = await readFile(`/proc/${pid}/smaps_rollup`, "utf8").catch(() => "");
   const kilobytes = [...text.matchAll(/^Private_(?:Clean|Dirty): +(\d+) kB$/gm)].map(([, digits]) => Number(digits));

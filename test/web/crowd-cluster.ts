@@ -1,9 +1,8 @@
 /**
- * Runs a cluster far larger than this machine for a browser on this machine:
- * `crowd-cluster.ts SUPERVISORS TOPOLOGIES WORKERS`. ZooKeeper, nimbus, supervisors, workers and the ui daemon are
- * storm-lab's own, in a simulated world whose time follows real time. A real socket is connected to the simulated
- * ui's port. If the machine is too slow, the world is only late and does not notice it. The program prints its address.
- * At SIGUSR2 it kills every fourth worker.
+ * Simulates a very large cluster for a real browser: `crowd-cluster.ts SUPERVISORS TOPOLOGIES WORKERS`. All daemons and
+ * workers run storm-lab's real code, in virtual time that follows real time. A real socket forwards to the simulated ui
+ * daemon. On a slow machine, virtual time falls behind, so nothing times out. The program prints its address, and kills
+ * every fourth worker on SIGUSR2.
  */
 import { readFile } from "node:fs/promises";
 import { createServer, type Socket as RealSocket } from "node:net";
@@ -54,7 +53,10 @@ async function startCluster(): Promise<void> {
   await runUntil(() => cluster.workers.length === topologies * workers, "every worker runs");
 }
 
-/** The condition is checked only now and then, since so many processes take very many turns. */
+/**
+ * Runs until `condition` holds. It is checked only at intervals, because checking after every scheduler turn would be
+ * slow.
+ */
 async function runUntil(condition: () => boolean, what: string): Promise<void> {
   for (const endMs = world.nowMs + upMsMax; !condition(); await world.run({ forMs: stepMs }))
     if (world.nowMs > endMs) throw new Error(`this has not come about in the crowd: ${what}`);

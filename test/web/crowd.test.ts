@@ -20,7 +20,7 @@ const rounds = Number(process.env.STORM_LAB_CROWD_ROUNDS ?? 1);
 const frameMsMax =
   process.env.STORM_LAB_CROWD_FRAME_MS === undefined ? null : Number(process.env.STORM_LAB_CROWD_FRAME_MS);
 const memoryMbMax = 200;
-/** The limit for the view of the cluster. A node's card has some 20 elements, and a topology's row has 17. */
+/** The maximum number of DOM elements in the cluster view. A node's card has about 20, and a topology's row has 17. */
 const elementsMax = 10_000;
 
 function startCrowd(): RunningProcess {
@@ -119,7 +119,7 @@ async function checkFewRequests(page: Page): Promise<void> {
     "/api/v1/topology/summary",
   ]);
   const most = Math.max(...requestCounts.values());
-  // While the page waits for a slow response, it continues to refresh the quick ones.
+  // Allow more than three, because the page keeps refreshing fast requests while it waits for a slow one.
   assert.ok(most <= 5 * timeoutFactor, `${most} times the same in three refreshes`);
 }
 

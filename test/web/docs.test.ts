@@ -34,7 +34,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
 
   after(async () => {
     await server[Symbol.asyncDispose]();
-    // A request to another host would be reported as a Content-Security-Policy violation.
+    // This fails if a page has requested another host, which is reported as a Content-Security-Policy violation.
     await browser[Symbol.asyncDispose]();
   });
 
@@ -101,7 +101,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
     assert.match(await readText(page, "pre.source"), /export class Acker/);
   });
 
-  it("shows a program in Java, and opens TypeScript and an answer on a click", async () => {
+  it("shows a program in Java, and expands its TypeScript version and an exercise's answer on a click", async () => {
     const page = await open("zh/docs/book/03-acking.md");
     const isShown = (text: string) => page.getByText(text).first().isVisible();
     const look = async () => [
@@ -115,9 +115,9 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
     assert.match(await readText(page, "figure:has(img[src$='tuple-tree.zh.svg']) figcaption"), /^图 3\.1/);
   });
 
-  it("aligns the columns of a Chinese run", async () => {
+  it("aligns the columns of terminal output that contains Chinese text", async () => {
     const page = await open("zh/docs/book/09-election.md");
-    // The first heading follows Chinese text, unlike the value below it.
+    // The heading is preceded by Chinese characters, and its value is not. They must still line up.
     const [heading = 0, value = Infinity] = await page.evaluate<number[]>(`["epoch  ", "1      0x"].map((piece) => {
       const run = [...document.querySelectorAll("pre code")].find(({ textContent }) => textContent.includes("最后的 zxid"));
       const node = [...run.childNodes].find(({ data }) => data?.includes(piece));

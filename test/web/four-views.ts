@@ -133,7 +133,7 @@ interface PrintedProblem {
   readonly what: string;
 }
 
-/** Returns the exit code of the first run whose problems fit. */
+/** Repeats the command until `fit` accepts the problems that it reports, and returns that run's exit code. */
 async function waitForProblems(
   { start }: Views,
   command: "status" | "doctor",

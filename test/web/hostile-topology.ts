@@ -1,4 +1,6 @@
-/** A topology whose names, values and errors are HTML. It would run if a page read them as HTML. */
+/**
+ * A topology whose names, values and errors contain HTML with scripts, which would run if a page did not escape them.
+ */
 import {
   BaseRichBolt,
   BaseRichSpout,
@@ -39,7 +41,7 @@ class HostileBolt extends BaseRichBolt {
   }
 
   override execute(tuple: Tuple): void {
-    // The errors fill the log, and printed lines are read only from its end.
+    // Print for every tuple, because errors keep filling the log, and only its end is searched for printed lines.
     process.stdout.write(`${script}\n`);
     this.collector.reportError(new Error(tuple.getString(0)));
     this.collector.ack(tuple);

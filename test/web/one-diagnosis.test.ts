@@ -18,7 +18,7 @@ import {
   waitUntilHealthy,
 } from "./four-views.ts";
 
-describe("status, doctor, the dashboard and the page agree", { skip: webSkipped }, () => {
+describe("`status`, `doctor`, the dashboard and the page", { skip: webSkipped }, () => {
   const resources = new AsyncDisposableStack();
   let views: Views;
   before(async () => {
@@ -36,9 +36,9 @@ describe("status, doctor, the dashboard and the page agree", { skip: webSkipped 
   });
   after(() => resources.disposeAsync());
 
-  for (const [title, fault] of Object.entries(faults)) it(`when ${title}`, () => testFault(views, fault));
+  for (const [title, fault] of Object.entries(faults)) it(`agree when ${title}`, () => testFault(views, fault));
 
-  it("that a loss is still reported after a restart, until the printed command acknowledges it", async () => {
+  it("still report a dropped tuple after a restart, until the suggested command acknowledges it", async () => {
     const fault = faults["a window has dropped a tuple"];
     await runCommand(views, "submit FILE late");
     await assertShown(views, fault);

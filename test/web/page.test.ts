@@ -28,7 +28,7 @@ const visibleTextScript = `(() => {
   return texts.join("\\n").replaceAll(/0x[0-9a-f]+/g, "");
 })()`;
 
-/** Returns a function that checks that the page was not loaded again since. */
+/** Marks the page, and returns a function that asserts that it has not been reloaded since. */
 async function mark(page: Page): Promise<() => Promise<void>> {
   await page.evaluate(() => Object.assign(globalThis, { isSameLoad: true }));
   return async () =>
@@ -57,8 +57,8 @@ describe("the page", { skip: webSkipped }, () => {
     await lab.run(["submit", steady, "--folder", folder, "--sentences", "1000000", "--rate", "50"]);
   }
 
-  // Later tests leave events with the topology's own English sentences.
-  it("has no English in any view in Chinese", async () => {
+  // This test must come first, because later tests leave events that contain the topology's English sentences.
+  it("shows no English text in any view when the language is Chinese", async () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, { ...still, locale: "zh-CN" });
@@ -307,7 +307,7 @@ describe("the page", { skip: webSkipped }, () => {
     await assertAccessible(page);
   });
 
-  it("shows the reach topology with its class names on a laptop's first screen, and keeps the tab in the URL", async () => {
+  it("fits the reach topology with its class names on a laptop screen, and keeps the tab in the URL", async () => {
     await lab.run([
       "submit",
       join(repositoryRoot, "labs", "06-drpc", "solution", "reach-topology.ts"),

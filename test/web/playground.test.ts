@@ -8,7 +8,7 @@ import { generateSeeds } from "../kit/seeds.ts";
 import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import { watchFrames } from "./cost.ts";
 
-/** Every run has ended at this virtual time. */
+/** A virtual time by which every run has ended. */
 const end = "ms=7200000";
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();

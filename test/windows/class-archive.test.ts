@@ -12,8 +12,8 @@ it("a second local run on Windows loads Storm from its class archive", { skip: w
   await using windows = await startWindows({ hasJava: true });
   copyFileSync(join(repositoryRoot, "test/interop/storm/java/endings.java"), join(windows.home, "Endings.java"));
   await shareSupportJars(join(windows.home, ".storm-lab"));
-  // The archive is in the user's folder. Storm must not be, because Java 17 archives no jar with such a path
-  // (docs/design/java.md).
+  // Keep Storm outside the user's folder, whose name has a space and Chinese characters: Java 17 does not archive jars
+  // with such paths (docs/design/java.md).
   cpSync(await fetchStormJars(), join(windows.drive, "storm", "lib"), { recursive: true });
   const readExecutorSource = async (log: string) => {
     const env = { STORM_HOME: "D:\\storm", STORM_JAR_JVM_OPTS: `-Xlog:class+load:file=${log}` };

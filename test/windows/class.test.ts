@@ -4,7 +4,7 @@ import { playShortTerm } from "../e2e/class-term.ts";
 import { createTemporaryDirectory } from "../kit/index.ts";
 import { startWindows, stormLabCommand, windowsSkipped } from "./windows.ts";
 
-it("a short term keeps the steps and files of a student on Windows", { skip: windowsSkipped }, async () => {
+it("a student on Windows keeps steps and files through a short course term", { skip: windowsSkipped }, async () => {
   await using windows = await startWindows();
   await using root = await createTemporaryDirectory();
   await playShortTerm(root.path, {

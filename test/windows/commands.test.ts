@@ -112,7 +112,7 @@ function testWithCluster(): void {
     assert.match(await windows.stormLab("drpc", "call", "exclamation", "你好"), /^你好!$/m);
     assert.match(await windows.stormLab("status"), /3 of 3 serve[\s\S]*exclaim +ACTIVE/);
     assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating exclaim/);
-    // Wine hands the address to this machine's xdg-open, whose lines follow.
+    // Take the first line, because Wine passes the URL to this machine's xdg-open, which prints more.
     const [url = ""] = (await windows.stormLab("open")).split("\n");
     assert.match(await (await fetch(url)).text(), /<script/);
     assert.match(await (await fetch(`${url}api/v1/topology/summary`)).text(), /"name":"exclaim"/);

@@ -30,7 +30,7 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
     }
     pipe = stack.use(windows.start([windowsNode, "D:\\storm-lab\\test\\windows\\desktop-relay.ts", "pipe", "D:\\pid"]));
     await eventually(() => existsSync(join(windows.drive, "pid")) || undefined, timeouts.command, "the named pipe");
-    // hosts.test.ts builds this file under Wine.
+    // Use the prebuilt Linux executable. hosts.test.ts covers building it under Wine.
     cpSync(join(repositoryRoot, "dist", "storm-lab"), join(windows.drive, "for-linux"));
   });
   after(() => stack.disposeAsync());

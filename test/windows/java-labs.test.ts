@@ -41,7 +41,7 @@ describe("the labs in Java on Windows", { skip: windowsSkipped }, () => {
     assertEveryStageHolds(await windows.stormLab("lab", "verify", "12", "--in", "java", "--cluster", "classroom"));
   });
 
-  // These files are made on Linux, where the Python of lab 12 has another name. That lab is proved above.
+  // Skip lab 12, which is verified above: these files are generated on Linux, where Python's command is different.
   for (const solution of javaSolutions.filter(({ lab }) => lab !== 12))
     it(`runs the solution of lab ${solution.lab}: ${solution.topology}`, async () => {
       const student = { folder: windows.home, home: join(windows.home, ".storm-lab"), run };

@@ -1,6 +1,6 @@
 /**
- * Checks that Kafka runs on Windows, beside a run and beside a cluster. It renames and deletes no open file, so it
- * comes back after a kill.
+ * Checks that Kafka runs on Windows, for a local run and in a cluster. It must restart after a kill, which requires
+ * that it never renames or deletes an open file.
  */
 import assert from "node:assert/strict";
 import { cp, symlink, writeFile } from "node:fs/promises";
@@ -21,12 +21,12 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
   let windows: Windows;
   before(async () => {
     windows = await startWindows({ hasJava: true, hasOwnNetwork: true });
-    // Nothing can be downloaded in that network. So a build here fetches the jars, also into Maven's folder,
-    // which Windows shares.
+    // The laptop has no network. So build the project on Linux first, which downloads the jars into the Maven folder
+    // that the laptop shares.
     const labHome = join(windows.drive, "downloads");
     await linkStorm(labHome);
     await symlink(await fetchKafka(), resolveKafka(labHome).home);
-    // Each version of Maven has its own versions of the plugins.
+    // Use the laptop's Maven, because each Maven version needs different plugin versions.
     process.env.PATH = `${join(windows.drive, "maven/bin")}:${process.env.PATH}`;
     const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
     await buildJavaSources({ runtime, labHome, onEvent: () => {} }, { command: "local", path: project, argv: [] });

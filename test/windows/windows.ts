@@ -146,7 +146,7 @@ export async function interrupt(terminal: TestTerminal): Promise<void> {
 }
 
 async function waitForClassArchives(prefix: string): Promise<void> {
-  // A process may end while it is read.
+  // Ignore read errors, because a process may exit at any time.
   const has = async (file: string, text: string) =>
     (await readFile(`/proc/${file}`, "utf8").catch(() => "")).includes(text);
   const isDone = async () => {
@@ -167,7 +167,7 @@ function copyClone(clone: string): void {
   writeFileSync(join(clone, "node_modules", ".storm-lab-installed"), digest.digest("hex"));
 }
 
-/** Adds to `path`, and returns further variables. */
+/** Installs Java and Maven, adds their folders to `path`, and returns the environment variables that they need. */
 async function addJava(drive: string, home: string, path: string[]): Promise<Record<string, string>> {
   const { jdk, maven } = installWindowsJava();
   // Wine has no curl, so Storm's jars come from Maven's folder.

@@ -11,7 +11,7 @@ import { startWindows, type Windows, windowsSkipped } from "./windows.ts";
 
 /** A sentence has 5.5 words on average. */
 const sentences = 185_000;
-/** The time limit is for each step, since Java is slow under Wine. */
+/** The timeout restarts after this many acked sentences, because Java is slow under Wine. */
 const step = 5000;
 
 const programs = [

@@ -1,4 +1,4 @@
-/** The program of the children in the process suite. It is the same for simulated and real processes. */
+/** The program that child processes run in the process tests, both simulated and real. */
 import type { Runtime } from "../../../src/runtime/index.ts";
 
 const forever = new Promise<number>(() => {});
@@ -37,7 +37,7 @@ export async function runChildProgram(runtime: Runtime, args: readonly string[])
   }
 }
 
-/** Sends every message back, until it is "enough". */
+/** Echoes every message until it receives "enough". */
 function echo(runtime: Runtime): Promise<number> {
   const channel = runtime.processes.parentChannel();
   if (channel === null) return Promise.resolve(98);
@@ -82,7 +82,10 @@ function printPeriodically(runtime: Runtime): Promise<number> {
   });
 }
 
-/** Writes 1, 2, 3, … under two keys at a time, and prints the acknowledged numbers. */
+/**
+ * Writes 1, 2, 3, … to the database, each number to two keys in one write. Prints each number once its write is
+ * acknowledged.
+ */
 async function keep(runtime: Runtime, address: string): Promise<number> {
   const database = await runtime.databases.open(address);
   for (let i = 1; ; i++) {
@@ -106,7 +109,7 @@ function exitOnSigterm(runtime: Runtime): Promise<number> {
   });
 }
 
-/** Has two children of its own, one with a channel, and prints their pids. */
+/** Spawns two child processes, one of them with a message channel, and prints their pids. */
 async function spawnChildren(runtime: Runtime, detached: boolean): Promise<number> {
   const silent = await runtime.processes.spawn({ program: "storm-lab", args: ["run"], detached });
   const spoken = await runtime.processes.spawn({ program: "storm-lab", args: ["run"], detached, channel: true });

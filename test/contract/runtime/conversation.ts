@@ -3,14 +3,14 @@ import type { NetError, Runtime, Socket } from "../../../src/runtime/index.ts";
 
 export class Conversation {
   readonly socket: Socket;
-  /** `data` (merged with the one before), `end`, `drain`, `close` or `close CODE`. */
+  /** The events so far: `data`, `end`, `drain`, `close` or `close CODE`. Consecutive `data` events count as one. */
   readonly events: string[] = [];
   readonly closed: Promise<NetError | undefined>;
   #chunks: Uint8Array[] = [];
   #length = 0;
   #waiting: (() => void)[] = [];
 
-  /** Without `answersEnd`, the conversation has an `end` handler of its own and stays half open. */
+  /** If `answersEnd` is false, the socket stays half open when the peer ends its side, and `end` is recorded. */
   constructor(socket: Socket, options: { readonly answersEnd: boolean } = { answersEnd: true }) {
     this.socket = socket;
     this.closed = new Promise((resolve) => {

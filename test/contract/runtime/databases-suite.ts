@@ -6,7 +6,7 @@ import type { Database, Runtime } from "../../../src/runtime/index.ts";
 import { getErrorCode } from "./conversation.ts";
 
 interface DatabaseContext {
-  /** Two processes that may open `address`. The database is empty. */
+  /** `runtime` and `peer` are two processes that can both open the empty database at `address`. */
   readonly runtime: Runtime;
   readonly peer: Runtime;
   readonly address: string;
@@ -14,11 +14,11 @@ interface DatabaseContext {
 
 export interface DatabaseHarness {
   readonly name: string;
-  /** Runs the body to its end. It fails if that takes too long. */
+  /** Runs `body` to completion, and fails on a timeout. */
   run(body: (context: DatabaseContext) => Promise<void>): Promise<void>;
 }
 
-/** Texts that have a special meaning in one of the databases, and any others. */
+/** Generates random strings, and strings with characters that are special in SQLite or Redis. */
 const text = fc.oneof(
   fc.constantFrom("", "a", "a*", "a?", "a[b]", "a\\", "a%", "a_", "a\0b", "a'b\"", "ä", "a\u{10ffff}", "a\nb"),
   fc.string({ unit: "grapheme", maxLength: 8 }),

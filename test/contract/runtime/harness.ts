@@ -21,11 +21,11 @@ export interface RuntimeContext {
 
 export interface RuntimeHarness {
   readonly name: string;
-  /** Runs the body to its end. It fails if that takes too long. */
+  /** Runs `body` to completion, and fails on a timeout. */
   run(body: (context: RuntimeContext) => Promise<void>): Promise<void>;
 }
 
-/** `seed` decides what the network and the disk do within their rules. */
+/** Creates a simulated harness. `seed` determines the random behaviour of its network and disk. */
 export function createSimulatedHarness(seed: number): RuntimeHarness {
   return {
     name: `simulated, seed ${seed}`,

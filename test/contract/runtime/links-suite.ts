@@ -1,7 +1,4 @@
-/**
- * The contract of message links. It runs here for the simulated ones, and for ZeroMQ's in the tests of
- * the transport module.
- */
+/** The contract of message links. This folder runs it on simulated links, and the transport tests run it on ZeroMQ. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -112,7 +109,7 @@ export function defineLinksSuite(side: RuntimeHarness, options: LinksSuiteOption
         })();
         await pause(context.runtime, 500);
         assert.ok(sent < total, "a link may not take a gigabyte that nobody reads");
-        // Frames that were already delivered when the puller paused may still come, but no others.
+        // Frames that were already in delivery when the puller paused may still arrive. No further frames may.
         const before = inbox.frames.length;
         await pause(context.runtime, 100);
         assert.equal(inbox.frames.length, before);

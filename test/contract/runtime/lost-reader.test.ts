@@ -1,4 +1,4 @@
-/** Tests what happens when nobody reads a process's output any more. Only real processes have such readers. */
+/** Tests a process whose output pipe is closed by the reader. This cannot happen to a simulated process. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,4 @@
-/** Redis before 6.0 has a password, but no users. */
+/** Tests logging in to a Redis older than 6.0, which supports a password but no user names. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { Socket } from "../../../src/runtime/index.ts";

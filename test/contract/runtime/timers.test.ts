@@ -16,7 +16,7 @@ for (const side of bothSides) {
 
     it("keeps the order of equal delays", () =>
       side.run(async ({ runtime }) => {
-        // A real clock only rarely ticks between two timers, so there are many rounds.
+        // Repeat many times, because a real clock only rarely advances between setting two timers.
         for (let round = 0; round < 300; round++) {
           const order: number[] = [];
           for (let i = 0; i < 60; i++) runtime.timers.after(1, () => order.push(i));

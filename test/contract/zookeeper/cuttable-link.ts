@@ -1,5 +1,6 @@
 /**
- * A TCP relay that can be cut and stalled. With it, a rule keeps one client away from servers that others still reach.
+ * A TCP relay that can be cut or stalled. A rule uses it to disconnect one client while the others still reach the
+ * servers.
  */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";

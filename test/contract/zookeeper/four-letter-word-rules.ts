@@ -146,7 +146,7 @@ export const lookingRules: readonly Rule[] = [
       assert.match(dump, /^SessionTracker dump:/);
       assert.ok(dump.includes(`${sid}:\n\t${path}\n`), dump);
       const connections = dump.slice(dump.indexOf("Connections dump:"));
-      // Apache ZooKeeper also lists a set that has just become empty.
+      // Apache ZooKeeper may also list an expiry time that no longer has any connections.
       assert.match(
         connections,
         /^Connections dump:\nConnections Sets \(\d\)\/\(\d\):\n(\d expire at \w+ \w+ \d+ [\d:]+ \w+ \d+:\n)+\tip: \//,

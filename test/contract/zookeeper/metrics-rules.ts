@@ -108,7 +108,7 @@ export const countingRules: readonly Rule[] = [
         "four sessions at every server",
       );
       assert.equal(await sum(world, "stale_sessions_expired"), 0);
-      // Two connections end without a message, and one closes its session.
+      // Drop two connections without closing their sessions, and close a third session properly.
       wires[1]?.drop();
       wires[2]?.drop();
       await wires[0]?.close();

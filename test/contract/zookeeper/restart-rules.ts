@@ -93,7 +93,7 @@ export const restartRules: readonly Rule[] = [
       const path = world.createPath();
       await ada.create(path, null, { acl: [{ perms: 31, scheme: "auth", id: "" }] });
       await restart(world);
-      // If a connection breaks, a sync is sent again, but a write is not.
+      // Reconnect with a sync first, because the client retries a sync on a broken connection, but not a write.
       await Promise.all([ada.sync("/"), other.sync("/")]);
       assert.equal((await ada.setData(path, Buffer.from("x"))).version, 1);
       await assert.rejects(other.setData(path, Buffer.from("y")), { code: "SL-ZK-NO-AUTH" });

@@ -1,4 +1,4 @@
-/** A raw connection with promises. It shows what a server really sends, with error numbers, zxids and events. */
+/** A low-level ZooKeeper client. It exposes exactly what a server sends, including error numbers, zxids and events. */
 
 import type {
   ClientReplies,
@@ -86,7 +86,7 @@ export class WireClient {
     return this.#log.order;
   }
 
-  /** `type path` of the events so far. */
+  /** The events received so far, each formatted as `type path`. */
   get events(): string[] {
     return this.#log.order.flatMap((entry) => (typeof entry === "string" ? [] : [`${entry.type} ${entry.path}`]));
   }

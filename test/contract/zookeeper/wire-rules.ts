@@ -83,7 +83,7 @@ export const wireRules: readonly Rule[] = [
       for (const path of wrong) {
         assert.equal((await wire.request(create(path))).error, -8, JSON.stringify(path));
       }
-      // The server looks for the parent first. Here it would be "/", ".." and the empty name.
+      // These invalid paths give NoNode (-101), because the server looks up the parent before it validates the path.
       for (const path of [`${base}//x`, `${base}/../x`, `${base}/./x`]) {
         assert.equal((await wire.request(create(path))).error, -101, path);
       }
@@ -286,7 +286,7 @@ export const wireRules: readonly Rule[] = [
   {
     name: "an ephemeral node remains until its disconnected session times out",
     async run(world) {
-      // The other client must look before the time-out is over, so it connects first.
+      // Connect the observing client first, because it must read the node before the owner's session times out.
       const other = world.openClient();
       await other.session();
       const owner = await world.openWire({ timeoutMs: 2 * tickTimeMs });

@@ -56,7 +56,7 @@ export class World implements AsyncDisposable {
   }
 }
 
-/** Collects watch events. `next` waits for one that was not taken yet. */
+/** Collects watch events. `next` waits for the next unread event. */
 export class Events<T = WatchEvent> {
   readonly #waiting: ((event: T) => void)[] = [];
   readonly untaken: T[] = [];

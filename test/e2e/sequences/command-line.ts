@@ -32,7 +32,7 @@ function buildOwnArgs(site: SequenceSite, model: Model, command: Command, worker
     case "kill":
       return ["kill", topologyName, "-w", "0"];
     case "rebalance":
-      // With another number of workers, each gets other tasks, and starts again.
+      // Change the number of workers, so that every worker gets different tasks and restarts.
       return ["rebalance", topologyName, "-w", "0", "-n", workers.length === 1 ? "2" : "1"];
     case "scale":
       return [
@@ -62,7 +62,7 @@ function buildSubmitArgs(site: SequenceSite, model: Model, command: Command): st
   conf.push(`topology.workers=${program.workers}`);
   if (model.isFileDeleted && command.variants.some((variant) => ["from", "fresh"].includes(variant)))
     conf.push("storm-lab.topology.host=node2");
-  // The first file is in the container that `scale` removes.
+  // Place the first SQLite file on node3, the container that `scale` removes.
   if (model.part === "containers" && model.topology === "new" && program.store === "sqlite")
     conf.push("storm-lab.topology.host=node3");
   return [

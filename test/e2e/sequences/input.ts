@@ -11,7 +11,7 @@ const looksPerRound = 32;
 
 export class Input {
   rounds = 0;
-  /** Workers from before this time are being replaced, so their reports prove nothing. */
+  /** Reports from workers that started before this time are ignored, because those workers are being replaced. */
   replacedMs = 0;
   readonly #folder: string;
   readonly #topic: SequenceTopic | undefined;
@@ -33,16 +33,16 @@ export class Input {
   }
 
   /**
-   * Appends a round, and returns the state once no line is pending. Trident commits in order, so the last round proves
-   * that. A bolt needs the spout's position as well. A round may be lost with an exiting worker, so more are appended
-   * while waiting.
+   * Appends a round of lines, and returns the state once no line is pending. For Trident, which commits in order, it is
+   * enough that the last round is counted. For a bolt, the spout's stored position must also have reached the end. More
+   * rounds are appended while waiting, because an exiting worker may lose one.
    */
   async readState(model: Model, timeoutMs: number): Promise<Counted> {
     await this.appendRound();
     const needsPosition = model.program.kind === "bolt";
     let looks = 0;
     const look = async () => {
-      // The reports are read last, so that they have all that was committed.
+      // Read the reports after the offsets, so that they include everything that was committed.
       const isCommitted = needsPosition && (await this.#topic?.isCommitted(getGroupId(this.#topic, model)));
       const { counted, storedBytes } = this.#readReports();
       const hasLast = keys.every((key) => counted[key]?.includes(this.rounds));

@@ -22,7 +22,7 @@ import { buildArgs, topologyName } from "./command-line.ts";
 import { Input } from "./input.ts";
 import type { SequenceSite } from "./site.ts";
 
-/** A run's counters. A soak sums them, to reveal when it has checked too little. */
+/** The counters of one run. A soak test sums them to verify that it has checked enough. */
 export interface Outcome {
   readonly group: "done" | "refused" | "totals";
   readonly name: string;
@@ -50,7 +50,10 @@ export class SequenceRun {
     this.#model = createModel(sequence);
   }
 
-  /** Rejects at the first fault. In the end the topology runs again, so that no step stays unchecked. */
+  /**
+   * Runs the sequence, and rejects at the first failure. Finally gets the topology running again, so that the last
+   * steps are checked too.
+   */
   async run(): Promise<void> {
     for (const step of ["up", "submit"]) await this.#perform(parseCommand(step));
     this.outcomes.length = 0;
@@ -62,7 +65,10 @@ export class SequenceRun {
     if (this.#model.topology !== "running") await this.#perform(parseCommand("submit"));
   }
 
-  /** Each advice and each prerequisite removes its own cause from the model, so the recursion ends. */
+  /**
+   * Runs a command after its prerequisites, and follows the hint if it is refused. The recursion ends because each
+   * prerequisite or hint removes the condition that called for it.
+   */
   async #perform(command: Command): Promise<void> {
     const model = this.#model;
     const prerequisite = findPrerequisite(model, command);
@@ -104,12 +110,12 @@ export class SequenceRun {
     const { topology, isFileDeleted, isInterrupted, stopped } = this.#model;
     if (topology !== "running") return;
     if (isFileDeleted) return this.#perform(parseCommand(`submit:replace:${chooseRecovery(this.#model)}`));
-    // A worker needs the daemons to start again.
+    // Start the stopped daemons, because the killed worker cannot restart without them.
     if (isInterrupted && stopped.length > 0 && name === "kill-9") return this.#perform(parseCommand("start"));
     await this.#check();
   }
 
-  /** Checks the state. Without a topology or ZooKeeper nothing is counted, so the next check covers this command. */
+  /** Checks the state. This is left to the next check while the topology or ZooKeeper is not running. */
   async #check(): Promise<void> {
     const model = this.#model;
     if (model.topology !== "running" || model.isFileDeleted || isStopped(model, "zookeeper")) return;
@@ -151,14 +157,17 @@ export class SequenceRun {
   }
 }
 
-/** A topology's id ends with the time of its submit. */
+/** Returns the worker ids of the newest topology. A topology's id ends with its submit time. */
 function listNewestWorkers(rows: readonly ListedProcess[]): string[] {
   const getTime = ({ topology }: ListedProcess) => Number(topology?.split("-").at(-1) ?? 0);
   const newest = Math.max(1, ...rows.map(getTime));
   return rows.filter((row) => getTime(row) === newest).map(({ id }) => id);
 }
 
-/** Workers of an earlier topology may still be exiting. The total already shows that the current workers run. */
+/**
+ * Asserts that a refused command has started or stopped no process. Workers may disappear, because those of an earlier
+ * topology may still be exiting.
+ */
 function assertSameProcesses(before: readonly ListedProcess[], after: readonly ListedProcess[]): void {
   const subtract = (rows: readonly ListedProcess[], others: readonly ListedProcess[]) =>
     rows.filter((row) => !others.some(({ id, pid }) => id === row.id && pid === row.pid));

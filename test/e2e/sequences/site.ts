@@ -6,12 +6,12 @@ import type { Model } from "../../kit/sequences/model.ts";
 import { createClusterHome } from "../cluster-processes.ts";
 
 export interface SequenceSite extends AsyncDisposable {
-  /** The working folder, which has the same path for the workers. */
+  /** The working folder. The workers see it at the same path. */
   readonly folder: string;
   readonly cluster: string;
   /** storm-lab's folder, as the workers see it. */
   readonly home: string;
-  /** An address without the database's number, or null if there is no Redis. */
+  /** The address of Redis without a database number, or null if there is no Redis. */
   readonly redis: string | null;
   /** The input topic. By default, the input is a file. */
   readonly topic?: SequenceTopic;
@@ -22,18 +22,24 @@ export interface SequenceTopic {
   readonly bootstrapServers: string;
   readonly name: string;
   send(lines: readonly string[]): Promise<void>;
-  /** True means that the group has committed all records. */
+  /** Returns whether the consumer group has committed all records. */
   isCommitted(groupId: string): Promise<boolean>;
 }
 
-/** The topic outlives the cluster, as the file does. The position must not, so each new cluster gets a new group. */
+/**
+ * Returns a new consumer group for each new cluster, because the topic outlives a cluster but the read position must
+ * not.
+ */
 export function getGroupId({ name }: SequenceTopic, { removals }: Model): string {
   return `${name}-${removals}`;
 }
 
 type Settings = Readonly<Record<string, unknown>>;
 
-/** Generous, because a timeout caused only by machine load would replay lines or lose an in-memory state. */
+/**
+ * The message timeout. It is long, because a timeout caused by machine load would replay lines or lose an in-memory
+ * state.
+ */
 const messageTimeoutSecs = Math.ceil(timeouts.reaction / 1000);
 
 /** Port blocks stay reserved by this process, so later sequences reuse them. */

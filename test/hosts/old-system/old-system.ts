@@ -19,7 +19,7 @@ export const oldJavaHome = "/usr/local/jdk1.8.0";
 /** Returns the folder for boot-host.sh. The first call downloads 115 MB, and needs gcc. */
 export async function prepareOldSystem(): Promise<string> {
   const inputs = ["build.sh", "old-kernel.c", "packages.json"].map((name) => join(import.meta.dirname, name));
-  // The folder has copies of this machine's programs, of which sshd depends most on its libraries.
+  // Rebuild when this machine's sshd changes, because the folder has a copy of it that needs matching libraries.
   const digest = hash("sha256", Buffer.concat([...inputs, "/usr/sbin/sshd"].map((path) => readFileSync(path))));
   const folder = join(sharedLabHome, `old-system-${digest.slice(0, 12)}`);
   if (existsSync(folder)) return folder;

@@ -116,7 +116,7 @@ export class Outages implements Machines<OutageName> {
       ({ node, role }) => node === name && role === "supervisor",
     );
     const filler = `${hostsHome}/filler`;
-    // Daemons remove files, and so free some blocks.
+    // Measure the free space on each attempt, because the daemons keep freeing blocks by removing files.
     const freeBytes = `$(df -B1 --output=avail ${hostsHome} | tail -1)`;
     const fill = `fallocate -l $((${freeBytes} * 9 / 10)) $(mktemp ${filler}.XXXX); cat /dev/zero >>${filler}`;
     const expected = hasSupervisor ? `✗ the supervisor on ${name} offers no slots: the disk is full` : "✗";

@@ -48,8 +48,8 @@ export function describeSecondDay<Name extends string>(
   after(() => lab?.[Symbol.asyncDispose]());
 
   /**
-   * Waits until no total is below its expected value, Java acks again, and all workers run. `status` may not be green
-   * while nothing flows.
+   * Waits until every total has reached its expected value, the Java topology acks again, and all workers run.
+   * Meanwhile, `status` must not report a healthy cluster while no tuples flow.
    */
   async function waitUntilCounted(): Promise<void> {
     await acked.poll();

@@ -34,8 +34,8 @@ export async function startTopologies({ run }: ClosedCluster): Promise<void> {
 }
 
 /**
- * Returns every socket of the three nodes that another machine can reach, from their kernels,
- * as soon as all workers listen.
+ * Waits until all workers listen. Then returns every socket on the three nodes that another machine can reach, as their
+ * kernels list them.
  */
 export function listOpenSockets({ run }: ClosedCluster): Promise<OpenSocket[]> {
   const list = async (): Promise<OpenSocket[] | undefined> => {

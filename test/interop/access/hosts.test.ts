@@ -64,7 +64,7 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
     await assertRefused(cluster, reachable, lab.toIpv6(lab.ownAddress), (node) => lab.toIpv6(getAddress(node)));
   });
 
-  it("tells Apache's clients what the owner must type", async () => {
+  it("tells Apache's clients which command the owner must run to allow them", async () => {
     assert.ok(
       (await submit("stranger")).includes(`storm-lab allow ${lab.ownAddress} --service nimbus --cluster three`),
     );

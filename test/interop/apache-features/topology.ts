@@ -1,7 +1,7 @@
 /**
- * Does in Apache Storm's workers what docs/engines.md promises about them. For each feature that works,
- * it creates an empty file named `FEATURE DETAIL`. `--drpc` is the invocations port of a DRPC server on this machine.
- * `--lacking` adds the features that these workers do not have.
+ * A topology that uses each feature that docs/engines.md promises for Apache Storm's workers. For each feature that
+ * works, it creates an empty file named `FEATURE DETAIL`. `--drpc` is the invocations port of a DRPC server on this
+ * machine. `--lacking` adds the unsupported features.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -278,8 +278,7 @@ export default function features(args: readonly string[]): TopologyDefinition {
     .shuffleGrouping("lines")
     .addConfiguration("topology.tick.tuple.freq.secs", 1);
   if (lacking) {
-    // Beside a stateful bolt, storm-lab runs the bolts that are programs, to pass on checkpoints.
-    // Only such a spout runs by itself.
+    // Use a spout: in a stateful topology, storm-lab wraps shell bolts to forward checkpoints, but not shell spouts.
     builder.setSpout("program-spout", () => new ProgramSpout("python3", "words.py"));
     reader.customGrouping("program-spout", { prepare: () => {}, chooseTasks: () => [] });
   }

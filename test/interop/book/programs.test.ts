@@ -60,8 +60,7 @@ describe("the Java programs of the book", { skip: interopSkipped }, () => {
         ),
       );
     const expected = readOutputs("chapters").flatMap(({ output }) => output.split("\n"));
-    // Only a run in TypeScript knows that its input has ended, and evaluates the window that is still open.
-    // Chapter 4 says so.
+    // Only a TypeScript run detects the end of its input and closes the last window, as chapter 4 explains.
     assert.deepEqual(printed.sort(), expected.filter((line) => line !== "[27]").sort());
   });
 

@@ -1,6 +1,7 @@
 /**
- * Checks topologies of test/corpus/java on real workers. `npm run soak -- check-java` sets STORM_LAB_WHOLE_CORPUS,
- * and checks all, both in warm and in new processes. STORM_LAB_CORPUS is a pattern that selects some of them.
+ * Runs `check` on the topologies of test/corpus/java, with real workers. `npm run soak -- check-java` sets
+ * STORM_LAB_WHOLE_CORPUS, which checks all of them, both in reused and in new JVMs. STORM_LAB_CORPUS is a pattern that
+ * selects some of them.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
@@ -45,7 +46,7 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
     await check.assertNothingLeft();
   });
 
-  it("compares a file without leaving it behind, and names the lines that empty it and that replay without an id", async () => {
+  it("names the lines that truncate an output file and replay without an id, and leaves no file behind", async () => {
     const before = readdirSync(corpusFolder);
     const { properties } = await check.assertExpectation("fines-overwritten.java", "--seeds", "0");
     const lines = readFileSync(`${corpusFolder}/fines-overwritten.java`, "utf8").split("\n");
@@ -73,7 +74,7 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
   });
 
   for (const file of files.filter((name) => name.endsWith(".java") && selected.test(name)))
-    it(`finds in ${file} what its first line expects, in warm and in new processes`, async () => {
+    it(`gives the expected verdict for ${file}, in reused and in new JVMs`, async () => {
       await using inNewProcesses = await createJavaCheck({ STORM_LAB_NEW_PROCESSES: "1" });
       const warm = await check.assertExpectation(file);
       assert.deepEqual(listVerdicts(warm), listVerdicts(await inNewProcesses.assertExpectation(file)));

@@ -55,7 +55,9 @@ function listPrints(record: RunRecord, component: string): string[] {
   return listEvents(record, component, "print").map(({ text }) => text);
 }
 
-/** Returns the first value of each tuple that the component emits or executes, and a `†` for each death. */
+/**
+ * Returns the first value of each tuple that the component emits or executes, and a `†` for each kill of its worker.
+ */
 function formatValues(record: RunRecord, component: string, kind: "emit" | "execute" = "emit"): string {
   const events = listEvents(record, component, kind, "death");
   return events.map((event) => ("values" in event ? event.values[0] : "†")).join(" ");
@@ -79,7 +81,7 @@ describe("a spout and a bolt on Java's workers", { skip: interopSkipped }, () =>
     assert.notEqual(uuid, values[2]?.[2]);
   });
 
-  it("kills at a pause and at the end, and resumes from the pause after a restart", async () => {
+  it("kills a task during an input pause and at the end, and continues the input after the restart", async () => {
     const record = await run({
       placement: { numbers: [0], logs: [1] },
       pauses: [3],
@@ -112,7 +114,7 @@ describe("a spout and a bolt on Java's workers", { skip: interopSkipped }, () =>
   });
 });
 
-describe("a kill in a warm process", { skip: interopSkipped }, () => {
+describe("a kill in a reused JVM", { skip: interopSkipped }, () => {
   const { run } = useRunner("Remembers");
 
   it("resets static fields, and ends the process only if the user's code has started a thread", async () => {
@@ -136,7 +138,7 @@ describe("a kill in a warm process", { skip: interopSkipped }, () => {
 describe("a Python bolt on Java's workers", { skip: interopSkipped }, () => {
   const { run } = useRunner("Tally");
 
-  it("takes its steps inside execute, dies with its worker, and keeps its file", async () => {
+  it("has its print and ack recorded inside execute, dies with its worker, and keeps its file", async () => {
     const faults = [{ kind: "kill-at-rest", component: "tally", taskIndex: 0, pause: 3 }] as const;
     const record = await run({ placement: { tally: [1] }, pauses: [3], faults });
     assert.deepEqual(record.files, { "resources/counts.txt": "1231234" });
@@ -166,7 +168,7 @@ describe("windows on Java's workers", { skip: interopSkipped }, () => {
     assert.deepEqual(new Set(windowed.map(({ id }) => id)), new Set([...Object.keys(windows), "join"]));
   });
 
-  it("close at the end of the input, and not at a pause", async () => {
+  it("close at the end of the input, but not when the input pauses", async () => {
     const record = await run({ pauses: [3, 5] });
     assert.deepEqual(Object.fromEntries(Object.keys(windows).map((id) => [id, formatValues(record, id)])), windows);
     assert.deepEqual(formatValues(record, "join").split(" ").sort(), ["123", "456", "7"]);

@@ -44,7 +44,7 @@ describe("check of a pipeline from Kafka into MySQL", { skip: interopSkipped }, 
     });
 });
 
-it("check blames the field of a windowed bolt that writes its totals to MySQL", { skip: interopSkipped }, async () => {
+it("check finds in-memory state in a windowed bolt that writes to MySQL", { skip: interopSkipped }, async () => {
   await using java = await createJavaCheck();
   await using run = java.start("--output", "json", join(repositoryRoot, "test", "corpus", "window-totals"));
   await run.exit(timeouts.test);

@@ -46,7 +46,7 @@ describe("check of a pipeline from Kafka into Redis", { skip: interopSkipped }, 
     assertExpectation("// check: holds at-least-once", report);
     const counts = { to: 3, be: 2, or: 1, not: 1, the: 1, rest: 1, sleep: 1 };
     assert.deepEqual(report.outcome.stored["redis://127.0.0.1:1/0"], { counts });
-    // A broker makes its topic for offsets when the first group appears.
+    // If a consumer group had been used, the broker would have created its offsets topic.
     assert.deepEqual(await withAdmin(broker.address, (admin) => admin.listTopics({ includeInternals: true })), [
       "lines",
     ]);

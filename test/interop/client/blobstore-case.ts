@@ -12,7 +12,10 @@ const usage = 2;
 const conflict = 5;
 const refused = 11;
 
-/** `address` is storm-lab's options that name nimbus. `stock` is the command behind `storm blobstore`. */
+/**
+ * `address` holds the storm-lab options that select the nimbus. `stock` is the command line that runs `storm
+ * blobstore`.
+ */
 export async function checkBlobstoreCommand(
   directory: TemporaryDirectory,
   address: readonly string[],

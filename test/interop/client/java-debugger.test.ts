@@ -1,4 +1,4 @@
-/** Holds a bolt of `new java` at a breakpoint of jdb for a minute. The run must then count each word once. */
+/** Uses jdb to pause a bolt of the `new java` project for a minute. The run must still count each word exactly once. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ const breakpoint = "org.example.SplitBolt.execute";
 /** The last bolt prints one line for each word of the project's text. */
 const words = 32;
 
-describe("a breakpoint that holds for a minute", { skip: interopSkipped, concurrency: true }, () => {
+describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurrency: true }, () => {
   let engine: Engine;
   before(async () => {
     engine = await Engine.start(`zookeeper: { servers: 1 }\nsupervisors: { count: 2 }\nui: { count: 0 }\n${quickJava}`);
@@ -30,7 +30,7 @@ describe("a breakpoint that holds for a minute", { skip: interopSkipped, concurr
     assert.deepEqual([emitted, failed, countWords(local.stderr)], [5, 0, words]);
   });
 
-  it("does not end Apache's LocalCluster, as an IDE starts it", async () => {
+  it("does not end Apache's LocalCluster when it is started as in an IDE", async () => {
     const cwd = engine.getPath("words");
     const classes = engine.getPath("classes");
     const classPath = ["-cp", `${classes}:src/main/resources:${await fetchStormJars()}/*`];
@@ -45,7 +45,7 @@ describe("a breakpoint that holds for a minute", { skip: interopSkipped, concurr
     assert.equal(countWords(java.stdout), words);
   });
 
-  it("ends neither of two workers, and no tuple times out in the other one", async () => {
+  it("restarts no worker of a cluster, and lets no tuple time out in the spout's worker", async () => {
     const printed = await engine.run(["submit", "words", "--debugger"]);
     const [, slot = ""] = /^ +(\S+) .*readfilesspout\[/m.exec(printed) ?? [];
     const workers = [...printed.matchAll(/^worker (\S+) waits for a debugger at 127\.0\.0\.1:(\d+)$/gm)];
@@ -58,7 +58,7 @@ describe("a breakpoint that holds for a minute", { skip: interopSkipped, concurr
       globSync("clusters/*/*/logs/workers-artifacts/*/*/worker.log", { cwd: home })
         .map((file) => readFileSync(join(home, file), "utf8"))
         .join("");
-    // Fields grouping reaches the other worker, which a shuffle may not.
+    // Break in the counting bolt: its fields grouping is sure to reach the second worker, unlike a shuffle.
     await hold(findPort(false), readLogs, "org.example.WordCountBolt.execute");
     const pids = await engine.listWorkerPids();
     await assert.rejects(ofSpout.exit(timeouts.reaction));
@@ -70,7 +70,7 @@ describe("a breakpoint that holds for a minute", { skip: interopSkipped, concurr
   });
 });
 
-/** The port is printed before Java listens. */
+/** Attaches jdb. It retries, because the port is printed before Java listens on it. */
 function attach(port: string) {
   const args = ["-connect", `com.sun.jdi.SocketAttach:hostname=127.0.0.1,port=${port}`];
   const tryOnce = async () => {
@@ -87,7 +87,7 @@ async function hold(port: string, readOutput: () => string, method = breakpoint)
   jdb.typeLine(`stop in ${method}`);
   jdb.typeLine("cont");
   await jdb.waitForLine(/Breakpoint hit/, timeouts.largeCluster);
-  // This limit is a minute, and more on a slow machine.
+  // Stay at the breakpoint until this timeout expires: a minute, or longer on a slow machine.
   await assert.rejects(jdb.exit(timeouts.command), "jdb ends when its process is killed");
   assert.ok(countWords(readOutput()) < words);
   jdb.typeLine("exit");

@@ -35,7 +35,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
       "the counts of all lines",
     );
 
-  test("runs there, with the jars and the conf that it was given", async () => {
+  test("runs on the cluster, with the given jars and conf", async () => {
     const results = cluster.directory.join("results");
     await mkdir(results);
     const args = [jars.jar, "WordCount", "words", results, `${lines}`, "1"];

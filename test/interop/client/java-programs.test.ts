@@ -52,7 +52,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.match(await lab.run(["local", "app.jar", "Student", "resource"]), /^oak oak$/m);
   });
 
-  it("is a folder with a Flux file", async () => {
+  it("can be a folder with a Flux file", async () => {
     await mkdir(lab.directory.join("flux"));
     await copyFile(join(import.meta.dirname, "programs.java"), lab.directory.join("flux/programs.java"));
     const yaml = "name: letters\nspouts: [{ id: s, className: org.apache.storm.testing.TestWordSpout }]\n";
@@ -86,7 +86,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.equal(local.stderr.match(/InterruptedException$/gm)?.length, 4);
   });
 
-  describe("on a cluster", () => {
+  describe("a Java program on a cluster", () => {
     before(async () => {
       await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");
       await lab.up("--file", "small.yaml");
@@ -97,13 +97,13 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       assert.match(errors, /threw IllegalStateException: my mistake\n.* thrown at Student\.main\(programs\.java:\d+\)/);
     });
 
-    it("leaves the topology of its LocalCluster on the cluster, where its LocalDRPC and a client call it", async () => {
+    it("runs its LocalCluster's topology on the cluster, where its LocalDRPC and a client can call it", async () => {
       assert.match(await lab.run(["submit", "app.jar", "Student", "drpc"]), /^answer tea$.*^submitted echo /ms);
       assert.match(await lab.run(["run", "app.jar", "Student", "client"]), /^answer milk$/m);
       await lab.run(["kill", "echo", "-w", "0"]);
     });
 
-    it("is ended by submit when it sleeps after its LocalCluster has submitted; run refuses it", async () => {
+    it("that sleeps after submitting to its LocalCluster is ended by `submit`, and refused by `run`", async () => {
       assert.match(await lab.run(["run", "app.jar", "Student", "sleeper"], refused), /write local for run/);
       await using submit = lab.start(["submit", "app.jar", "Student", "sleeper", "--no-wait"]);
       await submit.assertExit(0, timeouts.command);
@@ -126,7 +126,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       await lab.run(["kill", "old-conf", "-w", "0"]);
     });
 
-    it("has the late tuples of its window in get-errors, and its watermark in results", async () => {
+    it("has its late tuples shown by `get-errors`, and its watermark by `results`", async () => {
       await lab.run(["submit", "LateTimes.java"]);
       await lab.runUntilMatch(["get-errors", "late-times"], /"kind":"late-tuples","count":2\b/);
       await lab.runUntilMatch(["results", "late-times"], watermarkLine);
@@ -136,7 +136,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       await lab.run(["kill", "late-times", "-w", "0"]);
     });
 
-    it("has the error of a worker that dies before its components start in get-errors, status and doctor", async () => {
+    it("has a worker's startup crash shown by `get-errors`, `status` and `doctor`", async () => {
       const cause = /IllegalStateException: no dictionary/;
       await lab.run(["submit", "app.jar", "Student", "unreadable", "--no-wait"]);
       await lab.runUntilMatch(["get-errors", "unreadable"], cause);

@@ -22,7 +22,7 @@ import org.apache.storm.task.*;
 import org.apache.storm.topology.*;
 import org.apache.storm.topology.base.*;
 `;
-/** 单词 in GBK, as Latin-1. */
+/** The GBK bytes of 单词 ("word"), as a Latin-1 string. */
 const gbk = "\u00b5\u00a5\u00b4\u00ca";
 const files = {
   "Words.java": `${header}// ${gbk}
@@ -86,7 +86,7 @@ describe("Java sources", { skip: interopSkipped }, () => {
     assert.match(run.stdout + run.stderr, /^"2020-02-29"$/m);
   });
 
-  // Storm is installed by now, so Java starts before the jar is there.
+  // The earlier tests have installed Storm, so the JVM now starts while the jar is still being built.
   it("run with a library of their pom, from a jar in the cache", async () => {
     const pom = `<project><dependencies><dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId>
       <version>2.8.9</version></dependency></dependencies></project>`;

@@ -1,4 +1,4 @@
-/** Runs the launcher of Java programs as on Windows, where the removal of a file stands for SIGTERM. */
+/** Runs the Java launcher as on Windows, where it is stopped by deleting a file instead of by SIGTERM. */
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
@@ -6,8 +6,8 @@ import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitF
 import { interopSkipped } from "../interop.ts";
 
 /**
- * Java 17 removes the files of `deleteOnExit` in reverse order.
- * So the launcher's file is gone long before Java has ended.
+ * A program that exits long after the launcher's stop file is deleted. Java 17 deletes `deleteOnExit` files in reverse
+ * order, so the stop file goes first, followed by 200,000 others.
  */
 const program = `public class SlowExit {
     public static void main(String[] args) throws Exception {

@@ -47,7 +47,7 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
         [join(storm, "*"), jar].join(delimiter),
         "Behaviour",
       ];
-      // Java 8 does not know the options of the other tests.
+      // Clear the JVM options that the other tests use, because Java 8 does not support them.
       const options = { cwd: lab.directory.path, env: { JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1" } };
       const java = startProcess(join(installJdk8(), "bin", "java"), args, options);
       const expected = listSeen(await waitForOutput(java, timeouts.largeCluster));
@@ -57,7 +57,7 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
       assert.match(output, /keeps the old behaviour/);
     });
 
-  it("does not stop a stateful bolt with two workers, and a jar for Storm 2 gets no old behaviour", async () => {
+  it("is not emulated for a Storm 2 jar, whose stateful bolt commits with two workers", async () => {
     const jar = await buildOldJar(lab.directory.join("state"), await fetchStormJars(), [getSource("stateful.java")]);
     const output = await runLocal(jar, "Checkpoints");
     assert.match(output, /^committed$/m);

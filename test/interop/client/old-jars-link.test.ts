@@ -1,4 +1,7 @@
-/** Compares jars for older Storms with Apache Storm 2.8.3. docs/java-programs.md lists these cases. */
+/**
+ * Checks whether jars built for older Storm versions link against Apache Storm 2.8.3. docs/java-programs.md lists these
+ * cases.
+ */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
@@ -93,12 +96,12 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
       await assert.rejects(link(jar, mainClass), { code: "SL-JAR-LINK", message, why, hint });
     });
 
-  it("passes silently if the code that does not link cannot run", async () => {
+  it("is accepted without a warning if only unreachable code fails to link", async () => {
     assert.deepEqual((await link("one", "Harmless")).warnings, []);
     assert.deepEqual((await link("two", "ShutdownHook")).warnings, []);
   });
 
-  it("gets only a warning for a library, whose branch may never run", async () => {
+  it("gets only a warning if the missing class is used by a library, which may never need it", async () => {
     const { warnings } = await link("one", "UsesLibrary");
     assert.match(warnings.join(), /org\.example\.Library\.log uses .*joda\.time\.DateTime/);
   });

@@ -82,7 +82,7 @@ describe("the pom of a project", { skip: interopSkipped }, () => {
     assert.ok(names.includes("curator-framework-2.5.0"));
   });
 
-  it("gets the release of a SNAPSHOT that its parent manages, and runs no extension", async () => {
+  it("gets the released version of a SNAPSHOT that its parent declares, and runs no Maven extension", async () => {
     const parent = `<properties><v>0.10.0-SNAPSHOT</v></properties><modules><module>gone</module></modules>
       <dependencyManagement>${formatDependencies(`org.apache.storm:storm-kafka:\${v}`)}</dependencyManagement>
       <build><extensions><extension>${formatNames("org.example.storm-lab:gone:1")}</extension></extensions></build>`;

@@ -46,7 +46,7 @@ describe("a program for Storm 0.9.7", { skip: interopSkipped }, () => {
     assert.match(await lab.run(["local", "app.jar", "storm.trident.lesson.Query"]), /^answer: \[\["a",2\]\]$/m);
   });
 
-  it("counts words on a cluster, under a name that Storm encodes on the disk", async () => {
+  it("counts words on a cluster, under a name with Chinese characters and a space", async () => {
     await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");
     await lab.up("--file", "small.yaml");
     await lab.run(["submit", "app.jar", "storm.trident.lesson.Words", "词频 one"]);

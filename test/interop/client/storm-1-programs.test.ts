@@ -41,7 +41,7 @@ describe("a program for Storm 1.1.1", { skip: interopSkipped }, () => {
     assert.match(await lab.run(["local", "app.jar", "OldCalls"]), oldCalls);
   });
 
-  describe("on a cluster", () => {
+  describe("a Storm 1.1.1 program on a cluster", () => {
     before(async () => {
       await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");
       await lab.up("--file", "small.yaml");

@@ -13,7 +13,7 @@ describe("the guide's first topology in Java", { skip: interopSkipped }, () => {
     assert.match(await runUntil(getExample("The same in Java"), /^\w+ 2$/), /^(storm|spout|bolt) 1$/m);
   });
 
-  it("prints a total at each tick and at the end, with the parts of the next pages", async () => {
+  it("prints a total at each tick and at the end, when combined with the later pages' snippets", async () => {
     const source = getExample("The same in Java")
       .replace(/StormSubmitter.*/, getExample("Groupings in Java") + getExample("A program in Java"))
       .replace("public static void main", `${getExample("Results in Java")}$&`);

@@ -12,7 +12,7 @@ import { interopSkipped } from "../interop.ts";
 const program = join(repositoryRoot, "test", "interop", "conf", "storm-defaults.java");
 /** Keys whose values are machine-specific paths. */
 const here = new Set(["dev.zookeeper.path"]);
-/** The UI listens only on this machine (docs/design/security.md). */
+/** Defaults that differ on purpose: our UI listens only on loopback (docs/design/security.md). */
 const others = new Map([["ui.host", "127.0.0.1"]]);
 
 test("our conf defaults match Apache Storm's", { skip: interopSkipped }, async () => {

@@ -94,7 +94,7 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
       assert.deepEqual(answers, expected);
     }));
 
-  it("pushes each tuple to a LIST once, although Redis refuses another of its batch", () =>
+  it("pushes each tuple to a LIST once, although Redis refuses another tuple of the batch", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
       await using server = new RedisServer(directory, await findFreePort());
       await server.start();
@@ -111,7 +111,7 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
       assert.match(errors.join(), /WRONGTYPE/);
     }));
 
-  it("leaves a master that has become a replica, and fails no tuple if its address points to the new master", () =>
+  it("reconnects without failing a tuple when its address moves to a new master in a failover", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
       await mkdir(join(directory, "new"));
       await using oldMaster = new RedisServer(directory, await findFreePort());

@@ -138,7 +138,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       ));
   }
 
-  it("names the missing rights at the first write of a user who could not recover from a lost one", () =>
+  it("reports at the first write that the user lacks the permissions to recover from a lost write", () =>
     withRedis(
       async (_server, open) => {
         const database = await open(undefined, "app:secret@");
@@ -172,7 +172,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       await server.call("CONFIG", "RESETSTAT");
       assert.deepEqual(await database.scan("own/"), new Map([["own/text", "1"]]));
       await database.close();
-      // Redis serves nobody else during a script or a single command.
+      // Expect many small SCAN calls, because a script or KEYS would block all other clients.
       const statistics = String(await server.call("INFO", "commandstats"));
       assert.doesNotMatch(statistics, /cmdstat_(eval|keys)/);
       assert.ok(Number(/cmdstat_scan:calls=(\d+)/.exec(statistics)?.[1]) >= foreignKeys / 5000, statistics);

@@ -1,6 +1,6 @@
 /**
- * Runs the same TypeScript on storm-lab and, through the bridge, on Apache Storm.
- * test/differential/README.md explains it.
+ * Runs the same TypeScript topologies on storm-lab and, as multilang components, on Apache Storm. See
+ * test/differential/README.md.
  */
 import assert from "node:assert/strict";
 import { after, before, describe, it, type TestContext } from "node:test";
@@ -57,7 +57,7 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
   });
   after(() => stack.disposeAsync());
 
-  it("leaves a tree open after a second ack, and fails it for a fail after the ack", async () => {
+  it("never completes a tuple tree with a double ack, and fails a tree with a fail after an ack", async () => {
     for (const outcome of await runBoth(secondAnswers))
       assert.deepEqual((outcome as { result: AcksResult }).result.callbacks, [
         { type: "fail", row: "s0.1" },
@@ -65,7 +65,7 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
       ]);
   });
 
-  it("allows only differences that an example shows, and that the table lists", async () => {
+  it("allows only differences that are documented and shown by an example", async () => {
     const allowed = Object.keys(bridgeSuite.allowed);
     for (const example of [lateFail, lateAnchor]) {
       const [stormLab, storm] = await runBoth(example);

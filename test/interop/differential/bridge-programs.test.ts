@@ -1,6 +1,6 @@
 /**
- * Checks that programs that are correct on storm-lab and in Java run through the bridge, too. After each, Storm's
- * workers must hold no tuple.
+ * Checks that programs that work on storm-lab and in Java also work as TypeScript components on Apache Storm.
+ * Afterwards, Storm's workers must hold no tuple.
  */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";

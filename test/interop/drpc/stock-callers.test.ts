@@ -1,6 +1,6 @@
 /**
- * Calls functions at storm-lab's server with Apache Storm's clients, a Python client and curl.
- * Apache Storm's side of a topology answers them.
+ * Calls functions on storm-lab's DRPC server with Apache Storm's clients, a Python client and curl. Apache Storm's own
+ * classes answer the calls.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";

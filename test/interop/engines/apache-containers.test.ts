@@ -46,7 +46,7 @@ describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
     await eventually(readJavaAcks, timeouts.job, "lines that the Java topology has acked");
   };
 
-  // The containers take over this cluster.
+  // Start a cluster on storm-lab's engine, which the first test migrates to Apache's daemons.
   before(async () => {
     await run("up", "--yes");
     await run("submit", wordCount);

@@ -3,7 +3,7 @@ import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
 import { checkFailedStart } from "./state-cases.ts";
 
-/** Another version, an archive or a folder, as below `apache:` in cluster.yaml. */
+/** Overrides the Apache Storm to test: a version, an archive or a folder, as for `apache.storm` in cluster.yaml. */
 const named = process.env.STORM_LAB_APACHE_STORM;
 const storm = named === undefined ? "" : `apache: { storm: ${JSON.stringify(named)} }\n`;
 const plan = `engine: apache-storm\n${storm}zookeeper: { engine: apache, servers: 1 }\nsupervisors: { count: 1 }\n`;

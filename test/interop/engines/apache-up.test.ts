@@ -15,7 +15,7 @@ describe("a cluster of Apache's daemons", { skip: interopSkipped }, () => {
   it("starts, runs a topology, is stopped and started by its scripts, and leaves no process after down", async () => {
     await using lab = await createClusterHome();
     const file = lab.directory.join("plan.yaml");
-    // This is not the default version, which the engine contract tests.
+    // Use an older version, because the engine contract already tests the default one.
     const version = olderApacheStormVersion;
     const plan = `engine: apache-storm\napache: { storm: "${version}" }\nzookeeper: apache\nsupervisors: { count: 1 }\n${quickJava}`;
     await writeFile(file, plan);

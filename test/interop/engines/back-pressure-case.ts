@@ -1,4 +1,7 @@
-/** Java workers that block instead of polling keep Storm's order, back pressure and acks, also after a kill. */
+/**
+ * storm-lab makes Java workers block instead of polling. Checks that this preserves Storm's ordering, back pressure and
+ * acks, even after a kill.
+ */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { eventually, timeouts } from "../../kit/index.ts";
@@ -15,7 +18,7 @@ export async function checkBackPressure(
 ): Promise<void> {
   const readLog = () => run("logs", name, "-n", "2000");
   const readRounds = async (): Promise<string[]> => (await readLog()).match(/round \S+ is \w+/g) ?? [];
-  // Storm drops what a worker sends before it authenticates, so start at the first round without a failure.
+  // Skip the first rounds if they fail, because Storm drops what a worker sends before it has authenticated.
   const assertExactAfter = async (earlier: readonly string[]) => {
     const readOutcomes = async () => {
       const all = (await readRounds()).filter((round) => !earlier.includes(round)).map((round) => round.split(" ")[3]);

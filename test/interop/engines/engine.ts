@@ -1,4 +1,4 @@
-/** A cluster for the engine contract. Whichever engine it has, storm-lab's own commands make, manage and examine it. */
+/** A cluster for the engine contract. storm-lab's own commands create, manage and inspect it, on either engine. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { smallWorkers } from "../../../scripts/interop/apache-storm.ts";
@@ -20,8 +20,8 @@ export const quickJava = Object.entries({
 }).reduce((lines, [key, value]) => `${lines}  ${key}: ${value}\n`, "storm:\n");
 
 /**
- * Apache's programs are large, so these hosts do not renew their SSH keys after each megabyte.
- * The tests of test/hosts cover that.
+ * Turns off the test hosts' SSH rekeying after each megabyte, which would slow down the upload of Apache's large
+ * programs. test/hosts covers rekeying.
  */
 export const quickHosts = { setUp: "sed -i /^RekeyLimit/d /run/sshd_config" };
 
@@ -47,8 +47,8 @@ export class Engine {
   }
 
   /**
-   * `plan` is the text of the cluster.yaml. `getsStorm`: storm-lab downloads Apache Storm, and makes its own
-   * archive of the classes.
+   * Starts a cluster. `plan` is the text of its cluster.yaml. With `getsStorm`, storm-lab downloads Apache Storm itself
+   * instead of using the tests' shared copy.
    */
   static async start(plan: string, { getsStorm = false } = {}): Promise<Engine> {
     const lab = await createClusterHome();
@@ -125,7 +125,7 @@ export function listLogLines({ stdout }: RunningProcess, topology: string): LogL
   return rows.map((row) => JSON.parse(row) as LogLine).filter(({ log }) => log.includes(` ${topology}-`));
 }
 
-/** Sends kill -9 to a process that the engine or a component has named. */
+/** Sends SIGKILL to a process. Fails if the pid is missing. */
 export function killHard(pid: number | undefined): void {
   assert.ok(pid !== undefined && pid > 1, "no process to kill");
   process.kill(pid, "SIGKILL");

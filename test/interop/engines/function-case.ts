@@ -1,4 +1,4 @@
-/** Calls the functions of lab 6 like a student: a linear one, and one that counts the results of hundreds of tuples. */
+/** Calls the two DRPC functions of lab 6: a simple one, and one that aggregates hundreds of tuples. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { repositoryRoot, timeouts } from "../../kit/index.ts";

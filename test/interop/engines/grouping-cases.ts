@@ -1,4 +1,4 @@
-/** Checks each grouping by the fruits that bolts print into their workers' logs. */
+/** Checks each grouping. The tuples are fruits, as in lab 3, and each bolt task logs those that it receives. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { labTable } from "../../../labs/lab-table.ts";

@@ -53,7 +53,7 @@ class BasketBolt extends BaseBasicBolt {
   }
 }
 
-/** This bolt gets nothing but ticks. It prints a number of its conf. */
+/** A bolt that receives only tick tuples, and prints a numeric value from its conf. */
 class Clock extends BasketBolt {
   private channel: unknown;
 

@@ -13,7 +13,10 @@ import { buildJar, buildWordCountJar, compileJava } from "../word-count-jar.ts";
 import { type Engine, killHard } from "./engine.ts";
 
 const lines = 500;
-/** Slows the spout, so that lines still arrive after a connection is authenticated. A worker drops earlier ones. */
+/**
+ * Slows the spout, so that it is still emitting when the workers have authenticated. Storm drops tuples sent before
+ * that.
+ */
 const pauseMs = 10;
 const name = "java-words";
 

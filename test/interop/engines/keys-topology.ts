@@ -1,6 +1,6 @@
 /**
- * Sends keys that JSON would change through a fields grouping, and reads `FOLDER/lines.txt` with a FileSpout.
- * Each task appends what it gets to a file in FOLDER.
+ * Sends keys through a fields grouping, choosing values that a JSON round trip would change. Also reads
+ * `FOLDER/lines.txt` with a FileSpout. Each task appends its input to a file in FOLDER.
  */
 import { appendFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";

@@ -15,7 +15,7 @@ test("Apache Storm gets lost code back from its supervisor", {
   await using lab = (await Engine.start(plan)).lab;
   await assertLostCodeIsRepaired(lab);
 
-  // On Apache Storm, storm-lab itself is a blob, which no supervisor keeps whole.
+  // On Apache Storm, the storm-lab program is a blob too. No supervisor has a whole copy, so it needs a resubmit.
   assert.match(await lab.run(["doctor"]), /SL-DOCTOR-BLOB-LOST kept needs the blob storm-lab-/);
   assert.match(
     await lab.run(["submit", "--name", "kept", "--replace", "-c", "topology.workers=1", wordCount]),

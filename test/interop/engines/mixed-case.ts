@@ -1,6 +1,6 @@
 /**
- * Runs mixed.java on storm-lab's own cluster: it gets all that Storm gives a Java topology,
- * and every command works on it.
+ * Runs mixed.java, a topology in Java, Python and TypeScript, on a storm-lab cluster. Checks that Storm's features for
+ * Java topologies and all commands work.
  */
 import assert from "node:assert/strict";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
@@ -31,7 +31,7 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
   const output = await engine.run(["submit", ...(await buildJars(engine)), "Mixed", name, engine.getPath("facts")]);
   await waitForFacts(engine, `hook started, with ${Math.round(3 * timeoutFactor) + 7} s to end`);
   await waitForFacts(engine, "got THREE", "got LANGUAGES", "acked", "packed by Kryo", "blobs old, old");
-  // Nimbus and the worker assign task ids independently.
+  // Nimbus and the worker compute task ids independently, so check that they agree.
   const consumers = output.match(/__metrics_\S+\[\d+/g) ?? [];
   assert.equal(consumers.length, 2, output);
   await waitForFacts(engine, ...consumers.map((executor) => `${executor} has 42`));
@@ -67,7 +67,7 @@ async function isSteered(engine: Engine, output: string): Promise<void> {
   const topology = `${ui}/api/v1/topology/${/ as (\S+)$/m.exec(output)?.[1]}`;
   const enableDebug = async () => (await fetch(`${topology}/debug/enable/100`, { method: "POST" })).ok || undefined;
   await eventually(enableDebug, timeouts.largeCluster, "debugging to begin");
-  // A worker watches its log levels before it looks for new credentials.
+  // Once the worker has the new credentials, it is also watching its log levels, which it starts doing earlier.
   await waitForFacts(engine, "credentials {fetched=ticket, given=second}");
   await engine.run(["set_log_level", name, "-l", "mixed=DEBUG:600"]);
   await waitForFacts(engine, "logs more");

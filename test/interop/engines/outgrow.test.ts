@@ -66,7 +66,9 @@ async function killWorkers(topologies: readonly string[]): Promise<void> {
   }
 }
 
-/** The cluster and the user's own cluster.yaml must agree. */
+/**
+ * Asserts that the migration is complete: the cluster matches the user's cluster.yaml, and no savepoint blob is left.
+ */
 async function assertFinished(engine: string): Promise<void> {
   assert.match(await run("migrate", engine, "--yes"), /nothing to do\n/);
   assert.match(await run("up", "--yes"), /nothing to do\n/);

@@ -4,7 +4,7 @@ import { describeEngine } from "./engine-contract.ts";
 import { checkJavaWordCount, checkRejectsLarge } from "./java-case.ts";
 import { checkMixedTopology } from "./mixed-case.ts";
 
-/** Workers see new credentials soon. */
+/** Makes workers poll for new credentials every second. */
 const forMixed = "  task.credentials.poll.secs: 1\n";
 
 describeEngine("storm-lab", `zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n${quickJava}${forMixed}`, {

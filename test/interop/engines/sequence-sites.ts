@@ -1,4 +1,6 @@
-/** The environments for sequences that need more than Node. Each has a Redis of its own. */
+/**
+ * The environments for command sequences that need Redis, Kafka, Apache Storm or containers. Each has its own Redis.
+ */
 import { parse } from "yaml";
 import { loadKafkaReader } from "../../../src/extensions/connectors/index.ts";
 import { createLocalSite, type SequenceSite, writeClusterFile } from "../../e2e/sequences/site.ts";
@@ -76,7 +78,7 @@ export class ContainerSites implements AsyncDisposable {
     const lab = stack.use(await startContainerLab());
     await waitForOutput(lab.engine.startInside("ip", ["address", "add", redisHost, "dev", "lo"]), timeouts.process);
     const sites = new ContainerSites(lab);
-    // Otherwise each of the first clusters would build the image.
+    // Create one cluster first to build the image. Otherwise several concurrent clusters would each build it.
     await using first = await sites.create();
     await waitForOutput(first.start(["up", "--file", `${first.folder}/cluster.yaml`, "--yes"]), timeouts.job);
     stack.move();

@@ -24,23 +24,23 @@ const sequences = selectSequences(selection ?? (seeds === undefined ? ["3-4", ..
 const listIn = (part: Part) => sequences.filter((sequence) => sequence.part === part);
 
 if (listIn("processes").length > 0)
-  test("on processes", { skip: interopSkipped, concurrency: 8 }, async (context) => {
+  test("the total stays correct on local processes", { skip: interopSkipped, concurrency: 8 }, async (context) => {
     await testSequences(context, listIn("processes"), createRedisSite);
   });
 
 if (listIn("containers").length > 0)
-  test("in containers", { skip: interopSkipped, concurrency: 4 }, async (context) => {
+  test("the total stays correct in containers", { skip: interopSkipped, concurrency: 4 }, async (context) => {
     await using sites = await ContainerSites.start();
     await testSequences(context, listIn("containers"), () => sites.create());
   });
 
 if (listIn("apache").length > 0)
-  test("through Apache Storm", { skip: interopSkipped, concurrency: 3 }, async (context) => {
+  test("the total stays correct on Apache Storm", { skip: interopSkipped, concurrency: 3 }, async (context) => {
     await testSequences(context, listIn("apache"), createApacheSite);
   });
 
 if (listIn("kafka").length > 0)
-  test("from Kafka", { skip: interopSkipped, concurrency: 4 }, async (context) => {
+  test("the total stays correct with Kafka", { skip: interopSkipped, concurrency: 4 }, async (context) => {
     await using folder = await createTemporaryDirectory();
     await using broker = await KafkaBroker.start(folder.path);
     let topics = 0;

@@ -1,4 +1,4 @@
-/** The TypeScript bolt of mixed.java. Only the bolt runs there; a topology needs a spout all the same. */
+/** The TypeScript bolt that mixed.java uses. The spout never runs, and exists only because a topology must have one. */
 import {
   BaseBasicBolt,
   BaseRichSpout,

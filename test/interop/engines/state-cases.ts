@@ -30,7 +30,7 @@ export async function checkKeysAndOffsets(engine: Engine): Promise<void> {
   const checkpoints = join(folder, "count.txt");
   await waitForLines(checkpoints, (await waitForLines(checkpoints, 1)).length + 6);
   await engine.killTopologies("keys");
-  // This submit must find the generation that the --fresh submit created.
+  // This submit must resume from the state and the offset that the --fresh submit stored.
   await appendFile(join(folder, "lines.txt"), "second\n");
   await engine.run(["submit", "--no-wait", keysTopology, folder]);
   assert.deepEqual(await waitForLines(join(folder, "read.txt"), 2), ["first", "second"]);

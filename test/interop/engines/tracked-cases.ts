@@ -53,7 +53,7 @@ export async function checkEndsAfterWait(engine: Engine): Promise<void> {
     (await engine.list()).map(({ status }) => status),
     ["KILLED"],
   );
-  // Apache Storm may replace a worker meanwhile. Then there is none for a moment, but the topology is still listed.
+  // On Apache Storm, also wait until the topology is unlisted: it briefly has no worker while one is replaced.
   const isGone = async () => !engine.isApacheStorm || (await engine.list()).length === 0;
   const haveEnded = async () => ((await engine.listWorkerPids()).length === 0 && (await isGone())) || undefined;
   await eventually(haveEnded, timeouts.largeCluster, "its workers' end");

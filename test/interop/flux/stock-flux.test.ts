@@ -62,7 +62,8 @@ function toPrinted({ inputs, streams, parallelism_hint, json_conf }: ComponentCo
 }
 
 /**
- * In Storm a custom grouping is a Java object. Storm also lists resources twice, the second time in a map of their own.
+ * Normalizes two known differences: Storm stores a custom grouping as a Java object, and repeats the resources in an
+ * extra map.
  */
 function toComparable(topology: Printed): unknown {
   const text = JSON.stringify(topology).replaceAll("CUSTOM_SERIALIZED", "CUSTOM_OBJECT");

@@ -1,6 +1,6 @@
 /**
- * Tests the connectors with transactions, other consumers, missing topics and deleted records: Kafka 4.4.0,
- * @platformatic/kafka 2.15.0.
+ * Tests the Kafka connectors with transactions, other consumers, missing topics and deleted records. Written for Kafka
+ * 4.4.0 and `@platformatic/kafka` 2.15.0.
  */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
@@ -59,7 +59,7 @@ function readLags(config: KafkaSpoutConfig): Promise<number[]> {
     );
     if (lag !== null && "spoutLagResult" in lag)
       return Object.values(lag.spoutLagResult).flatMap((topic) => Object.values(topic).map((each) => each.lag));
-    // On a busy machine the broker can be too slow.
+    // Retry after a timeout, because the broker can be slow on a busy machine.
     assert.match(lag?.errorInfo ?? "", /did not answer within/);
     return undefined;
   };
@@ -118,7 +118,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.deepEqual(await readWithTrident(config), expected);
   });
 
-  it("reads an open transaction unless it is read_committed, and its lag counts that transaction", async () => {
+  it("KafkaSpout reads an open transaction unless it is read_committed, and counts it in its lag", async () => {
     const config = await createTopic("open", ["before"]);
     await withProducer(servers, async (producer) => {
       const transaction = await producer.beginTransaction();
@@ -137,7 +137,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     });
   });
 
-  it("reports deleted records, and emits no aborted record of another partition in the same response", async () => {
+  it("KafkaSpout reports deleted records, and skips another partition's aborted records in that response", async () => {
     const config = { ...(await createTopic("mixed", [], [])), isolationLevel: "read_committed" } as const;
     await readToEnd(config);
     await send("mixed", 0, ["lost 0", "lost 1", "kept"]);
@@ -149,7 +149,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
         await transaction[end]();
       }
     });
-    // Kafka writes the marker of a transaction after its response.
+    // Wait, because Kafka writes a transaction's end marker only after it has responded.
     await eventually(async () => (await readLags(config))[1] === 8 || undefined, timeouts.command, "the last marker");
     const { values, errors } = await readToEnd(config);
     assert.deepEqual(values, ["commit 0", "commit 2", "kept"]);
@@ -157,20 +157,20 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.match(errors.join(), /deleted the offsets 0 to 1 of mixed-0/);
   });
 
-  it("counts the records that exist as the lag of a partition without a commit", async () => {
+  it("the lag of a partition without a committed offset is the number of its existing records", async () => {
     const config = await createTopic("new", ["a", "b", "c"], [], ["a", "b", "c"]);
     await deleteRecords("new", 2, 2n);
     assert.deepEqual(await readLags(config), [3, 0, 1]);
   });
 
-  it("does not start in a group that is in use, and does not join it", async () => {
+  it("KafkaSpout refuses to start in a consumer group that is in use, and does not join it", async () => {
     const config = await createTopic("taken", ["a"]);
     await using _member = await joinGroup("taken");
     await assert.rejects(readToEnd(config), { message: /other consumers use the group taken/ });
     await assertOneMember("taken");
   });
 
-  it("reports a consumer that joins its group later, and commits again after it leaves", async () => {
+  it("KafkaSpout reports a consumer that joins its group later, and commits again after it leaves", async () => {
     const config = await createTopic("shared", ["a"]);
     await using spout = await startSpout(config);
     {
@@ -184,7 +184,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.match(spout.errors.join(), /other consumers use the group shared/);
   });
 
-  it("names a missing topic, reads the others, and reads it too once it exists", async () => {
+  it("KafkaSpout reports a missing topic, reads the others, and reads that topic once it exists", async () => {
     const config = await createTopic("a-present", ["present"]);
     await using spout = await startSpout({ ...config, topics: ["a-present", "z-late"] });
     await spout.waitForValue("present");
@@ -195,12 +195,12 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.match(spout.errors.join(), /has no topic z-late\b/);
   });
 
-  it("does not start without any of its topics", async () => {
+  it("KafkaSpout does not start if none of its topics exists", async () => {
     const config = { bootstrapServers: servers, topics: ["misspelt"], groupId: "misspelt" };
     await assert.rejects(readToEnd(config), { message: /has no topic misspelt\b/ });
   });
 
-  it("writes each key to the partition that Java's producer chooses", async () => {
+  it("KafkaBolt writes each key to the partition that Java's producer chooses", async () => {
     const config = await createTopic("keyed", [], [], []);
     // Source: BuiltInPartitioner.partitionForKey of kafka-clients 4.4.0, for three partitions.
     const partitions = { storm: 2, nimbus: 1, bolt: 1, spout: 2, tuple: 0, stream: 0, worker: 2, acker: 1 };
@@ -213,7 +213,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.deepEqual(Object.fromEntries(records.map(([partition, key]) => [key, partition])), partitions);
   });
 
-  it("creates a topic, writes all kinds of values, and fails only a record that is too large", async () => {
+  it("KafkaBolt creates a topic, writes all kinds of values, and fails only a record that is too large", async () => {
     const values = ["text", 7, "x".repeat(1_100_000), null, { a: [1] }];
     const { failed, errors } = await writeWithBolt(
       servers,
@@ -226,14 +226,14 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.deepEqual(await readWithTrident({ bootstrapServers: servers, topics: ["written"] }), written);
   });
 
-  it("does not mask the error of the user's bolt in a local run", async () => {
+  it("a connector does not mask the error of the user's bolt in a local run", async () => {
     await assertFirstError(`const builder = new lab.TopologyBuilder();
   builder.setSpout("records", new lab.KafkaSpout(${JSON.stringify(await createTopic("broken", ["a"]))}));
   builder.setBolt("broken", new Broken()).shuffleGrouping("records");
   const topology = builder.createTopology();`);
   });
 
-  it("reads a topic that was recreated from its start, and reports that", async () => {
+  it("KafkaSpout reads a recreated topic from its start, and reports that", async () => {
     await using spout = await startSpout(await createTopic("anew", ["a0", "a1"]));
     await spout.waitForValue("a1");
     await withAdmin(servers, (admin) => admin.deleteTopics({ topics: ["anew"] }));
@@ -243,9 +243,9 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.match(spout.errors.join(), /anew-0 was recreated/);
   });
 
-  // The spout emits no time. Code that adds one must take maxTimestamp for such a batch: the package adds a delta to
-  // firstTimestamp.
-  it("finds the broker's time of a topic with LogAppendTime only in a batch's maxTimestamp", async () => {
+  // The spout emits no timestamps yet. If it ever does, it must use maxTimestamp for LogAppendTime topics, because the
+  // client package computes a record's time from firstTimestamp, which is the producer's time.
+  it("with LogAppendTime, only a batch's maxTimestamp has the broker's time", async () => {
     const configs = [{ name: "message.timestamp.type", value: "LogAppendTime" }];
     await withAdmin(servers, (admin) => admin.createTopics({ topics: ["timed"], partitions: 1, replicas: 1, configs }));
     const messages = [{ topic: "timed", key: "", value: "", timestamp: 1000n }];

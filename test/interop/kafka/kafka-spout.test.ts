@@ -30,8 +30,7 @@ class WordsTopic {
 
   /** Sends numbered values from `from` on, in each of Kafka's compression formats. */
   async send(topic: string, from: number, count: number): Promise<void> {
-    // A new partition refuses records for a moment.
-    // A plain producer then sends all records again, also those that were taken.
+    // A new partition briefly refuses records. A non-idempotent producer would then resend accepted records too.
     const producer = new Producer({ ...this.#client, serializers: stringSerializers, idempotent: true });
     const values = Array.from({ length: count }, (_, index) => String(from + index));
     for (const [index, compression] of compressions.entries()) {
@@ -72,7 +71,10 @@ const range = (from: number, to: number): string[] =>
   Array.from({ length: to - from }, (_, index) => String(from + index));
 const sortNumerically = (values: readonly string[]): string[] => values.toSorted((a, b) => Number(a) - Number(b));
 
-/** Asks the UI of a cluster. The spouts never open, so they commit nothing. The second spout has no broker. */
+/**
+ * Asserts the lag that a cluster's UI reports. The topology's spouts never open, so they commit nothing, and the second
+ * spout's broker does not exist.
+ */
 async function assertLag(config: KafkaSpoutConfig, behind: number): Promise<void> {
   await using lab = await createClusterHome();
   await lab.up("--zookeeper", "1", "--supervisors", "1");
@@ -85,7 +87,7 @@ async function assertLag(config: KafkaSpoutConfig, behind: number): Promise<void
     const response = (await (await fetch(`${api}/topology/${topologies[0]?.id}/lag`)).json()) as ShapeType<
       typeof lagShape
     >;
-    // On a busy machine the broker can be too slow.
+    // Retry after a timeout, because the broker can be slow on a busy machine.
     return response.words?.errorInfo?.includes("did not answer within") === true ? undefined : response;
   };
   const answer = await eventually(fetchLag, timeouts.largeCluster, "the lag");

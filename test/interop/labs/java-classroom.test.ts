@@ -11,7 +11,7 @@ import { shareDownloads } from "../../kit/conda.ts";
 import { startProcess, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-/** The whole proof takes minutes: `npm run soak -- java-labs`. */
+/** Whether to verify every step of the labs, which takes minutes. `npm run soak -- java-labs` turns this on. */
 const provesEveryStep = process.env.STORM_LAB_EVERY_STEP === "1";
 
 const buildSettings = (repository: string) => `<settings><localRepository>${repository}</localRepository>
@@ -65,7 +65,7 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
     const { labs } = JSON.parse(await runCommand("lab list -o json")) as {
       labs: { id: string; languages: string[] }[];
     };
-    // The pipeline needs fixed ports, so services/pipeline-lab.test.ts proves it in a namespace.
+    // The pipeline lab needs fixed ports, so services/pipeline-lab.test.ts verifies it in a network namespace.
     for (const { id } of labs.filter(({ id, languages }) => languages.includes("java") && id !== "pipeline"))
       assertEveryStageHolds(await runCommand(`lab verify ${id} --in java`));
   });

@@ -41,7 +41,7 @@ describe("the labs in Java", { skip: interopSkipped }, () => {
       for (const name of files.keys())
         if (name.endsWith(".java"))
           classes.push(`${id}/${name.replace("src/main/java", "target/classes").replace(/java$/, "class")}`);
-      // One Maven builds them all, so each needs a name of its own.
+      // A single Maven run builds all starters, so each needs a unique name.
       const pom = directory.join(`${id}/pom.xml`);
       await writeFile(pom, (await readFile(pom, "utf8")).replace(/(?<=<artifactId>)[^<]+/, id));
     }

@@ -9,8 +9,9 @@ import { javaSolutions } from "./java-solution-table.ts";
 import { assertEventuallyEqual } from "./run-java-solution.ts";
 
 /**
- * Each class has a line that it must print, or the name of its row in `javaSolutions`.
- * Lab 14 needs a supervisor that starts its dead workers again; labs 7, 23 and 24 need servers.
+ * The main classes of each lab, with either a line that the class must print or the name of its entry in
+ * `javaSolutions`. Lab 14 is omitted because it needs a supervisor to restart workers, and labs 7, 23 and 24 because
+ * they need servers.
  */
 const programs: Readonly<Record<number, Readonly<Record<string, RegExp | string>>>> = {
   2: { FirstTopology: /^got: A BOLT PROCESSES THEM$/, WordCountTopology: "wordcount2" },

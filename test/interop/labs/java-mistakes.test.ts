@@ -14,7 +14,7 @@ const declare = 'declarer.declare(new Fields("upper"));';
 const read = 'getStringByField("sentence")';
 const grouping = 'shuffleGrouping("upper")';
 
-/** `below` is how many lines below the change the error points. */
+/** `below` is the number of lines from the edited line down to the line that the error must point to. */
 const mistakes: [name: string, from: string, to: string, expected: RegExp, below?: number][] = [
   ["a missing declare", declare, "", /“upper”没有调用 declare/, 1],
   ["a misspelt field", read, 'getStringByField("sentense")', /“sentense”；已声明的字段：sentence \(SentenceSpout\)$/],
@@ -72,13 +72,13 @@ describe("a beginner's mistake in Java", { skip: interopSkipped }, () => {
       assert.match(lines[0] ?? "", new RegExp(` FirstTopology\\.java:${line}：.*${expected.source}`));
     });
 
-  it("is reported by check, too", async () => {
+  it("is reported by `check`, too", async () => {
     const printed = (await run(declare, "", "check")).join("\n");
     assert.match(printed, /FirstTopology\.java:\d+：“upper”没有调用 declare/);
     assert.doesNotMatch(printed, /Exception/);
   });
 
-  it("of another kind shows the program's frames, and Storm's only with --verbose", async () => {
+  it("that is not recognised shows the program's stack frames, and Storm's only with --verbose", async () => {
     const to = `${read}.substring(99)`;
     const printed = (await run(read, to, "local")).join("\n");
     assert.match(printed, /^\tat org\.example\.FirstTopology\$UpperBolt\.execute/m);

@@ -22,7 +22,10 @@ export const testedAlone: Readonly<Record<number, string>> = {
 
 const repeat = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
 
-/** FirstTopology of lab 2 is for `storm-lab local`, and PrimesTopology of lab 4 only keeps a core busy. */
+/**
+ * The solutions to test. Omits lab 2's FirstTopology, which is meant for `storm-lab local`, and lab 4's PrimesTopology,
+ * which only keeps a core busy.
+ */
 export const javaSolutions: readonly JavaSolution[] = [
   {
     lab: 2,
@@ -95,7 +98,7 @@ function listMatches(log: string, pattern: RegExp): string[] {
   return [...log.matchAll(pattern)].map(([, found = ""]) => found);
 }
 
-/** The groups of a match are a name and its number. The last number of each name counts. */
+/** Converts matches of (name, number) to an object. The last number of each name wins. */
 function toNumbers(matches: Iterable<RegExpExecArray>): Record<string, number> {
   return Object.fromEntries([...matches].map(([, name, number]) => [name, Number(number)]));
 }
@@ -104,7 +107,9 @@ function countEach(names: readonly string[]): Record<string, number> {
   return Object.fromEntries([...Map.groupBy(names, (name) => name)].map(([name, all]) => [name, all.length]));
 }
 
-/** Each task prints its whole map after each change. Fields grouping gives each key to one task. */
+/**
+ * Merges the count maps that the tasks print after each change. They do not overlap, because of the fields grouping.
+ */
 function mergeMaps(log: string): Record<string, number> {
   const maps = listMatches(log, / o\.e\.\w+ .*\] (?:task \d+: )?\{(.*)\}$/gm);
   return toNumbers(maps.join(" ").matchAll(/(\S+)=(-?\d+)/g));
@@ -121,7 +126,9 @@ function listOrders(log: string, event: string): number[] {
     .sort((a, b) => a - b);
 }
 
-/** `sign` says whether fewer or more words are counted than the text has. */
+/**
+ * Returns the expected summary. `sign` is -1, 0 or 1 if the count is below, equal to or above the text's word count.
+ */
 function describeCount(sign: number): unknown {
   return { sent: 2000, deaths: 2, sign };
 }

@@ -30,7 +30,7 @@ export async function assertJavaSolution(student: Student, solution: JavaSolutio
   } finally {
     await student.run(cwd, ["kill", topology, "-w", "0"]);
   }
-  // A count may have passed the right value on its way to a wrong one.
+  // Check again, because a count that is still growing may have had the right value only briefly.
   if (typeof read === "function") assert.deepEqual(read(readLogs(student.home, topology)), expected);
 }
 

@@ -55,7 +55,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
       await using cluster = await createClusterHome();
       const { home } = cluster;
       await shareStorm(home);
-      // The commands, the daemons and the checks have a student's time limits. Only the proof waits longer.
+      // Give commands, daemons and checks a student's normal timeouts. Only the test itself waits longer.
       Object.assign(process.env, { STORM_LAB_HOME: home, STORM_LAB_TIMEOUT_FACTOR: "1" });
       const program = getStormLabCommand();
       const real = createRealRuntime({ name: "test", self: { command: program }, level: "error" });
@@ -104,7 +104,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
           onManualStep: () => assert.fail("these labs need no person"),
         });
       } finally {
-        // The group can be removed only when it is empty.
+        // Remove the cluster first, because the cgroup can be removed only when it is empty.
         await cluster.run(["down", "--yes"]);
       }
       assert.ok(quota.countThrottles() > 0, "the quota has limited the processes");

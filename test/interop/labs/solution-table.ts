@@ -1,15 +1,15 @@
 /**
- * Defines how the results of the labs' solutions are compared. A program without an entry must publish the same as with
- * `storm-lab local`.
+ * Defines how the results of the labs' solutions are compared. By default, a program must publish the same results on a
+ * cluster as with `storm-lab local`.
  */
 
 export type Values = Readonly<Record<string, unknown>>;
 
 export interface Comparison {
   readonly args?: readonly string[];
-  /** Leaves out what depends on chance or on time. */
+  /** Reduces the results to the parts that depend on neither chance nor timing. */
   readonly summarize?: (values: Values) => unknown;
-  /** The summary, if `storm-lab local` cannot give it, as for a topology that does not end by itself. */
+  /** The expected summary, for cases where `storm-lab local` cannot provide it, such as a topology that never ends. */
   readonly expected?: unknown;
 }
 
@@ -38,7 +38,7 @@ export const uncompared: Readonly<Record<string, string>> = {
 
 export const wordsOfTwoSentences = "a an apple away cow day doctor jumped keeps moon over the".split(" ");
 const furtherWords = "ago and dwarfs four score seven snow white years".split(" ");
-/** The number of lines in lab 14's text. The number of words follows. */
+/** The numbers of lines and words in lab 14's text. */
 const lines = 2000;
 const words = 8000;
 
@@ -67,12 +67,12 @@ function listWords({ counts }: Values): string[] {
   return Object.keys(counts ?? {}).sort();
 }
 
-/** How many words are lost or counted twice depends on the moment at which the worker dies. */
+/** Summarizes the counts without exact numbers, because losses and duplicates depend on when the worker dies. */
 function compareWithText({ sent, counted }: Values): unknown {
   return { sent, sign: Math.sign(Number(counted) - words) };
 }
 
-/** A shuffle chooses its tasks by chance, so only the sum of their baskets is certain. */
+/** Merges the results of the tasks behind a shuffle grouping, because only their sum is deterministic. */
 function mergeShuffledBaskets({ baskets }: Values): unknown {
   const merged: Record<string, number> = {};
   for (const [name, basket] of Object.entries((baskets ?? {}) as Record<string, Counts>)) {

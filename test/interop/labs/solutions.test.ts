@@ -21,11 +21,11 @@ interface Program {
 }
 
 /**
- * A result may pass the right value on its way to a wrong one.
- * So it must stay for longer than a worker takes to report.
+ * How long a result must stay correct, because a growing count may be right only briefly. This exceeds a worker's
+ * reporting interval.
  */
 const steadyMs = 3000;
-/** Some results name tasks. Their ids follow those of the ackers, and `local` has only one. */
+/** Use one acker, as `local` does. Some results contain task ids, which depend on the number of ackers. */
 const oneAcker = ["-c", "topology.acker.executors=1"];
 const cluster =
   "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 8 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";

@@ -70,7 +70,10 @@ function parseSpans(bodies: readonly string[]): Span[] {
   return bodies.flatMap((body) => (JSON.parse(body) as Request).resourceSpans[0].scopeSpans[0].spans);
 }
 
-/** Waits for a trace of this form. A span is its name, `!` for an error, and its children in brackets. */
+/**
+ * Waits for a trace that matches `expected`. Each span is written as its name, then `!` if it has an error, then its
+ * children in brackets.
+ */
 function waitForTrace(expected: string): Promise<Span[]> {
   const formatTree = (all: readonly Span[], parent: string): string =>
     all
@@ -159,7 +162,7 @@ async function checkDashboards(): Promise<void> {
       written.replaceAll("$topology", "watched").replaceAll("$__rate_interval", "1m"),
     ) as Dashboard;
     const queries = panels.flatMap(({ targets }) => targets.flatMap(({ expr }) => [expr, ...expr.split(" or ")]));
-    // Only Apache's nimbus has these names.
+    // Skip the `summary_cluster_` metrics, which only Apache's nimbus exports.
     for (const query of queries) if (!query.startsWith("max(summary_cluster_")) await waitForSeries(port, query);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A word count that never ends, and a function. The bolt fails each word `bad`, and never acks `lost`,
- * which slows the spout down.
+ * An endless word count and a DRPC function. The bolt fails the word `bad`, and never acks the word `lost`, which slows
+ * the spout down.
  */
 import {
   BaseBasicBolt,

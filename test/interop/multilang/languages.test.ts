@@ -35,7 +35,10 @@ const sentences = [
 ];
 const words = sentences.flatMap((sentence) => sentence.split(" "));
 const ownComponents = join(repositoryRoot, "test", "interop", "multilang", "resources");
-/** A child that is silent for this time is killed. The test takes longer, and most children say nothing else. */
+/**
+ * A subprocess that is silent for this long is killed. The test runs for longer, to check that heartbeats keep idle
+ * subprocesses alive.
+ */
 const subprocessTimeoutSecs = 4;
 const ticksAwaited = subprocessTimeoutSecs + 1;
 
@@ -70,7 +73,7 @@ class Results {
   readonly counts = new Map<string, number>();
   /** The longest words by task. */
   readonly longest = new Map<number, string[]>();
-  /** The sums that the tasks of the count have reported, by task. */
+  /** The sums that each counting task has reported. */
   readonly sums = new Map<number, number[]>();
 
   buildTopology(command: Command): StormTopology {
@@ -118,7 +121,7 @@ async function checkCounts(language: string, command: Command, ownConf: Conf = {
   await cluster.submitTopology("words", conf, results.buildTopology(command));
   const hasTicked = () =>
     results.sums.size === 2 && [...results.sums.values()].every((sums) => sums.length >= ticksAwaited);
-  // The newest tick may be older than the last word.
+  // Also wait for the full sum, because the latest report may predate the last word.
   const countReportedWords = () => sum([...results.sums.values()].map((sums) => sums.at(-1) ?? 0));
   const isDone = () => {
     const failed = errors.find(({ code }) => code !== "SL-COMPONENT-REPORTED");

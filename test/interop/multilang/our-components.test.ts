@@ -44,7 +44,7 @@ const logged: Readonly<Record<string, RegExp>> = {
   publish: /"published":\[1\]/,
 };
 
-/** Returns the running components by process id. The ids are stored next to the worker's. */
+/** Returns the ids of the running components, keyed by pid. Storm records these pids together with the worker's. */
 async function listComponents(home: string): Promise<Map<number, string>> {
   const found = new Map<number, string>();
   for (const pid of await listWorkerPids(home)) {
@@ -55,7 +55,7 @@ async function listComponents(home: string): Promise<Map<number, string>> {
   return found;
 }
 
-/** Waits until nothing is missing. Otherwise the error lists what is. */
+/** Waits until `look` returns no missing items. On timeout, the error lists those still missing. */
 async function waitUntilComplete(look: () => Promise<readonly string[]>, what: string): Promise<void> {
   let missing: readonly string[] = [];
   const isComplete = async () => {
@@ -195,7 +195,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
       "errors",
       "functions",
       "sinks",
-      // The previous test checks these features, or test/interop/kafka-spout does, since it is an ordinary spout.
+      // The previous test covers coordination. KafkaSpout is an ordinary spout, which test/interop/kafka covers.
       "coordination",
       "kafka",
       // The engine contract checks these.

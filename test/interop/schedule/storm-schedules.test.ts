@@ -15,7 +15,9 @@ test("Apache Storm still produces the schedules recorded in the fixture", { skip
   else assert.deepEqual(toComparable(now), toComparable(recorded));
 });
 
-/** From Java 19 on a HashMap has another order. The resource-aware scheduler then swaps executors of one component. */
+/**
+ * Ignores which of a component's executors goes where, because that depends on HashMap order, which changed in Java 19.
+ */
 function toComparable(text: string): object[] {
   return (JSON.parse(text) as StormCase[]).map((one) => {
     const [before, after] = [one.before, one.after].map((workers) => formatByComponent(one, toAssignments(workers)));

@@ -27,7 +27,7 @@ it("a cluster's services are shown, killed, started with their data, and removed
   await writeFile(lab.directory.join("reader.mjs"), reader);
   assert.match(await lab.run(["submit", "reader.mjs", "--sql", "shop.sql"], exitCodes.usage), /up --with mysql/);
 
-  // A run's broker shares the cluster's ZooKeeper. The topic of a killed run must not reach the cluster's own broker.
+  // The broker of `dev` shares the cluster's ZooKeeper. After a kill, its topic must not show in the cluster's broker.
   await using dev = lab.start(["dev", "topology.mjs", "--with", "kafka"]);
   await dev.waitForLine(/it has run/, timeouts.cluster);
   await lab.run(["kafka", "send", "guest", "lines.txt"]);
@@ -39,7 +39,7 @@ it("a cluster's services are shown, killed, started with their data, and removed
   assert.match(await lab.run(["up", "--with", "kafka,redis", "--sql", "shop.sql"]), /Kafka +127\.0\.0\.1:9092/);
   assert.equal(await lab.run(["kafka", "topics", "-o", "json"]), "[]\n");
   await lab.run(["kafka", "send", "lines", "lines.txt"]);
-  // A spout makes the broker create a topic of its own, which clients do not see.
+  // Running a spout makes the broker create its internal offsets topic, which clients do not list.
   await using local = lab.start(["local", "reader.mjs", "--with", "kafka"]);
   await local.waitForLine(/\blines\b.* 2\b/, timeouts.cluster);
   await local.kill();

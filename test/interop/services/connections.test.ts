@@ -42,7 +42,7 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
     assert.equal(output.match(/^went out$/gm)?.length, 5, output);
   });
 
-  it("gets a report of the server that it could not reach without --with, although it hides the error", async () => {
+  it("gets a report of an unreachable server without --with, even if it swallows the exception", async () => {
     const output = await runInChina("127.0.0.1", "shop", "127.0.0.1");
     assert.match(output, /local \S+ --with mysql 127/);
     assert.match(output, /MySQL at 127\.0\.0\.1:3310: nothing listens there.* add --with mysql .*\n$/);

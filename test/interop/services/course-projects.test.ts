@@ -1,6 +1,6 @@
 /**
- * Checks that projects that name their author's machines run unchanged, and carry a record from Kafka to their last
- * bolt.
+ * Checks that course projects with their authors' host names hard-coded run unchanged, and carry a record from Kafka to
+ * their last bolt.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -30,7 +30,7 @@ describe("a course project", { skip: interopSkipped }, () => {
   before(async () => {
     lab = await createServicesHome();
     await shareStorm(lab.home);
-    // Nothing can be downloaded in the namespace.
+    // Build the projects first, because nothing can be downloaded inside the network namespace.
     for (const path of [storm0, storm1]) await build(path);
     await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "kafka,redis,mysql"]);
   });
@@ -90,14 +90,14 @@ describe("a course project", { skip: interopSkipped }, () => {
     assert.match(await lab.run(["local", "typed.mjs", "--until", "idle"]), /^got milk$/m);
   });
 
-  it("gets its topics from submit in TypeScript", async () => {
+  it("gets its topics created by `submit` if it is in TypeScript", async () => {
     await writeFile(lab.directory.join("submitted.mjs"), topology.replaceAll('"typed"', '"submitted"'));
     await lab.run(["submit", "submitted.mjs", "--no-wait"]);
     assert.match(await lab.run(["kafka", "topics"]), /^submitted /m);
     await lab.run(["kill", "submitted", "-w", "0"]);
   });
 
-  it("gets the tables of --sql in its own database: from dev once, and from submit", async () => {
+  it("gets the tables of --sql in its own database, once with `dev` and also with `submit`", async () => {
     const query = (sql: string) => lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", sql]);
     const tables = "CREATE TABLE IF NOT EXISTS loads (one int); INSERT INTO loads VALUES (1);";
     await writeFile(lab.directory.join("tables.sql"), tables);

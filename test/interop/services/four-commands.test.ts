@@ -41,7 +41,7 @@ const rows: readonly Row[] = [
     words: "UsesJedis",
     hasRedis: true,
     outcome: { prints: /jedis-OK cow/ },
-    // check also reads its private Redis.
+    // `check` also reports the contents of its private Redis.
     except: { check: { prints: /"stored":\{"Redis":.*cow/ } },
   },
   { words: "NeedsArgument", outcome: { error: /got 0 arguments/ } },
@@ -60,25 +60,25 @@ const rows: readonly Row[] = [
   {
     words: "CountsWorkers --workers 2",
     outcome: { prints: /workers=2 cow/ },
-    // check places the tasks itself.
+    // `check` assigns tasks to workers itself.
     except: { check: { error: /--workers does not work with check/ } },
   },
   {
     words: "ReadsConf",
     outcome: { error: /NullPointerException.*ReadsConf\.java:\d+/s },
-    // submit has ended before a bolt runs, so the worker's log has the exception.
+    // `submit` exits before any bolt runs, so the exception appears in the worker's log.
     except: { submit: { prints: /NullPointerException/ } },
   },
   {
     words: "OpensResource",
     outcome: { prints: /opened cow/ },
-    // A local run has a folder of resources, as an IDE does. A cluster has only the jar, and check predicts a cluster.
+    // In a local run, resources are files, as in an IDE. On a cluster and in `check`, they are inside the jar.
     except: { submit: resourceInJar, check: resourceInJar },
   },
   {
     words: "AnswersCalls",
     outcome: { error: /a local run has none.*drpc call/s },
-    // Only a cluster has a DRPC server. check makes the calls that it is given.
+    // Only a cluster has a DRPC server. `check` makes only the calls given on its command line.
     except: { submit: { prints: /Activating spout calls/ }, check: { error: /SL-CHECK-CALLS.*--call/s } },
   },
 ];
@@ -106,7 +106,7 @@ describe("one program in four commands", { skip: interopSkipped }, () => {
   /** Returns the error that the command has printed, or an empty text. */
   async function assertOutcome(command: Command, { words, project, hasRedis }: Row, outcome: Outcome): Promise<string> {
     const services = hasRedis && command !== "submit" ? ["--with", "redis"] : [];
-    // Only the JSON of a check has what the bolts have printed.
+    // Only the JSON output of `check` includes what the bolts have printed.
     const format = "prints" in outcome ? ["--output", "json"] : [];
     await using run = lab.start([
       command,

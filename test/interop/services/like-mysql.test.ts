@@ -1,4 +1,7 @@
-/** Compares JDBC drivers and .sql files on the service MySQL, with each of its servers, and on MySQL 8. */
+/**
+ * Checks that JDBC drivers and .sql files behave on storm-lab's MySQL service (MariaDB or MySQL 5.7) as they do on
+ * MySQL 8.
+ */
 import assert from "node:assert/strict";
 import { before, describe, it } from "node:test";
 import { installJar, installMysql8 } from "../../../scripts/windows/install.ts";
@@ -107,7 +110,7 @@ describe("the service behaves like MySQL 8", { skip: interopSkipped }, () => {
     const port = await findFreePort();
     const common = ["--no-defaults", "--user=root", `--port=${port}`];
     const args = [...common, `--datadir=${folder.join("data")}`, `--bind-address=${host}`, "--socket=s", "--mysqlx=0"];
-    // This build has another default than Oracle's.
+    // Set Oracle's default character set and collation, which this build does not use.
     args.push("--character-set-server=utf8mb4", "--collation-server=utf8mb4_0900_ai_ci");
     const zone = new Date(real.clock.nowMs()).toTimeString().replace(/.*GMT(...)(..).*/, "$1:$2");
     args.push(`--default-time-zone=${zone}`);
@@ -131,7 +134,7 @@ describe("the service behaves like MySQL 8", { skip: interopSkipped }, () => {
   for (const [at, server] of ["MariaDB", "MySQL 5.7"].entries()) {
     const getRuntime = async () => (server === "MariaDB" ? real : usePinnedMysql());
 
-    it(`${server}, as a run and a check start it`, async () => {
+    it(`with ${server}, started by a local run or a check`, async () => {
       await using folder = await createTemporaryDirectory();
       await using scope = new Scope(real);
       const options = { folder: folder.path, signal, databases: ["shop"], files };
@@ -152,9 +155,9 @@ describe("the service behaves like MySQL 8", { skip: interopSkipped }, () => {
       assert.deepEqual(await runDrivers(mysql.port), expectedLines);
     });
 
-    it(`${server}, as a cluster starts it on data of an earlier version, and after kill -9`, async () => {
+    it(`with ${server}, started by a cluster on an earlier version's data and after kill -9`, async () => {
       await using folder = await createTemporaryDirectory();
-      // As in an image, no installation script is beside the server.
+      // Imitate a container image, which has no installation script next to the server.
       const runtime = { ...(await getRuntime()), fs: { ...real.fs, realPath: async () => folder.join("bin/server") } };
       const port = await findFreePort();
       const prepare = () => prepareServer(runtime, "mysql", { folder: folder.path, port, signal, isDurable: true });

@@ -77,7 +77,7 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
     assert.equal((await stat(getPath("cluster.yaml"))).mode & 0o777, 0o600);
   });
 
-  it("are read by results, and get no .sql file", async () => {
+  it("have their data shown by `results`, and are never sent a .sql file", async () => {
     const entry = `  - { name: mysql, address: "127.0.0.1:3310", user: mei, password: ${password} }\n`;
     const text = await readFile(getPath("cluster.yaml"), "utf8");
     await writeFile(getPath("cluster.yaml"), text.replace(/^services:\n/m, `$&${entry}`));
@@ -90,7 +90,7 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
     assert.match(await lab.run(["status"]), /MySQL: 127.0.0.1:3310 \(your own server\)/);
   });
 
-  it("are reported by status if they refuse the login", async () => {
+  it("are reported by `status` if they refuse the login", async () => {
     await lab.runProgram(["redis-cli", "-a", password, "CONFIG", "SET", "requirepass", "rose"]);
     await assert.rejects(
       lab.run(["status", "--exit-code"]),

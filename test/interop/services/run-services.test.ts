@@ -100,11 +100,11 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
   await lab.run(["fault", "kill", "mysql"]);
   // After a reboot, another process may have the id of the killed server.
   await writeFile(`${lab.home}/clusters/classroom/node1/mysql/data/mysql.sock.lock`, `${process.pid}\n`);
-  // This command sees MariaDB, too.
+  // This command can also find MariaDB, but must start the server that wrote the data.
   await lab.run(["start", "mysql"]);
   await using flush = lab.startProgram([...client, "-e", "FLUSH PRIVILEGES"]);
   await flush.exit(timeouts.command);
-  // Old drivers send the first statement, and many course projects one like the second.
+  // Old drivers send SHOW VARIABLES, and many course projects use COUNT(*) without GROUP BY.
   await lab.runProgram([...client, "-e", "SHOW VARIABLES; SELECT word, COUNT(*) FROM shop.words"]);
   assert.match(await lab.runProgram([...client, "-e", "SELECT word, @@version FROM shop.words"]), /^你好\t5\.7/);
   assert.equal(await lab.runProgram(["redis-cli", "AUTH", "classroom"]), "classroom\n");

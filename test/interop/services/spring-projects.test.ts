@@ -22,7 +22,7 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
     lab = await createServicesHome();
     await shareStorm(lab.home);
     const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-    // Nothing can be downloaded in the namespace.
+    // Build the projects first, because nothing can be downloaded inside the network namespace.
     for (const path of projects.map(getPath))
       await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
     await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "redis,mysql"]);
@@ -35,7 +35,7 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
     const database = name.replaceAll("-", "_");
     const hasRows = async () => Number(await query(`SELECT COUNT(*) FROM ${database}.word`)) > 0 || undefined;
 
-    it(`${name} stores rows with local`, async () => {
+    it(`${name} stores rows in a local run`, async () => {
       await using run = lab.start(["local", getPath(name), "--with", "redis,mysql", "--until", "ctrl-c", ...tables]);
       await run.waitForLine(/stored \w+$/, timeouts.largeCluster);
       await eventually(hasRows, timeouts.command, "rows");
@@ -45,7 +45,7 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
       await run.exit(timeouts.command);
     });
 
-    it(`${name} stores rows with submit`, async () => {
+    it(`${name} stores rows on a cluster`, async () => {
       await query(`DROP DATABASE IF EXISTS ${database}`);
       await using submit = lab.start(["submit", getPath(name), ...tables]);
       await submit.assertExit(0, timeouts.largeCluster);

@@ -29,7 +29,7 @@ async function describeAll(): Promise<void> {
   describeContract("Apache ZooKeeper, one server, on the wire", start, onWire, [ownSessionAdapter]);
   describeContract("Apache ZooKeeper, one server, looked into", start, lookingRules, [ownSessionAdapter]);
   describeContract("Apache ZooKeeper, one server, counting", start, countingRules, [ownSessionAdapter]);
-  // A Java server may take longer to restart than sessions last by default.
+  // Allow long sessions, because a Java server may take longer to restart than the default session timeout.
   const startWithLongSessions = () =>
     startApacheZooKeeper({ servers: 1, tickTimeMs, config: ["maxSessionTimeout=60000"] });
   describeContract("Apache ZooKeeper, one server, restarted", startWithLongSessions, restartRules, both);

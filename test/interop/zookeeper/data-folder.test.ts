@@ -103,16 +103,16 @@ async function move(from: Start, to: Start, config: readonly string[]): Promise<
     assert.equal(await other.exists("/first/ephemeral"), null);
     await other.close();
   } finally {
-    // If the session cannot be closed, the reason was already thrown.
+    // Ignore an error here, so that it does not hide the test's own failure.
     await client.close().catch(() => undefined);
     await servers.stop();
   }
 }
 
-test("a data folder of ours opens in Apache ZooKeeper, and back", { skip: interopSkipped }, () =>
+test("our data folder opens in Apache ZooKeeper, and then in our server again", { skip: interopSkipped }, () =>
   move(startOwn, startApache, []),
 );
-test("a data folder of Apache ZooKeeper opens in ours, and back", { skip: interopSkipped }, () =>
+test("Apache ZooKeeper's data folder opens in our server, and then in Apache's again", { skip: interopSkipped }, () =>
   move(startApache, startOwn, ["snapshot.compression.method=snappy"]),
 );
 test("a data folder with many snapshots opens in both Apache ZooKeeper and ours, in both directions", {

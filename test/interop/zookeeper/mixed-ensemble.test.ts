@@ -1,6 +1,6 @@
 /**
- * Runs one server of storm-lab and two of Apache's in one ensemble, with storm-lab's in each position.
- * They elect a leader, replicate, lose each member in turn during writes, take it back, and end with the same nodes.
+ * Runs an ensemble of one storm-lab server and two Apache servers, with ours in each position. Each member in turn is
+ * stopped during writes and then rejoins. All must end with the same znodes.
  */
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -190,8 +190,8 @@ async function fetchAdminResponses(leader: Member["kind"]): Promise<unknown[]> {
 }
 
 /**
- * Replaces each value by its type. A list counts by its fullest entry, since a connection without a session has
- * fewer fields. Our session ids are texts on purpose.
+ * Replaces each value with its type. A list is represented by its entry with the most fields, because a connection
+ * without a session has fewer. The type of `session_id` is ignored, because ours is a string on purpose.
  */
 function toShape(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value === null ? null : typeof value;
@@ -267,8 +267,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
     });
   }
 
-  // Server 3 leads at first. So an Apache leader first makes storm-lab's server truncate its log,
-  // then the other way round.
+  // Server 3 is the first leader, and must truncate its log when it rejoins. Test that with ours and with Apache's.
   for (const ourId of [3, 2]) {
     it(`converges after losing a leader that had uncommitted transactions, with ours as server ${ourId}`, {
       timeout: timeouts.job,

@@ -102,7 +102,7 @@ function normalise(output: string, commands: readonly string[]): string {
     .join("\n");
 }
 
-/** An event may be printed at any time, so only the events themselves are compared. */
+/** Commands that trigger watches. Only their events are compared, because an event may be printed at any point. */
 const watching = [
   "create /watched 0",
   "get -w /watched",
@@ -176,7 +176,10 @@ const shellOnly = [
 const notice = /^(Created |quota for )/;
 const refusal = /^(Node |Ephemerals |version No |Insufficient |Acl is |\S+ has a child )/;
 
-/** Sorts the lines of both streams by their kind. Events are apart, because zkCli prints them from another thread. */
+/**
+ * Groups the lines of stdout and stderr by kind. Events are kept separate, because zkCli prints them from another
+ * thread.
+ */
 function sortOutput({ stdout, stderr }: { stdout: string; stderr: string }, commands: readonly string[]) {
   const withoutEvents = stdout.replaceAll(/\nWATCHER::\n|\nWatchedEvent .*\n/g, "");
   const results = normalise(withoutEvents, commands).split("\n");

@@ -1,7 +1,7 @@
 /**
- * Runs a word count of Apache Storm with three of storm-lab's servers as its ZooKeeper: nimbus, a supervisor, a worker,
- * and a Java topology that acks. The ensemble loses its leader meanwhile. Nothing may be lost or counted twice,
- * no worker may be replaced, and the numbers that Storm has written to the servers must be the same.
+ * Runs a Java word count on Apache Storm, with three storm-lab servers as its ZooKeeper, and kills the ensemble's
+ * leader meanwhile. No word may be lost or counted twice, no worker may be replaced, and Storm's statistics in
+ * ZooKeeper must match the counts.
  */
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile } from "node:fs/promises";
@@ -121,7 +121,7 @@ async function waitForFinalCounts(folder: string): Promise<Map<string, number>> 
   );
 }
 
-/** Checks that the data that Storm has written to the servers has the same numbers. */
+/** Checks that the statistics that Storm has written to ZooKeeper match the topology's counts. */
 async function compareWithZooKeeper(state: ClusterState, port: number): Promise<void> {
   const [id = ""] = await state.listTopologyIds();
   assert.match(id, /^words-1-\d+$/);

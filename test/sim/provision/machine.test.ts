@@ -1,6 +1,6 @@
 /**
- * Tests what storm-lab does on a machine without a cluster: an ensemble, the doctor for named files,
- * and the command on the PATH.
+ * Tests the features that need no cluster: a ZooKeeper ensemble, the doctor's checks of given files, and adding the
+ * command to the PATH.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

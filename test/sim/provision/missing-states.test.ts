@@ -21,7 +21,7 @@ import savedCounts from "../../kit/saved-counts/topology.ts";
 import { createContext } from "./migrate/fixtures.ts";
 
 const archive = new Uint8Array(await zipFiles(new Map([["resources/words.txt", Buffer.from("a b a")]])));
-// The first call loads a module, which virtual time does not wait for.
+// Call this once in advance, because it lazily imports a module, and virtual time does not wait for imports.
 await readArchive(archive);
 const { description } = savedCounts(["/words.txt", "bolt", "sqlite:/a.db"]).topology;
 const key = "/a.db";

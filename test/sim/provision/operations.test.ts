@@ -1,6 +1,4 @@
-/**
- * Tests what the commands do with a cluster of processes that is up: its daemons, its file, its status and its logs.
- */
+/** Tests the commands for a running local cluster: its daemons, its cluster.yaml, its status and its logs. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -163,7 +161,7 @@ describe("the daemons of a cluster", () => {
     assert.equal((await finish(other.list())).length, 4);
   });
 
-  it("all restart in an upgrade, which leaves edits of the file to the next up", async () => {
+  it("all restart in an upgrade, which does not apply edits of cluster.yaml", async () => {
     const { machine, context, callbacks, finish } = await setUp();
     const before = Object.values(await machine.readPids());
     const countNew = async () => Object.values(await machine.readPids()).filter((pid) => !before.includes(pid)).length;
@@ -176,7 +174,7 @@ describe("the daemons of a cluster", () => {
 });
 
 describe("a cluster", () => {
-  it("prefers the options of up to its file, and refuses a different engine", async () => {
+  it("lets the options of `up` override cluster.yaml, and refuses a different engine", async () => {
     const { machine, context, callbacks, finish } = await setUp();
     const plan = (request: Partial<ClusterRequest>) =>
       finish(up(context, { name: null, file, ...request }, { dryRun: true }, callbacks));
@@ -277,7 +275,7 @@ describe("status", () => {
     assert.equal(Math.round((context.runtime.clock.monotonicMs() - startMs) / 1000), 2);
   });
 
-  it("finds a worker whose process is gone before nimbus does", async () => {
+  it("reports a dead worker before nimbus has noticed it", async () => {
     const { machine, context, layout, finish, info, executor } = await setUpTopology();
     assert.equal((await finish(fetchClusterStatus(context, layout))).well, true);
     machine.topologies = [{ ...info, executors: [{ ...executor, port: 6701 }] }];
@@ -297,7 +295,7 @@ describe("status", () => {
 describe("logs", () => {
   const formatLine = (second: number, level = "INFO") => `2026-01-01 00:00:0${second}.000 [${level}] line ${second}\n`;
 
-  /** Returns the number of each line. */
+  /** Reads the logs, and returns the numbers that identify the test's lines, as one string. */
   async function read({ machine, context, layout }: Awaited<ReturnType<typeof setUp>>, query: Partial<LogQuery>) {
     let numbers = "";
     await readLogs(

@@ -6,7 +6,7 @@ import { queryTransactional } from "../../../src/storm/health/index.ts";
 import { getTiming, SimulatedCluster } from "../../../src/teaching/simulation/index.ts";
 import { createContext } from "./migrate/fixtures.ts";
 
-// The first call loads a module, which virtual time does not wait for.
+// Preload this lazily imported module, because virtual time does not wait for imports.
 await import("../../../src/storm/cluster-state/index.ts");
 
 it("a query gets a response, whichever server it tries first", async () => {

@@ -1,4 +1,7 @@
-/** Simulated hosts that run the real `storm-lab node`. Having no shell, they recognize each script by a keyword. */
+/**
+ * Simulated hosts that run the real `storm-lab node`. They have no shell, so they recognize each script by a keyword
+ * and imitate its effect.
+ */
 import { createHash } from "node:crypto";
 import { hostLostError } from "../../../provision/hosts/ssh/errors.ts";
 import {

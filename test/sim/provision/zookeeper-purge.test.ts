@@ -9,7 +9,7 @@ import { loadZooKeeperServer, openZooKeeper } from "../../../src/zookeeper/index
 const megabyte = 1_000_000;
 const hourMs = 3_600_000;
 
-it("keeps at most half of the 150 MB of logs written in six hours", async () => {
+it("a server purges at least half of the 150 MB of logs that it writes in six hours", async () => {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "a step of the test" });
   const layout = layoutEnsemble("/lab", 1, { portBase: null, tickTimeMs: 20_000, hosts: ["zk"] });

@@ -6,7 +6,9 @@ import { generateSeeds } from "../../kit/index.ts";
 
 const writes = 20;
 
-/** Writes 1, 2, 3, … under two keys at a time, and records the acknowledged numbers. */
+/**
+ * Creates a program that writes 1, 2, 3, …, each number to two keys in one write, and records the acknowledged numbers.
+ */
 function createWriter(address: string, promised: number[]): (runtime: Runtime) => Promise<number> {
   return async (runtime) => {
     const database = await runtime.databases.open(address);

@@ -4,7 +4,7 @@ import type { Runtime } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { echoServer, port, sleep, toBytes } from "./programs.ts";
 
-/** Clients that talk, write and log, with faults that the world's own random numbers decide. */
+/** A client that uses the network, the disk and the log, driven by the simulation's random numbers. */
 async function runClient(runtime: Runtime, args: readonly string[]): Promise<number> {
   const log = await runtime.fs.open("/log", "append");
   for (let round = 0; round < 30; round++) {

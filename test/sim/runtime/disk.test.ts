@@ -124,8 +124,8 @@ describe("atomic file replacement", () => {
   });
 });
 
-describe("a disk", () => {
-  it("that is full fails writes with ENOSPC, and accepts them once there is space again", async () => {
+describe("a simulated disk", () => {
+  it("fails writes with ENOSPC while it is full, and accepts them once there is space again", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { disk: { capacityBytes: 8192 } } });
     await run(world, "a", async ({ fs }) => {
       await fs.writeFile("/small", new Uint8Array(4000));

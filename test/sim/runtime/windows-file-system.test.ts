@@ -26,7 +26,10 @@ function addWindowsRules(fs: FileSystem, open: ReadonlySet<string>): FileSystem 
   };
 }
 
-/** `/a/file` is open for `heldMs`. Returns the error's code or the files afterwards, and the time. */
+/**
+ * Runs `action` while `/a/file` is held open for `heldMs`. Returns the error code or the resulting files, and the
+ * elapsed time.
+ */
 async function runWhileHeld(heldMs: number, action: (fs: FileSystem) => Promise<void>) {
   const world = new SimulatedWorld({ seed: 1 });
   const { fs, timers } = world.start({ host: "laptop" }).runtime;

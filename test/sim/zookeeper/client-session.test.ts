@@ -1,6 +1,6 @@
 /**
- * Tests the client in the simulated world, with servers that die and connections that break. The client never promises
- * more about its session than the servers hold, no watch is lost, and no request waits for ever.
+ * Tests the ZooKeeper client in simulation, with servers that die and connections that break. The client must never
+ * consider a session valid after the servers have ended it, lose a watch, or leave a request waiting forever.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -41,7 +41,7 @@ function open(runtime: Runtime): ZooKeeperClient {
   return openZooKeeper(runtime, { servers, sessionTimeoutMs, connectionTimeoutMs });
 }
 
-/** Holds a session like a leader, and takes the next one when it is lost. */
+/** Keeps a session open, as a leading nimbus does, and opens a new one when it is lost. */
 async function holdSession(runtime: Runtime, story: SharedRecord): Promise<number> {
   const client = open(runtime);
   for (;;) {
@@ -87,7 +87,7 @@ async function write(runtime: Runtime, story: SharedRecord): Promise<number> {
   }
 }
 
-/** Learns of changes only by its watch. It never reads without one. */
+/** Follows the counter only through watch events, so that a lost watch leaves it with a stale value. */
 async function watch(runtime: Runtime, story: SharedRecord): Promise<number> {
   const client = open(runtime);
   for (;;) {

@@ -193,7 +193,10 @@ export class SimulatedClient {
     });
   }
 
-  /** Writes both registers. With a check that must fail, it writes neither. */
+  /**
+   * Writes both registers in one multi. If `possible` is false, the multi includes a failing check, and must write
+   * neither.
+   */
   #writeBoth(possible: boolean): void {
     const values = registers.map(() => this.#createValue());
     const operations: Extract<ClientRequest, { readonly op: "multi" }>["operations"] = [
@@ -260,7 +263,7 @@ export class SimulatedClient {
     const path = this.#ephemerals.pop();
     if (path === undefined) return;
     this.#send({ op: "delete", path, version: -1 }, (outcome) => {
-      // The node belongs to this session. The session is alive, since it received a response.
+      // The response proves that this session is alive, so its ephemeral node must still exist.
       if (outcome.error === errorCode.noNode) this.#history.recordViolation(`${path} is gone before its session`);
     });
   }

@@ -87,7 +87,7 @@ export class SimulatedEnsemble {
     if (member.process?.alive === true) this.world.killAtOperation(member.process.pid, count);
   }
 
-  /** Loses everything that was not synced. The host is back at once, but nothing runs on it. */
+  /** Cuts the host's power, which loses all unsynced data. The host comes back at once, without its server. */
   powerOff(member: Member): void {
     this.world.crashHost(member.host);
     this.#onExit(member);
@@ -139,7 +139,7 @@ export class SimulatedEnsemble {
   }
 }
 
-/** Formats a log line for people who repeat a seed. */
+/** Formats a log line for the output of a single seed's run. */
 export function formatLine(nowMs: number, line: LogLine, process: SimulatedProcess): string {
   const fields = line.fields === undefined ? "" : ` ${JSON.stringify(line.fields)}`;
   return `${nowMs.toFixed(1).padStart(9)} ${process.name.padEnd(8)} ${line.level.padEnd(5)} ${line.message}${fields}`;

@@ -62,7 +62,7 @@ async function attack(seed: number): Promise<Attack> {
   };
 }
 
-/** Makes bytes with a valid beginning, or without one. */
+/** Generates random bytes, sometimes after a valid prefix. */
 function buildGarbage(random: SeededRandom): Uint8Array {
   const starts = [
     Buffer.alloc(0),

@@ -1,4 +1,4 @@
-/** A much smaller implementation of transactions on a tree. The tests compare the servers' trees with it. */
+/** A minimal reference model of ZooKeeper's tree and transactions. The tests compare the servers' trees with it. */
 import type { Proposal, Txn } from "../../../src/platform/wire/zookeeper/index.ts";
 
 export interface ModelNode {

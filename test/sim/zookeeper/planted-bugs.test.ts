@@ -6,9 +6,9 @@ import { runSeed } from "./run-seed.ts";
 
 const seedsMax = 60;
 
-describe("an ensemble with a planted bug", () => {
+describe("the ensemble simulation", () => {
   for (const { name, options } of plantedBugs) {
-    it(`that ${name} is detected by some seed`, async () => {
+    it(`detects a planted bug that ${name}`, async () => {
       for (let seed = 1; seed <= seedsMax; seed++) {
         const { violations } = await runSeed(seed, options);
         if (violations.length > 0) return;

@@ -1,6 +1,6 @@
 /**
- * Bugs that an ensemble must not have. The test puts each between the quorum and its surroundings,
- * and the seeds must find it. Nothing in src/ knows of them.
+ * Deliberate ensemble bugs, which the simulation must detect. Each wraps an interface that the quorum code uses, so
+ * src/ needs no test hooks.
  */
 import { opCode } from "../../../src/platform/wire/zookeeper/index.ts";
 import type { Database, Epochs } from "../../../src/zookeeper/server/disk/database.ts";

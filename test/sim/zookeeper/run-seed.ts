@@ -133,7 +133,7 @@ async function settle(
 ): Promise<void> {
   const { world } = ensemble;
   makeGood(ensemble);
-  // This is longer than a server may follow a leader that is gone.
+  // Wait until every follower must have noticed a lost leader.
   await world.run({ forMs: 6 * tickMs });
   await world.until(() => ensemble.isHealthy, { what: "all servers serve under one leader", deadlineMs: recoveryMs });
   const { writes } = history.counts;
@@ -142,7 +142,7 @@ async function settle(
     deadlineMs: recoveryMs,
   });
   for (const client of clients) client.active = false;
-  // This is long enough for pending requests, and for the expiry of sessions without a client.
+  // Wait until pending requests have finished, and sessions without a client have expired.
   await world.run({ forMs: 3 * sessionTimeoutMs });
   await world.until(() => ensemble.isHealthy, { what: "all servers serve under one leader", deadlineMs: recoveryMs });
 }

@@ -91,7 +91,7 @@ class Writer {
         else if (kind === 1) await this.#write(path, null, () => this.#client.delete(path));
         else await this.#write(path, value, () => this.#client.setData(path, Buffer.from(value)));
       } catch {
-        // The result is recorded, and the client finds the server again by itself.
+        // `#write` has recorded the unknown outcome, and the client reconnects by itself.
       }
     }
   }
@@ -158,7 +158,7 @@ describe("a standalone server", () => {
       try {
         return await runSeed(seed, "forceSync=no");
       } catch (error) {
-        // A restart that notices the gap refuses to start.
+        // A server that finds a gap in its log refuses to start. That counts as detecting the loss.
         return [getErrorMessage(error)];
       }
     };

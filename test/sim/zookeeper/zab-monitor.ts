@@ -12,7 +12,7 @@ export class ZabMonitor {
   readonly #history: History;
   readonly #committed = new Map<number, string>();
   readonly #leaders = new Map<number, string>();
-  /** Whether a leader began with a snapshot whose transactions were not seen one by one. */
+  /** Whether the monitor has missed some transactions, because a leader started from a snapshot. */
   #incomplete = false;
 
   constructor(history: History) {
@@ -47,7 +47,7 @@ export class ZabMonitor {
     };
   }
 
-  /** Repeats all commits on the small model. Returns null if some of them were not seen. */
+  /** Replays all commits on the reference model. Returns null if the monitor has missed some. */
   replay(): Model | null {
     if (this.#incomplete) return null;
     const model = new Model();
@@ -75,14 +75,18 @@ export class ZabMonitor {
     return newest;
   }
 
-  /** The leader's whole history up to `historyZxid` is now committed, also what was only in its log. */
+  /**
+   * Records a new leader. Its whole history up to `historyZxid` is now committed, including transactions that were only
+   * in its log.
+   */
   #lead(server: string, database: Database, historyZxid: number): void {
     const epoch = database.epochs.current;
     const other = this.#leaders.get(epoch);
     if (other !== undefined) this.#history.recordViolation(`${server} and ${other} both lead epoch ${epoch}`);
     this.#leaders.set(epoch, server);
     const { committed } = database;
-    // A leader that was paused during its election may wake up in an old epoch. It has no followers to commit with.
+    // Compare only with earlier epochs: a leader that was paused during its election may wake up in an outdated epoch.
+    // That is harmless, because it has no followers.
     const before = this.#getCommittedBefore(epoch);
     if (historyZxid < before) {
       const mine = toHex(historyZxid);

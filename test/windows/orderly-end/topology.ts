@@ -1,6 +1,6 @@
 /**
- * Sends one word from one worker to another.
- * It notes its ack, `close()` and `cleanup()` in the file that its argument names.
+ * Sends one word from one worker to another. Records the ack and the calls of `close()` and `cleanup()` in the file
+ * given as its argument.
  */
 import { appendFileSync } from "node:fs";
 import {

@@ -19,7 +19,7 @@ export class TheirDrpcClient {
   readonly #protocol: new (
     transport: TTransport,
   ) => TProtocol;
-  /** The connection looks here for the waiting callbacks. */
+  /** The callbacks of pending calls. Thrift's connection reads this field. */
   readonly _reqs: Record<number, Callback | undefined> = {};
   #sequenceId = 0;
 

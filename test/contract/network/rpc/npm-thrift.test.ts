@@ -21,7 +21,7 @@ const runtime = createRealRuntime({ name: "contract", self: { command: [process.
 const host = "127.0.0.1";
 const texts = ["", "plain", "größe 字 😀 \u0000 end", "x".repeat(25), "long ".repeat(100_000), "字".repeat(100_000)];
 
-describe("Apache Thrift's client for Node on our server", () => {
+describe("Apache Thrift's client for Node, connected to our server", () => {
   async function withTheirClient(work: (client: TheirDrpcClient) => Promise<void>): Promise<void> {
     await using server = await serveThrift({
       runtime,
@@ -79,7 +79,7 @@ describe("Apache Thrift's client for Node on our server", () => {
   });
 });
 
-describe("our client on Apache Thrift's server for Node", () => {
+describe("our client, connected to Apache Thrift's server for Node", () => {
   it("gets responses and exceptions", async () => {
     const server = thrift.createServer(
       TheirDrpcProcessor,

@@ -137,7 +137,7 @@ function defineCongestionContract(play: Play): void {
       sendValue(one.endpoint, 2, 4, sent++);
       if (sent % 10 === 0) one.endpoint.flush();
       assert.ok(sent < 1e6, "congestion comes");
-      // The links first take a few frames before the outbox fills.
+      // Let the link take the first frames, so that the outbox fills only once the link is full.
       if (sent % 200 === 0) await harness.finish(Promise.resolve(), "a turn");
     }
     one.endpoint.flush();

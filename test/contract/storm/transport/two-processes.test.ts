@@ -42,7 +42,7 @@ async function openSender(address: string): Promise<{ endpoint: Endpoint; seen: 
   return { endpoint, seen };
 }
 
-/** Sends ascending numbers as long as the peer takes them, and returns the next one. */
+/** Sends ascending numbers for as long as the peer accepts them, and returns the first unsent number. */
 function sendNumbers(endpoint: Endpoint, from: number, atMost: number): number {
   let next = from;
   while (next < from + atMost && !endpoint.isCongested(2))
@@ -117,7 +117,7 @@ test("a receiver that is killed and started again receives again, in order, and 
   const [, first = ""] = await second.waitForLine(/^first (\d+)$/, timeouts.process);
   await sendAll(endpoint, next, 20_000);
   const total = next + 20_000;
-  // No tuple is missing after the first one that has arrived. The lost ones were on their way to the killed process.
+  // There is no gap after the first tuple that arrives. Only tuples in flight to the killed process were lost.
   assert.deepEqual(await report(second), {
     received: total - Number(first),
     last: total - 1,
@@ -182,7 +182,7 @@ test("foreign traffic on a worker's port is refused and reported, and tuples sti
   const sender = await openSender(endpoint.address);
   sender.endpoint.send(2, createAddressedTuple(1, 1, 0, 0, 0, 0, 0, null, ["for you"]));
   sender.endpoint.flush();
-  // The stranger's message, the foreign greeting and the foreign tuples.
+  // Three frames are refused: the stranger's message, the foreign greeting and the foreign tuples.
   await eventually(
     () => (endpoint.stats().framesRefused === 3 && seen.tuples.length === 1 ? true : undefined),
     timeouts.process,

@@ -57,7 +57,7 @@ test("a stale IPC socket file of a dead process is reused", { skip: posixOnly("s
   const address = `ipc://${directory.join("socket")}`;
   const server = createServer().listen(directory.join("other"));
   await new Promise((resolve) => server.once("listening", resolve));
-  // The second name outlives the listener, as a socket's file outlives a killed process.
+  // Create a stale socket file, as a killed process leaves it: the hard link remains after the listener closes.
   await link(directory.join("other"), directory.join("socket"));
   await new Promise((resolve) => server.close(resolve));
   const pull = await runtime.links.pull(address, () => undefined);

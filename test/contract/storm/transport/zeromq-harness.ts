@@ -1,11 +1,11 @@
-/** Runs the contract in the real world: with ZeroMQ between endpoints of one process, over tcp or ipc. */
+/** A harness that runs the transport contract on real ZeroMQ sockets, over tcp or ipc, within one process. */
 import { join } from "../../../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { createFrameTransport, createZeromqLinks } from "../../../../src/storm/transport/index.ts";
 import { createTemporaryDirectory, eventually, findFreePorts, timeouts, withDeadline } from "../../../kit/index.ts";
 import { getMarks, type TransportHarness, type WorkerOptions } from "./harness.ts";
 
-/** There are three workers, each with a first and another address. */
+/** Each of the three workers has a primary and an alternative address. */
 const addressCount = 6;
 
 const runtime = createRealRuntime({ name: "transport-contract", self: { command: [] }, links: createZeromqLinks() });

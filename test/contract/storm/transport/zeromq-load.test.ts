@@ -1,4 +1,6 @@
-/** Checks that ZeroMQ's native code is loaded only when a link is made, and that a missing one gives a clear error. */
+/**
+ * Checks that ZeroMQ's native addon is loaded only when a link is opened, and that a missing addon gives a clear error.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startProcess, timeouts } from "../../../kit/index.ts";

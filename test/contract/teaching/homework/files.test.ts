@@ -81,7 +81,7 @@ describe("a folder of submissions", () => {
     });
   });
 
-  it("applies a file to the starter in the same way, whether alone, in a zip or in a folder", async () => {
+  it("adds the starter's other files to a student's file, whether it is alone, in a zip or in a folder", async () => {
     const found = await read({
       "alone.ts": "",
       "named.zip": zip(toTree({ "topology.ts": "" })),
@@ -109,7 +109,7 @@ describe("a folder of submissions", () => {
     assert.deepEqual(found, Object.fromEntries(students.map((student) => [student, "spout.ts topology.ts"])));
   });
 
-  it("does not choose between two versions", async () => {
+  it("reports a submission that contains two versions of the topology", async () => {
     for (const other of ["final/topology.ts", "topology (2).ts"])
       assert.match(
         (await read({ "anna/topology.ts": "", [`anna/${other}`]: "createTopology" })).anna ?? "",

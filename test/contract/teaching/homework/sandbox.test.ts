@@ -1,4 +1,4 @@
-/** Runs Node in the sandbox and under the limits, in place of storm-lab. */
+/** Tests the grading sandbox and its resource limits. The tests run plain Node in it instead of storm-lab. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
@@ -24,7 +24,7 @@ const idle = "setInterval(() => {}, 1000)";
 
 describe("a run with resource limits", () => {
   it("stops an endless loop", async (t) => {
-    // The loop's real share of the processor depends on the other tests.
+    // Mock the CPU time, because the loop's real share of the processor depends on the other tests.
     t.mock.method(runtime.processes, "getCpuMs", () => runtime.clock.monotonicMs());
     assert.equal((await runNode("for (;;);", { timeoutSecs: 0.3 })).exceeded, "time");
   });
@@ -110,7 +110,7 @@ describe("a submission", () => {
     assert.deepEqual(listAllowed(await tryAccess(true)), ["readInput", "writeOwn"]);
   });
 
-  it("reads the class archives of the solution's run, but cannot change or add one", { skip }, async () => {
+  it("can read the JVM class archives from the solution's run, but cannot change or add any", { skip }, async () => {
     await using teacher = await createTemporaryDirectory();
     for (const name of ["run/submission", "run/input"]) await mkdir(teacher.join(name), { recursive: true });
     const options = { command: ["/bin/bash"], labHome: teacher.path, takesJava: true, secretFolders: [] };
@@ -124,7 +124,7 @@ describe("a submission", () => {
     assert.deepEqual(await run("untrusted", "cat *"), ["teacher"]);
   });
 
-  it("is denied only the teacher's environment variables without the sandbox, as docs/class.md says", async () => {
+  it("without a sandbox can access everything but the teacher's environment, as docs/class.md says", async () => {
     const access = await tryAccess(false);
     assert.deepEqual(
       Object.keys(access).filter((name) => !access[name]),

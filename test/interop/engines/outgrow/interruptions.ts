@@ -20,8 +20,9 @@ function hasSavepoint({ localHome }: SshHosts, name: string): boolean {
 }
 
 /**
- * Returns whether nimbus' log has a line that matches `pattern` for a topology that was submitted after `sinceMs`. The
- * pattern's group is the time in the topology's id. A command would be too slow to see the short states of a restore.
+ * Returns whether nimbus's log matches `pattern` for a topology submitted after `sinceMs`. The pattern's group captures
+ * the time in the topology's id. The log is read directly, because a command would be too slow to catch the brief
+ * phases of a restore.
  */
 function isLogged({ hosts }: SshHosts, pattern: string, sinceMs: number): boolean {
   const log = readFileSync(join(hosts[0]?.disk ?? "", hostsHome, "clusters/three/node1/logs/nimbus.log"), "utf8");

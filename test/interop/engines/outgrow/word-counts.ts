@@ -53,8 +53,8 @@ export class WordCounts {
   }
 
   /**
-   * Returns the arguments of each `submit`.
-   * Each SQLite file gets its own host, so that no topology restarts to follow its file.
+   * Returns the arguments of each `submit`. Each topology with a SQLite file is pinned to its own host, so that it need
+   * not restart to move to its file.
    */
   listSubmits(jar: string): string[][] {
     const submit = ["submit", "-c", "topology.message.timeout.secs=30"];
@@ -81,8 +81,8 @@ export class WordCounts {
   }
 
   /**
-   * Works like `countDuring`, but `work` kills workers. They may replay what they have read since their start,
-   * in the period before.
+   * Like `countDuring`, but `work` kills workers. Duplicates are therefore allowed in this period and in the previous
+   * one, whose lines may be replayed too.
    */
   async countDuringFault(period: string, work: () => Promise<unknown>): Promise<void> {
     this.#replayed.add(this.#period).add(period);

@@ -35,7 +35,7 @@ describe("Storm's Netty server with an allow list", { skip: interopSkipped }, ()
     );
   });
 
-  it("does the same with IPv6, and ignores zone ids", async () => {
+  it("applies the same rules to IPv6, and ignores zone ids", async () => {
     await server.writeList({ hosts: [], allow: [{ from: "fd00::/64" }] });
     await assertAccepts(["fd00::2", "fd00::3"], ["fd00:0:0:1::2"]);
     await server.writeList({ hosts: ["fd00::3%eth7"], allow: [{ from: "0.0.0.0/0" }] });
@@ -53,13 +53,13 @@ describe("Storm's Netty server with an allow list", { skip: interopSkipped }, ()
     }
   });
 
-  it("accepts the first connection of a name, and follows that name to a new address", async () => {
+  it("accepts a listed host name at its first connection, and follows that name to a new address", async () => {
     await server.writeNames("198.18.0.2 node2\n198.18.0.3 laptop\n198.18.0.4 _gateway\n");
     await server.writeList({ hosts: ["gone", "node2"], allow: [{ from: "laptop" }, { from: "_gateway" }] });
     await assertAccepts(["198.18.0.2", "198.18.0.3"], ["198.18.0.4", "198.18.0.5"]);
     await server.writeNames("198.18.0.5 node2\n");
     const isAccepted = async () => (await server.listAccepted(["198.18.0.5"])).length > 0 || undefined;
-    // The next lookup comes within 5 s. Java would answer it from its cache for 30 s by default.
+    // The name is resolved again within 5 s. Java's default DNS cache would keep the old address for 30 s.
     await eventually(isAccepted, timeouts.reaction, "the new address to be accepted");
     await assertAccepts([], ["198.18.0.2"]);
   });

@@ -1,6 +1,6 @@
 /**
- * Storm's own Netty server with our extension, in a network namespace in which a client can have any
- * address of the test ranges.
+ * Runs Storm's Netty server with our allow list extension. It has its own network namespace, so that a test can connect
+ * from any address.
  */
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -24,7 +24,10 @@ const logging = `<configuration>
   <loggers><root level="warn"><appender-ref ref="OUT"/></root></loggers>
 </configuration>`;
 
-/** At first there is no allow.json, and no name resolves. `hasVariable`: STORM_LAB_ALLOW_LIST names that file. */
+/**
+ * Starts the server, at first with no allow.json and no resolvable names. If `hasVariable` is false,
+ * STORM_LAB_ALLOW_LIST is not set.
+ */
 export async function startGuardedServer({ hasVariable = true } = {}) {
   await using resources = new AsyncDisposableStack();
   const folder = resources.use(await createTemporaryDirectory());
@@ -54,7 +57,9 @@ export async function startGuardedServer({ hasVariable = true } = {}) {
     writeList: (list: unknown) => replace("allow.json", typeof list === "string" ? list : JSON.stringify(list)),
     /** `text` has the form of /etc/hosts. */
     writeNames: (text: string) => replace("hosts", text),
-    /** Connects from each of these addresses of one family in turn, and returns those that the server has greeted. */
+    /**
+     * Connects from each source address in turn, and returns those that the server accepts. Do not mix IPv4 and IPv6.
+     */
     listAccepted: async (sources: readonly string[], port: number = ports[0]): Promise<string[]> => {
       const host = sources[0]?.includes(":") ? serverAddress.v6 : serverAddress.v4;
       const knock = [process.execPath, join(import.meta.dirname, "knock.ts"), host, `${port}`, ...sources];

@@ -86,7 +86,7 @@ it("a run of one second shows its log, its debug lines and its counts", { skip: 
   assert.doesNotMatch(local.stderr, /__ack|\[WARN\]/);
 });
 
-it("a run without a tuple fails with the first warning", { skip: interopSkipped }, async () => {
+it("a run that emits no tuple fails, and shows the first warning of its log", { skip: interopSkipped }, async () => {
   await using folder = await createTemporaryDirectory();
   await using local = await shortRun(folder, "--conf", "words=0");
   await local.assertExit(exitCodes.refused, timeouts.largeCluster);

@@ -1,4 +1,4 @@
-/** Tests that what `results` draws equals the answers of plain queries, on real servers. */
+/** Checks on real servers that the charts of `results` match the results of direct queries. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
@@ -140,7 +140,7 @@ describe("a chart of MySQL", { skip: interopSkipped }, () => {
       await fc.assert(property, { ...runs, examples: [[largest, "BIGINT", 2500]] });
     }));
 
-  it("is drawn only for a clear shape, and survives a broken view", () =>
+  it("is drawn only if the table's columns are unambiguous, and tolerates a broken SQL view", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
       await using scope = new Scope(runtime);
       const { endpoint, openReader } = await startServer(runtime, scope, "mysql", directory);
@@ -261,7 +261,7 @@ describe("a chart of Redis or of a state", { skip: interopSkipped }, () => {
       }
     }));
 
-  it("has no total of unrelated keys and no password, writes nothing, and needs no MEMORY command", () =>
+  it("sums no unrelated keys, shows no password, writes nothing, and works without the MEMORY command", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
       await using scope = new Scope(runtime);
       const { url, openReader } = await startServer(runtime, scope, "redis", directory, [

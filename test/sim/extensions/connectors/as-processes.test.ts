@@ -1,4 +1,4 @@
-/** Runs storm-lab's sources and sinks as processes, like Apache Storm, and kills some of them. */
+/** Runs storm-lab's sources and sinks as subprocesses, as Apache Storm runs them, and kills some of them. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FileSpout, ShellBolt, ShellSpout, SqliteInsertBolt, TopologyBuilder } from "../../../../src/index.ts";

@@ -21,7 +21,10 @@ import { createRecords, createSpout, Topic } from "../../../unit/extensions/conn
 /** Fewer polls make the simulation cheaper. */
 const rarePolls = { "topology.sleep.spout.wait.strategy.time.ms": 200 };
 
-/** A backlog in two partitions, and a table that takes `rate` rows a second, and `rowsMax` in one statement. */
+/**
+ * A Kafka backlog in two partitions, and a table that accepts `rate` rows per second and at most `rowsMax` per
+ * statement.
+ */
 class Pipeline {
   readonly cluster = new VirtualCluster();
   readonly written: string[] = [];
@@ -76,7 +79,10 @@ class Pipeline {
   }
 }
 
-/** The rate is from 1 to 256 rows a second, and the backlog takes up to six timeouts. */
+/**
+ * Generates random cases: a rate of 1 to 256 rows per second, and a backlog that takes up to 180 s (six message
+ * timeouts) to write.
+ */
 function* drawCases(name: string) {
   for (const seed of generateSeeds({ smoke: 5 })) {
     const random = new SeededRandom(seed, name);
@@ -85,12 +91,12 @@ function* drawCases(name: string) {
   }
 }
 
-describe("each record of a backlog is written once", () => {
-  it("by a bolt that starts late, and writes one row at a time", async () => {
+describe("writing a backlog", () => {
+  it("a bolt that starts late and writes one row at a time writes each record once", async () => {
     for (const { what, random, rate, backlog } of drawCases("rows")) {
       const pipeline = new Pipeline(backlog, rate);
       const tasks = 1 + random.below(2);
-      // Each task needs its first ack within 20 s, and may wait behind the 8 first rows of the other.
+      // Limit the delay: each spout task needs its first ack within 20 s, even behind the other task's first 8 rows.
       const delayMs = random.below(Math.floor(19_500 - 9000 / rate));
       const started = pause(pipeline.cluster.runtime.timers, delayMs);
       await pipeline.startBolt((tuple, out) => started.then(() => pipeline.insertAndAck([tuple], out)), tasks);
@@ -98,7 +104,7 @@ describe("each record of a backlog is written once", () => {
     }
   });
 
-  it("by a bolt that writes all accumulated rows at once, and fails them if there are too many", async () => {
+  it("a bolt that writes its queued rows together, and fails oversized batches, writes each record once", async () => {
     for (const { what, random, rate, backlog } of drawCases("bulk")) {
       const pipeline = new Pipeline(backlog, rate, 2 ** (2 + random.below(10)));
       const waiting: Tuple[] = [];
@@ -120,7 +126,7 @@ describe("each record of a backlog is written once", () => {
     ["none", 4],
     ["opaque", 500],
   ] as const)
-    it(`by a state with the guarantee ${guarantee} that takes at least ${rowsMin} rows`, async () => {
+    it(`a state (${guarantee}) that accepts at least ${rowsMin} rows writes each record once`, async () => {
       for (const { what, random, rate, backlog } of drawCases(guarantee)) {
         const pipeline = new Pipeline(backlog, rate * 100 ** random.below(2), rowsMin * 2 ** random.below(4));
         await pipeline.startTrident(guarantee);
@@ -128,17 +134,17 @@ describe("each record of a backlog is written once", () => {
       }
     });
 
-  it("by a bolt that waits for 1,000 rows", async () => {
+  it("a bolt that waits for 1,000 rows writes each record once", async () => {
     const pipeline = new Pipeline(5000, 2000);
     const held: Tuple[] = [];
     await pipeline.startBolt((tuple, out) =>
       held.push(tuple) < 1000 ? undefined : pipeline.insertAndAck(held.splice(0), out),
     );
-    // For the first 20 s, this bolt looks like one that starts late.
+    // Allow extra time, because for the first 20 s the spout cannot tell this bolt from one that starts late.
     await pipeline.assertWrittenOnce("all rows", 30_000);
   });
 
-  it("by a bolt that waits for 1,000 rows, even if it loses them once", async () => {
+  it("a bolt that waits for 1,000 rows and loses one batch writes each record once", async () => {
     const pipeline = new Pipeline(5000, 2000);
     const held: Tuple[] = [];
     let writes = 0;
@@ -151,14 +157,14 @@ describe("each record of a backlog is written once", () => {
   });
 
   for (const seconds of [1, 5, 10, 20])
-    it(`by a bolt that writes every ${seconds} s`, async () => {
+    it(`a bolt that flushes every ${seconds} s writes each record once`, async () => {
       const pipeline = new Pipeline(3000, 100_000);
       const held: Tuple[] = [];
       await pipeline.startBolt((tuple, out) => {
         if (held.push(tuple) === 1)
           pipeline.cluster.runtime.timers.after(seconds * 1000, () => void pipeline.insertAndAck(held.splice(0), out));
       });
-      // One smaller round distinguishes this bolt from a slow one.
+      // Allow extra time, because the spout sends one smaller round to tell this bolt from a slow one.
       await pipeline.assertWrittenOnce("all rows", 45_000 + seconds * 1000);
     });
 });

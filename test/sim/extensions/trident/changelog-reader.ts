@@ -7,7 +7,7 @@ import { MemoryStore, type StateStore } from "../../../../src/storm/stateful/ind
 const attemptsMax = 50;
 
 /**
- * Returns the counts by word, with those of the last batch. It opens a copy as one task. Throws SL-TRIDENT-PARTITIONS
+ * Returns the count of each word, including the last batch, from a copy of the changelogs. Throws SL-TRIDENT-PARTITIONS
  * if a task has counted a word that belongs to another task.
  */
 export async function readChangelogCounts(database: StateStore, name: string): Promise<Map<string, number>> {

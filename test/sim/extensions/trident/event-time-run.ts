@@ -1,4 +1,4 @@
-/** Runs a query in event time, while workers and the database die at any of their calls. */
+/** Runs an event-time query while workers and the database are killed at random points. */
 import {
   type Aggregator,
   ChangelogMapStateFactory,
@@ -31,7 +31,7 @@ export interface RunOptions {
   isOver(attempts: readonly Attempt[]): boolean;
 }
 
-/** Returns the rows of each attempt that has reached the end of the topology. */
+/** Runs the query, and returns the rows of each batch attempt that reached the end of the topology. */
 export async function runWithKills({ seed, random, query, conf, addEvents, isOver }: RunOptions) {
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   const startDatabase = () => world.start({ host: "db", program: redisServer }).pid;

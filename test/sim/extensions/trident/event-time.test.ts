@@ -1,6 +1,6 @@
 /**
- * Checks that the same batches give the same windows, sessions and pairs, while workers and the database die
- * at any of their calls.
+ * Checks that the same batches give the same windows, sessions and join results, while workers and the database are
+ * killed at random points.
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";

@@ -1,5 +1,6 @@
 /**
- * Checks that each word of a topic counts once, whatever dies. Some spouts repeat a batch exactly, and others do not.
+ * Checks that Trident counts each word of a topic exactly once, whichever process dies, with both transactional and
+ * opaque spouts.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -56,7 +57,7 @@ const plantedBugs: Readonly<Record<string, { readonly isOpaque: boolean; readonl
   },
 };
 
-/** Plants a bug: at the start of a commit, the state forgets the last commit or the values before it. */
+/** Plants a bug: when a commit begins, the state forgets the previous commit, or the values from before that commit. */
 function plantAmnesia(what: "last" | "before"): () => void {
   const { beginCommit } = KeyedMapState.prototype;
   KeyedMapState.prototype.beginCommit = async function (this: KeyedMapState<unknown>, txid) {

@@ -1,7 +1,7 @@
 /**
- * Checks that if each partition is in order, no tuple is late, and the rows are those of a plain loop. The cases
- * randomize filters, densities, backlogs, sizes of batches, numbers of tasks and kills. The idle timeout is far shorter
- * than a backlog.
+ * Checks that no tuple is late if each partition is in time order, and that the results match a simple sequential
+ * computation. The cases randomize filters, event rates, backlogs, batch sizes, task counts and kills. The idle timeout
+ * is far shorter than the time needed to read a backlog.
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";

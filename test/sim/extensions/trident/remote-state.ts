@@ -1,5 +1,6 @@
 /**
- * Trident's stored state behind a network. A process that dies during a call does not learn whether the call was done.
+ * Simulates network access to Trident's transactional state. A process that dies during a call cannot know whether the
+ * call took effect.
  */
 import { pause, type Runtime, type SeededRandom } from "../../../../src/runtime/index.ts";
 import { MemoryTransactionalState, type TransactionalState } from "../../../../src/storm/topology/index.ts";

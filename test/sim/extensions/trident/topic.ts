@@ -91,7 +91,7 @@ export class TransactionalTopicSpout extends TopicSpout implements IPartitionedT
   }
 }
 
-/** A spout whose repeated batches may have another size. */
+/** A spout whose batches may change size when they are replayed. */
 export class OpaqueTopicSpout extends TopicSpout implements IOpaquePartitionedTridentSpout<Range> {
   readonly componentKind = "opaque-partitioned-trident-spout";
 

@@ -1,6 +1,6 @@
 /**
- * Lists every decoder of `src/platform/wire` with valid messages.
- * They come from Storm's and ZooKeeper's own programs if a test has saved some, else from storm-lab's encoders.
+ * Lists every decoder of `src/platform/wire`, with valid sample messages. The samples are recordings from Storm and
+ * ZooKeeper where available, and otherwise come from storm-lab's encoders.
  */
 import { readFileSync } from "node:fs";
 import { EventParser, HttpRequestReader, HttpResponseReader } from "../../../../src/platform/wire/http/index.ts";

@@ -1,7 +1,4 @@
-/**
- * Tests the doctor with a wrong clock and a slow disk, which a real machine of a test cannot have.
- * The servers are storm-lab's own.
- */
+/** Tests the doctor with a wrong clock and a slow disk, which tests can produce only in simulation. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Finding } from "../../../../provision/doctor/index.ts";
@@ -24,7 +21,7 @@ function listCodes(findings: readonly Finding[]): string[] {
 }
 
 describe("the doctor in a simulated world", () => {
-  it("finds the one machine whose clock is wrong, from any other and from itself", async () => {
+  it("finds the machine whose clock is wrong, whether it runs on that machine or on another", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     const { servers } = new SimulatedZooKeeper(world);
     const hosts = ["node1", "node2", "node3"].map((host) => world.start({ host }).runtime);

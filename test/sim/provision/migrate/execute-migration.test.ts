@@ -1,6 +1,6 @@
 /**
- * Migrates a simulated cluster with a real nimbus, ZooKeeper and supervisors.
- * The operations that would start Apache Storm start the same daemons again, on the state that the migration has left.
+ * Migrates a simulated cluster that runs the real nimbus, ZooKeeper and supervisor code. Where the migration would
+ * start Apache Storm, the test restarts these same daemons instead.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -20,7 +20,7 @@ import { spout } from "../../../kit/scripted-components.ts";
 import { createCallbacks, createContext } from "./fixtures.ts";
 
 const archive = new Uint8Array(await zipFiles(new Map([["resources/words.txt", Buffer.from("a b a")]])));
-// The first call loads a module, which virtual time does not wait for.
+// Call this once in advance, because it lazily imports a module, and virtual time does not wait for imports.
 await readArchive(archive);
 
 function createOperations(cluster: SimulatedCluster, runtime: Runtime): ClusterOperations {
@@ -152,7 +152,7 @@ describe("a migration", () => {
     await assertRestored();
   });
 
-  it("stays pending until the user's own file names the new engine", async () => {
+  it("stays pending until the user's cluster.yaml names the new engine", async () => {
     const { finish, migration, before, assertRestored } = await setUp();
     const { fs } = migration.context.runtime;
     const file = { path: "/own/cluster.yaml", text: "engine: storm-lab\n" };

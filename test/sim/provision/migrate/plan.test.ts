@@ -9,10 +9,10 @@ import { createCallbacks, createContext } from "./fixtures.ts";
 
 const clusterFile = "/labs/clusters/classroom/cluster.yaml";
 const text = "zookeeper: { servers: 1 }\n";
-// The first call loads the schema, which virtual time does not wait for.
+// Call this once in advance, because it lazily imports the schema, and virtual time does not wait for imports.
 await parseClusterFile(text, null);
 
-/** Also asserts that no file has changed, and that the lock is gone. */
+/** Runs the migration, and asserts that no file has changed and that the lock is released. */
 async function migrateNothing(options: MigrateOptions) {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const context = createContext(world);
@@ -30,12 +30,12 @@ async function migrateNothing(options: MigrateOptions) {
   return world.finish(run(), { what: "migrate ends" });
 }
 
-describe("migrateCluster changes nothing", () => {
-  it("when the cluster already has the engine", async () => {
+describe("migrateCluster", () => {
+  it("changes nothing when the cluster already has the engine", async () => {
     assert.deepEqual(await migrateNothing({ engine: "storm-lab", yes: true }), { outcome: "unchanged" });
   });
 
-  it("in a dry run, which returns the steps", async () => {
+  it("changes nothing in a dry run, and returns the steps", async () => {
     const result = await migrateNothing({ engine: "apache-storm", zookeeper: "storm-lab", dryRun: true });
     assert.ok(result.outcome === "planned");
     const steps = result.plan.steps.map(({ en }) => en).join("\n");
@@ -45,7 +45,7 @@ describe("migrateCluster changes nothing", () => {
     );
   });
 
-  it("when the user refuses the plan", async () => {
+  it("changes nothing when the user refuses the plan", async () => {
     await assert.rejects(migrateNothing({ engine: "apache-storm" }), /refused/);
   });
 });

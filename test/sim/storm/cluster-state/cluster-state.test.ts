@@ -1,6 +1,6 @@
 /**
- * Tests where data is stored, by Storm's layout.
- * It also tests ephemeral nodes when sessions expire or processes are killed, and followers without their watches.
+ * Tests that the cluster state is stored in Storm's layout. Also tests ephemeral znodes when sessions expire or
+ * processes are killed, and watchers that lose their watches.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

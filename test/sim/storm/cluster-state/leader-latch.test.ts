@@ -1,6 +1,6 @@
 /**
- * Tests the leader latch on simulated servers, with candidates that die, are cut off and come back,
- * and the writes that a fence permits.
+ * Tests the leader latch on simulated servers, with candidates that die, are cut off and come back. Also checks that
+ * fencing rejects a former leader's writes.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

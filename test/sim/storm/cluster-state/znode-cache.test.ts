@@ -1,4 +1,4 @@
-/** Tests that watched reads come from memory, and that they are never older than what their client knows. */
+/** Checks that watched reads are served from memory, and never return older data than the client has already seen. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

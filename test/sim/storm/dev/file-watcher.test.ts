@@ -1,4 +1,4 @@
-/** Tests which changes of files start a new run, in virtual time. */
+/** Tests which file changes make `dev` start a new run, in virtual time. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../../src/runtime/index.ts";
@@ -48,7 +48,7 @@ describe("FileWatcher", () => {
     assert.deepEqual(await watch([500, () => watcher.add("/b.ts")]), []);
   });
 
-  it("reports a new file in the list", async () => {
+  it("reports a file that is added to the watched list", async () => {
     const listed = ["/a.ts"];
     const { write, watch } = await setUp(listed);
     assert.deepEqual(await watch([100, () => write("/c.ts").then(() => listed.push("/c.ts"))]), ["/c.ts"]);

@@ -1,7 +1,7 @@
 /**
- * Kills clients, topologies and servers, and starts servers again. Each call must end once and in time,
- * with its own result or with a failure that has a cause. No call is given to a topology after its end,
- * and no call fails because a spout was killed. The seeds must also find servers with a planted bug.
+ * Kills DRPC clients, topologies and servers, and restarts the servers. Each call must complete once and in time, with
+ * its own result or with a failure that a fault explains. A completed call must not be handed to a topology, and a
+ * killed spout must not fail a call. The simulation must also detect planted bugs.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,4 +1,6 @@
-/** One server, clients that call it, and topologies that answer. A seed decides the faults. */
+/**
+ * Simulates one DRPC server, its clients, and the topologies that answer their calls. The seed determines the faults.
+ */
 
 import { connectThrift, type ThriftClient } from "../../../../src/network/rpc/index.ts";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
@@ -15,7 +17,7 @@ import { createServerProgram, requestTimeoutMs, type ServerKind } from "./server
 export interface Sight {
   readonly answered: number;
   readonly failed: number;
-  /** Calls that were given to another spout after one was lost. */
+  /** The number of calls that were handed to another spout after their first spout died. */
   readonly again: number;
   /** Calls that ended because their client died. */
   readonly withdrawn: number;
@@ -33,7 +35,7 @@ const callsAtOnce = 6;
 const faultCount = 10;
 /** An allowance for server processing and network delay. A call is late if it exceeds its timeout by more. */
 const slackMs = 1000;
-/** A call may be in flight while its client dies. */
+/** How long after its client's death a call may still reach a spout, because it was already in flight. */
 const handOutSlackMs = 500;
 /** Arguments that a topology fails, and arguments that it never answers. */
 const failing = "fails";
@@ -78,7 +80,7 @@ export async function runSeed(seed: number, kind: ServerKind): Promise<Sight> {
     watch.waiting.delete(name);
     clients[index] = startClient();
   };
-  // In half of the seeds the server has no faults. Then no call may fail because of its death.
+  // With even seeds, the server can be killed too. With odd seeds it is not, so no call may fail for that reason.
   const choices = seed % 2 === 0 ? 3 : 2;
   for (let fault = 0; fault < faultCount; fault++) {
     await world.run({ forMs: 300 + random.below(900) });

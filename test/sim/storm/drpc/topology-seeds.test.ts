@@ -1,6 +1,6 @@
 /**
- * Kills parts of a DRPC topology. Each call must end once and in time, with its own answer or with a failure that has
- * a cause. Afterwards every call is answered. The seeds must also find a topology with a planted bug.
+ * Kills parts of a DRPC topology. Each call must complete once and in time, with its own result or with a failure that
+ * a fault explains. After the faults, every call must succeed. The simulation must also detect planted bugs.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

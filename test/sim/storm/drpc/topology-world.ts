@@ -152,7 +152,7 @@ export async function runTopologySeed(seed: number, { kills = true } = {}): Prom
   });
   await world.finish(Promise.all(calling), { what: "every call ends", deadlineMs: callingMs + 2 * callMsMax });
   await world.until(() => coordinator.allStarted, { what: "the workers are back", deadlineMs: 60_000 });
-  // All lost calls have ended by then, and everything answers again.
+  // Wait until every call that a fault affected has ended. New calls must then succeed.
   await world.until(() => world.nowMs > run.troubledMs + callMsMax, { what: "time passes", deadlineMs: callMsMax * 2 });
   const after = clients.map((client) => run.call(client, false));
   await world.finish(Promise.all(after), { what: "calls after the last kill end", deadlineMs: 2 * callMsMax });

@@ -1,6 +1,6 @@
 /**
- * Tests storm-lab's DRPC topology over the network, with storm-lab's server, which pushes calls,
- * and with one that knows only Storm's calls.
+ * Tests storm-lab's DRPC topology over the network, against two servers: storm-lab's, which pushes calls, and one that
+ * supports only Storm's polling API.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -61,7 +61,7 @@ function createFixture(kind: "ours" | "stock", seed = 1) {
 }
 
 for (const kind of ["ours", "stock"] as const) {
-  describe(`a DRPC topology served by ${kind === "ours" ? "our server" : "one that knows Storm's calls alone"}`, () => {
+  describe(`a DRPC topology served by ${kind === "ours" ? "our server" : "a server with only Storm's API"}`, () => {
     it("answers the calls of several servers", async () => {
       const { topology, createClient, all, fetchCount } = createFixture(kind);
       topology(() => buildUniqueWords().createRemoteTopology());
@@ -112,7 +112,7 @@ describe("calls that were pushed to a worker that is killed", () => {
     assert.deepEqual(await all([client.execute("exclamation", "before")]), ["before!"]);
     world.pause(silent.pid);
     const calls = Array.from({ length: 50 }, (_, each) => client.execute("exclamation", `w${each}`));
-    // The calls are in the paused worker by then.
+    // Start the second worker only after the calls have been pushed to the paused one.
     world.at(world.nowMs + 1000, () => void topology(() => buildExclamation().createRemoteTopology(), "second"));
     world.at(world.nowMs + 3000, () => world.kill(silent.pid));
     assert.deepEqual(

@@ -35,7 +35,7 @@ interface Life {
   started: boolean;
 }
 
-/** Low water marks, so that back pressure occurs constantly. */
+/** Small buffer limits, so that back pressure occurs constantly. */
 const marks: WaterMarks = { highMarkBytes: 16 * 1024, lowMarkBytes: 4 * 1024 };
 const firstPort = 6700;
 const portsOfWorker = 1000;
@@ -79,7 +79,7 @@ export class Coordinator {
     return this.allStarted && this.#lives.every(({ worker }) => worker.progress.quiet);
   }
 
-  /** The names of the running spouts, in the form of the word count. */
+  /** The names of the running spout tasks, in the format of `Emission.life`. */
   get livingSpouts(): Set<string> {
     const spouts = this.plan.components.get("spout")?.tasks ?? [];
     return new Set(

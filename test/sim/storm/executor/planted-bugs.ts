@@ -1,4 +1,4 @@
-/** Bugs that a worker must not have. The test puts each into the running code, and the seeds must find it. */
+/** Deliberate worker bugs. The test plants each one in the running code, and the simulation must detect it. */
 
 import { AckBatcher } from "../../../../src/storm/executor/ack-batcher.ts";
 import { Acker } from "../../../../src/storm/executor/acker.ts";

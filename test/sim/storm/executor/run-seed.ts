@@ -25,7 +25,7 @@ export interface SeedResult {
 const sentenceCount = 120;
 /** Faults begin and end within this time. */
 const faultyMs = 3000;
-/** Every round of replays takes up to two message timeouts. If many rounds are needed, something was forgotten. */
+/** Allows 20 rounds of replays, of up to two message timeouts each. A run that needs more has lost a tuple. */
 const recoveryMs = messageTimeoutSecs * 2 * 1000 * 20;
 
 export async function runSeed(seed: number, options: SeedOptions = {}): Promise<SeedResult> {
@@ -66,7 +66,7 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
   };
 }
 
-/** Kills a worker in every seed, at one of its own calls. The other faults are random. */
+/** Schedules random faults. Every seed includes killing a worker at one of its Runtime calls. */
 function scheduleFaults(world: SimulatedWorld, coordinator: Coordinator, workers: number, random: SeededRandom): void {
   const kills = 1 + random.below(3);
   for (let kill = 0; kill < kills; kill++) {

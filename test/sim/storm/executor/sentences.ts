@@ -1,6 +1,6 @@
 /**
- * The source of the spouts, and the record of the bolts' work. It is in the test, outside of every simulated process,
- * like a message broker and a database. A dead process cannot write into it.
+ * The spouts' input, and a record of the bolts' work. Both live outside the simulated processes, like a message broker
+ * and a database, so they survive kills. A dead process cannot write to them.
  */
 import type { Random } from "../../../../src/runtime/index.ts";
 
@@ -9,20 +9,17 @@ export interface Emission {
   readonly number: number;
   readonly sentence: number;
   readonly words: readonly string[];
-  /**
-   * The positions of the words that the counter has executed.
-   * The next field holds those that have come through the join.
-   */
+  /** The positions of the words that the counter has executed. `joined` has those that have passed the join. */
   readonly counted: Set<number>;
   readonly joined: Set<number>;
   /** Identifies the emitting spout task and its incarnation. */
   readonly life: string;
-  /** The virtual time at which the first bolt failed a word of it. */
+  /** The virtual time at which a bolt first failed one of the sentence's words. */
   failedMs: number | null;
   end: "ack" | "fail" | null;
 }
 
-/** A bolt's fail reaches the spout without a message timeout, unless a worker or a connection fails. */
+/** The time within which a bolt's fail must reach the spout, unless a worker or a connection fails. */
 const failMsMax = 1000;
 
 const vocabulary = [
@@ -120,7 +117,7 @@ export class Sentences {
   }
 
   /**
-   * Checks in the end that no running spout has forgotten a sentence, and that a replay explains every surplus count.
+   * The final check: each emit of a live spout was acked or failed, and every excess count is explained by a replay.
    */
   close(livingLives: ReadonlySet<string>): void {
     for (const { number, life, end } of this.emissions) {

@@ -23,7 +23,7 @@ describe("a word count whose workers are killed", () => {
       deaths += result.deaths;
       replays += result.replays;
     }
-    // A single seed may have no fault that matters.
+    // Check that the faults had an effect, but only over many seeds, because in a single seed they may have none.
     if (runs >= smoke.smoke)
       assert.ok(deaths > runs / 2 && replays > runs, `the faults were felt: ${deaths} deaths, ${replays} replays`);
   });

@@ -1,6 +1,6 @@
 /**
- * A tracked word count for one simulated worker process. It turns sentences into words and words into counts.
- * It also joins words in pairs that are anchored to both.
+ * A tracked word count for one simulated worker process. It splits sentences into words and counts them. It also joins
+ * words into pairs, each anchored to both of its words.
  */
 import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
 import {

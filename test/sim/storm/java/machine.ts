@@ -1,4 +1,7 @@
-/** A simulated machine with Java 17, Apache Storm 2.8.3 and a jar. The test gives `java` as a function. */
+/**
+ * A simulated machine with Java 17, Apache Storm 2.8.3 and a jar. Each test supplies a function that acts as the `java`
+ * program.
+ */
 
 import { supportJars } from "../../../../src/java/toolchain.ts";
 import { dirname } from "../../../../src/platform/base/paths.ts";
@@ -17,7 +20,10 @@ export const launcherSource = `${sources}/stormlab/launcher/Launcher.java`;
 /** An abstract class `A` without members. */
 const emptyClass = Buffer.from(`cafebabe0000003400030100014107000104210002${"00".repeat(10)}`, "hex");
 
-/** Writes the text of the launcher's source as its class, and an empty class for the stand-in of LocalCluster. */
+/**
+ * A fake javac. It copies the launcher's source to its class file, and writes an empty class for our LocalCluster
+ * replacement.
+ */
 export const copyingJavac: Java = async ({ fs }, args) => {
   const folder = args[args.indexOf("-d") + 1];
   await fs.makeDirectory(`${folder}/stormlab/launcher`);
@@ -33,7 +39,10 @@ export interface Machine {
   readonly runtime: Runtime;
   /** The arguments of each `java` that was started, except the compiler. */
   readonly started: readonly (readonly string[])[];
-  /** Lists only new files, because the Java sources are in the temporary directory too if the checkout is. */
+  /**
+   * Lists the files added to the temporary directory. Older files are ignored, because the checkout itself may be
+   * there.
+   */
   listNewTemporaryFiles(): Promise<string[]>;
 }
 
@@ -89,7 +98,9 @@ export const failingJava: Java = async ({ log }) => {
   return 1;
 };
 
-/** A simulated program prints through its log. This takes the time, the level and the name off each line. */
+/**
+ * Strips the time, level and name from each output line, because a simulated program can print only through its log.
+ */
 function withPlainOutput(runtime: Runtime): Runtime {
   const { processes } = runtime;
   const spawn: typeof processes.spawn = async (options) => {

@@ -122,7 +122,7 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
     assert.equal(world.processes.filter(({ name }) => name === "-cp").length, 0);
   });
 
-  it("kills a topology that it replaces only when the program submits, and never one that the filter refuses", async () => {
+  it("kills the topology to replace only when the program submits, and only if the filter accepts it", async () => {
     const seen: unknown[] = [];
     const { submit, topologies, events } = await setUp(async (own, args) => {
       const yaml = (await readTextIfExists(own.fs, readProperty(args, "storm.conf.file"))) ?? "";

@@ -111,7 +111,7 @@ describe("a bolt that is a process", () => {
     assert.equal(splitting.words.get("cow"), many.length);
   });
 
-  it("may be silent for 30 s at classroom pace, and the error says how to give it more time", async () => {
+  it("may be silent for 30 s with the classroom timeouts, and the error says how to give it more time", async () => {
     const { fixture } = new Splitting(1, () => ["hangs", 1], classroomTimeouts);
     await fixture.begin(here);
     const life = await fixture.start(1, 6700);

@@ -99,7 +99,7 @@ describe("a blob", () => {
     ]);
   });
 
-  it("of a topology cannot be deleted while the topology exists", async () => {
+  it("cannot be deleted while its topology exists", async () => {
     const fixture = await startWithLeader(3);
     await fixture.submit("wc", buildWordCountThrift());
     const [id = ""] = await fixture.finish(fixture.state.listTopologyIds());
@@ -109,7 +109,7 @@ describe("a blob", () => {
     );
   });
 
-  it("listing returns all keys, 100 per response", async () => {
+  it("is listed with all other keys, 100 per response", async () => {
     const fixture = await startWithLeader(4);
     await fixture.call(async (calls) => {
       const keys = Array.from({ length: 230 }, (_, index) => `key-${String(index).padStart(3, "0")}`);
@@ -196,7 +196,7 @@ describe("a second nimbus", () => {
     const first = fixture.nimbuses.get("n1");
     await fixture.submit("wc", buildWordCountThrift());
     first?.kill();
-    // Storm's default interval. A nimbus that has all blobs must not wait this long.
+    // Use Storm's long default interval, to check that nimbus leads as soon as it has all blobs.
     const second = fixture.startNimbus("n2", { "nimbus.code.sync.freq.secs": 120 });
     await fixture.world.run({ forMs: 30_000 });
     assert.equal(second.leads, false);

@@ -1,4 +1,4 @@
-/** Tests the rules of single calls: what they refuse, what they store, and what they leave behind. */
+/** Tests individual nimbus calls: what they refuse, what they store, and what they leave behind. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { KeyNotFoundException, type LogLevel } from "../../../../src/platform/wire/thrift/index.ts";
@@ -72,7 +72,7 @@ describe("a submit", () => {
     assert.deepEqual([await fixture.finish(fixture.state.listBlobKeys()), await listFiles("blobs")], [[], []]);
   });
 
-  it("waits for a second copy as long as the topology allows, and its blobs are not cleaned up meanwhile", async () => {
+  it("waits for replication up to the topology's time limit, and its blobs are not cleaned up meanwhile", async () => {
     const { fixture, submit, listHosts, countLogs } = await setUp({ "nimbus.topology.blobstore.deletion.delay.ms": 1 });
     const startMs = fixture.world.nowMs;
     const id = await submit("wc", { "topology.min.replication.count": 2, "topology.max.replication.wait.time.sec": 4 });
@@ -80,7 +80,7 @@ describe("a submit", () => {
     assert.deepEqual([await listHosts(id), countLogs(/replication count of 2 not achieved/)], [["s1"], 1]);
   });
 
-  it("waits without a limit if that time is -1", async () => {
+  it("waits for replication indefinitely if the time limit is -1", async () => {
     const { fixture, call, submit } = await setUp();
     fixture.world.at(fixture.world.nowMs + 2000, () => fixture.startNimbus("n2"));
     const id = await submit("wc", {
@@ -118,7 +118,7 @@ describe("a submit", () => {
     assert.deepEqual(await runOnce(stateful), [generation, components, null]);
     fixture.world.setClockSkew("n1", -60_000);
     assert.deepEqual(await runOnce({ [stateKeys.fresh]: true }), [generation + 1, [], null]);
-    // A Trident state in a database persists, so the position of a FileSpout in its stream must stay.
+    // A Trident state in a database survives a fresh submit, so its FileSpout's position must survive too.
     await fixture.finish(znodes.set(getFileOffsetsPath("wc"), "7"));
     assert.equal((await runOnce({ [stateKeys.kind]: "database", [stateKeys.fresh]: true })).at(-1), "7");
   });
@@ -276,8 +276,8 @@ describe("scheduling", () => {
   });
 });
 
-describe("a change of a topology", () => {
-  it("by a rebalance sets resources, and keeps its status, its id and its tasks", async () => {
+describe("changing a topology", () => {
+  it("a rebalance sets its resources, and keeps its status, its id and its tasks", async () => {
     const { call, submit, run } = await setUp();
     const id = await submit("wc", { "topology.acker.executors": 0, "topology.version": "v2" });
     await call((calls) => calls.deactivate({ name: "wc" }));
@@ -302,7 +302,7 @@ describe("a change of a topology", () => {
     assert.equal(JSON.parse(await call((calls) => calls.getTopologyConf({ id })))["storm.id"], id);
   });
 
-  it("by a kill removes its code after the deletion delay, and stays in the history", async () => {
+  it("a kill removes its code after the deletion delay, and leaves it in the history", async () => {
     const { call, submit, kill, run, listFiles, countLogs } = await setUp({
       "nimbus.topology.blobstore.deletion.delay.ms": 3000,
     });
@@ -331,7 +331,7 @@ describe("a change of a topology", () => {
     assert.deepEqual((await call((calls) => calls.getTopologyHistory({}))).topo_ids, ids);
   });
 
-  it("by setting log levels keeps the other loggers, and expires only a level that has a timeout", async () => {
+  it("setting log levels keeps the other loggers, and only a level with a timeout expires", async () => {
     const { fixture, call, submit } = await setUp();
     const name = await submit("wc");
     const set = (logger: string, level: LogLevel) =>
@@ -376,7 +376,7 @@ describe("a query", () => {
     }
   });
 
-  it("adds up the losses of each component and kind, and shows them on the pages", async () => {
+  it("sums the dropped tuples by component and kind, and includes them in the page data", async () => {
     const { fixture, call, submit } = await setUp();
     const id = await submit("wc");
     const store = (key: string, count: number, component = "count") =>

@@ -1,7 +1,7 @@
 /**
- * Kills nimbuses at any of their calls, pauses them, cuts them off and starts them again, while clients submit,
- * rebalance and kill topologies. In the end, everything that a client was told must be true, and no forbidden
- * state may ever appear.
+ * Kills nimbuses at random Runtime calls, pauses them, partitions them and restarts them, while clients submit,
+ * rebalance and kill topologies. The final state must match every response that a client received, and no invariant may
+ * ever be violated.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

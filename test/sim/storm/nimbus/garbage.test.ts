@@ -49,9 +49,9 @@ async function startWithTopology(seed: number) {
   return { fixture, nimbus, id, raw: openZooKeeper(fixture.client, { servers: fixture.zk.servers }) };
 }
 
-describe("a znode with undecodable data", () => {
+describe("nimbus with undecodable znodes", () => {
   for (const [index, { path, isMended, isNameOnly }] of cases.entries()) {
-    it(`at ${path} does not stop nimbus from scheduling and responding`, async () => {
+    it(`keeps scheduling and responding with garbage at ${path}`, async () => {
       const { fixture, nimbus, id, raw } = await startWithTopology(100 + index);
       const at = `/storm/${path.replace("ID", id)}`;
       const parents = at.split("/").slice(2, -1);
@@ -67,7 +67,7 @@ describe("a znode with undecodable data", () => {
         unreadable.map((node) => node.path),
         isNameOnly ? [] : [at],
       );
-      // A new leader reads everything.
+      // Restart nimbus, because a new leader reads every znode.
       nimbus.kill();
       nimbus.start();
       await fixture.until(() => nimbus.leads, "nimbus leads again");
@@ -100,7 +100,7 @@ describe("a znode with undecodable data", () => {
     });
   }
 
-  it("in place of a topology's StormBase leaves its assignment unchanged and its slots reserved", async () => {
+  it("keeps a topology's assignment and slots if its StormBase is garbage", async () => {
     const { fixture, id, raw } = await startWithTopology(99);
     const before = await fixture.finish(fixture.state.getAssignment(id));
     await fixture.finish(raw.setData(`/storm/storms/${id}`, Buffer.from("hello")));
@@ -113,7 +113,7 @@ describe("a znode with undecodable data", () => {
     assert.ok(others.length > 0 && others.every(([, { node, port }]) => !slots.has(`${node}:${[...port]}`)));
   });
 
-  it("below a topology's znodes is removed with the topology", async () => {
+  it("removes unknown znodes below a topology together with the topology", async () => {
     const { fixture, id, raw } = await startWithTopology(98);
     for (const name of ["storms", "assignments"]) await fixture.finish(raw.create(`/storm/${name}/${id}/mine`));
     await fixture.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 1 } }));

@@ -11,7 +11,7 @@ import { NimbusFixture } from "./nimbus-fixture.ts";
 const port = 7010;
 const conf = { "storm-lab.nimbus.metrics.port": port };
 const input = { componentId: "split", streamId: "default" };
-/** Half of everything happened in the last ten minutes. */
+/** Builds statistics by time window: `half` for the last ten minutes, and `all` for the longer windows. */
 const perWindow = <T>(all: T, half: T) =>
   new Map([
     ["600", half],

@@ -23,7 +23,7 @@ const sessionTimeoutMs = 2000;
 
 type NimbusCalls = ThriftClient<typeof Nimbus.methods>["calls"];
 
-/** The conf with the classroom's pace. */
+/** The conf with the short classroom timeouts. */
 export const paceConf = {
   "storm.zookeeper.session.timeout": sessionTimeoutMs,
   "storm.zookeeper.connection.timeout": 3000,

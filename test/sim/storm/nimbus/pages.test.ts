@@ -64,7 +64,7 @@ async function startWithTopology(seed: number) {
   return { fixture, id };
 }
 
-/** Makes the same topology with the reports of two workers, one of which has long ended, and with an error. */
+/** Starts a topology that has one error, and statistics from two workers, one of which exited long ago. */
 async function startWithStats(seed: number) {
   const { fixture, id } = await startWithTopology(seed);
   // Tasks: __acker 1, count 2 and 3, sentences 4, split 5 and 6.

@@ -1,5 +1,6 @@
 /**
- * Stops each daemon after 0, 1, 2, … of its steps, each time in a new world with the same seed. Nothing may stay open.
+ * Stops each daemon after 0, 1, 2, … scheduler steps, each time in a new simulation with the same seed. No resource may
+ * stay open.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -28,7 +29,7 @@ interface Case {
     conf: StormConf;
     signal: AbortSignal;
   }) => Promise<{ stop(): Promise<void> }>;
-  /** The last run continues for `earlyRunMs` after the daemon has logged this. */
+  /** The log line that ends the daemon's startup. Stops are tested until `earlyRunMs` after it. */
   readonly lastLine: RegExp;
 }
 
@@ -190,7 +191,7 @@ const cases: Readonly<Record<string, Case>> = {
   },
 };
 
-describe("a stop at every step", () => {
+describe("stopping a daemon at each step of its startup", () => {
   for (const [name, daemon] of Object.entries(cases))
     it(`leaves no resource of ${name} open`, async (test) => {
       const { steps, leaks } = await stopAtEveryStep(daemon);

@@ -1,4 +1,7 @@
-/** Kills workers and the database under states with a changelog. Even a few keys of a batch travel in chunks here. */
+/**
+ * Tests states that are stored in a changelog, while workers and the database are killed. The test lowers Trident's
+ * chunk limits, so that even small batches are sent in chunks.
+ */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Changelog } from "../../../../src/storm/stateful/index.ts";
@@ -7,10 +10,13 @@ import { lowerChunkLimits, runSeed } from "../../extensions/trident/run-seed.ts"
 import { planKills, runCounted } from "./run-counted.ts";
 
 const smoke = 10;
-/** About four seeds in a hundred find the planted bug. Which ones changes with each further call of the database. */
+/**
+ * The maximum number of seeds for finding the planted bug. About 4% of seeds find it, and which ones do changes
+ * whenever a database call is added.
+ */
 const bugSeedsMax = 150;
 
-describe("Trident with chunks counts each tuple once", () => {
+describe("Trident's exactly-once counting with chunks", () => {
   let restoreLimits = () => {};
   before(() => {
     restoreLimits = lowerChunkLimits();
@@ -18,9 +24,9 @@ describe("Trident with chunks counts each tuple once", () => {
   after(() => restoreLimits());
 
   for (const [name, options] of [
-    ["of an opaque spout, in a changelog", { isOpaque: true, isChangelog: true }],
-    ["of a transactional spout, in a changelog", { isOpaque: false, isChangelog: true }],
-    ["of a transactional spout, in rows", { isOpaque: false }],
+    ["holds for an opaque spout, with the state in a changelog", { isOpaque: true, isChangelog: true }],
+    ["holds for a transactional spout, with the state in a changelog", { isOpaque: false, isChangelog: true }],
+    ["holds for a transactional spout, with the state in rows", { isOpaque: false }],
   ] as const)
     it(name, async (context) => {
       let deaths = 0;
@@ -33,7 +39,7 @@ describe("Trident with chunks counts each tuple once", () => {
       assert.ok(deaths > 0);
     });
 
-  it("but not if a loaded log treats its last batch as final", async (context) => {
+  it("breaks with a planted bug: a loaded changelog treats its last batch as final", async (context) => {
     const { load } = Changelog.prototype;
     context.after(() => Object.assign(Changelog.prototype, { load }));
     Changelog.prototype.load = async function (this: Changelog<unknown>, open) {

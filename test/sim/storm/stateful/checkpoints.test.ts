@@ -83,7 +83,7 @@ describe("states whose workers are killed", () => {
     it(`fail the simulation's checks when their bolts ${name}`, async (t) => {
       t.after(plant());
       const found: number[] = [];
-      // The bug of retained windows is rarely visible: in one of the first 120 seeds.
+      // Try many seeds, because the bug that retains windows shows in only one of the first 120.
       for (let seed = 1; seed <= 300 && found.length === 0; seed++)
         if ((await runCounted(seed, planKills(seed))).violations.length > 0) found.push(seed);
       assert.notDeepEqual(found, []);

@@ -1,6 +1,6 @@
 /**
- * Numbered items that stateful bolts count, one of them by windows, for one simulated worker process.
- * The emitted and acked items are recorded outside of every process. The database holds what the bolts have committed.
+ * A topology for one simulated worker, in which three stateful bolts count numbered items. One of the bolts is
+ * windowed. Emits and acks are recorded outside the simulated processes, and committed counts are in the database.
  */
 
 import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
@@ -34,7 +34,7 @@ export const countedConf: Conf = {
   "topology.state.provider.config": database,
 };
 
-/** How often each bolt counts an item that comes once. The last bolt has two windows for each item. */
+/** How often each bolt counts an item that is emitted once. In the third bolt, each item falls into two windows. */
 export const timesByBolt = { first: 1, second: 1, third: 2 } as const;
 
 export class Items {

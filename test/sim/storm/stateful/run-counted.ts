@@ -113,7 +113,7 @@ class Observer {
     this.#counts = now;
   }
 
-  /** Checks an item's count. The acked emit must have counted once, and each other emit may have. */
+  /** Checks an item's count: its acked emit must be counted, and each of its other emits may be. */
   check(item: number, emits: number): void {
     for (const [component, times] of Object.entries(timesByBolt)) {
       const count = this.#counts.get(`${component} ${item}`) ?? 0;

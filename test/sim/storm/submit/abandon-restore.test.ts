@@ -32,7 +32,7 @@ async function abandon(status: string, { isReady = true, loads = false } = {}) {
   return isAbandoned;
 }
 
-describe("the restore of a command that has died", () => {
+describe("a restore whose command has died", () => {
   it("is abandoned if the topology is inactive, or was activated before its positions were written", async () => {
     assert.equal(await abandon("INACTIVE"), true);
     assert.equal(await abandon("ACTIVE", { isReady: false }), true);

@@ -1,6 +1,6 @@
 /**
- * Tasks write the identities of their states, and later submits compare them.
- * The databases are simulated, and nimbus runs nothing.
+ * Checks that tasks record the identity of their state, and that later submits verify it. The databases are simulated,
+ * and no worker runs.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -137,7 +137,7 @@ describe("the state of a stateful bolt", () => {
     assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
   });
 
-  it("and its source position are each refused without the other, unless the submit is fresh", async () => {
+  it("is refused if either the state or its source's position is missing, unless the submit is fresh", async () => {
     const down = await startWith(bolt, inSqlite);
     down.transactional = new MemoryTransactionalState();
     await down.assertRefused(bolt, inSqlite, /does not know how far/);
@@ -155,7 +155,7 @@ describe("the state of a stateful bolt", () => {
     await cluster.assertRefused(bolt, inRedis("redis://old/0"), /kept it in redis:\/\/new/);
   });
 
-  it("is resumed after tasks have died between their two writes", async (t) => {
+  it("is resumed after a task dies between writing its identity to the database and to ZooKeeper", async (t) => {
     for (const cluster of [new Cluster(), await startWith(bolt, inSqlite)]) {
       const database = cluster.getDatabase("sqlite:$STORM_LAB_HOME/state/words.db");
       const write = database.write.bind(database);
@@ -174,7 +174,7 @@ describe("the state of a stateful bolt", () => {
     }
   });
 
-  it("counts as lost if it was in memory or has a new id, because its source keeps its position", async () => {
+  it("is reported as lost if it was in memory or its bolt is renamed, because its source resumes", async () => {
     assert.equal((await (await startWith(bolt)).decide(bolt)).outcome, "submit, empty count");
     const renamed = await (await startWith(bolt, inSqlite)).decide(rename(bolt, "count", "sum"), inSqlite);
     assert.equal(renamed.outcome, "submit, empty sum, dropped count");

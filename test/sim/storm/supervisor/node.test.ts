@@ -228,7 +228,7 @@ describe("a standby worker", () => {
 });
 
 describe("a Java worker", () => {
-  it("works in a folder with Storm's links, and has seven more seconds to shut down", needsLinks, async () => {
+  it("runs in a folder with Storm's symlinks, and gets seven extra seconds to shut down", needsLinks, async () => {
     const node = await startNode(javaNode);
     const { worker, home } = await node.waitForWorker();
     assert.deepEqual([worker.cwd, worker.env.PATH], [home, `${home}/tmp/bin`]);
@@ -253,7 +253,7 @@ describe("a Java worker", () => {
     }
   });
 
-  it("is reported as alive while it starts again, until the start timeout", async () => {
+  it("is reported as alive while it restarts, until the start timeout", async () => {
     const node = await startNode(javaNode);
     const { worker } = await node.waitForWorker();
     node.world.registerProgram("java", runForever);
@@ -335,7 +335,7 @@ describe("a supervisor", () => {
     assert.deepEqual([node.fixture.listWorkers(), await node.list(tmp)], [[], []]);
   });
 
-  it("replaces an adopted worker within a round after its death", async () => {
+  it("promptly replaces a dead worker that it adopted after its own restart", async () => {
     const node = await startNode();
     const { worker } = await node.waitForWorker();
     node.restart();
@@ -435,7 +435,7 @@ describe("a node's health", () => {
 
 describe("a node's Java", () => {
   for (const before of [null, 8])
-    it(`is reported within a minute of its installation, after ${before ?? "none"}`, async () => {
+    it(`is reported within a minute of its installation, previous version: ${before ?? "none"}`, async () => {
       let version = before;
       const node = await startNode({ options: { java: { ...java, readVersion: async () => version } } });
       for (const installed of [before, 17]) {

@@ -1,4 +1,4 @@
-/** One supervisor with one topology, and what a user of its machine can see. */
+/** A fixture with one supervisor and one topology, and helpers that inspect its files, processes and logs. */
 import { mock } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
 import { listFolderIfExists, readTextIfExists } from "../../../../src/runtime/index.ts";
@@ -40,7 +40,7 @@ export async function startNode(options: NodeOptions = {}) {
       await finish(fs.makeDirectory(path.slice(0, path.lastIndexOf("/"))));
       await finish(fs.writeFile(path, Buffer.from(text)));
     },
-    /** Returns what the supervisor's first process has started. */
+    /** Returns the processes that the supervisor has spawned before its first restart. */
     listSpawns: () => spawn.mock.calls.map((call) => call.arguments[0]),
     countLogs: (pattern: RegExp) => fixture.logs.filter((line) => pattern.test(line)).length,
     listErrors: async (component = "__system") =>

@@ -1,5 +1,6 @@
 /**
- * Checks that a supervisor keeps its slots equal to the assignment, whatever dies, hangs or is unreachable meanwhile.
+ * Checks that a supervisor keeps its workers in line with the assignment, whichever process dies, hangs or is
+ * unreachable.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -210,7 +211,7 @@ describe("a supervisor", () => {
     await fixture.finish(fixture.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await waitUntilRunning(fixture, wc);
     const [worker] = fixture.listWorkers();
-    // Tries many moments between two heartbeats.
+    // Repeat, so that the clock jumps at many different points between two heartbeats.
     for (let times = 1; times <= 30; times++) {
       fixture.world.setClockSkew("s1", times % 10 === 0 ? 0 : times * 60_000);
       await fixture.world.run({ forMs: 370 });
@@ -308,10 +309,10 @@ async function runSeed(seed: number): Promise<void> {
   for (const { process } of fixture.listWorkers()) fixture.world.resume(process.pid);
   for (const host of hosts) {
     fixture.startSupervisor(host);
-    // From now on the supervisor is no longer killed.
+    // Cancel any kill that is still scheduled.
     fixture.world.killAtOperation(fixture.getSupervisor(host).pid, Number.MAX_SAFE_INTEGER);
   }
-  // A change may have been lost with a dead ensemble, so the last assignment is written again.
+  // Write the final assignments again, because a write may have been lost while ZooKeeper was down.
   for (const id of ["a-1-1", "b-2-1", "c-3-1"]) {
     const slots = desired.get(id);
     await fixture.finish(
@@ -360,7 +361,7 @@ async function injectFaults(
   }
 }
 
-/** Gives a topology other slots that no other topology has. */
+/** Moves a topology to random slots that no other topology uses. */
 async function reassign(
   fixture: SupervisorFixture,
   random: SeededRandom,
@@ -377,6 +378,5 @@ async function reassign(
     .filter(() => random.below(3) === 0)
     .map((slot, index) => ({ ...slot, executors: [[index + 1, index + 1 + random.below(2)]] as const }));
   if (slots.length > 0) desired.set(id, slots);
-  // When a slot changes its topology, nimbus writes the other assignments first. Here each is written as a whole.
   await fixture.finish(slots.length > 0 ? fixture.assign(id, slots) : fixture.unassign(id), `assigning ${id}`, 300_000);
 }

@@ -7,7 +7,7 @@ import { StandbyWorkers } from "../../../../src/storm/supervisor/standby-workers
 const port = 6700;
 const artifacts = "/logs/workers-artifacts/a-2/6700";
 
-/** The slot's worker has run for five seconds, and has its standby. */
+/** Sets up a slot whose worker has run for five seconds, and that has a standby worker. */
 async function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
   const started: number[] = [];
@@ -31,7 +31,7 @@ async function setUp() {
 }
 
 describe("a standby worker", () => {
-  it("is taken once, with its output files, and then outlives the supervisor's stop", async () => {
+  it("can be taken only once, brings its output files, and then survives the supervisor's stop", async () => {
     const { world, finish, standbys, pid, isAlive, list, take } = await setUp();
     assert.equal((await take())?.child.pid, pid);
     assert.deepEqual((await list(artifacts)).sort(), ["worker.log.err", "worker.log.out"]);

@@ -47,7 +47,7 @@ export class SupervisorFixture {
   /** The conf of every topology. */
   topologyConf: Readonly<Record<string, unknown>> = {};
   topology = buildWordCountThrift();
-  /** The texts of blobs by key. Any other blob holds its key. */
+  /** The contents of blobs by key. A blob that is not listed contains its own key. */
   readonly blobs = new Map<string, string>();
   /** Whether downloads do not match their checksums. */
   damagesDownloads = false;
@@ -105,7 +105,7 @@ export class SupervisorFixture {
       .filter((worker): worker is ReturnType<SupervisorFixture["listWorkers"]>[number] => worker.port !== undefined);
   }
 
-  /** Registers supervisors with nimbus even though they are not currently running. */
+  /** Records the ids of the running supervisors, so that `assign` can use them later while they are down. */
   async rememberSupervisors(): Promise<void> {
     for (const [id, { hostname }] of await this.state.getSupervisorInfos()) this.#ids.set(hostname, id);
   }

@@ -1,4 +1,4 @@
-/** Tests how a supervisor deals with one worker: its files, its silence, its reports, and `kill_workers`. */
+/** Tests how a supervisor handles one worker: its files, missing heartbeats, its reports, and `kill_workers`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { hangFile, savingFile } from "../../../../src/storm/cluster-state/index.ts";

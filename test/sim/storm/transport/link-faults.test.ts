@@ -17,7 +17,10 @@ import { generateSeeds } from "../../../kit/index.ts";
 
 const smoke = { smoke: 20 };
 const marks: WaterMarks = { highMarkBytes: 128 * 1024, lowMarkBytes: 32 * 1024 };
-/** A burst of 20 tuples with some 50 bytes each. One execute may still emit this after the congestion was reported. */
+/**
+ * How much may still be sent after congestion is reported: one burst of 20 tuples, of about 50 bytes each, plus a
+ * margin.
+ */
 const overshootBytes = 2_000;
 
 class Worker implements TransportHandlers {
@@ -209,8 +212,7 @@ describe("transport under faults", () => {
     flood.stop();
     await world.until(() => two.got.get(1)?.at(-1) === flood.sent - 1, { what: "the last tuple" });
     assertAscending(two.got.get(1)!, "across the break");
-    // The link holds back no status messages. So every frame that was sent was either received or lost,
-    // or it was a lost greeting.
+    // Every sent frame must be counted as received or lost. Only a lost greeting is not counted.
     const sent = one.open!.stats();
     const received = two.open!.stats();
     assert.equal(two.lostFrames, received.framesLost);

@@ -1,6 +1,6 @@
 /**
- * Lets a writer and a reader of a ring race. Before and after every atomic operation of one side,
- * the seed may give the other side a turn. Bugs that are planted in a copy of the source must be found.
+ * Races the writer and the reader of a ring buffer. Before and after each atomic operation of one side, the seed may
+ * switch to the other. The test must also detect bugs planted in a copy of the source.
  */
 
 import assert from "node:assert/strict";
@@ -17,7 +17,7 @@ const frameCount = 12;
 const capacityBytes = 64;
 const operations = ["load", "store", "exchange", "add"] as const;
 
-/** Two threads. Each has the calls that are due, and none can interrupt itself. */
+/** Simulates two threads, each with a queue of pending calls. A thread can be interrupted only by the other one. */
 class Race {
   readonly due: (() => void)[][] = [[], []];
   readonly #random: SeededRandom;

@@ -12,7 +12,7 @@ import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { bolt } from "../../../kit/scripted-components.ts";
 import { topologyId, WorkerFixture } from "./worker-fixture.ts";
 
-/** The time for one count. The work of a test takes a second and a half. */
+/** The time that the bolt takes for each tuple. All tuples of a test take a second and a half. */
 const countMs = 10;
 
 /** Tasks: __acker 1, count 2 and 3, say 4. */

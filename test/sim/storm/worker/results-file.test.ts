@@ -31,7 +31,7 @@ describe("the file of a worker's results", () => {
     assert.deepEqual(warnings, []);
   });
 
-  it("gets expensive values less often, new counters on every write, and all entries only at shutdown", async () => {
+  it("gets new counters on every write, slow-to-read values less often, and all entries only at shutdown", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { runtime } = world.start({ host: "node1" });
     const progress = { quiet: false, sent: 0, received: 0 };

@@ -1,4 +1,4 @@
-/** Tests a cluster's worker whose executors run on several threads, each a task of the scheduler. */
+/** Tests a cluster's worker whose executors run on several simulated threads. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause, SeededRandom } from "../../../../src/runtime/index.ts";
@@ -303,7 +303,7 @@ describe("with automatic thread placement", () => {
     });
   }
 
-  it("three cores do the work of one in less than half the time", async () => {
+  it("three cores finish in less than half the time that one core takes", async () => {
     const tookMs: number[] = [];
     for (const cores of [1, 3]) {
       const working = new Working({ workMs: 1, items: 900, conf: { "topology.max.spout.pending": 100 } });

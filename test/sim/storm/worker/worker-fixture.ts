@@ -14,7 +14,7 @@ import { ExecutorThread } from "../../../../src/storm/worker/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { buildTopologyFiles, type ExecutorPlacement, ScriptedNimbus } from "../../../kit/scripted-nimbus.ts";
 
-/** The classroom's pace, and a short ZooKeeper session, so that tests need not wait long for its end. */
+/** The short classroom timeouts, and a short ZooKeeper session, so that sessions expire quickly. */
 const classroom: Conf = {
   "storm.zookeeper.servers": ["zk1"],
   "storm.zookeeper.session.timeout": 4000,
@@ -75,7 +75,7 @@ export class WorkerFixture {
     await this.nimbus.assign(topologyId, placed);
   }
 
-  /** Starts a worker like a supervisor, with its folders, its files and its process. */
+  /** Starts a worker as a supervisor would: creates its folders and files, and starts its process. */
   async start(node: 1 | 2 | 3, port: number): Promise<LiveWorker> {
     const host = `node${node}`;
     const workerId = `worker-${++this.#lives}`;

@@ -62,7 +62,7 @@ describe("a shared computer", () => {
         assert.equal((await room.openClass("a")).store.rows[0]?.receipts.length, 1);
       }));
 
-  it("sets aside changes that the returning student has not made", () =>
+  it("does not hand in changes that the returning student says are not theirs", () =>
     afterLesson(async (_room, pc) => {
       const path = `${await pc.findFolder()}/src/A.java`;
       await pc.leave();
@@ -72,7 +72,7 @@ describe("a shared computer", () => {
       assert.equal(Buffer.from(await pc.fs.readFile(path)).toString(), "foreign");
     }));
 
-  it("gives work from before joining only to the student who claims it, and an untouched starter replaces nothing", () =>
+  it("gives work done before joining only to the student who claims it, without overwriting their answers", () =>
     afterLesson(async (room) => {
       const pc = room.desk("wiped");
       await pc.start();
@@ -97,7 +97,7 @@ describe("a shared computer", () => {
       assert.deepEqual(await (await joinAt(room, "other")).read(), expected);
     }));
 
-  it("moves work to the right student number after the teacher has undone a wrong claim", () =>
+  it("moves work to the right student number after the teacher has removed a join under a wrong one", () =>
     afterLesson(async (room) => {
       const pc = await joinAt(room, "second");
       const { store } = await room.openClass();

@@ -34,7 +34,9 @@ export function listDone({ labs }: Progress): string[] {
 
 export class Room {
   readonly world: SimulatedWorld;
-  /** A simulated host keeps its name, so a new port stands for the teacher's new address. */
+  /**
+   * The teacher's address. Tests change the port to imitate a new address, because a simulated host cannot be renamed.
+   */
   address = { host: "teacher", port: 7800 };
   server: SimulatedProcess | null = null;
   readonly #clock: Runtime;

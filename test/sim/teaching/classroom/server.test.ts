@@ -197,11 +197,11 @@ describe("a class during a lesson", () => {
 });
 
 describe("the records of a class", () => {
-  it("give grade the last version before a deadline, and drop the mark of an undone claim", () =>
+  it("give `grade` the last version before a deadline, and drop the mark of a removed student", () =>
     withStudent(async (room, pc, member) => {
       const first = (await member.sync()).receipts[0] ?? assert.fail();
       await pc.write({ "src/A.java": "late" });
-      // The table still counts the finished step.
+      // After this reset, the results table must still count the finished step.
       await (await pc.openProgress()).add({ lab: "sums", event: "lab-reset" });
       await pc.sync();
       const { runtime, store } = await room.openClass();
@@ -233,7 +233,7 @@ describe("the records of a class", () => {
       assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
     }));
 
-  it("count hints and shown solutions after a reset, as they count steps", () =>
+  it("still count steps, hints and shown solutions after a lab is reset", () =>
     withStudent(async (room, pc) => {
       const file = await pc.openProgress();
       await file.add({ lab: "sums", event: "hinted", step: "one", hint: 3 });

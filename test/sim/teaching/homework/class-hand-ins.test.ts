@@ -1,4 +1,4 @@
-/** Which of a student's files are graded, and which mark the class keeps. */
+/** Tests which of a student's files are graded, and which mark the class keeps. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -22,7 +22,7 @@ function withAnswer(body: (room: Room, pc: Desk) => Promise<void>): Promise<void
   });
 }
 
-describe("a folder that a join has updated", () => {
+describe("a student's folder that `class join` has updated", () => {
   it("is graded without its outdated files", () =>
     withAnswer(async (room, pc) => {
       const other = room.desk("other");
@@ -37,8 +37,8 @@ describe("a folder that a join has updated", () => {
     }));
 });
 
-describe("a mark for files from a folder", () => {
-  it("stays when the class is graded again, until the class's copy gets a mark", () =>
+describe("a mark for a submission that was graded from a folder", () => {
+  it("is kept when the class is regraded, until a submission to the class server gets a mark", () =>
     withAnswer(async (room) => {
       const { runtime, store } = await room.openClass();
       const save = async (points: number | null, isFromFolder = false) => {

@@ -47,7 +47,7 @@ describe("a cluster under faults", () => {
     context.diagnostic(`${runs} seeds, clusters of 3 to ${largest} nodes; faults: ${kinds.join(", ")}`);
     context.diagnostic(`${killed} topologies killed, ${writes} writes under ${leaders} leaderships`);
     context.diagnostic(`right again at most ${(worstMs / 1000).toFixed(1)} s after the last fault`);
-    // A single seed may have no fault that matters.
+    // Check that the faults had an effect, but only over many seeds, because in a single seed they may have none.
     if (runs < smokeSeeds) return;
     assert.equal(faults.size, 5, "every kind of fault befell somebody");
     assert.ok(killed >= runs && leaders > 1.2 * runs, `${killed} kills and ${leaders} leaderships prove little`);

@@ -1,4 +1,4 @@
-/** Bugs that a cluster must not have. The test puts each into the running code, and the seeds must find it. */
+/** Deliberate cluster bugs. The test plants each one in the running code, and the simulation must detect it. */
 
 import type { Assignment } from "../../../../src/platform/wire/thrift/index.ts";
 import { ClusterState } from "../../../../src/storm/cluster-state/index.ts";
@@ -67,7 +67,7 @@ function withoutCleaning(
   };
 }
 
-/** Remembers only the first topology of each name. */
+/** Plants a bug: a topology whose name was used before is accepted, but not stored. */
 function plantForgetting(): () => void {
   let seen = new Set<string>();
   return replace(
@@ -78,7 +78,7 @@ function plantForgetting(): () => void {
         const writes = inner.call(this, leadership);
         const { createStorm } = writes;
         const createOrForget: typeof createStorm = (id, base) => {
-          // Each cluster counts its ids from 1.
+          // Topology number 1 means that a new simulated cluster has started.
           if (/-1-\d+$/.test(id)) seen = new Set();
           if (seen.has(base.name)) return Promise.resolve(true);
           seen.add(base.name);
@@ -100,7 +100,7 @@ function assignSlotTwice(inner: Method<BlacklistScheduler, "schedule">): Method<
   };
 }
 
-/** A nimbus that does not lead never forgets an assignment that it has read. */
+/** Plants a bug: a nimbus that is not the leader never forgets an assignment that it has read. */
 function plantOldAssignments(): () => void {
   const nimbuses = new WeakSet<ClusterState>();
   const remembered = new WeakMap<ClusterState, Map<string, Assignment>>();

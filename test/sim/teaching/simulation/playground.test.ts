@@ -86,7 +86,7 @@ describe("the playground's simulation", () => {
     assert.deepEqual(findHost(await run.action("heal zk1"), "zk1")?.cutFrom, ["zk2"]);
   });
 
-  it("shows each task of a word count, and a killed worker's words are gone", async () => {
+  it("shows each task of a word count, and drops the counts of a killed worker", async () => {
     const run = await openPlayground({});
     await run.action("submit");
     const listComponents = ({ topologies }: ClusterSnapshot) => topologies[0]?.components ?? [];

@@ -1,4 +1,4 @@
-/** Chooses the cluster that belongs to a seed. */
+/** Derives a cluster's configuration from a seed. */
 import { faultKinds, type SimulationReport, simulate } from "../../../../src/teaching/simulation/index.ts";
 
 /** Returns three to a thousand nodes. Most clusters are small, because then more happens to each node. */

@@ -1,6 +1,4 @@
-/**
- * Tests worlds that a person steps through. The results come from the daemons themselves, whatever the person chooses.
- */
+/** Tests the simulations that a user steps through. They run the real daemon code, whichever steps the user chooses. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
