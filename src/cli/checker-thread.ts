@@ -26,7 +26,7 @@ const url = import.meta.resolve(pathToFileURL(path).href);
 const findErrorLines = (thrown: unknown) => findErrorLocations(thrown, url).map(({ line }) => line);
 const checkRun = new Trial(part, basename(path), findErrorLines, () => renewTime());
 const { runtime, renewTime } = guardThread({
-  // A run takes milliseconds.
+  // The limit is generous, because one run of the student's code normally takes milliseconds.
   cpuSecsMax: 0.8,
   onPrint: (line) => checkRun.recordOutput(line),
   onUncaught: (thrown) => sendVerdict(checkRun.abort("throws", thrown)),

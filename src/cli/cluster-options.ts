@@ -9,7 +9,10 @@ const clusterFileCommands: ReadonlySet<string> = new Set(["init", "up", "status"
 /** The `--conf` keys that select a cluster. All other keys configure a topology. */
 const addressKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
 
-/** Appends the address options in `options` that the command accepts, unless the line already has address options. */
+/**
+ * Appends the cluster-selecting options from `options` that the command accepts. A command line that already selects a
+ * cluster is returned unchanged.
+ */
 export function withClusterOptions(
   commandLine: string,
   options: ParsedInput["options"],
@@ -42,7 +45,7 @@ export function resolveHintOptions(
     const path = options[key];
     return typeof path === "string" && path !== "" ? [[key, resolve(path)] as const] : [];
   });
-  // The default file of `init --edit` need not exist.
+  // `init --edit` defaults to cluster.yaml, which may not exist, so hints must not repeat that default.
   const namesFile = clusterFileCommands.has(name) && !(options.edit === true && options.file === "cluster.yaml");
   return { ...options, ...Object.fromEntries(paths), ...(namesFile ? {} : { file: undefined }) };
 }

@@ -25,9 +25,12 @@ export interface CommandSpec {
   readonly examples?: readonly ExampleSpec[];
   readonly args?: readonly ArgumentSpec[];
   readonly options?: readonly OptionSpec[];
-  /** Collects everything after the first argument in `rest`, except the long form of the command's own options. */
+  /** If true, everything after the first argument goes into `rest`, except the command's own long options. */
   readonly takesRest?: boolean;
-  /** Options of related commands that are rejected instead of added to `rest`, keyed like `-w, --workers`. */
+  /**
+   * Options of related commands that this command rejects instead of adding them to `rest`. Each key has the form `-w,
+   * --workers`.
+   */
   readonly refuses?: Readonly<Record<string, Refusal>>;
   /** If true, the command offers to download a missing JDK, and then restarts. */
   readonly offersJdk?: boolean;
@@ -57,8 +60,8 @@ export type CompletionKind = "file" | "cluster" | "process" | "topology" | "erro
 
 export interface OptionSpec {
   /**
-   * For example `-w, --workers <count>`, or `--background` for a switch. With `takesRest`, an optional value such as
-   * that of `--cluster [name]` is empty when omitted.
+   * The option's syntax, such as `-w, --workers <count>`, or `--background` for a switch. In a command with
+   * `takesRest`, an omitted optional value (as in `--cluster [name]`) is parsed as an empty string.
    */
   readonly flags: string;
   /** Another program's spelling of the long flag, such as zkCli's `-server`. Takes precedence over global options. */
@@ -85,7 +88,7 @@ export interface Refusal {
   readonly hint?: Text;
 }
 
-/** The type of an option or argument. `commands/option-values.ts` has the common ones. */
+/** The type of an option or argument. `commands/shared/option-values.ts` has the common ones. */
 export interface ValueType<T> {
   /** Converts the text. `name` is the flag or argument name for the error message. Throws SL-COMMAND-VALUE. */
   parse(text: string, name: string): T;
@@ -121,7 +124,7 @@ export interface Terminal {
   /** Hides the cursor. It is shown again whenever the process ends, for whatever reason. */
   hideCursor(): void;
   showCursor(): void;
-  /** Shows the cursor of a terminal, also if another process has hidden it. */
+  /** Shows the cursor of a terminal, even if another process has hidden it. */
   resetCursor(): void;
   readonly columns: number;
   readonly rows: number;
@@ -144,7 +147,10 @@ export interface CommandContext {
   claimErrors(claim: ErrorClaim): void;
   /** Registers a callback for when user code exits the process. Null removes the callback. */
   claimExit(claim: ExitClaim | null): void;
-  /** Appends the options that select this command's cluster, or `cluster`. Null selects the only existing cluster. */
+  /**
+   * Appends the options that select `cluster` to a command line. By default, that is the cluster of the running
+   * command. Null stands for the only existing cluster.
+   */
   formatCommand(commandLine: string, cluster?: string | null): string;
   /**
    * Opens the real runtime of this process. It may be called only once.

@@ -18,7 +18,7 @@ export interface CrashHandler {
 /** Node's exit code for an awaited promise that can never settle. */
 const unsettledExitCode = 13;
 
-/** `render` writes the error and returns the exit code. */
+/** Installs the handlers for uncaught errors and exits. `render` prints an error and returns its exit code. */
 export function installCrashHandler(process: NodeJS.Process, render: (error: unknown) => number): CrashHandler {
   let ending = false;
   let errorClaim: ErrorClaim = () => false;
@@ -28,7 +28,7 @@ export function installCrashHandler(process: NodeJS.Process, render: (error: unk
     return process.exit(exitCode);
   };
   const onUncaught = (error: unknown): void => {
-    // Writing the error may fail too, if nobody reads standard error.
+    // Report only the first error, because printing it causes another one if standard error is closed.
     if (ending || errorClaim(error)) return;
     ending = true;
     process.exit(render(error));

@@ -29,7 +29,7 @@ export type SubcommandInput<C, Name extends string> =
 
 export interface Command<Name extends string, I, Sub = never> extends CommandSpec {
   readonly name: Name;
-  /** Only for the compiler. It is never set. */
+  /** Exists only for type inference, and is never set at run time. */
   readonly types?: { readonly input: I; readonly subcommand: Sub };
 }
 

@@ -42,7 +42,7 @@ export function watchForInterruption(
     timeout.addEventListener("abort", () => endNow(hangupExitCode));
     if (exitCode === undefined) interrupt(hangupExitCode);
   };
-  // Node resets the ignored SIGHUP that nohup sets up, so ignore it again unless the output is a terminal.
+  // Keep `nohup` working: Node undoes its ignoring of SIGHUP, so ignore the signal unless the output is a terminal.
   process.on("SIGHUP", process.stdout.isTTY === true ? hangUp : () => {});
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (isHangup(process.stdout, error)) return hangUp();
@@ -70,7 +70,10 @@ export function exitAtHangup(process: NodeJS.Process): void {
   if (process.stdout.isTTY === true) process.removeAllListeners("SIGHUP");
 }
 
-/** A write to a closed terminal fails with EIO. Source: POSIX, General Terminal Interface, "Modem Disconnect". */
+/**
+ * Returns true if a write failed because the terminal was closed (EIO). Source: POSIX, General Terminal Interface,
+ * "Modem Disconnect".
+ */
 function isHangup(stream: NodeJS.WriteStream, error: NodeJS.ErrnoException): boolean {
   return stream.isTTY === true && error.code === "EIO";
 }

@@ -54,7 +54,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
       openRuntime,
     };
     rejectRefusedOptions(invocation.spec, argv);
-    // With `--`, the user has explicitly marked which arguments belong to the topology.
+    // No warning is needed if the user has marked the program's arguments with `--`.
     if (!argv.includes("--"))
       for (const [short = "", long = ""] of findMisplacedShortOptions(invocation))
         warn(context, getCommandTranslator(context)("shortOption", { short, long }));

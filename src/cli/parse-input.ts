@@ -6,7 +6,10 @@ import type { ArgumentSpec, CommandSpec, OptionSpec, ParsedInput } from "./comma
 /** A raw value from commander. */
 export type RawValue = string | number | boolean | readonly string[] | undefined;
 
-/** `values` are in the order of the declaration. An omitted list is empty. Throws SL-COMMAND-VALUE. */
+/**
+ * Converts the arguments, which `values` lists in declaration order. An omitted list becomes an empty list. Throws
+ * SL-COMMAND-VALUE.
+ */
 export function parseArguments({ args = [] }: CommandSpec, values: readonly RawValue[]): ParsedInput["args"] {
   return Object.fromEntries(
     args.map((spec, index) => {
@@ -16,7 +19,10 @@ export function parseArguments({ args = [] }: CommandSpec, values: readonly RawV
   );
 }
 
-/** An omitted switch is false, and an omitted repeatable option is an empty list. Throws SL-COMMAND-VALUE. */
+/**
+ * Converts the options. An omitted switch becomes false, and an omitted repeatable option becomes an empty list. Throws
+ * SL-COMMAND-VALUE.
+ */
 export function parseOptions(
   { options = [] }: CommandSpec,
   values: Readonly<Record<string, RawValue>>,

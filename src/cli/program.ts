@@ -60,7 +60,7 @@ export async function parseCommandLine(
     invocation = { spec, input, globals: toGlobalOptions(program.opts(), env) };
   };
   const words = rewriteHelpArgs(expandAliases(normalizeScriptArgs(argv), table), table);
-  // Only the general help and a mistyped name need all commands.
+  // Set up only the named command. All commands are needed only for the general help, or to correct a typo.
   const named = table.filter(({ name }) => name === words[0]);
   for (const spec of named.length > 0 ? named : table)
     program.addCommand(buildCommand(spec, onSelect, help), { hidden: spec.hidden ?? false });
@@ -132,7 +132,7 @@ function toGlobalOptions(options: Record<string, unknown>, env: NodeJS.ProcessEn
   };
 }
 
-/** A variable that is empty, 0 or false counts as not set. */
+/** Returns true if an environment variable is set to anything other than "", "0" or "false". */
 function isOn(value: string | undefined): boolean {
   return value !== undefined && value !== "" && value !== "0" && value !== "false";
 }
@@ -143,7 +143,7 @@ interface HelpContext {
   readonly t: Translator<typeof helpTexts>;
 }
 
-/** `passedOn` are options that help shows, but that stay in `rest`. */
+/** Creates a commander command with translated help. The `passedOn` options appear in the help, but are not parsed. */
 function createCommand(name: string, { stdout, t }: HelpContext, passedOn: readonly Option[] = []): Command {
   const titles = new Map([
     ["Usage:", t("usage")],
@@ -160,7 +160,7 @@ function createCommand(name: string, { stdout, t }: HelpContext, passedOn: reado
       showGlobalOptions: true,
       styleTitle: (title) => titles.get(title) ?? title,
       optionDescription: ({ description }) => description,
-      // The last option is `--help` itself.
+      // Insert the `passedOn` options before `--help`, which is listed last.
       visibleOptions: (command) => new CommanderHelp().visibleOptions(command).toSpliced(-1, 0, ...passedOn),
       visibleGlobalOptions: listInheritedOptions,
       displayWidth: displayWidth,
@@ -256,7 +256,10 @@ function toCommandInput(command: Command, spec: CommandSpec): ParsedInput {
   };
 }
 
-/** Includes the parents' values, because commander assigns an option that both declare to the parent. */
+/**
+ * Returns the option values of a command and its parents. If both declare an option, commander stores its value in the
+ * parent.
+ */
 function collectOptions(command: Command): Record<string, RawValue> {
   const options = { ...command.opts() };
   for (let above = command.parent; above?.parent; above = above.parent) {

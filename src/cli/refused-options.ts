@@ -10,7 +10,7 @@ export function rejectRefusedOptions({ name, refuses = {} }: CommandSpec, argv: 
       if (ours.some((word) => word.split("=")[0] === flag)) throw refusedOptionError(name, flag, refusal);
 }
 
-/** `subject`: the command, option or file that `flag` does not work with. */
+/** Creates the error for a `flag` that does not work with `subject`, which is a command, an option or a file. */
 export function refusedOptionError(subject: string, flag: string, { why, hint }: Refusal): StormLabError {
   return commandValueError({
     what: { en: `${flag} does not work with ${subject}`, zh: `${flag} 不能用于 ${subject}` },

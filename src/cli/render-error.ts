@@ -95,7 +95,7 @@ function collectStacks(error: unknown): string[] {
   return ["", ...stacks.join("\ncaused by: ").split("\n").map(escapeControls)];
 }
 
-/** Messages of other programs may have several lines, but the error must keep its three lines. */
+/** Joins the lines of another program's message, so that the error keeps its three-line format. */
 function toSingleLine(text: string): string {
   return escapeControls(text.replaceAll(/\s*\n\s*/g, " · "));
 }

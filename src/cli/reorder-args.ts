@@ -17,7 +17,7 @@ export function reorderArgs(argv: readonly string[], table: readonly CommandSpec
   const line = behind.findIndex(({ option }) => !spec.options?.some((own) => own === option));
   const isOurs = (group: ArgGroup, at: number): boolean =>
     spec.takesLine === true ? line < 0 || at < line : isLongOption(group) || isStormConf(group);
-  // Commander refuses an option without its value.
+  // If an option lacks its value, leave the line unchanged so that commander reports the error.
   if (behind.some((group, at) => isOurs(group, at) && !group.isComplete)) return argv;
   const theirs = [...before.filter(isPassedOn), ...behind.filter((group, at) => !isOurs(group, at))];
   return [
@@ -57,7 +57,7 @@ export function expandAliases(argv: readonly string[], table: readonly CommandSp
       return /--[\w-]+/.exec(option?.flags ?? "")?.[0] ?? word;
     });
   };
-  // The options of a parent come first, because their values may precede the subcommand's name.
+  // Expand the parent command's aliases first, so that their values are not mistaken for the subcommand's name.
   const first = findNextOperand(argv, 0, globalOptionSpecs);
   const parent = table.find(({ name }) => name === argv[first]);
   const words = expand(argv, first, parent);
@@ -78,7 +78,8 @@ export function findUnknownSubcommand(argv: readonly string[], table: readonly C
 }
 
 /**
- * Finds storm-lab's short options that went to the user's program because they follow its file, with their long forms.
+ * Finds short options that the user probably meant for storm-lab, such as `-w` in `local app.ts -w 2`. Short options
+ * after the file name are passed to the user's program. Returns the short and the long flag of each.
  */
 export function findMisplacedShortOptions({
   spec,
@@ -94,7 +95,7 @@ export function findMisplacedShortOptions({
 
 type Option = Pick<OptionSpec, "flags" | "passedOn">;
 
-/** A group is an option with its value, or one other word. */
+/** An option together with its value, or a single positional argument. */
 interface ArgGroup {
   readonly tokens: readonly string[];
   readonly option: Option | undefined;
@@ -126,7 +127,10 @@ function isLongOption(group: ArgGroup): boolean {
   return group.option !== undefined && !isPassedOn(group) && group.tokens[0]?.startsWith("--") === true;
 }
 
-/** `-c` with a Storm key belongs to storm-lab, not to the program. Storm's own command also accepts it anywhere. */
+/**
+ * Returns true for `-c` followed by a Storm key. storm-lab takes this option even after the program's file name, as
+ * Storm's own command does.
+ */
 function isStormConf({ option, tokens: [name, value = ""] }: ArgGroup): boolean {
   return (
     option !== undefined && name === "-c" && /^(?:topology|storm-lab|storm|nimbus|worker|drpc)\.[^=]+=/.test(value)

@@ -23,7 +23,7 @@ export function onPath(program: string, folders = listPathFolders(process.env)):
 }
 
 /**
- * Returns true if the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see.
+ * Returns true if the user's shell can find `storm-lab`. Ignores the folders that npm and npx temporarily add to PATH.
  */
 export function isUserCommand(path = process.env.PATH ?? ""): boolean {
   const own = listPathFolders({ PATH: path }).filter((folder) => !`${folder}/`.includes("/node_modules/"));

@@ -39,8 +39,8 @@ const stormsCommands: Readonly<Record<string, string>> = {
 };
 
 /**
- * `message` is commander's message, with its suggestion on a second line.
- * `commanderCode` is the code of commander's error. `names` are the names of the command that was understood, if any.
+ * Converts a commander error to a usage error. `message` may have a suggestion on its second line. `names` are the
+ * command and subcommand names that were recognized, if any.
  */
 export function usageError(message: string, commanderCode: string, names: readonly string[]): StormLabError {
   const isHelp = commanderCode === "commander.help";
@@ -66,7 +66,7 @@ export function usageError(message: string, commanderCode: string, names: readon
   });
 }
 
-/** `nearest`: the subcommand or the option that was probably meant. */
+/** Returns a hint that suggests `nearest`, the subcommand or option that the user probably meant. */
 function suggestNearest(program: string, nearest: string | undefined, help: string): Hint {
   if (nearest === undefined) return suggestCommand(help);
   if (nearest.startsWith("-")) return suggest({ en: `${nearest}   or   {0}`, zh: `${nearest}   或   {0}` }, help);

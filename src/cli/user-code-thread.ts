@@ -16,7 +16,8 @@ interface ThreadGuard {
 }
 
 /**
- * Opens a channel for one request. Afterwards it does not keep the thread alive, so a never-settling promise ends it.
+ * Opens a channel to the main thread for one request. After that request the channel no longer keeps the thread alive,
+ * so the thread exits if user code awaits a promise that never settles.
  */
 export function connectToFirstThread<Remote, Local extends object>(): Channel<Remote, Local> {
   const port = must(parentPort, "a channel to the main thread");
@@ -26,7 +27,10 @@ export function connectToFirstThread<Remote, Local extends object>(): Channel<Re
   });
 }
 
-/** Call once, before loading user code. The returned `renewTime` resets the time limit. */
+/**
+ * Installs the time limit and the handlers. Call it once, before loading user code. The returned `renewTime` resets the
+ * time limit.
+ */
 export function guardThread({ cpuSecsMax, onPrint, onUncaught, onHang }: ThreadGuard) {
   const runtime = createRealRuntime({ name: String(workerData.name), self: { command: getSelfCommand() } });
   let before = process.threadCpuUsage();

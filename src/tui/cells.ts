@@ -49,7 +49,8 @@ export function toPlainText(line: Line): string {
 }
 
 /**
- * The SGR codes of each style. Views never rely on colour alone. Dark grey (90) and faint (2) vanish on a projector.
+ * The SGR codes of each style. Views never rely on colour alone. Dark grey (90) and faint (2) are unreadable on a
+ * projector.
  */
 const sgr: Readonly<Record<Theme, Readonly<Record<Style, string>>>> = {
   dark: {

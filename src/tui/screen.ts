@@ -54,7 +54,7 @@ export function openScreen(listener: ScreenListener): Screen {
   terminal.on("keypress", (character, key) => {
     const name = normalizeKey(character, key);
     if (!isOpen || name === null) return;
-    // Esc followed quickly by a key looks like Alt and that key. Nothing here uses Alt.
+    // Treat Alt plus a key as Esc followed by that key. Terminals send the same bytes for both, and Alt is unused.
     const [, after] = /^M-(.)$/.exec(name) ?? [];
     if (after === undefined) listener.onKey(name);
     else for (const each of ["escape", after]) listener.onKey(each);
@@ -102,7 +102,7 @@ export function openScreen(listener: ScreenListener): Screen {
   };
 }
 
-/** Null means that this key is ignored. blessed reports Enter twice, as `return` and as `enter`. */
+/** Returns a key's name, or null to ignore the key. For example, blessed reports Enter as both `return` and `enter`. */
 function normalizeKey(
   character: string | undefined,
   key: { name?: string; full?: string; ctrl?: boolean; meta?: boolean } | undefined,

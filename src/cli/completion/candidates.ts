@@ -16,7 +16,7 @@ export interface Completion {
   readonly kind: CompletionKind | null;
 }
 
-/** `argv` contains the arguments up to and including the word being completed, which may be empty. */
+/** Returns the completions for the last word of `argv`, which may be empty. */
 export function computeCompletion(argv: readonly string[], table: readonly CommandSpec[]): Completion {
   const typed = argv.at(-1) ?? "";
   const at = walk(argv.slice(0, -1), table);

@@ -9,8 +9,8 @@ import type { CommandContext, CompletionKind } from "../command.ts";
 const nimbusTimeoutMs = 2000;
 
 /**
- * `argv` is the whole line, which may name a cluster. Returns nothing on failure, because completion cannot show
- * errors.
+ * Returns the current values of one kind, such as topology names. `argv` is the whole line, which may name a cluster.
+ * On failure the list is empty, because completion cannot show errors.
  */
 export async function listDynamicCandidates(
   kind: CompletionKind,

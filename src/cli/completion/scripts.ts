@@ -47,8 +47,8 @@ function __storm_lab_complete
 end
 complete -c storm-lab -f -a '(__storm_lab_complete)'
 `,
-  // Without a result, PowerShell offers files.
-  // Version 5.1 passes on no empty argument, and a function drops a bare `--`.
+  // PowerShell completes file names if the script returns nothing. The script works around two quirks: version 5.1
+  // drops empty arguments, and PowerShell functions drop a bare `--`.
   powershell: `# storm-lab: completion for PowerShell. In $PROFILE:  storm-lab completion powershell | Out-String | Invoke-Expression
 Register-ArgumentCompleter -Native -CommandName storm-lab -ScriptBlock {
   param($typed, $command, $cursor)

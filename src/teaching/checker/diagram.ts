@@ -79,7 +79,7 @@ const marks = { note: "●", death: "✗", start: "○" } as const;
 
 function drawArrow(drawn: string[], from: number, to: number, isLost: boolean): void {
   const direction = to < from ? -1 : 1;
-  // A message to the sender itself is a short arrow that comes back.
+  // A message that a process sends to itself is drawn as a short returning arrow.
   const head = from === to ? from + 1 : to - direction * (isLost ? 2 : 1);
   for (let at = from; at !== head; at += direction) drawn[at] = "─";
   drawn[from] = direction === 1 ? "├" : "┤";

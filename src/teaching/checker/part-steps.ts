@@ -29,7 +29,7 @@ export interface CheckerThread {
 }
 
 export interface CheckerListener {
-  /** The verdict is an event, because a thread must also send it from within an endless loop. */
+  /** Receives the verdict. It is not a return value, because the thread must also report code that loops forever. */
   onVerdict(verdict: Verdict): void;
 }
 
@@ -40,7 +40,7 @@ const stepCommand = "storm-lab simulate --step failure";
 const heapMbMax = 512;
 /** The maximum number of rows on a terminal. Only the end of a longer run is shown. */
 const rowsMax = 40;
-/** The timeout for code that waits; reaching it gives no verdict. The thread detects infinite loops itself. */
+/** The wall-clock timeout of a check, after which there is no verdict. The thread detects infinite loops itself. */
 const waitMs = (seeds: number) => 60_000 + seeds * 50;
 
 /** Returns one `do` step for each world of the part, with the world's name. */
@@ -73,7 +73,7 @@ export function listPartMistakes({ worlds, mistakes, file }: Part): Mistakes {
   return Object.fromEntries(Object.keys(worlds).map((world) => [world, list(world)]));
 }
 
-/** Caches the verdict, because checks run every two seconds and the result depends only on the files. */
+/** Creates a step's check. It caches the verdict until the files change, because checks run every two seconds. */
 function createCheck(part: Part, world: string, seeds: number): (context: FolderCheckContext) => Promise<Evidence> {
   let last: { readonly sources: string; readonly evidence: Promise<Evidence> } | null = null;
   return async ({ runtime, folder }) => {
@@ -91,7 +91,7 @@ function createCheck(part: Part, world: string, seeds: number): (context: Folder
   };
 }
 
-/** Returns null if the runs do not end in time. */
+/** Tests the student's code in a new thread. Returns null on timeout. */
 async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Verdict | null> {
   await using scope = new Scope(runtime);
   const { promise: answered, resolve: onVerdict } = Promise.withResolvers<Verdict>();

@@ -14,7 +14,7 @@ export interface Part<Scenario = unknown, Code = unknown> {
   readonly file: string;
   /** The name of the function or class that the file exports. */
   readonly exported: string;
-  /** The worlds by name, from easy to hard. Each is a step of the lab, with the same name. */
+  /** The simulated environments that test the code, from easy to hard. Each becomes a lab step with the same name. */
   readonly worlds: Readonly<Record<string, World>>;
   /** The invariants for the student's code, such as `{ leaders: { en: "one leader in an epoch", zh: … } }`. */
   readonly promises: Readonly<Record<string, Text>>;

@@ -31,7 +31,7 @@ export function renderSvg({ processes, rows, broken }: DrawnRun, promise: string
   const end = getY(rows.length);
   const drawn = title.map((line, index) => renderText(margin, margin + index * rowHeight * 0.8, line, red));
   for (const name of processes) {
-    // The line of a process has a gap while it is dead.
+    // Leave a gap in a process's line while the process is dead.
     const turns = rows.flatMap((row, index) =>
       (row.kind === "death" || row.kind === "start") && row.at === name
         ? [`${row.kind === "death" ? `V${getY(index)}` : ""}M${getX(name)} ${getY(index)}`]

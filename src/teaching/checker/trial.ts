@@ -33,8 +33,9 @@ export const codePromises = {
 } as const;
 
 /**
- * Rejects code with a module-level `variable`, unless the code failed to load, threw or hung. All simulated processes
- * share one copy of the file, so the variable would be shared between them and survive their crashes.
+ * Fails the verdict if the student's file has a module-level `variable`. Unlike in a real cluster, all simulated
+ * processes would share that variable, and it would survive their crashes. A verdict that the code failed to load,
+ * threw or hung is kept.
  */
 export function withVariable(verdict: Verdict, variable: string | null): Verdict {
   if (variable === null || ["loads", "throws", "hangs"].includes(verdict.broken?.promise ?? "")) return verdict;
@@ -56,7 +57,7 @@ interface Failure {
   readonly length: number;
 }
 
-/** The shrinking budget in runs per seed, and the number of shortest failures that shrinking starts from. */
+/** The budget for shrinking a failing run: this many attempts for each seed, but at least `triesMin`. */
 const triesPerSeed = 4;
 const triesMin = 400;
 const shortenedMax = 8;
@@ -97,7 +98,7 @@ export class Trial {
     );
     if (typeof code !== "function") return { broken: code as Violation, run: null, failed: 0 };
     const failures: Failure[] = [];
-    // An exception ends the search: it needs no second example, and an endless recursion is slow.
+    // Stop at the first exception: one example is enough, and repeating an infinite recursion would be slow.
     const hasThrown = () => failures.at(-1)?.promise === "throws";
     for (let seed = 1; seed <= seeds && !hasThrown(); seed++) {
       const failure = await this.#findFailure(code, this.#part.createScenario(new SeededRandom(seed, world), world));

@@ -9,12 +9,12 @@ import type { Student } from "./student.ts";
 
 /** Maximum students in a class without a roster: twice a large classroom. */
 const studentsMax = 120;
-/** Maximum lines in a student's file: more than a day of checks that each see something new. */
+/** The maximum number of lines in a student's record. That lasts for over a day, even if every check adds a line. */
 export const linesMax = 60_000;
 /** Maximum wrong PINs for one number within `lockMs`. */
 const wrongPinsMax = 5;
 const lockMs = 10 * 60_000;
-/** After a reset, anybody who knows the number can set the PIN. So the reset is valid only this long. */
+/** How long a PIN reset is valid. It is short because anybody who knows the student number can set the new PIN. */
 const resetMs = 15 * 60_000;
 const keyBytes = 16;
 
@@ -70,7 +70,7 @@ export class Accounts {
         { v: 1, line: "joined", atMs, number: found.number, ...shown, ...hashes, isShared: request.isShared, from },
       ]);
     } catch (error) {
-      // Otherwise the next attempt would leave two files with the same number.
+      // Delete the incomplete record, or a retry would create a second one for the same student number.
       if (student === undefined) await store.forget(id);
       throw error;
     }

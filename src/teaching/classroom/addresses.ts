@@ -3,16 +3,16 @@ import type { NetworkInterfaceInfo } from "node:os";
 
 /** Virtual networks that other computers cannot reach. The capitalized names are used on Windows. */
 const insideName = /^(docker|br-|veth|virbr|vmnet|vboxnet|cni|flannel)|VMware|VirtualBox|vEthernet/;
-/** The host's adapters of VMware and of VirtualBox have these addresses, whatever their names. */
+/** The MAC prefixes of VMware's and VirtualBox's virtual adapters, which may have any name. */
 const insideMac = /^(00:50:56:c0|0a:00:27):/i;
 const tunnelName = /^(u?tun|tap|ppp|wg|ipsec|zt)\w*$|tailscale|zerotier|wireguard|vpn/i;
-/** A tunnel has no hardware address, or one of the TAP driver for Windows. */
+/** Matches the MAC address of a VPN tunnel: all zeros, or the prefix of the Windows TAP driver. */
 const tunnelMac = /^(00:00:00:00:00:00$|00:ff:)/i;
 const usual = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./];
 
 /**
- * Returns IPv4 addresses, the most likely first. That is `defaultAddress`, the one of the default route,
- * unless it is a tunnel's. Without a network, only the machine's own loopback address is left.
+ * Returns this machine's IPv4 addresses, starting with the one that students most likely can reach. That is the address
+ * of the default route, unless it belongs to a VPN tunnel. Without a network, returns the loopback address.
  */
 export function listReachableAddresses(
   interfaces: NodeJS.Dict<NetworkInterfaceInfo[]>,

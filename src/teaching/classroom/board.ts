@@ -35,19 +35,20 @@ export interface BoardRow {
   readonly isFinished: boolean;
   readonly doneSteps: number;
   readonly hints: number;
-  /** What the last check saw. */
+  /** The result that the last check observed, in English. */
   readonly seen: string;
-  /** The same in Chinese. */
+  /** The Chinese version of `seen`. */
   readonly seenZh: string;
-  /** The promise that the student's code breaks at this step, in words. */
+  /** A description of the invariant that the student's code violates at this step. */
   readonly broken: string | null;
   readonly concern: Concern | null;
 }
 
 /**
  * A reason for the teacher to visit a student, and how long it has lasted.
- * `silent`: their machine sends nothing. `not-begun`: they have joined, but have begun no lab.
- * `idle`: nothing has happened at their step, not even a check that sees something new.
+ * - `silent`: the student's computer sends nothing.
+ * - `not-begun`: the student has joined, but has not started a lab.
+ * - `idle`: the student's current step has had no activity, and its check result has not changed.
  */
 export interface Concern {
   readonly kind: "silent" | "not-begun" | "idle";
@@ -64,7 +65,7 @@ export interface Board {
   readonly histogram: readonly number[];
   readonly finished: number;
   readonly stuck: number;
-  /** How long each step took the students who have finished it. Null means that nobody has. */
+  /** The median time that students needed for each step. Null if nobody has finished the step. */
   readonly medianMs: readonly (number | null)[];
 }
 
@@ -105,7 +106,8 @@ const orders: Readonly<Record<BoardOrder, (a: BoardRow, b: BoardRow) => number>>
 };
 
 /**
- * The longest wait comes first. Students at other labs follow, then those who have finished, then those who are absent.
+ * Ranks a student by their need for help. Students who have waited longest rank highest, followed by those in other
+ * labs, those who have finished, and those who are absent.
  */
 function computeUrgency({ student, atStepMs, isFinished, concern }: BoardRow): number {
   if (student.hasLeft || student.login === null) return -4;
@@ -123,7 +125,7 @@ function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOpti
   const index = isFinished ? -1 : lab.steps.findIndex(({ id }) => id === progress?.step);
   const current = progress?.steps.get(lab.steps[index]?.id ?? "");
   const isAtIt = current !== undefined && current.doneMs === null && !student.hasLeft;
-  // A step that was started last week has not taken a week.
+  // Count from the latest sign-in at the earliest, so that the time between lessons is not included.
   const sinceMs = Math.max(current?.begunMs ?? 0, student.login?.atMs ?? 0);
   const atStepMs = isAtIt ? Math.max(0, nowMs - sinceMs) : null;
   const isStuck = atStepMs !== null && atStepMs > stuckMs;
@@ -172,7 +174,7 @@ function getStepDurations(progress: LabProgress | undefined, step: string): numb
   return doneMs === null ? [] : [Math.max(0, doneMs - begunMs)];
 }
 
-/** Returns the lower of two middle values. */
+/** Returns the median. For an even count, that is the lower of the two middle values. */
 function median(values: readonly number[]): number | null {
   return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? null;
 }

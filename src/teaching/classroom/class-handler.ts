@@ -16,7 +16,7 @@ import { Uploads } from "./uploads.ts";
 
 export interface ClassHandlerOptions {
   readonly onJoin?: (student: StudentName) => void;
-  /** Maximum numbers that one address may claim. Behind a router, a whole class may share an address. Default: 60. */
+  /** How many students may join from one IP address. A whole class may share one behind a router. Default: 60. */
   readonly perAddress?: number;
 }
 
@@ -43,7 +43,7 @@ export class ClassHandler {
     this.#attendance = new Attendance(runtime, store);
   }
 
-  /** `from` is the sender's address. */
+  /** Handles one request and returns the reply. `from` is the sender's address. */
   async answer(frame: Uint8Array, from: string): Promise<Uint8Array> {
     const request = parseJson(classRequest, new TextDecoder().decode(frame));
     const reply = request === null ? "unreadable" : await this.#run(() => this.#handle(request, from));
@@ -115,7 +115,7 @@ export class ClassHandler {
     const shift = Math.abs(nowMs - request.nowMs) < skewMs ? 0 : nowMs - request.nowMs;
     const known = student.progress.labs;
     const lines = request.events.flatMap(({ id, event }): StudentLine[] => {
-      // Restored progress is news only if the student brings it from another class.
+      // Skip restored progress for a lab that this class already has, because the progress came from here.
       const isEcho = event.event === "restored" && (known.has(event.lab) || known.size >= labsMax);
       if (isEcho || store.hasEvent(student.id, id)) return [];
       return [{ v: 1, line: "event", id, event: { ...event, atMs: Math.max(0, Math.min(event.atMs + shift, nowMs)) } }];
@@ -169,7 +169,10 @@ function listNotesAfter(store: ClassStore, after: number, nowMs: number): Pick<R
   return { note: Math.max(after, last), notes };
 }
 
-/** Hashes are left out: somebody at a computer that is still signed in could use them to guess the PIN. */
+/**
+ * Returns one page of a student's record. Hashes are removed, because the next user of a computer that is still signed
+ * in could use them to guess the PIN.
+ */
 function selectLines(all: readonly string[], from: number): ReplyTo<"data"> {
   const lines: string[] = [];
   let bytes = 0;

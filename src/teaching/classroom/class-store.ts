@@ -120,7 +120,7 @@ export class ClassStore {
     return [...rows.values()].sort(compareNumbers);
   }
 
-  /** Oldest first. Null stands for an unreadable note. */
+  /** The teacher's notes, oldest first. An unreadable note is null. */
   get notes(): readonly (Note | null)[] {
     return this.#notes;
   }
@@ -129,7 +129,9 @@ export class ClassStore {
     return isClassServed(this.#runtime, this.#info);
   }
 
-  /** A student on a shared computer counts as having left once the lesson is over. */
+  /**
+   * Returns a student's record, or null. A student on a shared computer counts as having left once the lesson is over.
+   */
   findStudent(id: string): Student | null {
     const student = this.#entries.get(id)?.student;
     if (!student?.login || this.#removed.has(id)) return null;
@@ -171,7 +173,10 @@ export class ClassStore {
     for (const each of ids) await this.#read(each);
   }
 
-  /** A killed server may have written lines without syncing them. The next one must sync before it confirms them. */
+  /**
+   * Flushes all student records to disk. A restarted server must do this before it confirms any line, because the
+   * previous server may have been killed before flushing.
+   */
   async sync(): Promise<void> {
     for (const { file } of this.#entries.values()) await file.sync();
     await this.#runtime.fs.syncDirectory(`${this.folder}/students`);
@@ -191,7 +196,7 @@ export class ClassStore {
     await this.readNotes();
   }
 
-  /** The lines are on stable storage when this resolves. Only the server may call it. */
+  /** Appends lines to a student's record, and resolves once they are on disk. Only the server may call it. */
   async add(id: string, lines: readonly StudentLine[]): Promise<void> {
     await this.#getEntry(id).file.append(lines.map((line) => JSON.stringify(line)));
     await this.#read(id);

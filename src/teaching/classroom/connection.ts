@@ -8,7 +8,7 @@ import type { ClassAddress } from "./join-code.ts";
 import { type Ask, messageBytes, protocolVersion, type ReplyTo, type RequestOf, refusal, replies } from "./messages.ts";
 import type { Session } from "./session.ts";
 
-/** A whole class joins in the same minute, and the teacher's disk may be slow. */
+/** The timeout is generous, because a whole class joins in the same minute and the teacher's disk may be slow. */
 const defaultTimeoutMs = 10_000;
 
 export class ClassConnection implements AsyncDisposable {
@@ -30,7 +30,7 @@ export class ClassConnection implements AsyncDisposable {
     this.#timeoutMs = stretchTimeout(runtime.timers, timeoutMs);
   }
 
-  /** Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /** Sends a request and returns the reply. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
   async call<A extends Ask>(
     ask: A,
     body: Omit<RequestOf<A>, "v" | "ask" | "classId" | "id" | "key">,
@@ -47,7 +47,7 @@ export class ClassConnection implements AsyncDisposable {
     return reply as ReplyTo<A>;
   }
 
-  /** Returns a zip of at most about `size` bytes. The caller must verify it. Throws like `call`. */
+  /** Downloads a zip in pieces, stopping once it has `size` bytes. The caller must verify it. Throws like `call`. */
   async download(digest: string, size: number): Promise<Uint8Array> {
     const pieces: Uint8Array[] = [];
     for (let from = 0; from < size; from += pieceBytes)

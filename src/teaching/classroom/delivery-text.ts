@@ -70,7 +70,7 @@ export function describeDelivery(student: StudentName, delivery: Delivery, langu
   return { text: sentences.join(language === "zh" ? "" : " "), isComplete: isComplete && lostFolders.length === 0 };
 }
 
-/** The status of a shared computer between two students. `unsent` are labs of the `previous` one. */
+/** Describes a shared computer on which nobody is signed in. Warns if the `previous` student left `unsent` labs. */
 export function describeSignedOut(
   previous: StudentName,
   unsent: readonly string[],

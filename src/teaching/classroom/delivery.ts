@@ -9,15 +9,15 @@ import { sharedEvent } from "./shared-event.ts";
 import { readSources, type Sources } from "./source-files.ts";
 import { getLatestReceipts } from "./student.ts";
 
-/** What the teacher has received of a student's work, and what not. */
+/** Which parts of a student's work the teacher has received, and which are still unsent. */
 export interface Delivery {
-  /** Why sending stopped. Null means that it did not. */
+  /** Why sending failed, or null if it did not fail. */
   readonly failure: RefusalReason | "away" | null;
   /** The ids of the labs with progress that the class has not confirmed. */
   readonly unsentSteps: readonly string[];
   /** The ids of the labs whose files differ from their latest receipt. */
   readonly unsentFiles: readonly string[];
-  /** The paths that cannot be sent, each after its lab's id. */
+  /** The paths that cannot be sent, each prefixed with its lab's id. */
   readonly skipped: readonly string[];
   /** The ids of the labs that have a receipt, but no files left on this computer. */
   readonly lostFolders: readonly string[];
@@ -27,7 +27,7 @@ export interface Delivery {
 
 export interface LocalWork {
   readonly file: ProgressFile;
-  /** By the lab's id. */
+  /** The source files of each lab, keyed by lab id. */
   readonly labs: ReadonlyMap<string, Sources>;
 }
 
@@ -36,7 +36,7 @@ export async function readLocalWork(runtime: Runtime, profile: string): Promise<
   const labs = new Map<string, Sources>();
   for (const [lab, { folder }] of file.progress.labs) {
     const sources = await readSources(runtime.fs, folder).catch((error: unknown) => {
-      // An unreadable file must not look like a deleted one, so nothing of this lab is sent.
+      // Send nothing of this lab, because the class would treat the unreadable file as deleted.
       if (!(error instanceof FsError)) throw error;
       return { files: new Map(), skipped: [`* (${error.code} ${error.path})`] };
     });
@@ -68,7 +68,10 @@ export async function listUnsentLabs(computer: Computer, student: Pick<Session, 
   return [...new Set([...unsentSteps, ...unsentFiles])];
 }
 
-/** An empty or missing folder is not a new version: the next join restores it. */
+/**
+ * Returns the labs whose files differ from the last version that the class received. An empty or missing folder does
+ * not count as a change, because the next `class join` restores it.
+ */
 export function listChanged(labs: ReadonlyMap<string, Sources>, receipts: readonly Receipt[]): [string, Sources][] {
   const latest = getLatestReceipts(receipts);
   return [...labs].filter(([lab, { files }]) => files.size > 0 && hashFiles(files) !== latest.get(lab)?.digest);

@@ -4,7 +4,7 @@ import { compareText } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 
 export interface StudentName {
-  /** The student number. It is empty in records from versions that had none. */
+  /** The student number. It is empty in records written by older versions of storm-lab. */
   readonly number: string;
   readonly name: string;
 }
@@ -14,12 +14,12 @@ export const pinLengthMin = 6;
 /** A session on a shared computer expires after half a day of lessons, even if nobody ends it. */
 export const sharedSessionMs = 4 * 3_600_000;
 
-/** A number becomes part of file names on every system. */
+/** Returns true for a valid student number. The number must be usable in file names on every system. */
 export function isStudentNumber(text: string): boolean {
   return text.length <= numberLengthMax && /^[a-z\d]([\w.@-]*[a-z\d])?$/i.test(text);
 }
 
-/** Returns the form in which numbers are compared. Spreadsheets drop leading zeros, so those do not count. */
+/** Normalizes a student number for comparison. Leading zeros are ignored, because spreadsheets drop them. */
 export function toNumberKey(number: string): string {
   return number.toUpperCase().replace(/^0+(?=.)/, "");
 }

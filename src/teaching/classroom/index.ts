@@ -1,4 +1,7 @@
-/** A class for a term: students sign in on any computer, their work follows them, and the teacher has a board. */
+/**
+ * Runs a class over a whole term. Students sign in on any computer and get their work back, and the teacher sees
+ * everybody's progress on a board.
+ */
 export {
   type Board,
   type BoardLab,

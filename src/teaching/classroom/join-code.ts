@@ -2,8 +2,8 @@
  * A join code encodes the teacher's address and port in characters that are easy to read aloud and to type, such as
  * `00H-8YY`. This code is pure.
  *
- * In bits: which network (2), whether a port follows (1), the host part of the address,
- * the port, a checksum (10). A home or school network and the usual port make six letters.
+ * In bits: which network (2), whether a port follows (1), the host part of the address, the port, a checksum (10). On a
+ * typical home or school network with the default port, the code has six characters.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 
@@ -31,11 +31,11 @@ const networks: readonly { readonly prefix: string }[] = [
   { prefix: "" },
 ];
 
-/** The polynomial x¹⁰+x⁹+x⁵+x⁴+x+1 finds every wrong letter, and every two neighbouring letters that were swapped. */
+/** The CRC polynomial x¹⁰+x⁹+x⁵+x⁴+x+1. It detects any single wrong character, and any swap of adjacent characters. */
 const checkPolynomial = 0b11000110011;
 const checkBits = 10;
 
-/** Returns null when the address is not IPv4. */
+/** Encodes an address as a join code. Returns null if the address is not IPv4. */
 export function toJoinCode({ host, port }: ClassAddress): string | null {
   const parts = host.split(".").map(Number);
   if (parts.length !== 4 || parts.some((part) => !(part >= 0 && part <= 255))) return null;
@@ -53,7 +53,7 @@ export function toJoinCode({ host, port }: ClassAddress): string | null {
   return formatGroups(code);
 }
 
-/** Also accepts a plain address, `192.168.1.20:7800` or a name. Throws SL-CLASS-WORD. */
+/** Parses a join code, an address such as `192.168.1.20:7800`, or a host name. Throws SL-CLASS-WORD. */
 export function parseClassAddress(typed: string): ClassAddress {
   const [, host, port] = /^([\w.-]+\.[\w.-]+|localhost)(?::(\d{1,5}))?$/.exec(typed.trim()) ?? [];
   if (host !== undefined) return { host, port: port === undefined ? usualPort : Number(port) };
@@ -80,10 +80,7 @@ function decodeJoinCode(typed: string): ClassAddress | null {
   };
 }
 
-/**
- * Returns the remainder of a division without carries (CRC).
- * The division begins with a one, so that leading zeros count.
- */
+/** Returns the CRC of the bits. Its initial value is 1, so that leading zeros affect the result. */
 function checkSum(payload: string): string {
   let rest = 1;
   for (const bit of payload + toBits(0, checkBits)) {
@@ -93,7 +90,7 @@ function checkSum(payload: string): string {
   return toBits(rest, checkBits);
 }
 
-/** Writes groups of three or four letters. */
+/** Splits a code into groups of three or four characters. */
 function formatGroups(code: string): string {
   const count = Math.ceil(code.length / groupLength);
   const size = Math.ceil(code.length / count);

@@ -41,8 +41,8 @@ export interface JoinResult {
 }
 
 /**
- * Another number signs the previous student out of a shared computer at once, even if joining then fails.
- * Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
+ * Asks the class about a student number. If a different student is signed in on this shared computer, they are signed
+ * out first. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
  */
 export async function lookUpStudent(computer: Computer, address: ClassAddress, number: string): Promise<Lookup> {
   const previous = await readSession(computer);
@@ -53,8 +53,8 @@ export async function lookUpStudent(computer: Computer, address: ClassAddress, n
 }
 
 /**
- * The session is saved only after the restore, so a half-restored folder is never handed in.
- * An interrupted join can be repeated. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
+ * Signs the student in and restores their labs. The session is saved only after the restore, so a half-restored folder
+ * is never handed in. An interrupted join can be repeated. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
  */
 export async function joinClass(computer: Computer, lookup: Lookup, options: JoinOptions): Promise<JoinResult> {
   const { runtime } = computer;
@@ -67,7 +67,7 @@ export async function joinClass(computer: Computer, lookup: Lookup, options: Joi
   if (previous !== null) await writeSession(computer, { ...previous, key: null });
   const profile = getProfileFolder(computer, account);
   const unsent = isShared ? await listUnsentLabs(computer, account) : [];
-  // Without its profile, the computer restores everything into a new folder.
+  // If the changes are not the student's, move the profile aside, so that all labs are restored into a new folder.
   if (unsent.length > 0 && !(await options.confirmUnsent(unsent)))
     await runtime.fs.rename(profile, await findFreePath(runtime.fs, `${profile}-rejected`));
   const workFolder = await prepareWorkFolder(computer, profile, number, options.workingDirectory);
@@ -87,7 +87,10 @@ export async function joinClass(computer: Computer, lookup: Lookup, options: Joi
   return { session, restored, delivery: await member.sync() };
 }
 
-/** True after the teacher has undone a wrong claim, and when the same student joins another class. */
+/**
+ * Returns true if the previous session's work may belong to the joining student. That is so if the teacher has removed
+ * the previous sign-in as a mistake, or if the same student joins another class.
+ */
 function isTransferable(previous: Session, { classId, number, knowsPrevious }: Lookup): boolean {
   return previous.classId === classId ? !knowsPrevious : toNumberKey(previous.number) === toNumberKey(number);
 }
@@ -100,7 +103,7 @@ async function prepareWorkFolder(
 ): Promise<string> {
   const { workFolder } = await readSyncState(runtime, profile);
   if (workFolder !== null && (await runtime.fs.stat(workFolder)) !== null) return workFolder;
-  // The terminal may still be in a lab of the previous student.
+  // If the working directory is inside the previous student's folder, create the new folder next to that one.
   const parent = directory.replace(/\/student-[^/]+\/lab-.*$/, "").replace(/\/$/, "");
   const folder = await findFreePath(runtime.fs, `${parent}/student-${number}`);
   await makeDurableDirectory(runtime.fs, folder);
@@ -123,7 +126,7 @@ async function adoptWork(
   const found = await ProgressFile.open(runtime, source);
   const { labs } = found.progress;
   if (labs.size === 0 || !(await options.confirmOwnWork([...labs.values()].map(({ folder }) => folder)))) return [];
-  // An adopted folder replaces the student's own folder of that lab, whose unsent changes would then never be sent.
+  // Adopting a folder replaces the student's own folder for that lab, so check for changes that are not sent yet.
   const hasUnsent = (await listUnsentLabs(computer, session)).some((lab) => labs.has(lab));
   const restored = hasUnsent ? await restoreLabs(member, restoreOptions) : [];
   if (hasUnsent) await member.send(await readLocalWork(runtime, profile));

@@ -7,7 +7,7 @@ import { readRecord, writeRecord } from "./record-file.ts";
 
 const labMarks = z.object({
   maxPoints: z.number(),
-  /** `id` is the claim whose work was graded. Without points, `status` says why there are none. */
+  /** `id` identifies the student's record. If `points` is null, `status` gives the reason. */
   marks: z.array(
     z.object({
       id: z.string(),
@@ -39,8 +39,8 @@ export function listHandIns(store: ClassStore, lab: string, untilMs = Number.POS
 }
 
 /**
- * Students who are not in `graded` keep their earlier marks, unless the lab's maximum has changed. So does a student
- * whose files were graded from a folder, if the class's own copy is missing or cannot be graded.
+ * Saves the marks for a lab. Students who are not in `graded` keep their earlier marks, unless the lab's maximum has
+ * changed. A mark from grading a folder is also kept if the class's copy of that work is missing or cannot be graded.
  */
 export async function saveMarks(
   runtime: Runtime,
@@ -60,7 +60,7 @@ export async function saveMarks(
   await writeRecord(runtime, `${store.folder}/marks/${lab}.json`, { maxPoints, marks });
 }
 
-/** Returns the marks by the lab's id, without those of claims that the teacher has undone. */
+/** Returns the marks, keyed by lab id. Omits students whom the teacher has removed. */
 export async function readMarks(runtime: Runtime, store: ClassStore): Promise<Map<string, LabMarks>> {
   const all = new Map<string, LabMarks>();
   for (const name of await listFolderIfExists(runtime.fs, `${store.folder}/marks`)) {

@@ -51,8 +51,9 @@ export class ClassMember implements AsyncDisposable {
   }
 
   /**
-   * Sends everything new. If the class has ended the session, it is ended on this computer too.
-   * `problem` is the cluster's worst problem, or null if it has none. By default the class keeps the last one.
+   * Sends everything new. If the class has ended the session, it is ended on this computer too. `problem` is the
+   * cluster's worst problem, or null if it has none. If it is omitted, the class keeps the problem that was last
+   * reported.
    */
   async sync(problem?: SharedProblem | null): Promise<Delivery> {
     const { runtime } = this.computer;
@@ -69,7 +70,7 @@ export class ClassMember implements AsyncDisposable {
     const { lines } = file;
     const state = await readSyncState(runtime, this.profile);
     const problem = worst && parseJson(sharedProblem, hideHome(JSON.stringify(worst), home));
-    // If a power failure lost a confirmed line, the next event would take its place and never be sent.
+    // Flush before sending. If a power failure lost a sent line, the next event would get its index and be skipped.
     if (lines.length > state.sent) await file.sync();
     for (let sent = state.sent > lines.length ? 0 : state.sent; ; ) {
       const { events, lineCount } = takeBatch(lines.slice(sent, sent + eventsPerRequest), home);
@@ -130,7 +131,7 @@ export class ClassMember implements AsyncDisposable {
     return delivery;
   }
 
-  /** Has the class delete the student's records and files. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /** Asks the class to delete the student's records and files. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
   async forget(pinProof: string): Promise<void> {
     await this.connection.call("forget", { pinProof });
     await updateSyncState(this.computer.runtime, this.profile, { sent: 0, receipts: [] });
@@ -170,7 +171,7 @@ export class ClassMember implements AsyncDisposable {
     throw refusedError("files");
   }
 
-  /** Another command may have started a new session meanwhile, which must stay. */
+  /** Marks this session as ended, unless another command has replaced it with a new session in the meantime. */
   async #endSession(): Promise<void> {
     const { key } = this.session;
     if (key !== null && (await readSession(this.computer))?.key === key)

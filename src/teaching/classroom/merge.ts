@@ -50,7 +50,7 @@ function indexFiles(files: FileTree): Map<string, File> {
   return new Map([...files].map((file) => [toPathKey(file[0]), file]));
 }
 
-/** Line endings do not count as a change. Latin-1 preserves the bytes of any encoding, such as GBK. */
+/** Compares two files, ignoring line endings. It decodes them as Latin-1, which preserves the bytes of any encoding. */
 function isSame(a: File | undefined, b: File | undefined): boolean {
   if (a === undefined || b === undefined) return a === b;
   const toText = (bytes: Uint8Array) => Buffer.from(bytes).toString("latin1").replaceAll("\r\n", "\n");

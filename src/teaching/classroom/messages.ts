@@ -55,9 +55,9 @@ export const replies = {
   lookup: z.object({
     classId: id,
     className: name,
-    /** As the roster spells it. */
+    /** The student number as it is written in the roster. */
     number: studentNumber,
-    /** Empty if the student has to type it. */
+    /** The student's name. Empty if the student has to type it. */
     name,
     /** `new`: nobody has claimed the number. `reset`: the student chooses a new PIN. */
     state: z.enum(["new", "claimed", "reset"]),

@@ -25,7 +25,7 @@ export async function listClasses(runtime: Runtime, home: string): Promise<Liste
   return classes.sort((a, b) => b.info.startedMs - a.info.startedMs);
 }
 
-/** Without a name, returns the first class. Names ignore case, as folders do on Windows. */
+/** Finds a class by name, ignoring case as Windows folders do. Without a name, returns the first class. */
 export function findClass(classes: readonly ListedClass[], name: string | undefined): ListedClass | undefined {
   return classes.find((each) => name === undefined || each.name.toLowerCase() === name.toLowerCase());
 }
@@ -48,7 +48,7 @@ export async function openServedClass(runtime: Runtime, home: string, name?: str
   );
 }
 
-/** Throws SL-CLASS-NONE. */
+/** Opens the class that this computer has joined. Throws SL-CLASS-NONE. */
 export async function openJoinedClass(computer: Computer): Promise<ClassMember> {
   const member = await ClassMember.open(computer);
   if (member !== null) return member;
@@ -58,7 +58,7 @@ export async function openJoinedClass(computer: Computer): Promise<ClassMember> 
   );
 }
 
-/** `root` is the package's folder `labs/`. */
+/** Loads the labs for the board. `root` is the package's `labs/` folder. */
 export function readBoardLabs(
   runtime: Runtime,
   root: string,

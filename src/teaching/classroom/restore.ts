@@ -32,13 +32,13 @@ export interface RestoreOptions {
 export interface RestoredLab {
   readonly lab: string;
   readonly folder: string;
-  /** The copies of the older version of files that were changed on two computers, relative to `folder`. */
+  /** For each file that was changed on two computers, the path of the older version's copy, relative to `folder`. */
   readonly conflicts: readonly string[];
   /** The folder to which outdated files were moved, or null. */
   readonly backup: string | null;
 }
 
-/** Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+/** Restores all of the student's labs from the class. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
 export async function restoreLabs(member: ClassMember, options: RestoreOptions): Promise<RestoredLab[]> {
   const { runtime } = member.computer;
   const file = await ProgressFile.open(runtime, member.profile);
@@ -76,7 +76,7 @@ export async function findFreePath(fs: FileSystem, path: string): Promise<string
   }
 }
 
-/** The class keeps only source files, so the lab's data files come from the starter. */
+/** Creates a lab's folder. The data files come from the starter, because the class stores only source files. */
 async function createFolder(member: ClassMember, starter: Starter, receipt: Receipt | undefined): Promise<string> {
   const { runtime } = member.computer;
   const sources = receipt === undefined ? starter.files : await downloadVersion(member, receipt);
@@ -87,7 +87,7 @@ async function createFolder(member: ClassMember, starter: Starter, receipt: Rece
   return folder;
 }
 
-/** Returns null if the class has nothing that the folder lacks. */
+/** Plans the merge of the class's latest version into the folder. Returns null if there is nothing to merge. */
 async function compareFolder(
   member: ClassMember,
   folder: string,
@@ -101,7 +101,7 @@ async function compareFolder(
   const common = receipts.find(({ lab }) => lab === latest.lab);
   if (latest.digest === common?.digest || latest.digest === hashFiles(local)) return null;
   const remote = await downloadVersion(member, latest);
-  // Without a common version, an untouched starter file must still give way to real work.
+  // Without a common version, use the starter as the merge base, so that an edited file wins over an untouched one.
   let base: FileTree = new Map([...starter.files].filter(([path]) => local.has(path) && remote.has(path)));
   try {
     if (common !== undefined) base = await downloadVersion(member, common);

@@ -12,7 +12,7 @@ import { messageBytes } from "./messages.ts";
 import { findClass, type ListedClass, listClasses, openServedClass } from "./open-class.ts";
 import { writeDurably } from "./record-file.ts";
 
-/** A teacher may join a network, or change it, while the class is open. */
+/** How often the machine's addresses are read again, because the teacher may switch networks during the class. */
 const addressesEveryMs = 2000;
 
 export interface ServeOptions {
@@ -48,7 +48,7 @@ export interface ClassAccess {
   readonly labs: readonly LabOffer[];
   /** The names of the teacher's other classes. */
   readonly otherClasses: readonly string[];
-  /** One for each address of this machine, the most likely first. */
+  /** A join code for each address of this machine, starting with the address that students most likely can reach. */
   readonly joinCodes: readonly string[];
   readonly port: number;
   /** True means that this machine has no network, so nobody else can join. */
@@ -57,7 +57,7 @@ export interface ClassAccess {
   readonly hasMoved: boolean;
 }
 
-/** Resolves after the signal has aborted. Throws SL-CLASS-PORT. */
+/** Serves the class until the signal is aborted. Throws SL-CLASS-PORT. */
 export async function serveClass(runtime: Runtime, options: ServeOptions): Promise<void> {
   const { address, signal } = options;
   const classes = await listClasses(runtime, options.home);
@@ -120,7 +120,7 @@ async function prepareClass(
 ): Promise<ClassStore> {
   const folder = findClass(classes, options.name)?.folder ?? `${options.home}/${options.name ?? "class"}`;
   const [last] = classes;
-  // The previous class has left the room, whether or not its students have signed out.
+  // When the teacher switches classes, sign the previous class's students out of the shared computers.
   if (last !== undefined && last.folder !== folder)
     await (await ClassStore.open(runtime, last.folder))?.postNote({ kind: "dismiss" });
   const store =

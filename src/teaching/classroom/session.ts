@@ -28,7 +28,7 @@ const sessionRecord = z.object({
   /** True means that other people use this computer too. */
   isShared: z.boolean(),
   takesFaults: z.boolean(),
-  /** By this computer's clock. */
+  /** When the student joined, according to this computer's clock. */
   joinedMs: time,
   /** The folder in which the student's labs are created and restored. */
   workFolder: z.string(),
@@ -60,8 +60,8 @@ export async function writeSession({ runtime, labsHome }: Computer, session: Ses
 }
 
 /**
- * Returns the student whose labs this computer shows, with number and name, or null.
- * On a student's own computer, that outlasts the session, so work can continue at home.
+ * Returns the student whose labs this computer shows, or null. On a personal computer, the student remains current
+ * after the session ends, so that they can continue at home.
  */
 export async function findCurrentStudent(computer: Computer): Promise<Session | null> {
   const session = await readSession(computer);
@@ -90,7 +90,7 @@ export async function updateSyncState(runtime: Runtime, profile: string, change:
   if (JSON.stringify(after) !== JSON.stringify(before)) await writeRecord(runtime, `${profile}/sync.json`, after);
 }
 
-/** Records that the folders of these labs no longer descend from any version that the class has. */
+/** Forgets the last synced version of these labs, so that it is no longer used as the base of a merge. */
 export async function dropReceipts(runtime: Runtime, profile: string, labs: readonly string[]): Promise<void> {
   const { receipts } = await readSyncState(runtime, profile);
   await updateSyncState(runtime, profile, { receipts: receipts.filter(({ lab }) => !labs.includes(lab)) });

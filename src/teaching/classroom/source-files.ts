@@ -17,24 +17,30 @@ export interface Sources {
 const filesMax = 200;
 const fileBytesMax = 256 * 1024;
 const labBytesMax = 2 * 2 ** 20;
-/** Leaves room for the zip's headers. */
+/** The maximum size of a zip: the limit for a lab's files, plus room for the headers. */
 export const zipBytesMax = labBytesMax + 512 * 1024;
 const pathLengthMax = 180;
 /** Maximum folders that one scan visits. A student may unpack a whole program into the lab's folder. */
 const foldersMax = 300;
 
-/** Data files count only in `src` and `resources`, since topologies write their output next to the sources. */
+/**
+ * Matches the files that the class keeps. Data files match only in `src` and `resources`, because elsewhere they may be
+ * a topology's output.
+ */
 const sourcePath =
   /^(src|resources)\/|\.(java|[cm]?[jt]s|py|sh|sql|xml|ya?ml|properties|cfg|steps|md)(\.conflict-\w+)*$/i;
 const generatedFile = /\.(class|jar|pyc|log|tmp|swp)$|~$|(^|\/)(Thumbs\.db|desktop\.ini)$/i;
 /** Build output, copies, hidden files, and other labs that were started inside this one. */
 const excludedPath =
   /^(target|out|build|dist|solution|before-(reset|restore)[^/]*|lab-[^/]*|student-[^/]*)\/|(^|\/)(\.|(node_modules|__MACOSX)(\/|$))/i;
-/** Source: "Naming Files, Paths, and Namespaces" in the Win32 documentation. `~1` could be an 8.3 short name. */
+/**
+ * Matches the names that are unsafe on Windows. Source: "Naming Files, Paths, and Namespaces" in the Win32
+ * documentation. `~1` could be an 8.3 short name.
+ */
 const unportableName = /^$|[<>:"\\|?*\p{Cc}]|[. ]$|~\d|^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/iu;
 
 export function isSourcePath(path: string): boolean {
-  // The lab report needs the recorded results on whichever computer it is written.
+  // Include the recorded results, so that the student can generate the lab report on any computer.
   const isRecord = path.startsWith(`${reportPaths.steps}/`);
   return (isRecord || sourcePath.test(path)) && !generatedFile.test(path) && !excludedPath.test(path);
 }
@@ -73,7 +79,10 @@ export async function packSources(files: FileTree): Promise<Uint8Array> {
   return (await import("../../platform/base/zip.ts")).zip(files);
 }
 
-/** Returns null if the zip is damaged or empty, breaks a rule, or holds other files than `digest` says. */
+/**
+ * Unpacks a zip of source files. Returns null if it is damaged or empty, contains a file that is not allowed, or does
+ * not match `digest`.
+ */
 export function unpackSources(zip: Uint8Array, digest: string): FileTree | null {
   let bytes = 0;
   try {
@@ -90,7 +99,10 @@ export function unpackSources(zip: Uint8Array, digest: string): FileTree | null 
   }
 }
 
-/** The returned function accepts a file if it fits the limits, and can exist on any system beside the earlier ones. */
+/**
+ * Returns a function that accepts files one at a time. It rejects a file that exceeds the limits, or whose path is
+ * invalid or conflicts with an earlier path on some operating system.
+ */
 function createAdmission(): (path: string, size: number) => boolean {
   const keys: string[] = [];
   let bytes = 0;

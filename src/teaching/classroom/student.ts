@@ -7,7 +7,9 @@ import { type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.t
 
 const v = z.literal(1);
 
-/** The defaults and the line `log` are for records from versions without student numbers. */
+/**
+ * One line of a student's record. The defaults and the `log` line exist to read records of older storm-lab versions.
+ */
 export const studentLine = z.discriminatedUnion("line", [
   z.object({
     v,
@@ -18,7 +20,7 @@ export const studentLine = z.discriminatedUnion("line", [
     pinHash: token.default(""),
     keyHash: token,
     isShared: z.boolean().default(false),
-    /** How many notes the teacher had written by then. Only later ones can end this session. */
+    /** The number of teacher's notes at the time of joining. Only a later note can end this session. */
     note: count.default(0),
     takesFaults: z.boolean(),
     from: token.default(""),
@@ -32,7 +34,7 @@ export const studentLine = z.discriminatedUnion("line", [
 export type StudentLine = z.infer<typeof studentLine>;
 
 export interface Student extends StudentName {
-  /** Identifies one claim of the number. If the teacher undoes the claim, the next one gets a new id. */
+  /** Identifies this record. If the teacher removes it and the same number joins again, the new record has a new id. */
   readonly id: string;
   /** The latest join, which replaces all earlier sessions. Null means that nobody has claimed the number. */
   readonly login: Extract<StudentLine, { readonly line: "joined" }> | null;
@@ -48,7 +50,7 @@ export interface Student extends StudentName {
   readonly mostStepsDone: ReadonlyMap<string, number>;
   /** The most help that was ever used, by `LAB/STEP`, so that a reset does not hide it. */
   readonly help: ReadonlyMap<string, StepHelp>;
-  /** Oldest first. */
+  /** The receipts for the student's uploads, oldest first. */
   readonly receipts: readonly Receipt[];
   /** The worst problem of the student's cluster. Null means that none is known. */
   readonly problem: SharedProblem | null;
@@ -56,7 +58,7 @@ export interface Student extends StudentName {
 
 export type StepHelp = Pick<StepProgress, "hints" | "solutionShown">;
 
-/** An event counts as late if the lab has a step that is newer by this much. Clocks agree only roughly. */
+/** An event counts as late if it is this much older than the lab's newest step. The margin allows for clock skew. */
 const lateMs = 60_000;
 
 export function createEmptyStudent(id: string, { number, name }: StudentName): Student {
@@ -65,7 +67,7 @@ export function createEmptyStudent(id: string, { number, name }: StudentName): S
   return { id, number, name, ...contact, ...work, problem: null };
 }
 
-/** Returns null until the student has joined. */
+/** Applies one line to a student's record. The record is null until the student has joined. */
 export function applyStudentLine(id: string, student: Student | null, line: StudentLine): Student | null {
   if (line.line === "joined") {
     const empty = createEmptyStudent(id, line);
@@ -123,7 +125,10 @@ function addHelp(before: Student["help"], progress: Progress, lab: string): Stud
   return help;
 }
 
-/** Events from another computer may arrive weeks late. They add steps, but must not undo newer work. */
+/**
+ * Applies an event to the progress. An event from another computer may arrive weeks late; it can then add steps, but
+ * cannot undo newer work.
+ */
 function mergeEvent(progress: Progress, event: LabEvent): Progress {
   const next = applyEvent(progress, event);
   const before = progress.labs.get(event.lab);

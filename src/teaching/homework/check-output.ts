@@ -31,7 +31,7 @@ export interface Failure {
   readonly output: readonly string[];
 }
 
-/** These errors are no reason to give 0 points: the main class was not found, or a library or Java is missing. */
+/** Errors that leave a submission ungraded instead of giving it 0 points: a missing main class, library or JDK. */
 const notStartedCodes = /^SL-(JAR|JAR-CLASS|JAR-JAVA|JAR-ARTIFACTS|JAVA-SUPPORT|MAVEN-FILE|APACHE-[A-Z]+)$/;
 const lineLengthMax = 600;
 /** Maximum rows in the diagram of a failing run. A longer diagram is dropped. */
@@ -95,7 +95,7 @@ const reportSchema: z.ZodType<JudgedReport> = z.object({
   ),
 });
 
-/** The folder `inputs` exists on the student's computer, but not where a submission is checked. */
+/** Matches an error about a missing file in `inputs/`. That folder exists for the student, but not during grading. */
 const missingInput = /(NoSuchFileException|FileNotFoundException|ENOENT)\b.*\binputs[/\\]/;
 const hardCodedInput: Text = {
   en: "The program opens a hard-coded path in the folder inputs, but must read the file that its first argument names.",
@@ -121,7 +121,7 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
   return { kind, sentence: { en: `${what}: ${why}`, zh: `${what}：${why}` }, output: [what, why, ...rest] };
 }
 
-/** Maven cannot download anything in the sandbox. The compiler's messages show what the code needs. */
+/** Names the missing packages, based on the compiler's errors. Maven cannot download libraries in the sandbox. */
 function describeMissingLibrary(stderr: readonly string[]): Failure {
   const output = stderr.filter((each) => /^[^{]*\.java:\d+: error: /.test(each)).map(shorten);
   const packages = new Set(output.flatMap((each) => /package (\S+) does not exist/.exec(each)?.[1] ?? []));
@@ -151,7 +151,7 @@ export function describeErrorAndCause({ messages: { what, why } }: StormLabError
   };
 }
 
-/** The report is the last line, and a very long line arrives in pieces. */
+/** Parses the report from the last line of output. A very long line arrives in pieces, which are joined first. */
 function parseReport(stdout: readonly string[]): JudgedReport | null {
   const start = stdout.findLastIndex((each) => /^\{("(v|type|topology)":|$)/.test(each));
   try {

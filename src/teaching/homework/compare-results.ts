@@ -11,8 +11,9 @@ const relativeTolerance = 1e-9;
 const valueLengthMax = 80;
 
 /**
- * Returns the part of the outcome that the lab grades, or undefined if it is missing. With a key, that is the last
- * tuple for each key, without any rounding errors relative to `expected`.
+ * Returns the part of the outcome that the lab grades, or undefined if it is missing. If the lab defines a key, only
+ * the last tuple for each key is returned. Numbers that differ from `expected` only by rounding are replaced with the
+ * expected ones.
  */
 export function findLabResult(
   outcome: JudgedReport["outcome"],
@@ -26,8 +27,8 @@ export function findLabResult(
 }
 
 /**
- * `name` is a published name, the id of a last bolt, `bolt.field`, or a field alone, in this order.
- * Returns undefined if the outcome has no such result.
+ * Looks up `name` as a published name, then as the id of a terminal bolt, then as `bolt.field`, and then as a field
+ * name. Returns undefined if the outcome has no such result.
  */
 export function findResult(
   { published, tuples, fields }: JudgedReport["outcome"],
@@ -58,15 +59,18 @@ export function describeMissingResult({ published, tuples, fields }: JudgedRepor
 }
 
 /**
- * Describes the first wrong value and the expected one, or returns null if the results are equal. The order of a top-
- * level list is ignored, since tasks run concurrently. The order of nested lists matters.
+ * Describes the first wrong value and the expected one, or returns null if the results are equal. The order of the
+ * outermost list is ignored, since tasks run concurrently. The order of nested lists matters.
  */
 export function describeDifference(name: string, expected: ResultValue, actual: ResultValue): Text | null {
   if (Array.isArray(expected) && Array.isArray(actual)) return compareLists(name, expected, actual);
   return compareValues(name, expected, actual);
 }
 
-/** Recurses into maps and long lists, since truncating a large value in the message could hide the difference. */
+/**
+ * Describes how two values differ. It descends into maps and long lists, because truncating a large value in the
+ * message could hide the difference.
+ */
 function compareValues(path: string, expected: ResultValue, actual: ResultValue): Text | null {
   if (isEqual(expected, actual)) return null;
   if (isObject(expected) && isObject(actual)) return compareMaps(path, expected, actual);
@@ -122,7 +126,10 @@ function compareLists(name: string, expected: readonly ResultValue[], actual: re
   return { en: `${sizes.en} ${show(wrong)} is one too many.`, zh: `${sizes.zh}多了 ${show(wrong)}。` };
 }
 
-/** Tuples that start with different strings probably have different keys, so one is not a correction of the other. */
+/**
+ * Describes a missing entry and an unexpected one. If they start with different strings, they probably have different
+ * keys, and are reported as two separate mistakes.
+ */
 function describeWrongEntry(name: string, missing: ResultValue, wrong: ResultValue): Text {
   const getKey = (entry: ResultValue) => (Array.isArray(entry) && typeof entry[0] === "string" ? entry[0] : null);
   if (getKey(missing) !== getKey(wrong))

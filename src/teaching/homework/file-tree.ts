@@ -9,14 +9,14 @@ import { listZipEntries, readZipEntry } from "../../platform/base/zip-archive.ts
 import type { Text } from "../../platform/i18n/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 
-/** Contents by their relative path, with slashes. */
+/** File contents, keyed by relative path with forward slashes. */
 export type FileTree = ReadonlyMap<string, Uint8Array>;
 
-/** Large enough for a jar with its libraries. */
+/** The size limit, which is large enough for a jar with its libraries. */
 const mbMax = 64;
 const bytesMax = mbMax * 1024 * 1024;
 const entriesMax = 10_000;
-/** Editors, Git and the zip tool of macOS write these. */
+/** Matches the metadata files that editors, Git and operating systems add. */
 const ignored = /(^|\/)(\.[^/]*|__MACOSX|Thumbs\.db)(\/|$)/;
 
 /**
@@ -47,13 +47,16 @@ export async function readFolder(
   return files;
 }
 
-/** Throws SL-LAB-FILES if the file is too large. */
+/** Reads a file. Throws SL-LAB-FILES if it is too large. */
 export async function readLimitedFile(fs: FileSystem, path: string): Promise<Uint8Array> {
   createCounter(path)((await fs.stat(path))?.size ?? 0);
   return fs.readFile(path);
 }
 
-/** `name` appears in error messages. Archives that share `count` share the size limits. Throws SL-LAB-FILES. */
+/**
+ * Unpacks a zip into memory. `name` appears in error messages. Pass the same `count` to apply the size limits to
+ * several archives together. Throws SL-LAB-FILES.
+ */
 export function readZip(archive: Uint8Array, name: string, count = createCounter(name)): FileTree {
   const files = new Map<string, Uint8Array>();
   try {
@@ -144,7 +147,7 @@ export function createCounter(name: string): (size: number) => void {
   };
 }
 
-/** Returns null for a folder, and for a file that is ignored. */
+/** Returns the normalized path of an archive entry, or null for a folder or an ignored file. */
 function toFilePath(archive: string, entry: string): string | null {
   // Windows PowerShell 5.1 writes backslashes.
   const path = entry.replaceAll("\\", "/").replace(/^\.\//, "");

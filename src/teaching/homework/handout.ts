@@ -31,7 +31,7 @@ export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promis
   if (homework !== null) {
     const solved = await loadExpected(runtime, homework, await readInputs(fs, homework, "inputs"));
     for (const [input, result] of solved.expected) files.set(getExpectedPath(input), Buffer.from(formatResult(result)));
-    // Students have no solution from which the key could be inferred.
+    // Write the inferred `key` into lab.yaml, because the students' copy has no solution to infer it from.
     const { key } = solved.homework;
     if (key !== homework.key)
       files.set("lab.yaml", Buffer.from(`${new TextDecoder().decode(files.get("lab.yaml"))}\nkey: ${key}\n`));
@@ -62,7 +62,7 @@ export async function unpackHandout({ fs }: Runtime, zip: Uint8Array, name: stri
   return folder;
 }
 
-/** `digest` is the SHA-256 of the handout's zip, in hexadecimal. */
+/** Returns the folder for one version of a handout. `digest` is the hexadecimal SHA-256 of its zip. */
 export function getHandoutFolder(home: string, id: string, digest: string): string {
   return join(home, "received", `${id}-${digest.slice(0, 16)}`);
 }

@@ -1,4 +1,7 @@
-/** Reads a lab that needs no code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes them. */
+/**
+ * Reads a lab that is defined without code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes
+ * them.
+ */
 import * as z from "zod";
 import { defineError, exitCodes, findNearest, suggest } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
@@ -8,11 +11,11 @@ import { parseYaml } from "../../storm/conf/index.ts";
 import { requireTeacherCopy } from "../lab-engine/index.ts";
 import { type FileTree, readFolder } from "./file-tree.ts";
 
-/** From the weakest to the strongest. */
+/** The checks that a lab can require, from the weakest to the strongest. */
 const checkNames = ["result", "replay", "at-least-once", "exactly-once"] as const;
 export type CheckName = (typeof checkNames)[number];
 
-/** The task "your topology, on this input, gives this result, with this guarantee". */
+/** A homework task: for given inputs, the student's topology must produce a given result with a given guarantee. */
 export interface Homework {
   /** The absolute path of the lab's folder. */
   readonly folder: string;
@@ -22,19 +25,20 @@ export interface Homework {
   readonly topology: string | null;
   /** The Java class with `main`. Null means that Java is not accepted. */
   readonly mainClass: string | null;
-  /** A name that the topology publishes, or the id of a last bolt. */
+  /** The result to grade: a name that the topology publishes, or the id of a terminal bolt. */
   readonly result: string;
   /**
    * The number of leading fields that form the key of the result's tuples. Only the last tuple for each key counts.
-   * "none" means that every tuple counts. Null means that lab.yaml leaves it open, and the solution decides.
+   * "none" means that every tuple counts. Null means that lab.yaml does not set it, so it is inferred from the
+   * solution's output.
    */
   readonly key: number | "none" | null;
   /**
-   * The number of runs with seeded faults for each input, beyond the decisive ones.
-   * Null means the default for the topology's language.
+   * The number of runs with random faults for each input, in addition to the runs with targeted faults. Null means the
+   * default for the topology's language.
    */
   readonly seeds: number | null;
-  /** In the order of `checkNames`. */
+  /** The checks with their points, in the order of `checkNames`. */
   readonly checks: readonly { readonly name: CheckName; readonly points: number }[];
 }
 

@@ -1,6 +1,4 @@
-/**
- * Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read.
- */
+/** Creates a lab from a `lab.yaml`. Each check becomes a step, and each remaining heading becomes a reading step. */
 import { getExpectedPath } from "../../../provision/bundle/student-files.ts";
 import { getErrorMessage, isBackupFolder, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
@@ -43,14 +41,14 @@ import { findTopologyArgs } from "./topology-args.ts";
 
 /** storm-lab or Maven generates these folders, so they are not part of the student's work. */
 const generatedFolders = /^(solution|target|inputs|expected)$/;
-/** A check that fails because of the lab itself proves nothing about the starter. */
+/** Matches any failure message that does not blame the lab itself. The starter must fail with such a message. */
 const studentsFault = /^(?!the lab)/;
 /** A generous limit for slow laptops. `check` detects an endless loop by itself. */
 const ownCode = { limits: { timeoutSecs: 900 } };
 /** Maximum rows of a diagram in the terminal. Only the end of a longer one is shown. */
 const rowsMax = 40;
 
-/** `headings` are the ids of the steps in the lab's text. Throws SL-LAB-DEFINITION. */
+/** Creates the lab for a homework. `headings` are the ids of the steps in the lab's text. Throws SL-LAB-DEFINITION. */
 export async function createHomeworkLab(
   { fs }: Runtime,
   homework: Homework,
@@ -75,7 +73,7 @@ export async function createHomeworkLab(
   const lab: FolderLab = {
     ...{ id, number, minutes, folder, needs: null, steps, files, mistakes: await loadMistakes(fs, folder) },
     in: homework.topology === null ? "java" : "typescript",
-    // With `edits`, the solution needs no copies of the starter's files.
+    // Setting `edits`, even to an empty list, makes the solution inherit the starter's files.
     ...((await has("solution")) ? { edits: [] } : {}),
   };
   if (homework.topology === null || homework.mainClass === null || !(await has("java/starter"))) return lab;
@@ -91,8 +89,8 @@ async function loadMistakes(fs: FileSystem, folder: string): Promise<Mistakes> {
 }
 
 /**
- * Returns the expected result for each input, from `expected/` or else by running the solution. Throws SL-LAB-
- * DEFINITION and SL-GRADE-SOLUTION.
+ * Returns the expected result for each input, from `expected/` or else by running the solution. Throws
+ * SL-LAB-DEFINITION and SL-GRADE-SOLUTION.
  */
 export async function loadExpected(
   runtime: Runtime,
@@ -178,7 +176,7 @@ function createCheck(
         where: judged.hint,
       };
     const { judgement, runs, files, solved } = judged;
-    // A step includes those before it, so that nobody finishes the lab with a wrong result.
+    // A step also requires the earlier steps' checks, so that nobody finishes the lab with a wrong result.
     const results = judgement.checks.slice(0, index + 1);
     const result = results.find(({ cause }) => cause === "wrong-result") ?? (results[index] as CheckResult);
     const { name, verdict, input, run } = result;

@@ -20,7 +20,7 @@ export interface ExtraRuns {
   run(input: string, expected: ResultValue): Promise<ResultValue | undefined>;
 }
 
-/** Returns why the result does not depend on the input, or null. It makes extra runs only for a wrong result. */
+/** Returns an explanation if the topology ignores its input, or else null. Only a wrong result causes extra runs. */
 export async function explainIgnoredInput(
   observations: readonly Observation[],
   extra: ExtraRuns | null,

@@ -51,7 +51,7 @@ export interface InputProbe {
 
 type Task = Pick<Homework, "result" | "key" | "checks">;
 
-/** Even `result` needs the parallel runs: it is not enough to be right with one task per component. */
+/** The properties that each check requires. Even `result` must hold with several tasks per component. */
 const neededProperties: Readonly<Record<CheckName, readonly PropertyName[]>> = {
   result: ["same-in-parallel"],
   replay: ["same-in-parallel", "acked-or-failed", "nothing-lost"],
@@ -156,7 +156,7 @@ async function findIgnoredInput(
   return sentence ?? failures.find(isUnfinished) ?? null;
 }
 
-/** Returns the judgement of a submission that could not be read or checked. It has no points, not even 0. */
+/** Returns the judgement of a submission that could not be read or checked. Its points are left blank. */
 export function toUndecidedJudgement({ checks }: Pick<Homework, "checks">, failure: Failure): Judgement {
   return { failure, checks: checks.map(({ name }) => ({ name, share: null, input: null, ...toProblem(failure) })) };
 }
@@ -167,15 +167,15 @@ export function describeCheck({ input, sentence }: CheckResult): Text {
 }
 
 /**
- * A guarantee is judged against the student's own result. In a lab without the check `result`, it also requires the
- * expected result.
+ * Judges one check on one input. A guarantee is judged against the student's own fault-free result. That result must
+ * also be correct if the lab has no separate `result` check.
  */
 function judgeInput({ result, key, checks }: Task, check: CheckName, { right, report }: CheckedInput): Problem | null {
   if ("kind" in report) return toProblem(report);
   const fail = (cause: string, sentence: Text): Problem => ({ verdict: "fails", cause, sentence, run: null });
   const actual = findLabResult(report.outcome, { result, key }, right);
   if (actual === undefined) return fail("no-result", describeMissingResult(report.outcome, result));
-  // An unacked tuple is replayed forever. That mistake costs the guarantee, and must not also cost the result.
+  // A missing ack causes endless replays. Ignore the duplicates here, so that only the guarantee loses points.
   const excusesReplays = check === "result" && checks.length > 1 && hasEndedAtBadAck(report);
   const difference =
     (excusesReplays
@@ -191,7 +191,7 @@ function judgeInput({ result, key, checks }: Task, check: CheckName, { right, re
   return difference !== null && problem?.verdict === "unknown" ? fail("wrong-result", difference) : problem;
 }
 
-/** A bolt that resets its totals on each tick is right only as long as the whole input fits between two ticks. */
+/** Reports a result that changes when the input arrives more slowly, as when a bolt resets its totals on each tick. */
 function describeSlowInput({ compared }: JudgedReport, name: string): Text | null {
   if (!compared.some(({ dependsOn }) => dependsOn === "time")) return null;
   return {
@@ -204,7 +204,7 @@ function toProblem({ kind, sentence }: Failure): Problem {
   return { verdict: kind === "files" || kind === "unfinished" ? "unknown" : "fails", cause: null, sentence, run: null };
 }
 
-/** `check` makes no parallel run if a missing or early ack keeps the first run from ending. */
+/** Returns true if `check` skipped the parallel runs because a missing or early ack kept the first run from ending. */
 function hasEndedAtBadAck({ properties }: JudgedReport): boolean {
   return (
     properties.some(({ name, runs }) => name === "same-in-parallel" && runs === 0) &&
@@ -225,7 +225,7 @@ function isCompleteAtStart(report: JudgedReport | Failure, name: string): boolea
 function describeRuns(check: CheckName, inputs: readonly CheckedInput[]): Text {
   const properties = inputs.flatMap(({ report }) => ("kind" in report ? [] : report.properties));
   const decisive = properties.filter(({ name }) => name === neededProperties[check].at(-1));
-  // Without a parallel run, there is still the run that has given the result.
+  // Count at least the one run that produced the result, even if there were no parallel runs.
   const count = decisive.reduce((sum, { runs }) => sum + Math.max(1, runs), 0);
   const names = inputs.map(({ input }) => input).join(", ");
   return { en: `It held in ${pluralize(count, "run")} on ${names}.`, zh: `在 ${names} 上的 ${count} 次运行中都成立。` };

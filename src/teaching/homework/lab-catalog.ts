@@ -23,7 +23,7 @@ interface Entry {
   readonly folder: string;
 }
 
-/** Built-in labs have lower numbers. */
+/** The number of the first lab that a user adds. Built-in labs have lower numbers. */
 const firstNumber = 101;
 const listFile = "folders.json";
 
@@ -32,7 +32,9 @@ export class LabCatalog {
   readonly #home: string;
   readonly #labs: Lab[];
   readonly #entries: Entry[];
-  /** Why a known folder does not load, by the lab's id and number. Only a command that needs this lab fails. */
+  /**
+   * The errors of labs that failed to load, keyed by both id and number. Each is thrown only when its lab is needed.
+   */
   readonly #errors = new Map<string, StormLabError>();
 
   private constructor(runtime: Runtime, home: string, labs: Lab[], entries: Entry[]) {
@@ -75,7 +77,7 @@ export class LabCatalog {
     return JSON.stringify(entries) !== JSON.stringify(this.#entries);
   }
 
-  /** `key` is a number or an id. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION. */
+  /** Returns the lab whose number or id is `key`. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION. */
   require(key: string): Lab {
     const error = this.#errors.get(key);
     if (error !== undefined) throw error;
@@ -83,8 +85,8 @@ export class LabCatalog {
   }
 
   /**
-   * `arg` is a folder, a number or an id. Without a slash, it names a folder only if that folder contains a lab. Does
-   * not change the catalog. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION.
+   * Returns the lab for a folder, a number or an id. An `arg` without a slash names a folder only if that folder
+   * contains a lab. Does not change the catalog. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION.
    */
   async resolve(arg: string): Promise<Lab> {
     const { fs } = this.#runtime;

@@ -7,7 +7,9 @@ import { type Lab, type LabDefinition, parseLabText } from "../lab-engine/index.
 import { definitionError, idPattern, readHomework } from "./homework-file.ts";
 import { createHomeworkLab } from "./homework-lab.ts";
 
-/** `folder` is absolute. The code of a `lab.ts` runs in this process. Throws SL-LAB-DEFINITION. */
+/**
+ * Loads the lab at the absolute path `folder`. The code of a `lab.ts` runs in this process. Throws SL-LAB-DEFINITION.
+ */
 export async function loadLabFolder(runtime: Runtime, folder: string, number: number): Promise<Lab> {
   const { fs } = runtime;
   const hasCode = (await fs.stat(join(folder, "lab.ts"))) !== null;

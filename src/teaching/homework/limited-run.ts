@@ -8,7 +8,7 @@ import {
 } from "../../runtime/index.ts";
 
 export interface Limits {
-  /** A command that gets too little processor time may take longer; see `startWorkLimit`. */
+  /** The time limit. It is extended if the command gets too little CPU time; see `startWorkLimit`. */
   readonly timeoutSecs: number;
   /** The resident memory of all processes together. */
   readonly memoryMb: number;
@@ -25,15 +25,15 @@ export interface LimitedRun {
   readonly stderr: readonly string[];
 }
 
-/** Far more than a report of `check` needs. */
+/** The output limit, which is far more than a report of `check` needs. */
 export const outputMbMax = 16;
-/** A check of Java has a few workers, and each may have children in other languages. */
+/** The process limit. It allows for several Java workers, each with multilang subprocesses. */
 export const processesMax = 64;
 const errorLinesMax = 40;
-/** A program can allocate only a few hundred MB between two polls. */
+/** The interval between memory checks. It is short enough that a program can overshoot by only a few hundred MB. */
 const pollIntervalMs = 200;
 
-/** Rejects with the signal's reason if it is aborted, since an interrupted run has no meaningful result. */
+/** Runs a command within the limits. Rejects with the signal's reason if it is aborted. */
 export async function runLimited(
   runtime: Runtime,
   command: Omit<SpawnOptions, "output">,
@@ -67,13 +67,13 @@ export async function runLimited(
     kill();
   };
   child.onOutput((stream, line) => {
-    // An empty line costs memory, too.
+    // Add an overhead for each line, because even empty lines use memory.
     outputBytes += line.length + 16;
     if (outputBytes > outputMbMax * 2 ** 20) stop("output");
     else if (stream === "stdout") stdout.push(line);
     else if (stderr.push(line) > errorLinesMax) stderr.shift();
   });
-  // A command that seems idle may wait for children that are not seen, as on Windows.
+  // A command that looks idle may be waiting for child processes that cannot be monitored, as on Windows.
   const deadline = startWorkLimit(
     runtime,
     limits.timeoutSecs * 1000,

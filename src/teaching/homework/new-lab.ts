@@ -24,7 +24,7 @@ export async function createLab(
   let id = base;
   for (let count = 2; takenIds.includes(id); count++) id = `${base}-${count}`;
   await requireTeacherCopy(fs, template);
-  // Stored results would be wrong as soon as the teacher changes the task.
+  // Do not copy the expected results, which become wrong as soon as the teacher changes the task.
   const files = new Map(await readFolder(fs, template, (path) => path !== "expected"));
   for (const other of further)
     for (const [path, bytes] of await readFolder(fs, other, (each) => /^(inputs|hidden)\b/.test(each)))

@@ -22,7 +22,7 @@ export type Launcher = (
 export interface CheckOptions {
   /** Default: the limits for the topology's language. */
   readonly limits?: Partial<Limits>;
-  /** Default: the code is the user's own, and runs like any other command. */
+  /** Starts the check. By default the code is trusted, and runs without a sandbox. */
   readonly launcher?: Launcher;
   /** The language of errors. Default: that of the environment. */
   readonly language?: Language;
@@ -88,14 +88,14 @@ export function createInputChecker(
   };
 }
 
-/** Returns the options that make `storm-lab check` compare and try what the lab asks for. */
+/** Returns the `storm-lab check` options that select the lab's result, faults and guarantee. */
 export function listLabOptions({ result, key, checks }: Homework): string[] {
   const strongest = checks.at(-1)?.name;
   return [
     ...["--result", result],
     ...(typeof key === "number" ? ["--key", String(key)] : []),
     ...(strongest === "replay" ? ["--no-kills"] : []),
-    // `check` finds the shortest run only for mistakes that break the expected guarantee.
+    // Pass `--expect`, because `check` shrinks only the failing runs that violate the expected guarantee.
     ...(strongest === "exactly-once" ? ["--expect", strongest] : []),
   ];
 }
@@ -109,7 +109,7 @@ function listSeedOptions({ checks, seeds }: Homework, kind: keyof typeof default
   const strongest = checks.at(-1)?.name ?? "result";
   // Seed 0 has no faults.
   if (strongest === "result") return ["--seed", "0"];
-  // The decisive faults already lose tuples on every stream. Random faults mainly add kills.
+  // `replay` needs no random faults: they mainly add kills, and the targeted faults already cover every stream.
   return ["--seeds", String(seeds ?? (strongest === "replay" ? 0 : defaultSeeds[kind]))];
 }
 
@@ -120,7 +120,7 @@ function getTupleLimit(input: Uint8Array = new Uint8Array()): string[] {
 }
 
 export interface SolutionRun {
-  /** The lab, with the key that the solution has shown if lab.yaml has none. */
+  /** The lab. If lab.yaml sets no `key`, this has the key inferred from the solution's output. */
   readonly homework: Homework;
   readonly expected: ReadonlyMap<string, ResultValue>;
   readonly reports: ReadonlyMap<string, JudgedReport>;

@@ -3,7 +3,10 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { Homework } from "./homework-file.ts";
 import type { SolutionRun } from "./run-check.ts";
 
-/** `written` is the lab as lab.yaml defines it. Returns null if the expected result is the same in every run. */
+/**
+ * Returns a warning if the expected result can differ between runs, or else null. `written` is the lab as lab.yaml
+ * defines it.
+ */
 export function findSolutionWarning(written: Homework, { homework, reports }: SolutionRun): Text | null {
   const { result, key } = homework;
   const compared = [...reports.values()].flatMap((report) => report.compared);

@@ -16,7 +16,10 @@ export function findTopologyArgs(
   return jar === undefined || another !== undefined ? null : [`./${jar[0]}`, findJarClass(mainClass, jar[1])];
 }
 
-/** `check` finds a class by its simple name. Without any name, it takes the only class with a topology. */
+/**
+ * Returns the main class argument for `check`. That is the simple name if the student changed the package. If the
+ * student renamed the class, there is no argument, and `check` uses the only class that builds a topology.
+ */
 function findSourceClass(mainClass: string, files: FileTree): string[] {
   const name = getSimpleName(mainClass);
   const sources = [...files].filter(([path]) => basename(path) === `${name.split("$")[0]}.java`);
@@ -37,7 +40,7 @@ function listFiles(jar: Uint8Array): string[] {
   try {
     return (listZipEntries(jar) ?? []).map(({ name }) => name);
   } catch {
-    // `check` says what is wrong with the jar.
+    // Ignore the error, because `check` reports an unreadable jar itself.
     return [];
   }
 }

@@ -2,7 +2,7 @@
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { EditAction } from "./lab.ts";
 
-/** Throws SL-LAB-VERIFY when the old text does not occur exactly once. */
+/** Returns the edited text. Throws SL-LAB-VERIFY unless the text to replace occurs exactly once. */
 export function applyEdit(text: string, { edit: name, from, to }: EditAction): string {
   const parts = text.split(from);
   if (parts.length === 2) return parts.join(to);

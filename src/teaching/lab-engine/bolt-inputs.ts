@@ -13,7 +13,10 @@ export interface BoltInput {
   readonly fields: readonly string[] | null;
 }
 
-/** Omits system components. Restores TypeScript groupings that are submitted to Apache Storm as direct groupings. */
+/**
+ * Lists the inputs of the user's bolts. Some TypeScript groupings are submitted to Apache Storm as direct groupings;
+ * they are listed in their original form.
+ */
 export function listBoltInputs({ bolts }: StormTopology): BoltInput[] {
   return [...bolts].flatMap(([bolt, { common }]) => {
     const streams = listSubprocessStreams(getComponentConf({ common }));

@@ -3,7 +3,7 @@ import { defineError, exitCodes, suggestCommand } from "../../platform/base/inde
 import type { Lab, LabLanguage } from "./lab.ts";
 import type { Progress } from "./progress.ts";
 
-/** `key` is the lab's id or its number. Throws SL-LAB-UNKNOWN. */
+/** Returns the lab whose id or number is `key`. Throws SL-LAB-UNKNOWN. */
 export function findLab(labs: readonly Lab[], key: string): Lab {
   const found = labs.find(({ id, number }) => id === key || String(number) === key);
   if (found !== undefined) return found;

@@ -8,10 +8,10 @@ import type { BoltInput } from "./bolt-inputs.ts";
 import type { RecordedRun } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 
-/** Sized for a printed page. */
+/** The size limits of the results, chosen to fit a printed page. */
 const format = { columns: 72, rowsMax: 8, linesMax: 3 };
 
-/** Skips the topologies that are not running. If the cluster does not answer, a run's output says so. */
+/** Reads the results of the named topologies that are running. If the cluster is unreachable, the output says so. */
 export async function readClusterRuns(cluster: LabCluster, names: readonly string[]): Promise<RecordedRun[]> {
   const runs = await Promise.all(names.map((name) => readClusterRun(cluster, name)));
   return runs.filter((run) => run !== null);

@@ -9,7 +9,7 @@ export interface JavaParts extends Pick<Lab, "solution" | "edits" | "files" | "s
   readonly solutions?: Readonly<Record<string, readonly Action[]>>;
   /** Other overrides, by step id. */
   readonly steps?: Readonly<Record<string, Pick<LabStep, "check" | "proof">>>;
-  /** Needed only for steps whose check behaves differently in Java, because Java is slow to start. */
+  /** The typical mistakes in Java. Java is slow to start, so list them only for steps whose check differs in Java. */
   readonly mistakes: Mistakes;
 }
 
@@ -21,7 +21,7 @@ export function withJava<Form extends Lab>(lab: Form, parts: JavaParts): Form {
     ...lab,
     starter: `${folder}/starter`,
     solution: `${folder}/solution`,
-    // With `edits`, the solution needs no copies of the starter's files.
+    // Setting `edits`, even to an empty list, makes the solution inherit the starter's files.
     edits: [],
     files: [],
     starterEdits: [],

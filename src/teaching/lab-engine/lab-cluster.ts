@@ -53,7 +53,7 @@ const callMs = 30_000;
 /** The maximum number of recent log entries that a check reads. A Java worker logs several hundred at startup. */
 const logEntriesMax = 20_000;
 
-/** Returns a name such as `4711 (node2)`. The process id alone is not enough, since two nodes may have the same. */
+/** Returns a name such as `4711 (node2)`. The process id alone is not enough, since two nodes may use the same id. */
 export function formatProcess({ pid, node }: Pick<ProcessRow, "pid" | "node">): string {
   return `${pid} (${node})`;
 }
@@ -67,7 +67,7 @@ export class LabCluster {
   readonly context: ProvisionContext;
   readonly layout: ClusterLayout;
   readonly #signal: AbortSignal;
-  /** By topology id. The language and the inputs of a submitted topology never change. */
+  /** A cache of submitted topologies, keyed by id. Their language and inputs never change. */
   readonly #userTopologies = new Map<string, StormTopology>();
 
   constructor(context: ProvisionContext, layout: ClusterLayout, signal: AbortSignal) {
@@ -138,7 +138,7 @@ export class LabCluster {
 
   /**
    * Returns the fields by which a bolt's input from `source` is grouped. Returns null if it has another grouping.
-   * REST does not name the fields.
+   * Storm's REST API does not provide these fields.
    */
   async readGroupingFields(topologyId: string, boltId: string, source: string): Promise<readonly string[] | null> {
     const inputs = (await this.readInputs(topologyId)).filter(({ stream }) => stream === "default");

@@ -23,7 +23,10 @@ import { readTypeFiles, typeFileNames, writeMissingFiles } from "./project-types
 
 export type LabTexts = Readonly<Record<Language, LabText>>;
 
-/** `root` is the `labs/` folder of the installed package. `move` is the offset added to the lab's ports. */
+/**
+ * Reads a lab's texts. `root` is the `labs/` folder of the installed package. `move` is the offset added to the lab's
+ * ports.
+ */
 export async function readLabTexts(
   runtime: Runtime,
   root: string,
@@ -39,7 +42,7 @@ export async function readLabTexts(
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
 }
 
-/** Falls back to the other language, because a teacher may write a lab in only one. */
+/** Reads a lab's text. Falls back to the other language, because a teacher may provide only one. */
 async function readTextFile({ fs }: Runtime, root: string, lab: Lab, language: Language): Promise<Uint8Array> {
   const getPath = (each: Language) => `${getLabFolder(root, lab)}/${each}.md`;
   const isMissing = lab.folder !== undefined && (await fs.stat(getPath(language))) === null;
@@ -159,7 +162,7 @@ async function keep(fs: Runtime["fs"], folder: string, name: string): Promise<st
   }
 }
 
-/** Throws SL-LAB-FOLDER when the folder contains something. */
+/** Throws SL-LAB-FOLDER unless the folder is empty. */
 export async function requireEmpty(
   { fs }: Runtime,
   folder: string,
@@ -193,7 +196,9 @@ export async function findLastChangeMs(runtime: Runtime, folder: string, pattern
   );
 }
 
-/** Returns when the student last saved a program. Checks and workers write other files into the same folder. */
+/**
+ * Returns when the student last saved a source file. Other files are ignored, because checks and workers write them.
+ */
 export function findLastEditMs(runtime: Runtime, folder: string): Promise<number> {
   return findLastChangeMs(runtime, folder, /\.(ts|js|java)$/);
 }

@@ -97,7 +97,7 @@ function trimText(text: string): string {
   return text.replace(/^\n+/, "").trimEnd();
 }
 
-/** Returns those of `paths` that the text names in backticks, with or without their folders, in the text's order. */
+/** Returns the `paths` that the text mentions in backticks (by path or by file name), in order of appearance. */
 export function findNamedFiles(text: string, paths: readonly string[]): string[] {
   const names = [...text.matchAll(/`([^`\s]+)`/g)].map(([, name]) => `/${name}`);
   return [...new Set(names.flatMap((name) => paths.filter((path) => `/${path}`.endsWith(name))))];
@@ -109,7 +109,7 @@ export interface TextLine {
   readonly isCode: boolean;
 }
 
-/** Wraps text to a width. Blocks that are indented by four stay as they are, and each entry of a list begins a line. */
+/** Wraps text to a width. Code blocks (indented by four spaces) are unchanged, and each list item starts a new line. */
 export function setText(text: string, width: number): TextLine[] {
   const blocks = text.split(/\n\n+/).filter((block) => block !== "");
   return blocks.flatMap((block, index) => {

@@ -44,8 +44,8 @@ interface Run {
 
 /**
  * Returns a check that runs `storm-lab local` with `args`, and passes its output to `judge`. The verdict is cached
- * until the next edit; an unfinished run is retried. While the student runs Java from the lab's folder, the check stops
- * its own run and does not start another.
+ * until the next edit; an unfinished run is retried. The check pauses while the student is running Java from the lab's
+ * folder.
  */
 export function createLocalCheck(
   args: readonly string[],

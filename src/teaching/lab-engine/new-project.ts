@@ -19,7 +19,7 @@ export interface ProjectOptions {
 /** The project name used in the templates. */
 const templateName = "word-count";
 
-/** `packageFolder` contains `labs/` and `dist/`. */
+/** Creates the project's folder. `packageFolder` is storm-lab's own folder, with `labs/` and `dist/`. */
 export async function createProject(fs: FileSystem, packageFolder: string, options: ProjectOptions): Promise<void> {
   const { language, name, locale } = options;
   const generated = language === "typescript" ? await generateTypeScriptFiles(fs, packageFolder, name) : null;
@@ -27,7 +27,7 @@ export async function createProject(fs: FileSystem, packageFolder: string, optio
   const chinese = join(name, "README.zh.md");
   if (locale === "zh" && (await fs.stat(chinese)) !== null) await fs.rename(chinese, join(name, "README.md"));
   await fs.remove(chinese);
-  // This template names its topology after the project, and a topology's name has no dots.
+  // The TypeScript template uses the name for its topology too, and topology names cannot contain dots.
   const shownName = language === "typescript" ? name.replaceAll(".", "-") : name;
   for (const file of await fs.list(name)) {
     const path = join(name, file);
@@ -39,8 +39,8 @@ export async function createProject(fs: FileSystem, packageFolder: string, optio
 }
 
 /**
- * Returns file contents by path. They are generated because, in the template, they would affect storm-lab's own
- * sources, and npm would not pack `.gitignore`.
+ * Returns a TypeScript project's configuration files, keyed by path. They cannot be stored in the template, because
+ * there they would affect storm-lab's own sources, and npm would omit `.gitignore` from the package.
  */
 async function generateTypeScriptFiles(fs: FileSystem, packageFolder: string, name: string) {
   const manifest = { name, scripts: { test: "storm-lab run topology.test.ts" } };

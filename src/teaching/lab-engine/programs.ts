@@ -29,7 +29,7 @@ async function isInstalled(runtime: Runtime, program: string): Promise<boolean> 
   return (await runTool(runtime, program, ["--version"]))?.code === 0;
 }
 
-/** Throws SL-LAB-NEEDS. */
+/** Throws SL-LAB-NEEDS if a program that the lab needs is missing. */
 export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void> {
   if (!systemFeatures.hasPosixTools && lab.posixOnly !== undefined) throw posixOnlyError(lab.number, lab.posixOnly);
   const absent = await findMissingPrograms(runtime, lab);
@@ -61,7 +61,7 @@ function posixOnlyError(number: number, why: Text): StormLabError {
   });
 }
 
-/** `packages` are Debian package names. */
+/** Tells the user how to install the programs. `packages` are their Debian package names. */
 function describeInstall(programs: readonly string[], packages: string): Text {
   if (platform !== "linux")
     return {

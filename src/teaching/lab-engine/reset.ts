@@ -99,7 +99,7 @@ function removeScheduler(
   });
 }
 
-/** Returns `none` if the lab has no cluster. */
+/** Runs `work` on the lab's cluster. Returns `none` if the lab has no cluster. */
 async function onCluster<Result>(
   lab: Lab,
   open: OpenCluster,

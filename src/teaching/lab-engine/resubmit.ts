@@ -2,8 +2,8 @@
 import type { Text } from "../../platform/i18n/index.ts";
 
 /**
- * Compares the topology's id at the start of the step with its current id (undefined if not running). Returns
- * instructions for the student if the whole topology was killed, and otherwise null.
+ * Returns instructions for the student if they killed the whole topology during this step, and otherwise null. It
+ * compares the topology's id at the start of the step with its current id, which is undefined if it is not running.
  */
 export function describeResubmit(name: string, beforeId: string | undefined, nowId: string | undefined): Text | null {
   if (nowId === undefined)

@@ -86,7 +86,7 @@ export class LabSession {
     if (this.progress?.step == null) await this.#begin(this.step);
   }
 
-  /** Returns null when the step has nothing to check. */
+  /** Runs the current step's check. Returns null if the step has none. */
   async check(): Promise<Evidence | null> {
     const { step } = this;
     if (step.check === undefined) return null;
@@ -117,7 +117,7 @@ export class LabSession {
     return next === undefined ? "finished" : "moved";
   }
 
-  /** Returns false when `answer` is not one of the choices. */
+  /** Records the student's prediction. Returns false if `answer` is not one of the choices. */
   async predict(answer: string): Promise<boolean> {
     if (this.step.choices?.includes(answer) !== true) return false;
     await this.#file.add({ lab: this.lab.id, event: "predicted", step: this.step.id, answer });
@@ -179,7 +179,7 @@ export class LabSession {
     await this.#file.add({ lab: this.lab.id, event: "step-begun", step: step.id, ...baseline });
   }
 
-  /** If the cluster is unreachable now, the first check that reaches it takes the baseline. */
+  /** Takes a step's baseline. If the cluster is unreachable, returns none, and a later check takes it instead. */
   async #readBaseline({ baseline }: LabStep): Promise<{ readonly baseline?: unknown }> {
     if (baseline === undefined) return {};
     try {

@@ -32,8 +32,8 @@ export interface StartOptions {
 }
 
 /**
- * `resumed` is true if an unfinished attempt continues with its files.
- * Throws SL-LAB-NEEDS, and refuses a folder that is not empty.
+ * Starts a lab. `resumed` in the result is true if an unfinished attempt was continued. Throws SL-LAB-NEEDS, and
+ * refuses a new folder that is not empty.
  */
 export async function startLab(
   context: ProvisionContext,

@@ -23,7 +23,10 @@ export function isReportPath(path: string): boolean {
   return Object.values(reportPaths).some((each) => `${path}/`.startsWith(`${each}/`));
 }
 
-/** Replaces the step's record. Long output loses its middle. A student's folder that was deleted is not recreated. */
+/**
+ * Replaces the step's record. The middle of long output is omitted. A student's folder that was deleted is not
+ * recreated.
+ */
 export async function writeStepRecord(fs: FileSystem, folder: string, step: string, record: StepRecord): Promise<void> {
   if (folder === "" || (await fs.stat(folder)) === null) return;
   const runs = record.runs.map((run) => ({

@@ -47,7 +47,7 @@ export interface VerifyOptions {
   /** The package's folder `labs/`. */
   readonly root: string;
   readonly allLabs: readonly Lab[];
-  /** An empty list means all labs, except those that need the user's own machines or a download. */
+  /** The labs to verify. Empty means all labs, except those that need the user's own machines or a download. */
   readonly named: readonly Lab[];
   /** Default: each language that a lab has. */
   readonly language: LabLanguage | undefined;
@@ -60,7 +60,7 @@ export interface VerifyCallbacks {
   createCluster(name: string): Promise<void>;
   /** Also called when `createCluster` has failed. */
   removeCluster(name: string): Promise<void>;
-  /** `needs` names what this machine lacks, or what the user has not asked for. */
+  /** Called for a skipped lab. `needs` lists the missing programs, or the resources that need the user's consent. */
   onSkipped(lab: Lab, needs: readonly string[]): void;
   onStage(lab: Lab, stage: StageReport): void;
   /** Called when the user must do something by hand. */
@@ -68,7 +68,7 @@ export interface VerifyCallbacks {
 }
 
 const ownCluster = "lab-verify";
-/** Each check starts processes on the nodes, so it comes only as often as for a student. */
+/** The polling interval for remote clusters. It is longer because each check starts processes on the nodes. */
 const remoteIntervalMs = 2000;
 
 /**
@@ -151,7 +151,7 @@ async function solveLab(
   const isRemote = lab.needs !== null && !getTraits((await open()).layout.spec).sharesMachine;
   const ok = await proveLab(isRemote ? { ...proof, intervalMs: remoteIntervalMs } : proof).catch(
     async (error: unknown) => {
-      // The first error is the one to report.
+      // Ignore errors of the cleanup, so that they do not hide the original error.
       await Promise.allSettled([cleanUp()]);
       throw error;
     },

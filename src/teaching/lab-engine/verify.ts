@@ -33,17 +33,17 @@ export interface ProofContext extends ActionContext {
   readonly onStage: (report: StageReport) => void;
 }
 
-/** Apache Storm's Java workers are slow to start. */
+/** The timeout is long because Apache Storm's Java workers are slow to start. */
 const stageTimeoutMs = 120_000;
 const pollIntervalMs = 500;
 /** How long a topology may take to reach its supervisors. */
 const fetchedMs = 60_000;
 /**
- * A growing count may pass the right number by chance.
- * So a starter is wrong only when its check succeeds this many times in a row.
+ * How many times in a row the starter may pass a check before verification fails. A single pass proves nothing, because
+ * a growing count may briefly equal the expected number.
  */
 const metPollsMax = 10;
-/** A lab in which the student writes a part names at least this many mistakes. */
+/** The minimum number of typical mistakes for a lab in which the checker tests a student's function. */
 const mistakesMin = 6;
 /** Workers publish about once a second, so a state that lasts this long is not transient. */
 const defaultHoldMs = 1000;
@@ -61,7 +61,7 @@ export function validateLabs(labs: readonly Lab[], texts: ReadonlyMap<string, La
   ];
 }
 
-/** Returns imports of a student's files that are neither the published package, nor Node's, nor files beside them. */
+/** Returns the imports in a student's files other than storm-lab, Node's built-in modules and the lab's own files. */
 export function listForeignImports(files: ReadonlyMap<string, Uint8Array>): string[] {
   return [...files].flatMap(([name, bytes]) => {
     if (!name.endsWith(".ts")) return [];
@@ -77,7 +77,7 @@ export function listForeignImports(files: ReadonlyMap<string, Uint8Array>): stri
   });
 }
 
-/** Returns false when a stage did not end as intended. It stops there, since later steps need the earlier ones. */
+/** Verifies each step of a lab. Returns false at the first unexpected result, because later steps build on it. */
 export async function proveLab(proving: ProofContext): Promise<boolean> {
   const { lab, runtime, folder, open } = proving;
   const baselines = new Map<string, unknown>();
@@ -91,7 +91,7 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
   for (const step of lab.steps) {
     const { proof } = step;
     for (const each of proof?.starter ?? []) await runAction(each);
-    // The baseline is taken when the step begins, before anything of it is done.
+    // Take the baseline before running any of the step's actions.
     baselines.set(step.id, await step.baseline?.(await getContext()));
     if (proof === undefined) continue;
     const isIntended = (evidence: Evidence) => isRefusal(evidence, proof.fails);
@@ -116,8 +116,8 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
 }
 
 /**
- * Apache Storm's supervisor ends itself when a topology changes while it is being downloaded,
- * and must be started again. A person is slower than a proof, so this waits for the workers.
+ * Waits until the topologies' workers have started. Apache Storm's supervisor exits if a topology changes during its
+ * download, and verification, unlike a student, is fast enough to cause that.
  */
 async function waitUntilFetched(
   { runtime, interrupted, intervalMs = pollIntervalMs }: ProofContext,
@@ -162,8 +162,8 @@ async function runStage(
 }
 
 /**
- * A student's step is done at the first check that succeeds.
- * So one success is enough to show that the lab judges wrongly.
+ * Verifies that a step's check rejects a mistake. The check must never pass, because a single pass would complete the
+ * step for a student.
  */
 async function proveMistake(
   { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: ProofContext,
@@ -172,7 +172,7 @@ async function proveMistake(
   { name, fails, holdMs = defaultHoldMs }: Mistake,
 ): Promise<boolean> {
   const timeoutMs = holdMs === 0 ? 0 : stretchTimeout(runtime.timers, stageTimeoutMs);
-  // A report that comes just in time may still be held, so the check has the timeout.
+  // The polling function applies the timeout itself, so that a last-moment failure still gets its full `holdMs`.
   const wait = {
     what: `the report of "${name}"`,
     intervalMs,
@@ -194,7 +194,7 @@ async function proveMistake(
   return ok && !interrupted.aborted;
 }
 
-/** An unfinished check does not count as a rejection. */
+/** Returns true if the check finished, and failed with a message that matches `words`. */
 function isRefusal({ met, isUnfinished = false, seen }: Evidence, words: RegExp): boolean {
   return !met && !isUnfinished && words.test(seen.en);
 }
@@ -231,7 +231,10 @@ function stepFaults({ steps }: Lab): string[] {
   ];
 }
 
-/** Read steps and predictions are not judged, so they need no mistakes. In a teacher's own lab, no step needs them. */
+/**
+ * Returns the problems in a lab's list of typical mistakes. In a built-in lab, each step with a check must list
+ * mistakes, or give a reason why it has none.
+ */
 function findMistakeFaults({ steps, mistakes, folder }: Lab): string[] {
   const checked = steps.filter(({ check }) => check !== undefined);
   const count = (id: string) => {

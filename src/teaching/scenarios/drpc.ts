@@ -42,7 +42,7 @@ class SplitBolt extends BaseBasicBolt {
 
 type Reducer = (values: readonly unknown[]) => number;
 
-/** Collects its task's values of one request, and emits one number for them. */
+/** Collects the values that its task receives for a request, and reduces them to one number. */
 class ReduceBolt extends BaseBatchBolt {
   readonly #name: string;
   readonly #reduce: Reducer;

@@ -1,5 +1,5 @@
 /**
- * Plays the short runs of docs/book. Real topologies and servers run in a simulated world, so a seed always
- * gives the same lines.
+ * Plays the example scenarios of docs/book. They run real topologies and servers in a simulated world, so the same seed
+ * always gives the same transcript.
  */
 export { playScenario, type ScenarioName } from "./play.ts";

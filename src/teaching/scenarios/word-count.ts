@@ -1,4 +1,4 @@
-/** Shows where tuples go: through a word count, and by each grouping. */
+/** Scenarios that show how tuples flow through a word count, and how each grouping distributes them. */
 import { formatLeftTable } from "../../platform/i18n/index.ts";
 import { type StormTopology, TopologyBuilder } from "../../storm/topology/index.ts";
 import { createCountBolt, FunctionBolt, formatTask, ListSpout, LocalWorld } from "./components.ts";

@@ -44,7 +44,7 @@ class ZabScenario {
     const world = this.#world;
     await this.#ensemble.waitUntilHealthy();
     const leader = must(this.#findLeader(), "leader");
-    // The server that misses the write has the higher id, so only its history can make it lose the election.
+    // Let the follower with the higher id miss the write, to show that history beats id in the election.
     const [witness = "", absent = ""] = this.#ensemble.hosts.filter((host) => host !== leader);
     const witnessClient = await this.#connect(witness);
     const leaderClient = await this.#connect(leader);

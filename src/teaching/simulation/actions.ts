@@ -9,9 +9,9 @@ export interface Action {
   readonly verb: "submit" | "kill" | "pause" | "partition" | "heal";
   /** The target host. Empty for `submit`. */
   readonly host: string;
-  /** `kill` and `pause`: the worker on this port. Without a port they mean the host's daemon. */
+  /** For `kill` and `pause`: the port of the target worker. Without a port, the target is the host's daemon. */
   readonly port?: number;
-  /** `partition`: the other end of the one link that is cut. Without a peer all links of the host are cut. */
+  /** For `partition`: the host to disconnect from. Without a peer, the host is disconnected from all others. */
   readonly peer?: string;
 }
 

@@ -18,10 +18,7 @@ export const nimbuses = 2;
 export const zooKeepers = 3;
 /** The slots of each node. */
 export const slotPorts = [6700, 6701, 6702, 6703] as const;
-/**
- * With more nodes than this, daemons send heartbeats and poll every ten seconds:
- * these make up most of a simulation's work.
- */
+/** Above this many nodes, daemons send heartbeats and poll only every ten seconds, to keep the simulation fast. */
 const classroomNodesMax = 100;
 
 /** The settings are like those of `pace: classroom` in cluster.yaml. Some limits are shorter. */

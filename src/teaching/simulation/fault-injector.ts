@@ -38,7 +38,10 @@ export class FaultInjector {
     this.#report = report;
   }
 
-  /** Returns the last virtual time at which the host, nimbus or ZooKeeper had a fault; now, if a fault is active. */
+  /**
+   * Returns the last virtual time at which the host, nimbus or ZooKeeper had a fault. During a fault, that is the
+   * current time.
+   */
   getLastFaultMs(host: string): number {
     const { world, nimbusHosts, zooKeeper } = this.#cluster;
     const concerned = [host, ...nimbusHosts, ...zooKeeper.hosts];
@@ -202,7 +205,7 @@ export class FaultInjector {
     else for (const pid of pids) world.killAtOperation(pid, 1 + Math.floor(detail * callsMax));
     return () => {
       if (victim === "node") world.powerOn(host);
-      // A process that has made too few calls to crash is killed now.
+      // The crash was scheduled for a future Runtime call. Kill any process that has not reached that call.
       for (const pid of pids) world.kill(pid);
       if (victim === "zookeeper") zooKeeper.start(host);
       else this.#cluster.start(host);

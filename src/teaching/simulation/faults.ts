@@ -11,7 +11,7 @@ export interface PlannedFault {
   /** The start time, relative to the start of the fault phase. */
   readonly startMs: number;
   readonly forMs: number;
-  /** Picks one of the possible victims: 0 … 1. */
+  /** A random number from 0 to 1 that selects the victim. */
   readonly which: number;
   /** A random number for the fault's details: 0 … 1. */
   readonly detail: number;
@@ -37,7 +37,10 @@ const victims: Readonly<Record<FaultKind, readonly Victim[]>> = {
 /** The time between two faults, in a cluster small enough to follow by eye. */
 const everyMs = { min: 1500, max: 5000 } as const;
 const lastsMs = { min: 500, max: 12_000 } as const;
-/** The number of nodes per additional series of faults. The fault rate of nimbus and ZooKeeper does not scale. */
+/**
+ * A large cluster gets one concurrent series of faults for this many nodes. Nimbus and ZooKeeper do not get more faults
+ * as the cluster grows.
+ */
 const nodesPerStream = 50;
 const streamsMax = 8;
 

@@ -37,7 +37,9 @@ export class Observer {
   #oneLeadsMs = 0;
   #leader = "";
   #ensembleLeader = "";
-  /** The leaderships already reported. Avoids repeats while a partitioned leader still considers itself the leader. */
+  /**
+   * The leader roles that were already reported. A partitioned leader keeps its role, and must not be reported again.
+   */
   readonly #reportedRoles = new WeakSet<object>();
   #workersMs = 0;
 
@@ -93,7 +95,7 @@ export class Observer {
       this.tracker.read(server);
       if (server.role?.mode !== "leader" || host === this.#ensembleLeader) continue;
       if (this.#reportedRoles.has(server.role)) continue;
-      // A leader that was paused does not know yet that there is another one.
+      // Skip a paused leader, which cannot know yet that it was replaced.
       if (zooKeeper.process(host)?.stopped === true) continue;
       this.#ensembleLeader = host;
       this.#reportedRoles.add(server.role);
@@ -111,8 +113,8 @@ export class Observer {
   }
 
   /**
-   * Tolerates two nimbus leaders until a partitioned ZooKeeper server detects the partition, which also happens with
-   * Apache ZooKeeper. The state tracker detects any write by the stale leader.
+   * Reports a violation if two nimbuses lead for too long. An overlap is allowed until a partitioned ZooKeeper server
+   * detects the partition, as with Apache ZooKeeper. The state tracker detects any write by the stale leader.
    */
   #checkLeaders(leaders: readonly string[]): void {
     const { world, zooKeeper } = this.#cluster;
@@ -174,7 +176,7 @@ export class Observer {
     return { host: this.tracker.getHost(slot.slice(0, at)), port: Number(slot.slice(at + 1)) };
   }
 
-  /** A small cluster reports each worker with its node; a large one reports a line for each topology. */
+  /** Reports a worker event. A small cluster gets a line for each worker, and a large one a line for each topology. */
   #reportWorker(event: WorkerEventBatch["event"], { topologyId: id, host, port }: WorkerProcess): void {
     const { world, supervisorHosts } = this.#cluster;
     if (supervisorHosts.length <= reportEachMax) {

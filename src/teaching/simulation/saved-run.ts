@@ -19,7 +19,7 @@ export function formatSavedRun(run: Run, events: readonly SimulationEvent[], lan
   return `${[formatCommand(run), ...events.map((event) => formatEventLine(event, language))].join("\n")}\n`;
 }
 
-/** Returns null when the file does not begin with a run's command. */
+/** Replays a saved run. Returns null if the text does not begin with a `simulate` command. */
 export async function replay(text: string, signal?: AbortSignal): Promise<ReplayResult | null> {
   const run = parseCommand(text.split("\n", 1)[0] ?? "");
   if (run === null) return null;

@@ -221,7 +221,7 @@ export class Simulation {
     this.#options.onEvent?.({ atMs: Math.round(this.cluster.world.nowMs), who, ...event });
   }
 
-  /** With `lenient`, reaching the deadline is not an error. */
+  /** Runs the simulation until `condition` holds. Reaching the deadline is an error, unless `lenient` is set. */
   async #runUntil(condition: () => boolean, what: string, deadlineMs: number, lenient = false): Promise<void> {
     const { world } = this.cluster;
     const endMs = world.nowMs + deadlineMs;

@@ -103,7 +103,7 @@ export class SimulatedZooKeeper {
       `clientPort=${clientPort}`,
       "maxClientCnxns=0",
       "admin.enableServer=false",
-      // Keep a long commit log, so that the state tracker misses no write of a thousand nodes during an outage.
+      // Keep a long commit log, so that the state tracker can catch up after an outage, even with a thousand nodes.
       "commitLogCount=100000",
     ];
     if (this.hosts.length > 1) {

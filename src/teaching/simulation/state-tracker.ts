@@ -123,7 +123,10 @@ export class StateTracker {
     }
   }
 
-  /** Only the candidate with the lowest number may write. Source: Curator's LeaderLatch, as Storm uses it. */
+  /**
+   * Checks that the writer is the leader, which is the candidate with the lowest sequence number. Source: Curator's
+   * LeaderLatch, as Storm uses it.
+   */
   #checkWriter(path: string, session: SessionId): void {
     this.writes++;
     const getSequence = (node: string) => Number(/(\d{10})$/.exec(node)?.[1] ?? Number.POSITIVE_INFINITY);

@@ -143,7 +143,7 @@ const checkMessages: { readonly [C in Check["check"]]: (check: Variant<Check, "c
   }),
 };
 
-/** A Latin word needs a space before the Chinese text that follows it. */
+/** The names of the victims. The trailing spaces separate a Latin word from the Chinese text that follows it. */
 const victimLabels: Readonly<Record<Victim, Text>> = {
   nimbus: { en: "nimbus", zh: "nimbus " },
   supervisor: { en: "supervisor", zh: "supervisor " },

@@ -49,7 +49,7 @@ export interface WordCountTask {
   readonly counts: ReadonlyMap<string, number>;
 }
 
-/** Each component reads from the one before it. */
+/** The components in pipeline order: each subscribes to the previous one. */
 export const wordCountComponents = [
   { id: "sentences", type: "spout", grouping: "" },
   { id: "split", type: "bolt", grouping: "shuffle" },
@@ -107,7 +107,7 @@ class SentenceSpout extends BaseRichSpout {
     this.#collector?.emit([sentence], number);
   }
 
-  /** An ack after the process's death does not count. */
+  /** Counts the ack, unless the simulated process has already died. */
   override ack(): void {
     if (this.#host?.process.alive === true) this.#host.acked();
   }

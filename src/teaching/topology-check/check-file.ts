@@ -30,8 +30,8 @@ export const checkWorkerCommand = "check-worker";
 const silenceMsMax = 120_000;
 
 /**
- * Throws SL-CHECK-OUTSIDE, SL-CHECK-STOPPED, SL-CHECK-UNFINISHED, the errors of the user's code,
- * and the signal's reason.
+ * Checks a topology file, and returns the report. Throws SL-CHECK-OUTSIDE, SL-CHECK-STOPPED, SL-CHECK-UNFINISHED, the
+ * errors of the user's code, and the signal's reason.
  */
 export async function checkFile(
   runtime: Runtime,

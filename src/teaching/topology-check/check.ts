@@ -44,8 +44,8 @@ export interface CheckOptions {
   /** Replays only the fault run with this seed, taken from a finding. 0 means no fault run. Default: none. */
   readonly seed?: number | undefined;
   /**
-   * Each spout is stopped after this many tuples. Default: 500, and then 100 for a spout that has more;
-   * 20 with `exhaustive`.
+   * Each spout is stopped after this many tuples. Default: 500, or 20 with `exhaustive`. If a spout exceeds the 500,
+   * later runs stop it after 100.
    */
   readonly tuples?: number | undefined;
   /** The Kafka brokers to read from, as `host:port`. Default: the brokers configured in each spout. */
@@ -73,7 +73,10 @@ export interface CheckContext {
   onProgress(progress: CheckProgress): void;
 }
 
-/** Rejects with the user's own error if the topology fails without a fault, and with the signal's reason. */
+/**
+ * Runs all stages, and returns the report. Rejects with the user's error if the topology fails without a fault, and
+ * with the signal's reason if it is aborted.
+ */
 export async function runCheck(runner: Runner, options: CheckOptions, context: CheckContext): Promise<CheckReport> {
   const labelled = applyLabels(runner);
   const session = new CheckSession(labelled, options, context);

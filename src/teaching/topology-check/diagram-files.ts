@@ -7,7 +7,7 @@ import { isNeeded, propertyTitles } from "./findings.ts";
 import type { CheckReport, Finding } from "./report.ts";
 
 /**
- * Returns the path of each file. Names consist of topology, property, cause and component, so a rerun overwrites them.
+ * Writes the diagrams, and returns their paths. File names are derived from the finding, so a rerun overwrites them.
  */
 export async function writeDiagrams(
   fs: FileSystem,

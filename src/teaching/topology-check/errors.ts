@@ -34,7 +34,9 @@ export const silentProcess = {
   zh: "运行 topology 的进程没有应答",
 };
 
-/** The error for `what` exceeding its time limit. User code is blamed only if it was not starved of CPU time. */
+/**
+ * Creates the error for an operation that exceeded its time limit. User code is blamed only if it got enough CPU time.
+ */
 export function overrunError(what: Text, overrun: Overrun): StormLabError {
   if (overrun === "starved") return unfinishedError(what);
   const why = {

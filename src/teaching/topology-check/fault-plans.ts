@@ -10,19 +10,22 @@ import { type Fault, type MessageRef, nameState, type Scenario, stepKinds } from
 /** The faults of one run. All of them target the single task of one component. */
 export type PlannedFaults = Pick<Scenario, "faults" | "pauses">;
 
-/** The number of out-of-order replays that must have no effect before an order-dependent result passes. */
+/**
+ * How many early messages are dropped, one per run, to test whether a bolt ignores replays that arrive out of order.
+ */
 const overtakenLosses = 4;
 const lossesInRow = 20;
 /**
- * The number of checkpoint writes to consider after the last tuple. Each checkpoint writes twice, and idle ones are
- * alike.
+ * How many checkpoint writes after the last tuple are candidates for a kill. Each checkpoint writes twice, and later
+ * checkpoints would only repeat the same test.
  */
 const idleWritesMax = 4;
 /** The number of commits to fail. One is not enough, because a batch may not update a given state. */
 const failedCommits = 2;
 
 /**
- * Returns the faults that are always injected. Kills at rest come first, because they identify a cause most reliably.
+ * Returns the targeted faults, which every check injects. Kills while the topology is at rest come first, because they
+ * identify a cause most reliably.
  */
 export function planDecisiveFaults(baseline: Baseline, pausesMax: number): PlannedFaults[] {
   const { reference, isTransactional } = baseline;
@@ -58,7 +61,9 @@ export function planDecisiveFaults(baseline: Baseline, pausesMax: number): Plann
   ].filter((plan) => plan.faults.length > 0);
 }
 
-/** Returns each kill before a step, each kill at rest, and each lost, late or failing tuple. */
+/**
+ * Lists every possible single fault: a kill before any step or at rest, and the loss, delay or failure of any tuple.
+ */
 export function listEveryFault(baseline: Baseline): PlannedFaults[] {
   const { reference, isTransactional } = baseline;
   const bolts = listWorkingBolts(reference);
@@ -82,7 +87,8 @@ export function listEveryFault(baseline: Baseline): PlannedFaults[] {
 }
 
 /**
- * Kills a bolt that mutates state without `put` after each message, because only one message may expose the mistake.
+ * Plans extra kills for bolts that mutate their state without calling `put`. The kills follow different messages,
+ * because the mistake may show after only one of them.
  */
 export function listKillsOfChangedStates(reference: RunSummary, countMax: number): PlannedFaults[] {
   const changing = reference.nodes.filter(({ id }) => reference.hasChangedValue(id));
@@ -143,8 +149,8 @@ function toPlan(fault: Fault): PlannedFaults {
 }
 
 /**
- * Returns a kill before each message, and one at the end.
- * An earlier pause lets a checkpoint pass, so the state is saved twice.
+ * Plans one run for each message, with a kill just before it, and one with a kill at the end. Each run also pauses
+ * halfway to its kill, so that the state has been checkpointed twice by then.
  */
 function listKillsAtRest(component: string, messages: readonly MessageRef[]): PlannedFaults[] {
   const indexes = [...new Set(messages.map(({ index }) => index))].filter((index) => index > 0);
@@ -160,15 +166,18 @@ function killAtRest(component: string, pauses: readonly number[], diesAtEnd: boo
   return { pauses, faults: moments.map((pause) => ({ kind: "kill-at-rest", component, taskIndex: 0, pause })) };
 }
 
-/** Returns true if the bolt may keep a cache. A final kill would empty it, hiding the effects of earlier kills. */
+/**
+ * Returns true if the bolt's totals may be a cache. Such a bolt must not be killed at the end of a run, because
+ * emptying the cache would hide the effects of earlier kills.
+ */
 function hasCache({ views, reference }: Baseline, component: string): boolean {
   const own = views.filter((view) => view.component === component);
   return own.some((view) => mayBeCache(view, reference)) && !own.some(({ kind }) => kind === "file");
 }
 
 /**
- * Pauses just before messages that make the bolt emit or print, such as the second payment of a fraud, because lost
- * state matters most there.
+ * Chooses the messages before which to pause for a kill. It prefers those that make the bolt emit or print, because
+ * lost state shows there. For example, a fraud alert for a second payment needs the memory of the first.
  */
 function choosePauses(reference: RunSummary, component: string, countMax: number): number[] {
   const own = getTrace(reference).executions.filter((execution) => execution.component === component);
@@ -213,7 +222,8 @@ function listCommitFailures({ reference, coordinators }: Baseline, countMax: num
     1,
     ...getTrace(reference).emits.flatMap(({ message, event }) => (message === null ? [] : (event.batch?.txid ?? []))),
   ]);
-  // The replay of an opaque Kafka batch includes all later records, which matters most for the first batch.
+  // With Kafka, always fail batch 1. An opaque spout's replay also includes all later records, so the first batch
+  // differs most from its replay, and best exposes a state that assumes identical batches.
   const first = reference.record.topics?.length ? [1] : [];
   return coordinators.flatMap((component) =>
     [...new Set([...first, ...spread([...txids], countMax)])].map((txid) =>
@@ -222,7 +232,10 @@ function listCommitFailures({ reference, coordinators }: Baseline, countMax: num
   );
 }
 
-/** Repeatedly fails the last message with the longest path. By then the runner knows which values the spout repeats. */
+/**
+ * Plans repeated failures of the message that travels furthest through the topology. It picks the last such message,
+ * because by then the runner knows which values the spout emits often, and so can recognize a replay.
+ */
 function failRepeatedly(reference: RunSummary, component: string): Fault[] {
   const paths = getTrace(reference).executions.flatMap(({ emit }) => (emit === null ? [] : [listPath(emit)]));
   const own = paths.filter(([root]) => root?.component === component && root.event.messageId !== null);
@@ -231,8 +244,12 @@ function failRepeatedly(reference: RunSummary, component: string): Fault[] {
 }
 
 /**
- * Chooses up to five steps for kills: work after an ack, an ack, a selective emit (as in a join), the step after a
- * Trident state's commit, and the point between two writes for one tuple.
+ * Chooses up to five steps before which to kill the component:
+ * - work that follows an ack
+ * - an ack
+ * - an emit that only some inputs cause, as in a join
+ * - the step after a Trident state's commit
+ * - the second of two writes for one tuple
  */
 function chooseSteps(reference: RunSummary, component: string): number[] {
   const { events } = reference.record;

@@ -3,8 +3,8 @@ import type { ResultValue } from "../../storm/results/values.ts";
 import type { Values } from "./analysis/entries.ts";
 
 /**
- * Sums in `float`, `double` and `BigDecimal` differ by about a millionth. The lower bound covers amounts that cancel
- * each other out, and the upper bound keeps an error of one cent visible.
+ * The tolerance for rounding errors. Sums in `float`, `double` and `BigDecimal` differ by about a millionth. The lower
+ * bound covers amounts that cancel each other out, and the upper bound keeps an error of one cent visible.
  */
 const tolerance = { relative: 1e-6, min: 1e-4, max: 4e-3 } as const;
 

@@ -37,7 +37,7 @@ export function listLastBolts(nodes: readonly ComponentNode[]): ComponentNode[] 
 /** Returns `id`, and then all components from which tuples reach it, the nearest first. */
 export function listUpstream(nodes: readonly ComponentNode[], id: string): string[] {
   const found = new Set([id]);
-  // The set grows during the loop.
+  // This is a breadth-first search: the loop also visits the entries that it adds.
   for (const each of found)
     for (const { componentId } of nodes.find((node) => node.id === each)?.inputs ?? []) found.add(componentId);
   return [...found];

@@ -15,7 +15,10 @@ export const limits = {
   records: 100,
   /** The number of times that a `failures` fault fails one message. */
   forcedFailures: 10,
-  /** A run is aborted when one message fails this many times, plus once per fault. Injected failures do not count. */
+  /**
+   * A run is aborted when one message fails this many times. Each fault raises the limit by one, and injected failures
+   * do not count.
+   */
   failures: 3,
   /** The additional failures allowed per message if bolts fail tuples explicitly. */
   retries: 20,
@@ -38,10 +41,10 @@ export interface RunCounts {
   readonly workers: number;
 }
 
-/** A real process takes seconds to start, so real workers get fewer runs and fewer kills in a run. */
+/** Returns the run counts for an engine. Real workers get fewer runs and kills, because they take seconds to start. */
 export function getRunCounts(engine: Runner["engine"]): RunCounts {
   if (engine === "simulator") return { seeds: 12, pauses: 4, followUps: 60, workers: 4 };
-  // The decisive faults need two warm JVMs. More workers would each need a new JVM.
+  // The targeted faults already keep two JVMs running. Each additional worker would have to start a new one.
   return { seeds: 2, pauses: 1, followUps: 4, workers: engine === "java" ? 2 : 4 };
 }
 

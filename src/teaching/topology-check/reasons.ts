@@ -258,7 +258,7 @@ export function noteFixedBatches(stream: string): Text {
   };
 }
 
-/** `error`: MariaDB's message for the first statement that has failed. */
+/** The note about an SQL file. `error` is MariaDB's message for the first statement that failed, if any. */
 export function noteSqlFile(path: string, error: string | undefined): Text {
   const rest = error === undefined ? "" : ` ${escapeControls(error)}`;
   return {

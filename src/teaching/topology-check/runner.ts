@@ -49,7 +49,8 @@ export interface ComponentNode {
   /** True for a windowed bolt, including a JoinBolt. */
   readonly isWindowed?: boolean;
   /**
-   * `calls`: the spout emits the calls of a check, as `args` and `return-info`. `answers`: the bolt gets their results.
+   * The component's part in DRPC. A `calls` spout emits the check's calls, as `args` and `return-info`. An `answers`
+   * bolt receives their results.
    */
   readonly drpcRole?: "calls" | "answers" | undefined;
   readonly inputs: readonly {
@@ -74,7 +75,7 @@ export interface Scenario {
   /** Seeds the simulator's delays and the user's `Math.random`. */
   readonly seed: number;
   /**
-   * The worker of each task of each component, from 0. The length of a list is the number of tasks.
+   * For each component, the zero-based worker of each task. For example, `count: [0, 1]` runs two tasks in two workers.
    * The acker runs in worker 0.
    */
   readonly placement: Readonly<Record<string, readonly number[]>>;
@@ -152,9 +153,9 @@ export type Fault = { readonly component: string; readonly taskIndex: number } &
     }
   | {
       /**
-       * The spout's message with this index fails `limits.forcedFailures` times:
-       * its emit is recorded but not sent, and `fail` is called.
-       * The failures end early when a replay has taken so long that a later one might come after the end of the run.
+       * The spout's message with this index fails `limits.forcedFailures` times: its emit is recorded but not sent, and
+       * `fail` is called. The failures stop early if the spout backs off for so long that its next replay could miss
+       * the end of the run.
        */
       readonly kind: "failures";
       readonly message: number;
@@ -233,8 +234,8 @@ export interface BatchRef {
 }
 
 /**
- * `input` numbers the tuples that a task has executed since its last start, from 0. `source` is a task's id.
- * `start` comes after `open` or `prepare` has returned.
+ * An event in a task. `input` is the zero-based index of a tuple among those that the task has executed since it last
+ * started. `source` is the sending task's id. A `start` event is recorded after `open` or `prepare` returns.
  */
 export type TaskEvent = {
   readonly task: number;
@@ -315,7 +316,7 @@ export type TaskEvent = {
       /** In the reference run: the key of a state value that the bolt mutated without calling `put`. */
       readonly changedKey?: string;
       /**
-       * The field that has the state of a windowed bolt. It is a result even if each window writes its keys only once.
+       * The field that holds a windowed bolt's state. Unlike other maps, it is a result even if no value ever changes.
        */
       readonly windowState?: string | null;
     }

@@ -9,7 +9,7 @@ import type { ComponentNode, Fault, Scenario, TopologyGraph } from "./runner.ts"
 export const firstFaultSeed = 10;
 const faultsMax = 3;
 
-/** `countTasks` and `chooseWorker` get the component, and the latter also the task's index. */
+/** Assigns each component's tasks to workers. By default, all tasks run in worker 0. */
 export function placeTasks(
   graph: TopologyGraph,
   countTasks: (node: ComponentNode) => number,
@@ -26,7 +26,8 @@ export function placeTasks(
 }
 
 /**
- * Uses one task per component, so that step numbers match the reference run. A killed component gets its own worker.
+ * Builds the scenario for planned faults. It uses one task per component, so that step numbers match the reference run.
+ * A component that is killed gets its own worker.
  */
 export function toScenario(graph: TopologyGraph, reference: RunSummary, plan: PlannedFaults, seed: number): Scenario {
   const dying = plan.faults.find(killsWorker);
@@ -38,7 +39,7 @@ export function toScenario(graph: TopologyGraph, reference: RunSummary, plan: Pl
   return { ...reference.scenario, ...plan, seed, placement };
 }
 
-/** `countTasks` returns task counts that are known to give correct results without faults. */
+/** Builds a scenario with random faults. `countTasks` must return task counts that are correct without faults. */
 export function createSeededScenario(
   graph: TopologyGraph,
   reference: RunSummary,

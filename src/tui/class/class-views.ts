@@ -10,7 +10,7 @@ export interface ClassViews {
   readonly students: ReadonlyMap<string, View>;
 }
 
-/** If `snapshot` is null, there is no class. */
+/** Builds the views. `snapshot` is null if there is no class. */
 export function buildClassViews(snapshot: ClassSnapshot | null, t: BoardTranslator): ClassViews {
   if (snapshot === null) {
     const board = { crumbs: [t("class")], columns: [], rows: [], empty: t("noClass") };

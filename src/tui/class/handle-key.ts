@@ -1,4 +1,4 @@
-/** Decides what a key does at the board. It returns the new state and the effects to carry out. This code is pure. */
+/** Handles a key press on the class board. It returns the new state and the effects to carry out. This code is pure. */
 import { type Board, type BoardOrder, type NewNote, noteLength } from "../../teaching/classroom/index.ts";
 import { applyTypedKey, getScrollStep, parseClickedRow } from "../keys.ts";
 import type { BoardTranslator } from "./messages.ts";

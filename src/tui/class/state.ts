@@ -30,9 +30,9 @@ export interface ClassSnapshot {
 }
 
 export interface BoardState {
-  /** Null means the lab that most students work on. */
+  /** The lab to show. Null selects the lab that most students are working on. */
   readonly lab: string | null;
-  /** The student's id, since rows change their places. Null means the first row. */
+  /** The selected student's id, which stays valid when the rows are reordered. Null selects the first row. */
   readonly student: string | null;
   /** True means that this student's steps are shown. */
   readonly isOpen: boolean;
@@ -78,12 +78,15 @@ export function getSelectedIndex({ rows }: Board, { student }: BoardState): numb
   );
 }
 
-/** Student numbers are long, so the table shows them only when sorted by number, and for duplicate names. */
+/**
+ * Returns a function that formats a student's name. To save space, it adds the student number only where it is needed,
+ * such as for duplicate names or when sorting by number.
+ */
 export function createNameFormatter({ students }: ClassSnapshot, state: BoardState, t: BoardTranslator) {
   const showsNumbers = state.order === "number" || state.isOpen || state.pending !== null;
   const byName = Map.groupBy(students, ({ name }) => name);
   return ({ student }: BoardRow): string => {
-    // A position in the roster would reveal the student, but the random id does not.
+    // Label anonymous students by their random id, because their position in the roster would identify them.
     if (state.isAnonymous) return t("number", { number: student.login === null ? "-" : student.id.slice(-4) });
     const isUnique = student.name !== "" && byName.get(student.name)?.length === 1;
     return isUnique && !showsNumbers ? student.name : formatStudent(student);

@@ -5,7 +5,7 @@ import type { ClusterModel } from "./model.ts";
 import { getSelectedRow, type KeyContext } from "./navigation.ts";
 import type { UiState } from "./state.ts";
 
-/** The commands that change nothing on the cluster. A list names the permitted first arguments. */
+/** The commands that do not change the cluster. If a command has a list, only those first arguments are read-only. */
 const readOnlyCommands: Readonly<Record<string, readonly string[] | "all">> = {
   blobstore: ["list"],
   clusters: "all",

@@ -1,4 +1,4 @@
-/** Updates the model: it always reads the event stream, and once a second it sends the requests of the current view. */
+/** Keeps the model up to date: reads the event stream, and polls the data for the current view once a second. */
 
 import { isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";

@@ -8,7 +8,7 @@ const outputLinesMax = 300;
 const commandsMax = 100;
 /** The maximum number of concurrent commands. Labs need several, for example to kill workers during a benchmark. */
 const runningMax = 8;
-/** The grace period after a second SIGINT, which ends a command immediately unless user code is blocking. */
+/** How long after a second SIGINT a command is killed. It normally exits at once, unless user code is blocking. */
 const killAfterMs = 1000;
 
 export class CommandRunner {

@@ -74,7 +74,7 @@ function buildUnfilteredView(model: ClusterModel, state: UiState, t: DashboardTr
   }
 }
 
-/** A view with nothing below its rows always shows the rows. */
+/** Reduces a view to its table, or to the lines below the table. If it has no such lines, the table is shown. */
 function applyZoom(view: View, state: UiState): View {
   const { zoom } = state;
   if (zoom === "all" || view.isTail === true || state.view === "lab" || state.view === "class") return view;

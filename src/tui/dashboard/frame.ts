@@ -117,7 +117,7 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
   return [line, ...(isOpen ? listErrorLines(last) : []).flatMap((each) => wrapLine([span(each, "bad")], width))];
 }
 
-/** Every view shows who is signed in, and what the teacher has not received yet. */
+/** Renders the class status line: who is signed in, and which work the teacher has not received yet. */
 function renderClassStatus({ lab }: ClusterModel, width: number): Line[] {
   if (lab?.classStatus == null) return [];
   const { text, isComplete } = lab.classStatus;

@@ -35,7 +35,7 @@ export function handleKey(state: UiState, key: string, around: KeyContext): KeyR
   return handleViewKey(calm, key, around);
 }
 
-/** `key` is the key of the text under the pointer (`Span.press`). While the user types, clicks do nothing. */
+/** Handles a click as a press of `key`, the `Span.press` of the clicked text. Clicks are ignored during text input. */
 export function handleClick(state: UiState, key: string, around: KeyContext): KeyResult {
   return state.prompt !== null ? withoutEffects(state) : handleKey({ ...state, isHelp: false }, key, around);
 }

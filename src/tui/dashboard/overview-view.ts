@@ -96,7 +96,7 @@ function renderDaemonsCell(model: ClusterModel, daemons: readonly DescribedDaemo
   return cell(escapeControls(texts.join(" ")) || "–", style ?? "dim");
 }
 
-/** Returns the state of a daemon of one of the main roles, such as `leader`. For any other it returns "". */
+/** Returns the state of a nimbus, supervisor or ZooKeeper server, such as `leader`. Returns "" for other daemons. */
 export function describeDaemon(model: ClusterModel, daemon: DescribedDaemon, t: DashboardTranslator): string {
   const { role, host, mode, isUp } = daemon;
   if (!mainRoles.includes(role)) return "";

@@ -48,7 +48,7 @@ export function getDaemonMark({ health }: ClusterModel, daemon: DescribedDaemon)
   return [["standby", "follower", "observer"].includes(daemon.mode ?? "") ? "○" : "●", "good"];
 }
 
-/** The topologies that need attention come first. */
+/** Sorts the topologies so that those that need attention come first. */
 export function sortByUrgency(model: ClusterModel): UiSnapshotTopology[] {
   const order: string[] = [...Object.values(severityMarks), "◐", "●"];
   const groups = Map.groupBy(model.snapshot.topologies, (each) => getTopologyMark(model, each)[0]);

@@ -34,7 +34,7 @@ function submitCommand(state: UiState, args: readonly string[], around: KeyConte
   return requestCommand(releaseLabRow(state), args, around);
 }
 
-/** People copy commands from labs and help, so a `storm-lab` at the start is dropped. */
+/** Splits a typed command. Drops a leading `storm-lab`, because users paste commands from the labs and the help. */
 function splitArgs(text: string): string[] {
   const args = splitWords(text);
   return args[0] === "storm-lab" ? args.slice(1) : args;

@@ -13,7 +13,7 @@ export function buildResultsView({ results, topologies }: ClusterModel, t: Dashb
     return { crumbs: [t("results")], columns: [], rows: [], empty: t(results === null ? "noTopology" : "connecting") };
   const name = topologies?.find(({ id }) => id === results.id)?.name ?? results.id;
   const rows = formatResultsView(results, { language: t.language, columns: width })
-    // Only notes and titles are not indented.
+    // Unindented lines are notes and titles. Wrap them, and style them as headings.
     .flatMap((line) =>
       /^\S/.test(line)
         ? wrapText(line, width).map((part) => cell(part, "heading"))

@@ -70,7 +70,7 @@ export interface DashboardOptions {
 const paintMs = 30;
 /** The `lab` subcommands that change the step. Key presses are buffered until they finish. */
 const stepCommands = ["start", "next", "reset"];
-/** These commands of `class` ask questions, so they get the terminal. */
+/** The `class` subcommands that prompt the user, and so need control of the terminal. */
 const askingCommands = ["join", "leave", "fetch"];
 const clockMs = 1000;
 const classMs = 1000;
@@ -313,7 +313,7 @@ class Dashboard implements Disposable {
     const args = [...editor.args, systemFeatures.hasDrives ? path.replaceAll("/", "\\") : path];
     const message = this.#t("inEditor", { file, editor: program });
     if (!editor.hasWindow) return this.#lendTerminal(program, args, message);
-    // The editor must outlive the dashboard, as it may have unsaved text. Any other `output` hides it on Windows.
+    // Detach the editor, which may have unsaved text on exit. Windows shows its window only with this `output`.
     await runtime.processes.spawn({ program, args, output: "terminal", detached: true }).then(
       () => this.#updateState({ message }),
       (error: unknown) => this.#updateState({ message: formatFailure(error, language) }),
@@ -344,7 +344,7 @@ class Dashboard implements Disposable {
         ...overrides,
       });
       await child.exited;
-      // The dashboard would cover the command's last lines at once.
+      // Wait for Enter, or the dashboard would cover the command's output before the user can read it.
       if (program === "storm-lab") await this.#options.waitForEnter(`\n${this.#t("enterToReturn")}`);
     } catch (error) {
       this.#state = { ...this.#state, message: formatFailure(error, this.#options.language) };

@@ -123,7 +123,7 @@ function computeLayout(view: View, width: number, sortedBy: number | undefined):
   const getRemainingWidth = (gap: number) =>
     width - 2 - own.reduce((sum, each, index) => (index === wide ? sum : sum + each), (own.length - 1) * gap);
   const gap = getRemainingWidth(roomyGap) >= (own[wide] ?? 0) ? roomyGap : 1;
-  // Round the wide column's width to steps, so that the numbers stay close to the names without shifting constantly.
+  // Round the wide column's width up, so that the next columns do not shift with every change of its content.
   const steady = Math.ceil((own[wide] ?? 0) / steadyStep) * steadyStep;
   const most = wide === own.length - 1 ? Number.POSITIVE_INFINITY : steady;
   const widths = own.map((each, index) =>

@@ -65,7 +65,7 @@ export function cell(text: string | number, style: Style = "plain"): Span {
   return span(String(text), style);
 }
 
-/** Such as `2 executors` or `1 executor`. Chinese has no plural. */
+/** Formats a count, such as `2 executors` or `1 executor`. */
 export function formatCountWithNoun(count: number, noun: "executors" | "tasks", t: DashboardTranslator): string {
   return `${count} ${count === 1 ? t(noun).replace(/s$/, "") : t(noun)}`;
 }

@@ -44,7 +44,7 @@ function formatData(data: unknown): string[] {
   return text.split("\n").slice(0, dataLinesMax);
 }
 
-/** Sessions with ephemeral nodes come first, since these nodes are deleted with them. */
+/** Renders the sessions, starting with those that own ephemeral znodes. */
 function renderSessions(model: ClusterModel, t: DashboardTranslator): Line[] {
   const { sessions } = model;
   if (sessions === undefined) return [];

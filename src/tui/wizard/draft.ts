@@ -71,7 +71,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
       const isSame = getDefaultSupervisorCount({ target: answers.target, hosts }) === answers.supervisors;
       return isSame ? written : editClusterFile(written, yamlPaths.supervisors, answers.supervisors);
     },
-    // The file keeps its values for other targets.
+    // Keep the file's settings that the wizard does not ask about.
     toSpec: (answers) => ({
       ...toClusterSpec(answers),
       storm,
@@ -115,12 +115,12 @@ function resolveValue(key: keyof typeof yamlPaths, answers: Answers, spec: Clust
   return key === "hosts" ? resolveHosts(answers, spec) : answers[key];
 }
 
-/** Each server keeps its login from the file. */
+/** Parses the services of the answers. A server that is already in the file keeps its credentials. */
 function resolveServices({ with: text, logins = [] }: Answers, { services }: ClusterSpec): ServiceEntry[] {
   return parseServices(text, [...logins, ...listExternalServers(services)]);
 }
 
-/** Each host keeps its other values from the file. */
+/** Parses the hosts of the answers. A host that is already in the file keeps its other settings. */
 function resolveHosts(answers: Answers, { hosts }: ClusterSpec): ClusterSpec["hosts"] {
   return parseHosts(answers.hosts, hosts) ?? hosts;
 }
@@ -145,7 +145,7 @@ export async function canEditInPlace({ start, toFileText: write, toSpec: meant }
     allow: start.allow === "all" ? nobody : "all",
   };
   const kept = keys.map(async (key) => {
-    // The test uses enough hosts for any size.
+    // Use many hosts, so that this trial edit is valid for any cluster size.
     const answers = { ...start, target: "ssh" as const, hosts: manyHosts, [key]: others[key] };
     return isDeepStrictEqual(await parseClusterFile(write(answers), "cluster.yaml"), meant(answers));
   });

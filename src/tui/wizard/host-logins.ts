@@ -65,7 +65,7 @@ export class HostLogins implements AsyncDisposable {
     const options = entries.map((entry, index): SshHostOptions => {
       const { context, localUser } = this.#options;
       const name = getHostName({ name: `node${index + 1}`, spec: { hosts }, number: index + 1 });
-      // The home folder already exists, so nothing is created on the host.
+      // Use the login folder as the home, so that connecting creates nothing on the host.
       return { ...entry, runtime: context.runtime, localUser, name, home: "." };
     });
     this.#subPrompt.showStatus(this.#t("hostsTrying", { hosts: answers.hosts }));
@@ -199,7 +199,7 @@ export class HostLogins implements AsyncDisposable {
   /** Makes the hosts resolve each other's names. Repeats until all do, or until the user skips this step. */
   async #shareHostNames(addresses: readonly string[]): Promise<ConnectResult> {
     const t = this.#t;
-    // A host that is specified by IP address needs no name, but may get the default one.
+    // Names are required only if a host was entered by name. Hosts entered by IP address default to `nodeN`.
     const isNeeded = addresses.some((address) => !isAddress(address));
     const named = this.#hosts.map((host, index) => {
       const address = addresses[index] ?? "";

@@ -6,7 +6,7 @@ import type { ClusterSpec } from "../../../provision/index.ts";
 
 type HostSpec = ClusterSpec["hosts"][number];
 
-/** The names that the schema of cluster.yaml permits, without a colon, since that begins the port. */
+/** Matches `user@host:port`. Host names follow the schema of cluster.yaml, except that they cannot contain a colon. */
 const typed = /^(?:([\w.%+-]+)@)?([\w][\w.-]*)(?::(\d{1,5}))?$/;
 const portMax = 65_535;
 

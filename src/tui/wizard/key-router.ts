@@ -44,7 +44,7 @@ export class KeyRouter {
     input.resume();
   }
 
-  /** Emits keys to `prompt` as stream data until a key closes it. Enter is forwarded first, and then closes it. */
+  /** Forwards keys to `prompt` until a key closes the prompt. Enter is forwarded before it closes the prompt. */
   feed(prompt: EventEmitter, end: (how: PromptEnd) => void, kind: "plain" | "secret" = "plain"): void {
     this.#open = { prompt, end, kind };
     // A prompt listens only after it has been drawn.

@@ -340,7 +340,7 @@ function formatSizesLabel({ zookeeper, nimbus, supervisors, slots }: Answers, t:
   return t("sizesLabel", { zookeeper, nimbus, supervisors, slots });
 }
 
-/** Such as `3 1 2x4`: ZooKeeper servers, nimbuses, supervisors × slots. */
+/** Formats the cluster's size. `3 1 2x4` means 3 ZooKeeper servers, 1 nimbus, and 2 supervisors with 4 slots each. */
 function formatSizes({ zookeeper, nimbus, supervisors, slots }: Answers): string {
   return `${zookeeper} ${nimbus} ${supervisors}x${slots}`;
 }

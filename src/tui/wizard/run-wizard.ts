@@ -231,7 +231,7 @@ class Wizard implements AsyncDisposable {
     this.#flow = { ...this.#flow, answers: { ...answers, home: first } };
   }
 
-  /** Returns the block of ports that is offered in any case, if there is one. */
+  /** Returns the first port of the block to offer: the one already configured, else a free one, else null. */
   async #findDefaultPortBlock(): Promise<number | null> {
     const { context, draft } = this.#options;
     return typeof draft.start.ports === "number"

@@ -43,7 +43,7 @@ export async function findRunningServers(
   });
 }
 
-/** Tests the credentials from node1. Returns false if they work or cannot be tested. */
+/** Returns true if the server rejects the credentials when tested from node1. Returns false if no test is possible. */
 export async function isLoginFailing(
   runtime: Runtime,
   target: Answers["target"],
@@ -69,8 +69,8 @@ type Prompt = Pick<SubPrompt, "choose" | "askSecret">;
 type LoginCheck = (server: ExternalServer) => Promise<boolean>;
 
 /**
- * Returns the answers with the accepted servers. A server that the answers already have can be kept, removed, or given
- * another password. Null means that the user has gone back.
+ * Offers the running servers to the user, and returns the updated answers, or null if the user goes back. For a server
+ * that is already configured, the user can keep it, remove it or change its password.
  */
 export async function offerServers(
   prompt: Prompt,

@@ -103,7 +103,7 @@ export class Screen {
     };
   }
 
-  /** Restores the terminal. With output line by line, the cursor is after the last answer. */
+  /** Leaves the alternate screen if it was used, and shows the cursor. */
   close(): void {
     if (this.#wide) this.#terminal.write(`${esc}[?1049l`);
     this.#terminal.write(`${esc}[?25h`);
@@ -144,7 +144,7 @@ export class Screen {
     );
   }
 
-  /** The pane is painted again after each key, because prompts clear whole lines. */
+  /** Renders the side pane. It must be repainted after each key, because prompts clear whole lines. */
   #renderPane(): string {
     if (this.#shown === null) return "";
     const { columns, rows } = this.#terminal;

@@ -107,10 +107,10 @@ export function formatShortFootprint(answers: Answers, t: WizardTranslator): str
   return t("footprintShort", { idle: idleMb, full: fullMb });
 }
 
-/** With this limit, a screen of 24 lines still has room for the question. */
+/** The maximum rows of the plan, which leaves room for the question on a 24-line screen. */
 const planRowsMax = 9;
 
-/** Leaves out comments and lines that never change. */
+/** Returns the lines of cluster.yaml, without comments and lines that no answer affects. */
 function renderYamlLines(draft: Draft, answers: Answers): string[] {
   const lines = hideServicePasswords(draft.toFileText(answers)).split("\n");
   return lines.filter((line) => line.trim() !== "" && !/^\s*#|^target: processes$|^storm: \{\}$/.test(line));

@@ -5,7 +5,7 @@ import type { AllowEntry } from "../../runtime/index.ts";
 
 export const nobody = "nobody";
 
-/** The services for viewers. None can run a program, or change a topology without the UI's token. */
+/** The services that viewers may access. None of them runs programs, and changing a topology needs the UI's token. */
 const services = ["ui", "logs", "drpc"] as const;
 
 /**

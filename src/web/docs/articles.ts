@@ -26,7 +26,7 @@ export function renderPage(documents: Documents, path: string, language: Languag
   return { title, html, outline: sections.filter(({ depth }) => depth === 2) };
 }
 
-/** Each line has the anchor that GitHub gives it, such as `L12`. */
+/** Renders a source file, with GitHub's line anchors such as `L12`. */
 export function renderSourceFile(documents: Documents, path: string): Article {
   const lines = highlightLines(documents.getText(path).trimEnd(), extname(path).slice(1));
   const numbered = lines.map((line, index) => `<span class="line" id="L${index + 1}">${line}\n</span>`);
@@ -62,8 +62,8 @@ function createArticle(title: string, html: string): Article {
 }
 
 /**
- * Terms have only letters and digits, so they need no escaping in a pattern.
- * A term such as "a" is marked only as a whole word.
+ * Renders an excerpt with the search terms highlighted. Short terms such as "a" match only as whole words. Terms
+ * contain only letters and digits, so they need no regex escaping.
  */
 function renderExcerpt({ text, terms }: SearchHit): string {
   const longestFirst = terms.toSorted((one, other) => other.length - one.length);

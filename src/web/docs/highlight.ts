@@ -17,8 +17,8 @@ export function highlightLines(code: string, syntax: string): string[] {
 }
 
 /**
- * A browser's Chinese characters are narrower than two cells.
- * The style sheet widens them, so that columns stay aligned.
+ * Escapes a line, and marks Chinese text so that the style sheet can widen each character to two cells. This keeps
+ * columns aligned as in a terminal.
  */
 function renderPlainLine(line: string): string {
   return escapeHtml(line).replaceAll(wideText, '<span class="wide">$&</span>');

@@ -32,7 +32,7 @@ export function translatePath(path: string, language: Language): string {
   return path.replace(/(\.zh)?\.md$/, language === "zh" ? ".zh.md" : ".md");
 }
 
-/** `href` is a link in the page `from`. Returns null if it points outside the repository. */
+/** Resolves the link `href` of the page `from`. Returns null if it points outside the repository. */
 export function parseLink(from: string, href: string): LinkTarget | null {
   if (/^([a-z][a-z+.-]*:|\/)/i.test(href)) return null;
   const [file = "", anchor = ""] = href.split("#").map(decodeUrlPart);
@@ -45,12 +45,12 @@ export function isSourcePath(code: string): boolean {
   return /^(src|provision)(\/[\w-]+)+\.ts$/.test(code);
 }
 
-/** Both languages of a page have the same path in their URL. */
+/** Returns a page's URL: the language, followed by the path of the English page. */
 export function formatUrl(language: Language, { path, anchor }: LinkTarget): string {
   return encodeURI(`/${language}/${translatePath(path, "en")}${anchor === "" ? "" : `#${anchor}`}`);
 }
 
-/** Invalid percent-encoding is returned unchanged. */
+/** Decodes part of a URL. Invalid percent-encoding is returned unchanged. */
 export function decodeUrlPart(text: string): string {
   try {
     return decodeURIComponent(text);

@@ -20,7 +20,7 @@ type IndexedSection = Omit<SearchHit, "terms">;
 const hitsMax = 30;
 /** Limits the hits per page, so that one long reference page cannot fill the list. */
 const hitsPerPageMax = 3;
-/** Ranks explanatory pages above references and records. The default weight is 1. */
+/** Ranks explanatory pages above reference pages and design notes. The default weight is 1. */
 const pageWeights: readonly (readonly [RegExp, number])[] = [
   [/^docs\/(book|topologies)/, 1.6],
   [/^docs\/(api|design|errors)|^(bench|CHANGELOG)/, 0.4],

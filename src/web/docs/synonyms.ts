@@ -58,7 +58,7 @@ const synonymPattern = new RegExp(`(${longestFirst.join("|")})`);
 
 export interface QueryPart {
   readonly text: string;
-  /** Undefined means that the text is not a synonym. */
+  /** The concept that the text is a synonym of, if any. */
   readonly concept: Concept | undefined;
 }
 

@@ -19,7 +19,7 @@ export interface DiffLine {
 type Files = ReadonlyMap<string, Uint8Array>;
 
 const contextLines = 3;
-/** About 15 printed pages. It also bounds the memory of the diff, which is quadratic in the worst case. */
+/** The maximum lines of a printed file (about 15 pages). It also limits the diff's memory, which can be quadratic. */
 const linesMax = 1000;
 
 /** Returns the files that differ, sorted by path. Encoding, line endings and trailing spaces are ignored. */
@@ -43,7 +43,7 @@ function splitLines(bytes: Uint8Array = new Uint8Array()): string[] {
 
 function findHunks(before: string[], after: string[]): DiffLine[][] {
   let number = 0;
-  // Node marks the lines that only its first argument has with 1, and those that only the second has with -1.
+  // Node's `diff` marks removed lines with 1, and added lines with -1.
   const lines = diff(before, after).map(([operation, text]): DiffLine => {
     if (operation === 1) return { sign: "-", number: null, text };
     return { sign: operation === 0 ? " " : "+", number: ++number, text };

@@ -23,7 +23,7 @@ export interface ReportOptions {
   readonly lab: Lab;
   readonly text: LabText;
   readonly progress: LabProgress;
-  /** An empty value leaves a blank to fill in by hand. */
+  /** The student's details. An empty value leaves a blank to fill in by hand. */
   readonly student: { readonly number: string; readonly name: string; readonly className: string };
   /** The version of storm-lab. */
   readonly version: string;
@@ -65,7 +65,7 @@ export interface ReportedStep {
   readonly isRecordMissing: boolean;
 }
 
-/** Throws SL-DATA-FORMAT. */
+/** Collects the data for a lab's report. Throws SL-DATA-FORMAT. */
 export async function collectLabReport(runtime: Runtime, options: ReportOptions): Promise<LabReport> {
   const { root, lab, text, progress, student, version, language } = options;
   const summary = await readBytesIfExists(runtime.fs, `${progress.folder}/${reportPaths.summary}`);
@@ -96,7 +96,7 @@ async function collectStep(
   const step = progress.steps.get(id);
   const done = step?.doneMs != null;
   const stored = await readStepRecord(fs, progress.folder, id);
-  // A record may be left over from before a reset, or from an earlier failed check.
+  // Ignore a stale record from before a reset, or from an earlier failed check.
   const record = stored?.met === done && (done || stored.seen.en === step?.seen) ? stored : null;
   const { title = id, body = "" } = text.steps.get(id) ?? {};
   const revealing = lab.steps.find(({ reveals }) => reveals === id);

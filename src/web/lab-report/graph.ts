@@ -4,10 +4,10 @@ import type { RecordedRun } from "../../teaching/lab-engine/index.ts";
 import { getEdgePath, getNodeBox, layoutForPrint, nodeHeight, shortenNodeName } from "../page/graph-layout.ts";
 import type { Translate } from "./texts.ts";
 
-/** Two graphs of one column fit side by side on A4. */
+/** The scale at which two single-column graphs fit side by side on an A4 page. */
 const scale = 0.85;
 
-/** `number` must be unique within the page. */
+/** Returns a topology's graph as SVG. `number` must be unique within the page. */
 export function drawGraph(t: Translate, components: RecordedRun["components"], number: number): string {
   const shape = components.map(({ id, kind, inputs }) => {
     const edges = inputs.map(({ source, stream, grouping }) => ({

@@ -9,7 +9,7 @@ import { drawGraph } from "./graph.ts";
 import { style } from "./style.ts";
 import { listGaps, type Translate, texts } from "./texts.ts";
 
-/** A graph is drawn once, however many runs share it. */
+/** One graph in the report, with all the runs and steps that share it. */
 interface Figure {
   readonly runs: readonly RecordedRun[];
   readonly steps: readonly number[];
@@ -141,7 +141,7 @@ function renderText(tag: string, text: string, className?: string): string {
   return `<${tag}${className === undefined ? "" : ` class="${className}"`}>${escapeMarkup(text)}</${tag}>`;
 }
 
-/** Lab texts are written for a terminal, so code spans are their only inline markup. */
+/** Converts a paragraph to HTML. Only code spans are supported, because lab texts use no other inline markup. */
 function renderMarkdown(paragraph: string): string {
   return escapeMarkup(unwrapLines(paragraph.split("\n"))).replaceAll(/`([^`]+)`/g, "<code>$1</code>");
 }

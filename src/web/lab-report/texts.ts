@@ -1,4 +1,4 @@
-/** The texts of a lab report. The Chinese headings follow the usual form of a 实验报告. */
+/** The texts of a lab report. The Chinese headings follow the usual form of a Chinese lab report (实验报告). */
 import { type Catalogue, createTranslator, type Translator } from "../../platform/i18n/index.ts";
 import { reportPaths } from "../../teaching/lab-engine/index.ts";
 import type { LabReport } from "./collect.ts";

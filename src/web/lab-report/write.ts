@@ -5,7 +5,9 @@ import { installFiles, reportPaths } from "../../teaching/lab-engine/index.ts";
 import type { LabReport } from "./collect.ts";
 import { renderLabReport } from "./render.ts";
 
-/** Returns the report's path. `kept` has the new path of an edited report, relative to `folder`. */
+/**
+ * Writes the report, and returns its path. If an edited report was moved aside, `kept` has its path within `folder`.
+ */
 export async function writeLabReport(
   runtime: Runtime,
   report: LabReport,

@@ -7,7 +7,10 @@ import { createGunzip, type Gunzip } from "node:zlib";
 import type { FileHandle } from "../../runtime/index.ts";
 
 export interface LogBytes extends AsyncDisposable {
-  /** The text size. For gzip it is read from the trailer, as in Storm: modulo 2³², and only for the last member. */
+  /**
+   * The uncompressed size. For gzip it is read from the file's trailer, as in Storm, so it is wrong for concatenated
+   * gzip files and above 4 GB.
+   */
   readonly size: number;
   /** May return fewer bytes at the end of the log. Seeking far backwards decompresses the log again from its start. */
   read(position: number, length: number): Promise<Buffer>;
@@ -16,7 +19,9 @@ export interface LogBytes extends AsyncDisposable {
 /** An open file, local or remote. */
 export type LogHandle = Pick<FileHandle, "read" | "size" | "close">;
 
-/** Takes ownership of `file`. The extension of `name` determines whether it is compressed. */
+/**
+ * Opens a log for reading, and takes ownership of `file`. The extension of `name` determines whether it is compressed.
+ */
 export async function openLog(file: LogHandle, name: string): Promise<LogBytes> {
   try {
     return name.endsWith(".gz")
@@ -103,7 +108,7 @@ class CompressedLog implements LogBytes {
   }
 }
 
-/** Throws zlib's error when the file is damaged. */
+/** Yields the decompressed data. Throws zlib's error if the file is damaged. */
 async function* gunzipChunks(file: LogHandle): AsyncGenerator<Buffer, void, void> {
   const gunzip = createGunzip({ chunkSize: chunkBytes });
   const fed = feed(file, gunzip).catch((error: unknown) => {
@@ -130,7 +135,7 @@ async function feed(file: LogHandle, gunzip: Gunzip): Promise<void> {
   }
 }
 
-/** Also resolves if the stream is closed, and so will never drain. */
+/** Waits until the stream drains or is closed. */
 function waitForDrain(gunzip: Gunzip): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   const onDone = (): void => {
@@ -147,7 +152,7 @@ async function readUncompressedSize(file: LogHandle): Promise<number> {
   return (await readAt(file, size - sizeBytes, sizeBytes)).readUInt32LE(0);
 }
 
-/** Returns fewer bytes only at the end of the file. */
+/** Reads `length` bytes at `position`, or fewer at the end of the file. */
 export async function readAt(file: LogHandle, position: number, length: number): Promise<Buffer> {
   const bytes = Buffer.alloc(length);
   let filled = 0;

@@ -38,7 +38,9 @@ export class LogViewer {
     this.#options = options;
   }
 
-  /** `parts`: the path after `/api/v1/`. Returns null for other paths. Never rejects. */
+  /**
+   * Handles a log request, or returns null for an unknown path. `parts` is the path after `/api/v1/`. Never rejects.
+   */
   async handle(parts: readonly string[], query: Query): Promise<LogResponse | null> {
     const run = this.#findHandler(parts);
     if (run === null) return null;
@@ -122,7 +124,7 @@ export class LogViewer {
       status: 200,
       contentType: "application/octet-stream",
       headers: { "Content-Disposition": `attachment; filename="${name}"` },
-      // Text that is written meanwhile is left out.
+      // Send only the current contents, even if the log grows during the download.
       length: location.size,
       read: async (position, max) => {
         const bytes = Buffer.alloc(max);
@@ -200,7 +202,7 @@ export class LogViewer {
     return { fileOffset: offset, searchString: searchString, matches };
   }
 
-  /** Returns null when the log is gone or unreadable, so that the others are still searched. */
+  /** Searches one log. Returns null if it is missing or unreadable, so that the other logs are still searched. */
   async #searchLog({ host, name }: LogFile, searchString: string, from: number, count: number) {
     const location = await this.#logs.find(name, false, host);
     if (location === null) return null;
@@ -263,11 +265,11 @@ function toJsonResponse(value: unknown): HttpResponse {
   return { status: 200, contentType: "application/json;charset=utf-8", body: JSON.stringify(value) };
 }
 
-/** Storm words this error differently for pages and for searches. */
+/** Storm's error message for an invalid parameter of a log page. Searches use a different message. */
 const describeBadPageParam = (name: string): string => `Could not make an integer out of the query parameter '${name}'`;
 const describeBadSearchParam = (name: string): string => `Could not parse ${name} to an integer`;
 
-/** Returns null when the parameter is missing. Throws BadQueryError. */
+/** Parses an integer parameter. Returns null if it is missing, and throws BadQueryError if it is invalid. */
 function parseInteger(query: Query, name: string, describe = describeBadPageParam): number | null {
   const text = query.get(name) ?? "";
   if (text === "") return null;
@@ -275,7 +277,7 @@ function parseInteger(query: Query, name: string, describe = describeBadPagePara
   return Number(text);
 }
 
-/** Accepts what Storm accepts (commons-lang's toBooleanObject); a form sends `on`. */
+/** Parses a boolean as Storm does (commons-lang's toBooleanObject). That includes `on`, which HTML forms send. */
 function isTrue(text: string): boolean {
   return ["true", "on", "yes", "y", "t"].includes(text.toLowerCase());
 }

@@ -4,7 +4,7 @@ import { readAt } from "./log-bytes.ts";
 import { type LogFile, type LogFolders, LogLocator } from "./log-locator.ts";
 
 export interface NodeLogs {
-  /** With a topology's id, it lists only the logs of its workers. */
+  /** Lists all logs, or only the worker logs of the topology `id`. */
   listLogs(request: { readonly id?: string | undefined }): Promise<readonly Omit<LogFile, "host">[]>;
   /** Returns at most 1 MiB. `size` is the size of the whole file, and is absent if the log does not exist. */
   readLog(
@@ -14,7 +14,7 @@ export interface NodeLogs {
 
 const partBytesMax = 1024 * 1024;
 
-/** Only the files that `LogLocator` finds can be read. The calls reject with `FsError`. */
+/** Creates the log service. It serves only the files that `LogLocator` finds, and its calls reject with `FsError`. */
 export function createNodeLogs(runtime: Runtime, folders: () => Promise<LogFolders>): NodeLogs {
   const locator = new LogLocator(runtime, folders);
   return {

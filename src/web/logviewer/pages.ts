@@ -11,7 +11,7 @@ export interface Page {
   readonly text: string;
 }
 
-/** Reads the end of the file if `start` is null. */
+/** Reads one page from `start`, or the last page if `start` is null. */
 export async function readPage(log: LogBytes, start: number | null, length: number): Promise<Page> {
   const { size } = log;
   const from = Math.min(start ?? Math.max(0, size - length), size);

@@ -95,7 +95,7 @@ export function shortenNodeName(name: string): string {
   return name.length > nameLengthMax ? `${name.slice(0, nameLengthMax - 1)}…` : name;
 }
 
-/** With `isVertical`, tuples flow downwards. */
+/** Computes the layout, from top to bottom if `isVertical`, and otherwise from left to right. */
 function layoutGraph(shape: GraphShape, isVertical: boolean, boxHeight: number, gap = gaps.wide): GraphLayout {
   const graph = new Graph({ multigraph: true });
   const direction = isVertical ? vertical : horizontal;
@@ -110,7 +110,7 @@ function layoutGraph(shape: GraphShape, isVertical: boolean, boxHeight: number, 
   );
   for (const { from, to, stream } of inputs) graph.setEdge(from, to, { ...direction.label, labelpos: "c" }, stream);
   layout(graph);
-  // Dagre aims edges at a box's centre. In a narrow gap, the slanted end would cross the edge's labels.
+  // Straighten the ends of each edge. Dagre aims them at the box's centre, so they could cross the labels.
   const straighten = (points: LayoutEdge["points"], from: string, to: string) =>
     points.map((point, index) => {
       if (!isVertical || from === to || (index > 0 && index < points.length - 1)) return point;

@@ -10,7 +10,7 @@ interface Tab {
   readonly isChosen: boolean;
 }
 
-/** `panel` is the content of the selected tab. The arrow keys, Home and End choose another one. */
+/** Renders the tabs, with `panel` as the selected tab's content. The arrow keys, Home and End switch tabs. */
 export function renderTabs(label: string, tabs: readonly Tab[], panel: View): View {
   const links = tabs.map(({ title, href, isChosen }) =>
     h("a", { href, role: "tab", "aria-selected": `${isChosen}`, tabindex: isChosen ? 0 : -1 }, title),

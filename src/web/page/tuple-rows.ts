@@ -9,7 +9,7 @@ export interface TupleRow {
   readonly isJoined: boolean;
 }
 
-/** If a tuple's anchor is missing because a file was rotated, the tuple is shown at the top. */
+/** Flattens the tree into rows. A tuple whose anchor was lost to log rotation is shown at the top level. */
 export function buildRows({ tuples }: UiTupleTree): TupleRow[] {
   const known = new Set(tuples.map(({ id }) => id));
   const below = new Map<string, UiTreeTuple[]>();

@@ -20,7 +20,7 @@ export function renderProblemBadge(severity: Severity, text: string): View {
   return renderBadge(getProblemLevel(severity), text, severityMarks[severity]);
 }
 
-/** `severity` is the severity of the topology's worst problem, or null. */
+/** Renders a topology's status. `severity` is that of its worst problem, or null. */
 export function renderStatusBadge(status: string, severity: Severity | null = null): View {
   if (severity !== null) return renderProblemBadge(severity, status);
   if (status === "ACTIVE") return renderBadge("good", status);

@@ -11,7 +11,7 @@ export function createDrpcCaller(runtime: Runtime, conf: StormConf) {
   let client: DRPCClient | null = null;
   let waiting = 0;
   return {
-    /** Rejects with SL-UI-BUSY and the errors of a DRPCClient. */
+    /** Calls a DRPC function. Rejects with SL-UI-BUSY and the errors of a DRPCClient. */
     call: async (functionName: string, args: string): Promise<string> => {
       if (waiting >= waitingMax) throw busyError();
       client ??= new DRPCClient(listDrpcServers(conf), undefined, { runtime, timeoutMs });

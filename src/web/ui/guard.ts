@@ -15,7 +15,7 @@ export interface GuardSettings {
   readonly token: string | null;
 }
 
-/** Returns null if the request is permitted. */
+/** Returns the error response for a refused request, or null if the request is permitted. */
 export function checkRequest(request: HttpRequest, settings: GuardSettings): HttpResponse | null {
   if (request.method === "GET" || request.method === "HEAD") return null;
   if (!settings.actionsEnabled) return forbiddenResponse("ui.actions.enabled is false");

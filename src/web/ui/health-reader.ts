@@ -13,14 +13,17 @@ import { throttle } from "../../storm/results/index.ts";
 import type { TransactionalState } from "../../storm/topology/index.ts";
 
 /**
- * Returns the cluster's current description. Null if `up` did not create it, so that only storm.yaml lists its daemons.
+ * Returns the cluster's current description, or null if `up` did not create the cluster. In that case the daemons are
+ * known only from storm.yaml.
  */
 export type HealthSourceOpener = () => Promise<HealthSource | null>;
 
 /** The maximum fraction of time spent querying the daemons, most of it waiting for unresponsive ones. */
 const timeShareMax = 0.8;
 const intervalMsMin = 900;
-/** After this wait a client gets the previous diagnosis, because paused daemons could make its request time out. */
+/**
+ * How long a client waits for a new diagnosis before it gets the previous one. A paused daemon makes diagnosis slow.
+ */
 const viewerWaitMs = 5000;
 const reportFreshMs = 30_000;
 /**
@@ -29,7 +32,10 @@ const reportFreshMs = 30_000;
  */
 const servicesFreshMs = 30_000;
 
-/** `state`: the daemon's own session with ZooKeeper. The returned function rejects with the errors of `openSource`. */
+/**
+ * Returns a function that diagnoses the cluster, and rejects with the errors of `openSource`. `state` is the daemon's
+ * own ZooKeeper session.
+ */
 export function createHealthReader(
   runtime: Runtime,
   conf: StormConf,

@@ -1,7 +1,7 @@
 /**
- * Finds the live workers of a node in its storm.local.dir.
- * A worker is alive if its process runs, if its last heartbeat is recent, or if it is being launched.
- * Source: WorkerLogs.getAliveIds of Storm 2.8, which uses only heartbeats. A paused worker sends none.
+ * Finds the live workers of a node in its storm.local.dir. A worker is alive if its process runs, if its last heartbeat
+ * is recent, or if it is being launched. Source: WorkerLogs.getAliveIds of Storm 2.8, which uses only heartbeats, and
+ * so misses paused workers.
  */
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
@@ -10,8 +10,8 @@ import { LocalState, localStateKeys } from "../../storm/cluster-state/index.ts";
 import type { LiveWorkers } from "../logviewer/index.ts";
 
 /**
- * `silentMs` is the age at which a heartbeat no longer counts: supervisor.worker.timeout.secs. Rejects if the workers
- * cannot be determined.
+ * Returns a node's live workers. `silentMs` is the age at which a heartbeat no longer counts:
+ * supervisor.worker.timeout.secs. Rejects if the workers cannot be determined.
  */
 export async function findLiveWorkers(runtime: Runtime, localDir: string, silentMs: number): Promise<LiveWorkers> {
   const ids = new Set<string>();
@@ -34,7 +34,7 @@ export async function findLiveWorkers(runtime: Runtime, localDir: string, silent
   return { ids, slots };
 }
 
-/** Also returns true if no process is recorded yet. */
+/** Returns true if the worker's process is running, or if no pid is recorded yet. */
 async function isRunning(runtime: Runtime, pids: string): Promise<boolean> {
   const all = await listFolderIfExists(runtime.fs, pids);
   for (const name of all) {

@@ -9,7 +9,7 @@ import type { CleanedNode, LogFolders } from "../logviewer/index.ts";
 import { findLiveWorkers } from "./live-workers.ts";
 import type { UiSettings } from "./settings.ts";
 
-/** The cache lifetime, which is shorter than any command that adds or removes a node. */
+/** How long the folders are cached. Any command that adds or removes a node takes longer than this. */
 const freshMs = 1000;
 
 export function logFolders(runtime: Runtime, { clusterFolder, ownLogs }: UiSettings): () => Promise<LogFolders> {
@@ -49,7 +49,7 @@ export async function listNodeNames(
   return nodes.filter(({ host }) => /^127(\.\d+){3}$/.test(host) && byHost.get(host)?.length === 1);
 }
 
-/** Returns `nodeN/logs` by the node's own host name. The logs of the ensemble's server N belong to the same node. */
+/** Returns each node's log folders, keyed by host name: `nodeN/logs`, and the logs of ZooKeeper server N. */
 async function listClusterFolders(runtime: Runtime, folder: string): Promise<LogFolders> {
   const servers = await listFolderIfExists(runtime.fs, `${folder}/zk-cluster`);
   const folders: Record<string, string[]> = {};
@@ -85,7 +85,7 @@ async function listNodes(runtime: Runtime, folder: string): Promise<ClusterNode[
   return nodes;
 }
 
-/** Returns no values if the file is missing or invalid. */
+/** Reads a storm.yaml. Returns an empty object if the file is missing or invalid. */
 async function readStormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
   const text = await readTextIfExists(fs, path);
   if (text === null) return {};

@@ -8,8 +8,8 @@ import type { ClusterSnapshot } from "./events/cluster-snapshot.ts";
 const limits = { connectTimeoutMs: 2000, timeoutMs: 4000 } as const;
 
 /**
- * Returns the hosts with a supervisor or worker but no local log folder. Calls reject for a host whose supervisor is
- * down. `port` is `supervisor.thrift.port`, which is the same across a cluster.
+ * Returns a log client for each of the cluster's hosts whose logs are not on this machine. Calls reject for a host
+ * whose supervisor is down. `port` is `supervisor.thrift.port`, which is the same across a cluster.
  */
 export function listRemoteNodes(
   runtime: Runtime,

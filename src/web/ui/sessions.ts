@@ -8,7 +8,7 @@ type Sessions = NonNullable<UiSessions["sessions"]>;
 const responseTimeoutMs = 2000;
 
 /**
- * Returns null if no server lists its sessions; `4lw.commands.whitelist` must allow it. `servers` is a connect string.
+ * Lists the sessions. Returns null unless a server's `4lw.commands.whitelist` allows it. `servers` is a connect string.
  */
 export async function fetchSessions(runtime: Runtime, servers: string): Promise<Sessions | null> {
   const query = (host: ReturnType<typeof parseConnectString>[number], word: string) =>
@@ -25,7 +25,7 @@ export async function fetchSessions(runtime: Runtime, servers: string): Promise<
   return answered.flatMap(({ server, cons }) => parseSessions(server, cons, ephemerals));
 }
 
-/** Parses `cons` output, one connection per line. Connections without a session are just four-letter-word commands. */
+/** Parses `cons` output, one connection per line. Skips connections that have no session. */
 export function parseSessions(
   server: string,
   cons: string,

@@ -10,7 +10,7 @@ export interface UiSettings {
   readonly port: number;
   /** Null means that logs are served only on `port`. */
   readonly logviewerPort: number | null;
-  /** The folder of the cluster whose logs are all served. Null means only `ownLogs`. */
+  /** The folder of a cluster on this machine, to serve the logs of all its nodes. Null serves only `ownLogs`. */
   readonly clusterFolder: string | null;
   /** The name of this node, and its log folder. */
   readonly ownLogs: { readonly host: string; readonly folder: string };

@@ -27,7 +27,7 @@ const policy = [
 
 export type StaticFiles = ReadonlyMap<string, HttpResponse>;
 
-/** Rejects if a file is missing. */
+/** Reads the page's files into memory. Rejects if one is missing. */
 export async function readStaticFiles({ fs }: Runtime, folder: string): Promise<StaticFiles> {
   const answers = new Map<string, HttpResponse>();
   for (const [path, [file, contentType]] of Object.entries(files)) {

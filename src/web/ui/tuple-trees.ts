@@ -12,7 +12,7 @@ export interface WorkerSteps {
 /** The maximum number of trees that the web UI shows. */
 const treesMax = 50;
 
-/** Newest first. A tree is left out if its beginning is no longer in the files. */
+/** Builds the trees, newest first. Omits a tree whose first steps are no longer in the files. */
 export function buildTrees(all: readonly WorkerSteps[]): UiTupleTree[] {
   const found = new Map<string, { worker: string; step: TupleStep }[]>();
   for (const { worker, steps } of all) {

@@ -1,4 +1,4 @@
-/** Polls once a second for traced tuples of topologies in debug mode, and reports the newest of each as an event. */
+/** Polls each topology in debug mode once a second, and reports its newest traced tuple as an event. */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { UiTupleTree } from "../../storm/client/index.ts";

@@ -51,7 +51,7 @@ export interface UiOptions {
   /** The cluster's services, from which results are read when nimbus is Apache's. Default: none. */
   readonly services?: ClusterServices;
   readonly openHealthSource?: HealthSourceOpener;
-  /** Stops the daemon, also while it starts. */
+  /** Stops the daemon, even during startup. */
   readonly signal?: AbortSignal;
 }
 

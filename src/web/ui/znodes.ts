@@ -27,8 +27,8 @@ export class Znodes implements AsyncDisposable {
   }
 
   /**
-   * Returns null if there is no such node. Throws SL-ZK-PATH and the errors of a client.
-   * `watch` is called once, at the next change.
+   * Reads a znode, or returns null if it does not exist. Throws SL-ZK-PATH and the errors of a client. `watch` is
+   * called once, at the next change.
    */
   async read(path: string, watch?: () => void): Promise<UiZnode | null> {
     checkPath(path);
@@ -39,7 +39,7 @@ export class Znodes implements AsyncDisposable {
       this.#client.getChildren(path, options),
     ]);
     if (node === null || found === null) {
-      // Only this watch reports the creation of the node.
+      // Only `exists` can set a watch on a znode that does not exist yet.
       if (watch !== undefined) await this.#client.exists(path, { watch });
       return null;
     }

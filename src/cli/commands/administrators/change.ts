@@ -84,7 +84,7 @@ async function runChange(
 
 const roles = ["supervisor", "supervisors", "slots", "zookeeper", "nimbus", "drpc", "ui"] as const;
 
-/** Throws SL-COMMAND-VALUE. */
+/** Parses an argument such as `supervisor=4` or `supervisor=+1`. Throws SL-COMMAND-VALUE. */
 function parseChange(arg: string): ScaleChange {
   const [, name, sign = "", digits = ""] = /^(\w+)=([+-]?)(\d{1,4})$/.exec(arg) ?? [];
   const role = roles.find((each) => each === name);

@@ -1,4 +1,4 @@
-/** Runs `storm-lab migrate`: it shows the plan, asks, and prints the progress. */
+/** Runs `storm-lab migrate`: shows the plan, asks for confirmation, and prints the progress. */
 
 import {
   type Engine,

@@ -1,4 +1,4 @@
-/** The prompts and output of `storm-lab path`, and of the same offer at the end of `npm start`. */
+/** The prompts and output of `storm-lab path`. `npm start` uses them too, when it offers to update the PATH. */
 import {
   addUserCommand,
   planUserCommand,

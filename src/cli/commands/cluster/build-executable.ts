@@ -1,4 +1,4 @@
-/** Builds the single executable of a clone, as `npm run build:binary` does. Hosts and containers need it. */
+/** Builds the single executable from a git clone, as `npm run build:binary` does. Hosts and containers need it. */
 import { hostExecutableError, isStormLabError, suggest } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
@@ -61,7 +61,7 @@ export async function buildExecutable(
   });
 }
 
-/** Returns true if the file was built without its libraries, and they have now been downloaded. */
+/** Downloads the libraries if the executable at `path` was built without them. Returns true if it downloaded them. */
 async function fetchMissingLibraries(
   context: CommandContext,
   runtime: Runtime,

@@ -77,7 +77,10 @@ export function notConfirmedError(
   });
 }
 
-/** The error for a confirmation without a terminal. `actions` lists what would be stopped or deleted. */
+/**
+ * Creates the error for a command that needs confirmation but has no terminal to ask on. `actions` lists what would be
+ * stopped or deleted.
+ */
 export function needsYesError(actions: readonly Text[]): StormLabError {
   return confirmError({
     what: {

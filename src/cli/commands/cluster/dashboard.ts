@@ -113,7 +113,7 @@ export async function showDashboard(
     context.stdout.write(`${getClassTranslator(context.globals.language)("leaveByCommand")}\n`);
 }
 
-/** Prints the parts of the cluster whenever one of them has changed, until the command is interrupted. */
+/** Prints the cluster's status whenever it changes, until the command is interrupted. */
 async function runPlainDashboard(
   context: CommandContext,
   provisionContext: ProvisionContext,

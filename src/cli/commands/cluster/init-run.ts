@@ -123,7 +123,7 @@ async function edit(
   if (!(await canEditInPlace(draft))) throw cannotEditError(file);
   const { name } = draft.start;
   const clusterExists = names.includes(name);
-  // An existing cluster keeps its name, since another name would make another cluster.
+  // An existing cluster cannot be renamed, because a new name would create a second cluster.
   const requestedName = given.name ?? name;
   if (requestedName !== name && (clusterExists || names.includes(requestedName)))
     throw nameTakenError(clusterExists ? name : requestedName);

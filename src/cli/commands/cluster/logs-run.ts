@@ -43,7 +43,7 @@ function printEntry({ globals, stdout }: CommandContext, { name, entry }: NamedE
   stdout.write(lines.map((line) => `${prefix}${line}\n`).join(""));
 }
 
-/** Throws SL-COMMAND-VALUE. */
+/** Returns `text` if it is a valid regular expression. Throws SL-COMMAND-VALUE otherwise. */
 function validatePattern(text: string): string {
   try {
     new RegExp(text, "u");

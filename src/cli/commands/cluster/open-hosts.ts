@@ -11,15 +11,18 @@ import { getCommandTranslator, warn } from "../shared/texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, promptSecret } from "./confirm.ts";
 
-/** The time after which the kernel reports an address in the local network as unreachable. */
+/**
+ * How long a read-only command waits before it treats a host as powered off. The kernel takes this long to report an
+ * address in the local network as unreachable.
+ */
 const offAfterMs = 3000;
 
 /** Caches the user's answers by login or key, so that later connections do not prompt again. */
 const answers = new Map<string, { readonly isPassword: boolean; readonly secret: string | null }>();
 
 /**
- * Opens the hosts. With `isReadOnly`, a host that does not respond quickly is treated as powered off, and Ctrl-C
- * cancels the wait, because there is no change to complete.
+ * Opens the connections to the hosts. With `isReadOnly`, a host that does not respond quickly is treated as powered
+ * off, and Ctrl-C cancels the wait.
  */
 export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOnly: boolean): HostPool {
   const t = getCommandTranslator(context);

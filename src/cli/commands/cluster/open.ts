@@ -62,7 +62,8 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
 /** Returns the URL of the cluster's first UI. Throws SL-CLUSTER-TARGET and SL-CLUSTER-OTHER. */
 export async function findUiUrl(context: ProvisionContext, layout: ClusterLayout): Promise<string> {
   const { findOtherNimbus, getTraits, listUiUrls, otherClusterError } = await import("../../../../provision/index.ts");
-  // Skip remote hosts: they may be reachable only over SSH, which already verifies their host keys.
+  // Check that another cluster is not using this cluster's address. Remote hosts are not checked, because they may be
+  // reachable only over SSH, which already verifies their identity.
   const other = getTraits(layout.spec).usesHostList ? null : await findOtherNimbus(context.runtime, layout);
   if (other !== null) throw otherClusterError(other, layout.spec.name);
   const [url] = listUiUrls(layout);

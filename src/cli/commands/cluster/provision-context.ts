@@ -95,7 +95,7 @@ export interface ProvisionContextOptions {
   readonly sharesFiles?: boolean;
 }
 
-/** The code for hosts is loaded only if a cluster has hosts. */
+/** Returns a host pool that imports the SSH code on first use, so that local clusters never load it. */
 function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: boolean): ProvisionContext["hosts"] {
   let pool: Promise<ProvisionContext["hosts"]> | null = null;
   const getPool = () =>
@@ -113,7 +113,10 @@ function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: 
   };
 }
 
-/** `own` is this process's runtime. The runtime of the returned context reaches remote clusters through SSH. */
+/**
+ * Creates the context for managing clusters. It wraps `own`, this process's runtime, so that connections to remote
+ * clusters go through SSH.
+ */
 export function createProvisionContext(
   context: CommandContext,
   own: Runtime,

@@ -100,7 +100,7 @@ export class StepPrinter {
     }
   }
 
-  /** Ends the list of current steps, and prints the counts that were not printed yet. */
+  /** Clears the list of running steps, and prints the pending counts of written and deleted files. */
   flush(): void {
     this.#inProgress.clear();
     this.#printCounts();

@@ -118,7 +118,7 @@ export function parseUpOptions({ options }: UpInput): UpOptions {
   };
 }
 
-/** Throws SL-COMMAND-VALUE. */
+/** Converts the options of `up` to a cluster request. Throws SL-COMMAND-VALUE. */
 async function parseRequest(runtime: Runtime, input: CommandInput<typeof upCommand>): Promise<ClusterRequest> {
   const { findSchedulerFile } = await import("../../../storm/conf/index.ts");
   const { options } = input;

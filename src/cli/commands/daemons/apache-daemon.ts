@@ -48,6 +48,6 @@ export async function execApacheDaemon(
         },
   );
   if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
-  // Only on Windows does the call return.
+  // `replaceProcess` returns only on Windows.
   process.exit(await replaceProcess(program, args, env));
 }

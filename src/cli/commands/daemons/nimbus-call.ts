@@ -9,7 +9,7 @@ import type { ConfInput } from "../shared/storm-conf.ts";
 import { type OwnEngineProblems, openClient, reportConfProblems } from "../shared/storm-conf.ts";
 import { getCommandTranslator } from "../shared/texts.ts";
 
-/** `command` is the process's name in logs. */
+/** Runs a function with a connection to nimbus. `command` is the process's name in logs. */
 export async function withNimbus<T>(
   context: CommandContext,
   input: ConfInput,
@@ -53,7 +53,7 @@ export function createRetryReporter(context: CommandContext): (error: Error, del
   };
 }
 
-/** Throws SL-TOPOLOGY-NAME. */
+/** Throws SL-TOPOLOGY-NAME if any of the topology names is invalid. */
 export async function checkNames(names: readonly string[]): Promise<void> {
   const { validateTopologyName } = await import("../../../storm/topology/index.ts");
   names.forEach(validateTopologyName);

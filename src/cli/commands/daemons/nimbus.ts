@@ -44,7 +44,7 @@ export const nimbusCommand = defineCommand({
   },
 });
 
-/** In a container, a user may be a number without a name. */
+/** Returns the user's name, or the numeric id if the user has no name, as may happen in a container. */
 function getUserName(): string {
   try {
     return userInfo().username;

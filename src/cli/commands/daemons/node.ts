@@ -1,4 +1,4 @@
-/** `storm-lab node` runs one request on a host. The machine that manages a cluster on several hosts sends it. */
+/** `storm-lab node` runs on a host, and handles one request from the machine that manages the cluster. */
 
 import { text } from "node:stream/consumers";
 import { writeJson } from "../../../platform/base/index.ts";

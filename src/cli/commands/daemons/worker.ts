@@ -35,14 +35,14 @@ export const workerCommand = defineCommand({
 });
 
 /**
- * The size at which worker.log is rotated, and the number of old files.
- * Storm's log4j2 keeps the same number, but each is ten times as large and compressed.
+ * The size at which worker.log is rotated, and the number of old files to keep. Storm keeps the same number of files,
+ * but rotates at ten times this size and compresses them.
  */
 const logBytesMax = 10 * 1024 * 1024;
 const logsKeptMax = 9;
 /** Delays the first memory release, because its 100 ms pause would hold up the worker's first results. */
 const releaseAfterMs = 1000;
-/** A worker with this id is a standby: its supervisor sends the real one later. */
+/** The placeholder topology id of a standby worker. The supervisor sends the real id later. */
 const standbyTopologyId = "-";
 
 async function run(context: CommandContext, input: CommandInput<typeof workerCommand>): Promise<number> {
@@ -91,7 +91,7 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
     runtime.log.error(`Halting process: Worker died: ${userCode.userCodeExitError(exitCode).message}`);
     return exitCode;
   });
-  // A standby worker runs a topology that is being edited, so the user is waiting for all of its results.
+  // A standby worker skips the first release, because the pause would delay results that a user of `dev` waits for.
   const startReleasing = () => releaseMemoryWhenIdle(runtime, releaseMemory, !isStandby);
   void worker.loaded.then(() => runtime.timers.after(releaseAfterMs, startReleasing));
   try {

@@ -1,4 +1,4 @@
-/** Connects the reader of stored results to the services of a cluster that has a node on this machine. */
+/** Gives access to the results stored in a cluster's services, such as Redis, from one of the cluster's nodes. */
 import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 import {
@@ -24,7 +24,7 @@ export function openNodeServices(runtime: Runtime, conf: StormConf): ClusterServ
   });
 }
 
-/** `list` returns the entries of the cluster's services. */
+/** Creates a lookup for a cluster's services. Each lookup calls `list` to get the current services. */
 export function openServices(runtime: Runtime, list: () => Promise<readonly ServiceEntry[]>): ClusterServices {
   return {
     find: async (service) => {

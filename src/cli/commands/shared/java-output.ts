@@ -9,7 +9,7 @@ import type { CommandContext } from "../../command.ts";
 import { printSubmitEvent, renderBar } from "../topology/submit/submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
-/** `cluster` is the cluster's display name. */
+/** Prints one event. `cluster` is the cluster's display name. */
 export function printJavaEvent(context: CommandContext, cluster: string, event: JavaEvent): void {
   const { stderr } = context;
   const translate = getCommandTranslator(context);

@@ -4,7 +4,7 @@ import { commandValueError, padLatinStart, type StormLabError } from "../../../p
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { ValueType } from "../../command.ts";
 
-/** Both bounds are included. */
+/** The type of an integer from `min` to `max`, inclusive. */
 export function integer(min: number, max?: number): ValueType<number> {
   return { parse: (text, name) => parseInteger(name, text, min, max) };
 }
@@ -39,7 +39,10 @@ function parseInteger(option: string, value: string, min: number, max?: number):
   );
 }
 
-/** `wants` describes the expected value, in words or as a pattern such as COMPONENT=COUNT. */
+/**
+ * Creates the error for an invalid value. `wants` describes the expected value, in words or as a pattern such as
+ * COMPONENT=COUNT.
+ */
 export function badOptionError(option: string, value: string, wants: Text): StormLabError {
   return commandValueError({
     what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },

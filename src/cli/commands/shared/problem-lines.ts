@@ -1,4 +1,4 @@
-/** Prints the problems of the diagnosis. */
+/** Formats the problems that the diagnosis of a cluster has found. */
 
 import type { ClusterStatus } from "../../../../provision/index.ts";
 import { rewriteCommands } from "../../../platform/base/index.ts";

@@ -72,7 +72,7 @@ export function parseConfSource({ options: { config, cluster, conf = [], dryRun 
   };
 }
 
-/** A `standalone` command reads only a file that the user names. */
+/** The kind of command that reads the configuration. A `standalone` command reads a file only if the user names one. */
 type ConfReaderKind = "daemon" | "client" | "standalone";
 
 /**
@@ -172,7 +172,7 @@ async function connectClient(context: CommandContext, source: ConfSource, name: 
   const own = file === null ? null : findClusterByFile(file);
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
   const clientContext = { runtime, isForwarded: false, conf, file, ifOwn, cluster };
-  // Only SSH clusters need more setup. The pattern skips comments, which mention ssh in every cluster.yaml.
+  // Only SSH clusters need more setup. Ignore YAML comments, because every cluster.yaml mentions ssh in a comment.
   if (own === null || !/^[^#\n]*ssh/m.test(readFileSync(getClusterFilePath(own), "utf8"))) return clientContext;
   const { loadCluster } = await import("../../../../provision/index.ts");
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });

@@ -61,7 +61,7 @@ export async function runCat(context: CommandContext, input: Input<"cat">): Prom
   const path = input.options.file;
   await withClient(context, input, async (client) => {
     const { chunks } = await downloadBlob(client, input.args.key);
-    // Open the file this late so that an unknown key does not truncate it.
+    // Open the output file only after the blob is found, so that a mistyped key does not truncate the file.
     await using file = path === undefined ? null : await openFile(path, "w");
     if (file !== null) await file.writeFile(chunks);
     else await pipeline(chunks, process.stdout, { end: false }).catch(ignoreClosedPipe);
@@ -101,7 +101,7 @@ export async function runSetAcl(context: CommandContext, input: Input<"set-acl">
     const { settable } = await client.calls.getBlobMeta({ key });
     await client.calls.setBlobMeta({ key, meta: { ...settable, acl } });
     await warnOfUncheckedAcl(context, client.calls);
-    // Apache's nimbus may add entries.
+    // Read the ACL back, because Apache's nimbus may have added entries to it.
     return listBlobs(client, [key]);
   });
   const text = createTranslator(texts, context.globals.language)("aclSet", { key, acl: blob?.acl.join(",") ?? "" });
@@ -169,12 +169,12 @@ function requireAcl(option: string, text: string): AccessControl[] {
   });
 }
 
-/** A reader such as `head` may stop early. */
+/** Ignores a broken pipe, which occurs when a reader such as `head` exits early. */
 function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== "EPIPE") throw error;
 }
 
-/** Throws SL-COMMAND-VALUE. */
+/** Opens a file that the user named. Throws SL-COMMAND-VALUE if that fails. */
 async function openFile(path: string, mode: "r" | "w"): Promise<FileHandle> {
   try {
     const file = await open(path, mode);

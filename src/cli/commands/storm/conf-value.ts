@@ -55,7 +55,7 @@ export function printConfValue({ globals, stdout }: CommandContext, key: string,
   );
 }
 
-/** `command` is for the hint, which names the key that was probably meant. */
+/** The error for an unknown key. Its hint repeats `command` with the key that the user probably meant. */
 export const unknownKeyError = defineError({
   code: "SL-CONF-KEY",
   meaning: {

@@ -36,7 +36,7 @@ export async function printErrors(
   );
 }
 
-/** As in Storm, the command also succeeds if there is no such topology. */
+/** Prints the errors in Storm's JSON format. As in Storm, an unknown topology does not make the command fail. */
 export async function printErrorsAsJson(
   { stdout }: CommandContext,
   { calls }: ClusterClient,

@@ -102,7 +102,9 @@ export const monitorCommand = defineCommand({
 
 const allTime = ":all-time";
 
-/** For bolts, acks and fails are counted by the input stream. */
+/**
+ * Returns an executor's all-time count of the watched metric. For a bolt's acks and fails, `stream` is an input stream.
+ */
 function getCount(stats: ExecutorStats | undefined, watch: WatchedMetric, stream: string): number {
   if (stats === undefined) return 0;
   if (watch === "emitted" || watch === "transferred") return stats[watch].get(allTime)?.get(stream) ?? 0;

@@ -106,7 +106,10 @@ async function runWizardFirst(context: CommandContext, provisionContext: Provisi
     : finish(context, provisionContext, { draft: newDraft, file: null, clusterExists: false, yes: true }, answers);
 }
 
-/** Returns true if an existing cluster of this name runs on this machine, so its workers' results can be read. */
+/**
+ * Returns true if the word count can use the existing default cluster. The cluster must use storm-lab's engine and run
+ * on this machine, so that the results can be read.
+ */
 async function canCount(provisionContext: ProvisionContext): Promise<boolean> {
   const layout = await loadCluster(provisionContext, usualName);
   return createSite(provisionContext, layout).localLayout !== null && layout.spec.engine === "storm-lab";
@@ -177,7 +180,7 @@ async function count(
   await using client = new NimbusClient({ runtime, conf, signal: context.interrupted });
   const others = await removeMatching(runtime, client, isOwnTopology, timeoutMs);
   const run = `${process.pid}-${runtime.clock.nowMs()}`;
-  // The topologies of a user's file have names that are known only after the submit.
+  // Choose a name only for the bundled word count. A user's file names its own topologies.
   const names = input.args.file === undefined ? { name: findFreeName(others, usualTopology) } : {};
   const source = { path: file, args: input.rest, workingDirectory: resolve() };
   // On a terminal, the cluster and the topology keep running after the command exits.

@@ -1,6 +1,6 @@
 /**
- * `storm-lab simulate --step` steps through a simulated world: on a terminal with single keys,
- * else with lines of standard input. If a file is named, the choices are saved there after each step.
+ * `storm-lab simulate --step` steps through a simulation. It reads single keys on a terminal, and otherwise lines from
+ * standard input. If a file is named, the user's choices are saved to it after each step.
  */
 import { createInterface } from "node:readline";
 import { createTranslator } from "../../../platform/i18n/index.ts";

@@ -183,7 +183,7 @@ async function runFullSimulation(
     if (output === "text") stdout.write(`${formatEventLine(event, language)}\n`);
     else if (output === "ndjson") stdout.write(`${JSON.stringify(event)}\n`);
   };
-  // A repeated run replaces the file of the earlier one.
+  // Overwrite an existing file only if an earlier `simulate --save` wrote it.
   if (options.save !== undefined) await requireNewFile(options.save, /^storm-lab simulate --seed /);
   const report = await simulate({ ...run, onEvent, signal });
   if (output === "json") stdout.write(`${JSON.stringify({ events, ...report })}\n`);

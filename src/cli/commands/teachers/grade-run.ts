@@ -179,7 +179,7 @@ function printGrades(
   );
 }
 
-/** Only a submission without points is red. */
+/** Returns the symbol for a submission's status. */
 function renderMark(context: CommandContext, status: Status): string {
   const { stdout, globals } = context;
   if (["review", "unreadable", "unfinished"].includes(status))
@@ -198,6 +198,6 @@ async function installStormForJava(context: CommandContext, runtime: Runtime): P
   await installStorm(javaContext, software);
   await cacheClassesForChecks(javaContext, software).catch((error: unknown) => warn(context, getErrorMessage(error)));
   const { installCompilerLibraries } = await import("../../../java/build/index.ts");
-  // Only a submission for an old Storm needs them, so a room without a network can still grade the others.
+  // A failed download is only a warning, because only submissions for old Storm versions need these libraries.
   await installCompilerLibraries(javaContext).catch((error: unknown) => warn(context, getErrorMessage(error)));
 }

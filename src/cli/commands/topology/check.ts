@@ -191,7 +191,7 @@ export const checkCommand = defineCommand({
     (await import("./check/run-check.ts")).runCheckCommand(context, input),
 });
 
-/** A process in which `check` runs the user's code. */
+/** The internal command for the process in which `check` runs the user's code. */
 export const checkWorkerCommand = defineCommand({
   name: "check-worker",
   summary: { en: "a process of storm-lab check", zh: "storm-lab check 的一个进程" },

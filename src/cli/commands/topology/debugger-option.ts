@@ -13,7 +13,7 @@ export const debuggerOption = {
 /** Returns instructions for attaching a debugger to a process that listens on this loopback port. */
 export function describeAttaching(port: number, isJava: boolean): Text {
   const ide = isJava ? "IDEA: Remote JVM Debug" : "VS Code: Attach";
-  // On Windows, `jdb -attach` means shared memory. PowerShell needs the quotes.
+  // Windows needs a different command, because `jdb -attach` uses shared memory there. The quotes are for PowerShell.
   const command = isJava
     ? `jdb -connect "com.sun.jdi.SocketAttach:hostname=127.0.0.1,port=${port}"`
     : `node inspect 127.0.0.1:${port}`;

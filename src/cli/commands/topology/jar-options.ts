@@ -45,7 +45,7 @@ export const jarOptions = [
   },
 ] as const satisfies readonly OptionSpec[];
 
-/** Throws SL-COMMAND-VALUE. */
+/** Parses `--artifacts` and `--artifactRepositories`. Throws SL-COMMAND-VALUE. */
 export function parseArtifactsOptions({
   artifacts,
   artifactRepositories,

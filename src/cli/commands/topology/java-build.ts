@@ -72,7 +72,7 @@ export async function prepareJavaProgram(
     };
     warn(context, getCommandTranslator(context)("staleJar", values));
   }
-  // Maven's artifacts may have these libraries in other versions.
+  // Add no libraries automatically if the user passed `--artifacts`, because their versions could conflict.
   const implied = artifacts.length > 0 ? [] : await findImpliedLibraries(buildContext, [path, ...jars]);
   return {
     ...common,

@@ -5,7 +5,10 @@ import type { JavaEvent } from "../../../storm/java/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { printJavaEvent } from "../shared/java-output.ts";
 
-/** `cluster` is the cluster's display name. `argv` starts with the main class. */
+/**
+ * Calls `run` with a handler that prints the program's events. `cluster` is the cluster's display name, and `argv`
+ * starts with the main class.
+ */
 export async function withJavaOutput<Result>(
   context: CommandContext,
   cluster: string,

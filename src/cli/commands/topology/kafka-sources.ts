@@ -17,7 +17,7 @@ export function listOwnTopics(sources: readonly KafkaSource[]): string[] {
 
 /** Returns the `provide` callback for `submitFile`. It loads the service code only if a topology needs it. */
 export function createProvider(context: CommandContext, opened: ClientContext, sqlFiles: readonly string[] = []) {
-  // A program may submit several topologies.
+  // Track the SQL files that are not loaded yet, because a program may submit several topologies.
   const unloaded = [...sqlFiles];
   return async (sources: readonly KafkaSource[]): Promise<void> => {
     const topics = listOwnTopics(sources);

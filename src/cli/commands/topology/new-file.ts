@@ -19,7 +19,7 @@ export async function requireNewFile(file: string, marker: RegExp | null = null)
     const head = buffer.toString("utf8", 0, bytesRead);
     if (marker === null || (head !== "" && !marker.test(head))) throw fileExistsError(file);
   } catch (error) {
-    // A folder can be opened, but not read.
+    // Opening a folder succeeds, so a folder is detected only when reading it fails.
     if ((error as NodeJS.ErrnoException).code === "EISDIR") throw fileExistsError(file);
     throw error;
   }

@@ -1,6 +1,6 @@
 /**
- * `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it
- * is; `new lab` a lab.
+ * `storm-lab new java NAME` and `storm-lab new typescript NAME` create a project that is ready to run. `storm-lab new
+ * lab` creates a lab.
  */
 
 import { formatCdCommand, quoteTypedArg } from "../../../platform/base/index.ts";
@@ -58,7 +58,7 @@ export const newCommand = defineCommand({
   ],
 });
 
-/** Returns folders of `labs`. The lab in Java takes its inputs from the one in TypeScript. */
+/** Returns the template folders, relative to `labs/`. A Java lab also needs the TypeScript template, for its inputs. */
 function listLabTemplates(language: "java" | "typescript", isProject: boolean): string[] {
   if (language === "typescript") return [isProject ? "20-project" : "projects/lab"];
   if (!isProject) return ["projects/java-lab", "projects/lab"];
@@ -112,7 +112,7 @@ async function writeProject(context: CommandContext, name: string, language: "ja
   const { createProject } = await import("../../../teaching/lab-engine/new-project.ts");
   await createProject(realFileSystem, getPackageFolder(), { language, name, locale: context.globals.language });
   if (language === "typescript" && !isUserCommand()) {
-    // npm looks for the commands of its scripts in this folder, too.
+    // Install the command in node_modules/.bin, where the project's npm scripts will find it.
     const { addStormLabToPath } = await import("../../../tools/index.ts");
     await addStormLabToPath(context.openRuntime({ name: "new" }), join(name, "node_modules", ".bin"));
   }

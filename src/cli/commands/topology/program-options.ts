@@ -18,7 +18,7 @@ import {
 import { fluxOptions } from "./flux-options.ts";
 import { type ArtifactsOptions, jarOptions, parseArtifactsOptions } from "./jar-options.ts";
 
-/** A local run in TypeScript starts a process for each worker. */
+/** The maximum worker count. It is limited because a local TypeScript run starts a process for each worker. */
 export const workersMax = 64;
 
 export const workersOption = {
@@ -66,7 +66,10 @@ export interface ProgramSettings {
   readonly words: readonly string[];
 }
 
-/** Throws SL-COMMAND-VALUE for an invalid value, or for an option that does not apply to `file`. */
+/**
+ * Parses the shared options. Throws SL-COMMAND-VALUE for an invalid value, or for an option that does not apply to
+ * `file`.
+ */
 export function readProgramSettings(
   input: { readonly options: ProgramValues },
   file: string,

@@ -61,7 +61,9 @@ function watchAllError(names: readonly string[]): StormLabError {
   });
 }
 
-/** The client also finds the files of Apache Storm's workers, if their cluster is on this machine. */
+/**
+ * Creates a client that reads results. For an Apache Storm cluster on this machine, it also reads the workers' files.
+ */
 export function createResultsClient(
   context: CommandContext,
   { runtime, cluster }: Pick<ClientContext, "runtime" | "cluster">,
@@ -126,11 +128,11 @@ export async function watchResults(
   }
 }
 
-/** Lines that have scrolled off the screen cannot be replaced. So each task gets as many lines as fit. */
+/** Reduces the lines per task until the results fit the screen, because lines that scroll off cannot be redrawn. */
 function fitScreen({ stdout }: CommandContext, render: (linesMax: number) => string[]): string[] {
   const rows = Math.max(2, stdout.rows - 1);
   const columns = Math.max(1, stdout.columns - 1);
-  // Only notes and titles are not indented.
+  // Truncate result lines, which are indented. Wrap notes and titles, which are not.
   const fit = (line: string) =>
     line.startsWith(" ") || displayWidth(line) <= columns ? [truncateLine(line, columns)] : wrapText(line, columns);
   let lines: string[] = [];
@@ -158,7 +160,7 @@ function renderResults(
   });
 }
 
-/** `results` is null if there is no topology with this name. */
+/** Formats the results as JSON. `results` is null if there is no topology with this name. */
 function toJson(name: string, results: TopologyResults | null): string {
   return JSON.stringify({ v: 1, type: "results", ...(results ?? { id: null, name }) });
 }

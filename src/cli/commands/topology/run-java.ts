@@ -9,7 +9,7 @@ import { findClientConfFile } from "../shared/storm-conf.ts";
 import { askForProgram, prepareJavaProgram } from "./java-build.ts";
 import { withJavaOutput } from "./java-traces.ts";
 
-/** `path`: a jar, a source file or a folder. Returns the program's exit code. */
+/** Runs the jar, source file or folder at `path`, and returns the program's exit code. */
 export async function runJava(context: CommandContext, path: string, argv: readonly string[]): Promise<number> {
   const runtime = context.openRuntime({ name: "run", level: "error" });
   const stormHome = process.env.STORM_HOME;

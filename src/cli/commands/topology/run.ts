@@ -54,7 +54,7 @@ export const runCommand = defineCommand({
           pathToFileURL(join(getPackageFolder(), "bin", "own-package.mjs")).href,
           file,
         ];
-    // A LocalCluster in the program warns in this language.
+    // Pass on the user's language, for the warnings of a LocalCluster that the program starts.
     const inherited = { ...runtime.processes.environment, STORM_LAB_LANG: context.globals.language };
     const env = isSingleFile() ? { ...inherited, [asNodeVariable]: "1" } : inherited;
     return replaceProcess(process.execPath, [...nodeArgs, ...rest], env);

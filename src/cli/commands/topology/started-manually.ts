@@ -2,7 +2,7 @@
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 
-/** `parent`: the command that starts `PARENT-worker`. */
+/** `parent` is the command that normally starts the worker, such as `local` for `local-worker`. */
 export const startedManuallyError = defineError({
   code: "SL-WORKER-ALONE",
   meaning: {

@@ -25,7 +25,7 @@ const heads = ["Topology_name", "Status", "Num_tasks", "Num_workers", "Uptime_se
 const widths = [20, 10, 10, 12, 12, 20, 20];
 const rule = "-".repeat(88);
 
-/** The columns are those of Storm's ListTopologies. */
+/** Formats the topologies with the same columns as Storm's ListTopologies. */
 function listText(topologies: readonly TopologySummary[]): string {
   if (topologies.length === 0) return "No topologies running.\n";
   const rows = topologies.map(({ name, status, num_tasks, num_workers, uptime_secs, id, owner }) => [

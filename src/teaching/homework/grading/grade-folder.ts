@@ -20,7 +20,7 @@ export class GradeFolder {
     this.#path = path;
   }
 
-  /** The folder must be new, empty, or have the grades of this lab. Throws SL-GRADE-FOLDER. */
+  /** Opens the output folder, which must be new, empty, or contain grades of the same lab. Throws SL-GRADE-FOLDER. */
   static async open(fs: FileSystem, path: string, labId: string): Promise<GradeFolder> {
     const marker = join(path, stateFolder, "lab");
     const isFile = ((await fs.stat(path))?.kind ?? "directory") !== "directory";

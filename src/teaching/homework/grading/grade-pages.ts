@@ -74,8 +74,8 @@ const statusClasses: Partial<Record<Status, string>> = {
 };
 
 /**
- * Column headers and statuses are not translated, so that programs can read them. Excel needs the byte order mark to
- * read Chinese names.
+ * Formats the grades as CSV. Column headers and statuses are not translated, so that programs can read them. Excel
+ * needs the byte order mark to read Chinese names.
  */
 export function renderCsv({ homework, language }: PageContext, grades: readonly Grade[]): string {
   const hasIdentical = listIdenticalGroups(grades).length > 0;
@@ -105,7 +105,7 @@ export function renderCsv({ homework, language }: PageContext, grades: readonly 
   return `\ufeff${formatCsv([head, ...rows])}`;
 }
 
-/** `isolation` says how the submissions ran. */
+/** Renders the table of all grades. `isolation` describes whether the submissions ran in a sandbox. */
 export function renderTablePage(context: PageContext, grades: readonly Grade[], isolation: Text): string {
   const { homework, title, language } = context;
   const t = createTranslator(messages, language);
@@ -192,7 +192,10 @@ function renderStatus(grade: Grade, language: Language): string {
   return `<span class="${statusClasses[status] ?? "bad"}">${messages[status === "output" ? "tooMuchOutput" : status][language]}</span>`;
 }
 
-/** Some texts come from students. The content security policy blocks scripts and requests in case escaping fails. */
+/**
+ * Wraps `body` in an HTML page. Because some texts come from students, a content security policy blocks scripts and
+ * requests in case escaping fails.
+ */
 function renderPage(title: string, language: Language, body: readonly string[]): string {
   return `<!doctype html>
 <html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">

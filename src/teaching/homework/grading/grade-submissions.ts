@@ -40,7 +40,7 @@ export interface GradeOptions {
   readonly roster: string | null;
   /** The students of a class, which replace `roster`. */
   readonly students?: readonly RosterEntry[];
-  /** What a class has received, with paths in `submissions`. Default: the entries of that folder. */
+  /** The work that a class has received, with paths relative to `submissions`. Default: all entries of that folder. */
   readonly handIns?: readonly HandIn[];
   /** The absolute path of the folder for the grades. */
   readonly output: string;
@@ -58,9 +58,9 @@ export interface GradeOptions {
 }
 
 export interface GradeCallbacks {
-  /** `known` submissions have their grade from an earlier run. */
+  /** Called when grading starts. `known` is the number of submissions that an earlier run has already graded. */
   onStart(counts: { readonly all: number; readonly known: number; readonly inputs: number }): void;
-  /** Gets Apache Storm, which a sandbox cannot download. Called if the lab takes Java. */
+  /** Downloads Apache Storm in advance, because the sandbox has no network. Called if the lab accepts Java. */
   installStorm(): Promise<void>;
   onSolution(input: string): void;
   /** Reports a weakness of the lab that may give a correct program a wrong mark. */
@@ -82,7 +82,10 @@ export interface GradeResult {
   readonly keptTable: string | null;
 }
 
-/** Throws SL-LAB-DEFINITION, SL-GRADE-FOLDER, SL-GRADE-ROSTER, SL-GRADE-SANDBOX and SL-GRADE-SOLUTION. */
+/**
+ * Grades the submissions, and writes the tables and pages. Throws SL-LAB-DEFINITION, SL-GRADE-FOLDER, SL-GRADE-ROSTER,
+ * SL-GRADE-SANDBOX and SL-GRADE-SOLUTION.
+ */
 export async function gradeSubmissions(
   runtime: Runtime,
   options: GradeOptions,
@@ -191,7 +194,10 @@ async function solveHidden(
   return solved;
 }
 
-/** A solution in TypeScript builds no class archives, so the lab's Java starter runs once to build them. */
+/**
+ * Runs the lab's Java starter once, to build the class data archives that speed up the JVM's start. Running a
+ * TypeScript solution does not build them.
+ */
 async function fillJavaCache(
   { runtime, homework, inputs, checkOptions }: GradeContext,
   launcher: Launcher,
@@ -204,7 +210,7 @@ async function fillJavaCache(
 async function readSpareInputs(fs: FileSystem, homework: Homework, hidden: FileTree): Promise<FileTree> {
   const visible = [...(await readInputs(fs, homework, "inputs"))];
   const spare = visible.filter(([, bytes]) => [...hidden.values()].every((each) => Buffer.compare(each, bytes) !== 0));
-  // A hidden input may have the same file name.
+  // Prefix the names, because a hidden input may have the same file name.
   return new Map(spare.map(([name, bytes]) => [`inputs/${name}`, bytes]));
 }
 
@@ -228,7 +234,7 @@ async function gradeQueue(
   await settleAll(Array.from({ length: jobs }, work));
 }
 
-/** Without `solved`, it only looks for a saved judgement, and returns null if there is none. */
+/** Grades one submission. If `solved` is null, it runs nothing, and returns the saved judgement or null. */
 async function gradeOne(
   { runtime, homework, inputs, spareInputs, folder, submissions, checkOptions, task }: GradeContext,
   submission: Submission,

@@ -1,4 +1,4 @@
-/** The grade of one submission, and what tables show of it. This code is pure. */
+/** The grade of one submission, and the values that the grade tables derive from it. This code is pure. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Failure } from "../check-output.ts";
 import type { Homework } from "../homework-file.ts";
@@ -19,8 +19,8 @@ export interface Grade {
 }
 
 /**
- * `partial`: some checks hold, on some inputs. `failed`: none does.
- * `review`: a check cannot tell, so the teacher must decide.
+ * A submission's status. `partial`: some checks pass on some inputs. `failed`: no check passes. `review`: a check was
+ * inconclusive, so the teacher must decide.
  */
 export type Status =
   | "passed"
@@ -64,14 +64,14 @@ export function groupByCause(grades: readonly Grade[]): { readonly cause: string
     .sort((a, b) => b.students.length - a.students.length);
 }
 
-/** `earned` has the points of each check. Null means that they are not known, and then neither is `total`. */
+/** Returns the points `earned` for each check, and their `total`. Unknown points are null, and make the total null. */
 export function getPoints({ checks }: Pick<Homework, "checks">, { judgement }: Grade) {
   const earned = checks.map(({ points }, index) => {
     const share = judgement?.checks[index]?.share ?? null;
     if (share === null) return null;
     return share === 1 ? points : Number((points * share).toFixed(2));
   });
-  // Without rounding, 0.1 and 0.2 points would not be 0.3.
+  // Round the sum, because 0.1 + 0.2 is not exactly 0.3 in floating point.
   const add = (all: readonly (number | null)[]) =>
     Number(all.reduce<number>((sum, each) => sum + (each ?? 0), 0).toFixed(6));
   return { earned, total: earned.includes(null) ? null : add(earned), max: add(checks.map(({ points }) => points)) };
@@ -90,7 +90,7 @@ export function listIdenticalGroups(grades: readonly Grade[]): string[] {
   return [...new Set(groups.filter(({ length }) => length > 1).map((names) => names.join(", ")))];
 }
 
-/** `durationsMs` has one entry for each graded submission out of `count`. `jobs` of them run at a time. */
+/** Estimates the time until all `count` submissions are graded, `jobs` at a time, from the durations so far. */
 export function estimateRemainingMs(durationsMs: readonly number[], count: number, jobs: number): number {
   const meanMs = durationsMs.reduce((sum, each) => sum + each, 0) / durationsMs.length;
   return meanMs * Math.ceil((count - durationsMs.length) / jobs);

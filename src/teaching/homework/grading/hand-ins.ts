@@ -6,15 +6,15 @@ import { hashChanges } from "./identical-changes.ts";
 import type { ListedSubmission } from "./roster.ts";
 import type { SubmissionPart } from "./submission-names.ts";
 
-/** `parts` has the latest version, if there is one. Each version is a zip. */
+/** A student's uploads to the class, each a zip. `parts` contains the latest upload, if there is one. */
 export interface HandIn extends ListedSubmission {
-  /** Newest first. */
+  /** The earlier uploads, newest first. */
   readonly earlier: readonly SubmissionPart[];
 }
 
 /**
- * Returns the latest version whose code differs from the starter's, or else the latest.
- * Resetting or restarting a lab hands in the starter, which must not replace a finished answer.
+ * Returns the latest version whose code differs from the starter's, or else the latest. A student who resets a finished
+ * lab uploads the starter again, and must not lose their answer that way.
  */
 export async function selectVersion(
   fs: FileSystem,

@@ -2,7 +2,7 @@
 import type { FileSystem } from "../../../runtime/index.ts";
 import { parseRoster, type RosterEntry, rosterError } from "./roster.ts";
 
-/** Throws SL-GRADE-ROSTER. */
+/** Reads and parses a roster file. Throws SL-GRADE-ROSTER. */
 export async function readRoster(fs: FileSystem, path: string): Promise<RosterEntry[]> {
   if ((await fs.stat(path))?.kind !== "file")
     throw rosterError(path, { en: "there is no such file", zh: "没有这个文件" });

@@ -5,7 +5,7 @@ import type { Submission } from "./submission-names.ts";
 
 export interface RosterEntry {
   readonly number: string;
-  /** It is empty if the list has no names. */
+  /** The student's name, or "" if the roster has no names. */
   readonly name: string;
   /** The student's id on the course site, which Canvas and Moodle put into the names of files. It may be empty. */
   readonly siteId: string;
@@ -17,12 +17,13 @@ export interface ListedSubmission extends Submission {
 }
 
 const siteIdHead = /^(id|identifier)$/i;
-/** The best head comes first. */
+/** The recognized headers of the student number column, in order of preference. */
 const numberHeads = [/^学号|^(student[ _]?(number|id|no\.?)|id number|sis user id)$/i, /^number$/i, siteIdHead];
 const nameHead = /姓名$|^((full|student|first|last)[ _]?)?name$|^(student|surname)$/i;
 
 /**
- * Without a line of heads, the list has two columns: numbers and names. `path` is for errors. Throws SL-GRADE-ROSTER.
+ * Parses a roster. Without a header row, it must have two columns: numbers and names. `path` appears in error messages.
+ * Throws SL-GRADE-ROSTER.
  */
 export function parseRoster(path: string, bytes: Uint8Array): RosterEntry[] {
   const text = decodeText(bytes);
@@ -30,7 +31,7 @@ export function parseRoster(path: string, bytes: Uint8Array): RosterEntry[] {
   const rows = parseCsv(text).map((row) => row.map((cell) => cell.trim()));
   const findNumberColumn = (row: readonly string[]) =>
     numberHeads.map((head) => row.findIndex((cell) => head.test(cell))).find((index) => index >= 0);
-  // A title may stand above the heads.
+  // Search for the header row, because a title may precede it.
   const headsAt = rows.findIndex((row) => findNumberColumn(row) !== undefined);
   const heads = rows[headsAt] ?? ["number", "name"];
   const entries = rows
@@ -54,7 +55,7 @@ export function parseRoster(path: string, bytes: Uint8Array): RosterEntry[] {
   throw rosterError(path, { en: `it has the number ${number} twice`, zh: `学号 ${number} 出现了两次` });
 }
 
-/** Returns one submission for each line of the roster, in its order, and then those whose student is not certain. */
+/** Returns one submission for each roster entry, in roster order, followed by the submissions that match no entry. */
 export function applyRoster(roster: readonly RosterEntry[], submissions: readonly Submission[]): ListedSubmission[] {
   const groups = Map.groupBy(submissions, ({ student }) => findEntry(roster, student));
   const listed = roster.map((rosterEntry) => {
@@ -79,8 +80,8 @@ export const rosterError = defineError({
 });
 
 /**
- * A mistyped number must not give one student the points of another.
- * So a number and a name must agree if both are known.
+ * Finds the roster entry that a submission's file name refers to. If it contains both a known number and a known name,
+ * they must agree, so that a mistyped number cannot give one student another's points.
  */
 function findEntry(roster: readonly RosterEntry[], submission: string): RosterEntry | null {
   const words = listWords(submission);
@@ -95,7 +96,7 @@ function findEntry(roster: readonly RosterEntry[], submission: string): RosterEn
   return found.length === 1 ? (found[0] ?? null) : null;
 }
 
-/** A spreadsheet drops the zeros at the start of a number, so they do not count. */
+/** Splits a text into lowercase words and numbers. Removes leading zeros, because spreadsheets drop them. */
 function listWords(text: string): string[] {
   const words =
     text

@@ -1,7 +1,7 @@
 /**
- * Starts storm-lab for untrusted code. On Linux it gets namespaces of its own, which need no root:
- * it sees the system's programs and storm-lab, a copy of one submission, one input, and no network.
- * docs/design/homework.md gives the reasons. Source: user_namespaces(7), pivot_root(2), and util-linux 2.38.
+ * Runs untrusted code in a sandbox of Linux namespaces, which needs no root access. The code sees only the system's
+ * programs, storm-lab, a copy of one submission and one input. It has no network. docs/design/homework.md gives the
+ * reasons. Source: user_namespaces(7), pivot_root(2), and util-linux 2.38.
  */
 
 import { defineError, exitCodes, getErrorMessage, quoteShellArg } from "../../../platform/base/index.ts";
@@ -28,20 +28,20 @@ export interface SandboxOptions {
   /** storm-lab's home. A submission in Java gets Storm's jars from it. */
   readonly labHome: string;
   readonly takesJava: boolean;
-  /** These folders stay invisible even if they lie among the system's programs. */
+  /** Folders to hide from submissions, even if they are inside a visible system folder. */
   readonly secretFolders: readonly string[];
 }
 
 export interface Launchers {
-  /** For the teacher's own code, which fills the cache of Java's class archives. */
+  /** Runs the teacher's own code, which may write to the cache of JVM class data archives. */
   readonly trusted: Launcher;
-  /** For submissions, which can only read that cache. */
+  /** Runs submissions, which get read-only access to the cache of JVM class data archives. */
   readonly untrusted: Launcher;
 }
 
 /** The size of the in-memory file system that a submission can write to. Mounted files do not count. */
 const diskMb = 512;
-/** /etc also holds passwords of services, so only what programs need to start is visible. */
+/** The system paths that are visible in the sandbox. Most of /etc is left out, because it may contain passwords. */
 const systemPaths = [
   "/usr",
   "/bin",
@@ -106,7 +106,10 @@ export async function openSandbox(runtime: Runtime, options: SandboxOptions, sig
   return { trusted: createLauncher(true), untrusted: createLauncher(false) };
 }
 
-/** Without a sandbox, a submission still has its own folder and home, and none of the teacher's variables. */
+/**
+ * Creates a launcher without a sandbox. A submission still gets its own working and home folders, and does not inherit
+ * the teacher's environment.
+ */
 export function createPlainLauncher(runtime: Runtime, { labHome, takesJava }: SandboxOptions): Launcher {
   return async (folder, args, { memoryMb }) => {
     const home = join(folder, "home");
@@ -155,8 +158,9 @@ interface Mounts {
 }
 
 /**
- * A class archive contains the paths of its jars, so it must be built inside a sandbox. A submission gets only the
- * finished files, each one read-only. Whatever it writes beside them disappears with its sandbox.
+ * Returns the mounts for the cache of JVM class data archives. An archive records the paths of its jars, so trusted
+ * code must build it inside a sandbox. A submission gets each finished file read-only, and any files that it adds
+ * disappear with its sandbox.
  */
 async function listCacheMounts({ fs }: Runtime, labHome: string, isTrusted: boolean): Promise<Mount[]> {
   const cache = join(labHome, "java", "sandbox");
@@ -186,10 +190,10 @@ async function listMounts(
   ];
   const paths = [...systemPaths, command[0] ?? "", ...listPackagePaths(), ...(takesJava ? forJava : [])];
   const wanted = paths.filter((path) => path.startsWith("/")).map((path) => ({ from: path, to: path }));
-  // The rest of storm-lab's home has the secrets of clusters, and the jar of the solution.
+  // Mount only these subfolders, because storm-lab's home also contains cluster secrets and the solution's jar.
   for (const name of takesJava ? ["apache", "packages"] : [])
     wanted.push({ from: join(labHome, name), to: `${sandboxHome}/.storm-lab/${name}` });
-  // Otherwise the executable would unpack itself for each run, into the submission's memory.
+  // Mount the executable's unpacked files. Unpacking them in each run would use up the submission's memory.
   const unpacked = getUnpackedFolder();
   if (unpacked !== null)
     wanted.push({ from: unpacked, to: join(sandboxHome, ".cache", executableFormat.cacheFolder, basename(unpacked)) });
@@ -208,8 +212,8 @@ async function listMounts(
 }
 
 /**
- * A teacher may keep files in a clone of storm-lab, so only the program is visible.
- * npm may put its packages into any folder above.
+ * Returns the paths that storm-lab needs to run. The rest of its folder stays hidden, because a teacher may keep files
+ * there. Dependencies may be in the `node_modules` of any parent folder.
  */
 function listPackagePaths(): string[] {
   if (isSingleFile()) return [];
@@ -241,7 +245,7 @@ function buildScript(folder: string, { visible, covered }: Mounts): string {
     "cp -R ../submission ../input .",
     `echo "student:x:0:0::${sandboxHome}:/bin/sh" > etc/passwd`,
     'echo "127.0.0.1 localhost $(uname -n)" > etc/hosts',
-    // Java's workers talk over loopback. TypeScript needs none, so a machine without `ip` can still grade it.
+    // Only Java workers need loopback, so a machine without `ip` can still grade TypeScript.
     "ip link set lo up 2>/dev/null || true",
     "mount -t proc proc proc",
     // The kernel kills these processes first when memory runs out. They must not create user namespaces, in which they
@@ -252,7 +256,7 @@ function buildScript(folder: string, { visible, covered }: Mounts): string {
     "pivot_root . old",
     "umount -l /old",
     "cd /submission",
-    // The first process of a namespace ignores signals and adopts orphans, so a shell stays in that place.
+    // Keep a shell as process 1, because that process ignores signals and must reap orphans.
     `exec setpriv --no-new-privs --inh-caps=-all --bounding-set=-all sh -c '"$@"; exit $?' sh "$@"`,
   ].join("\n");
 }

@@ -7,8 +7,8 @@ import { type FileTree, selectSubtree } from "../file-tree.ts";
 import type { Homework } from "../homework-file.ts";
 
 /**
- * Returns the submitted files together with the rest of the starter. A jar is returned unchanged. So are files that
- * contain no answer, since the bare starter must not be graded in their place.
+ * Returns the submitted files together with the rest of the starter. Nothing is added to a jar. Nothing is added to a
+ * submission without code either, because the starter would then be graded as the student's work.
  */
 export function layOverStarter(
   { topology, mainClass }: Pick<Homework, "topology" | "mainClass">,
@@ -19,7 +19,7 @@ export function layOverStarter(
     listPaths(submitted, extension).some(
       (path) => !starter.has(path) || readText(starter, path) !== readText(submitted, path),
     );
-  // A student who answers in Java may hand in the starter's other files, too.
+  // Decide by which files changed, because a Java answer may include the untouched TypeScript starter.
   const isJava = mainClass !== null && hasChanged(".java") && !hasChanged(extname(topology ?? ""));
   if (topology !== null && submitted.has(topology) && !isJava) return new Map([...starter, ...submitted]);
   if (mainClass !== null && listPaths(submitted, ".java").length > 0) return layJavaOver(starter, submitted, topology);
@@ -54,8 +54,8 @@ function readText(files: FileTree, path: string): string {
 }
 
 /**
- * Returns the topmost folder, with its last slash, in which one of `sources` has the path of a starter's file.
- * Returns null if there is none.
+ * Returns the submission's folder that corresponds to the starter's root, or null. For example, it returns `hw1/` if
+ * the starter has `src/Main.java` and the submission has `hw1/src/Main.java`.
  */
 function findStarterRoot(starter: FileTree, sources: readonly string[]): string | null {
   const roots = sources.flatMap((path) =>

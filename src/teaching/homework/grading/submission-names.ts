@@ -2,7 +2,8 @@
 
 export interface Submission {
   /**
-   * The name of its file or folder, without an extension unless two would be equal. It also names the student's page.
+   * The name of the submission's file or folder, which also names the student's page. The extension is kept only if two
+   * submissions would otherwise have the same name.
    */
   readonly student: string;
   readonly parts: readonly SubmissionPart[];
@@ -11,7 +12,7 @@ export interface Submission {
 export interface SubmissionPart {
   /** The name of a file or folder in the folder of submissions. */
   readonly entry: string;
-  /** The name that the student had given it. */
+  /** The file's original name, before the course site renamed it. */
   readonly name: string;
 }
 
@@ -23,14 +24,14 @@ const canvasName = /^([^_]+)_(?:late_)?(\d{3,})_\d{3,}_(.+\.\w+)$/i;
 /** Moodle: the student's name and id, the type of upload, and the file name unless this is a folder. */
 const moodleName = /^(.+_\d+)_assignsubmission_[a-z]+_?(.*)$/;
 
-/** Each entry is a part of exactly one submission. */
+/** Groups the entries by student. Each entry belongs to exactly one submission. */
 export function groupSubmissions(entries: readonly string[]): Submission[] {
   const parsed = entries.map((entry) => ({ entry, ...parseEntry(entry) }));
   // File names are case-insensitive on Windows and macOS, so the names of two pages must differ by more than case.
   const groups = [...Map.groupBy(parsed, ({ student }) => student.toLowerCase()).values()];
   return groups
     .flatMap((parts): Submission[] => {
-      // A teacher's own names, such as course_year_number_name.zip, may look like those of Canvas.
+      // Several archives mean several students: a name like course_year_number_name.zip only resembles Canvas's.
       const projects = parts.filter(({ name }) => archiveExtension.test(name) || name.endsWith(".jar"));
       const isOneStudent =
         parts.length === 1 || (parts.every(({ entry, name }) => entry !== name) && projects.length <= 1);

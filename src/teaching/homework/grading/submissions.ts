@@ -16,12 +16,12 @@ import type { Homework } from "../homework-file.ts";
 import { layOverStarter } from "./starter-overlay.ts";
 import { archiveExtension, groupSubmissions, type Submission, sourceExtension } from "./submission-names.ts";
 
-/** A course site wraps the student's archive in another, and the student's may contain a third with the code. */
+/** The maximum nesting of archives: the course site's, the student's, and one more inside that. */
 const archiveDepthMax = 3;
 /** These subfolders hold copies or build output, not the answer. */
 const copyFolder = /(^|\/)(solution|starter|target|old|backup|bak|旧版本?|备份)\//i;
 
-/** Every entry that is not hidden counts, so that no student is skipped silently. `excluded` has absolute paths. */
+/** Lists every entry that is not hidden, so that no student is skipped silently. `excluded` contains absolute paths. */
 export async function listSubmissions(
   fs: FileSystem,
   folder: string,
@@ -34,7 +34,7 @@ export async function listSubmissions(
 }
 
 /**
- * Returns the files of the folder that has the topology, laid over the starter. `folder` has all submissions.
+ * Reads a submission's project files, and adds the starter's files that are missing. `folder` contains all submissions.
  * Throws SL-LAB-FILES.
  */
 export async function readSubmission(
@@ -96,8 +96,8 @@ function hasCode(files: FileTree): boolean {
 }
 
 /**
- * Returns the path, with its last slash, of the topmost folder with the topology file or a pom.xml.
- * It is empty if there is none.
+ * Returns the path, with a trailing slash, of the topmost folder with the topology file or a pom.xml. It is empty if
+ * there is none.
  */
 function findRoot(student: string, files: FileTree, { topology, mainClass }: Homework): string {
   const getDepth = (path: string) => path.split("/").length;
@@ -107,7 +107,7 @@ function findRoot(student: string, files: FileTree, { topology, mainClass }: Hom
       .sort((a, b) => getDepth(a) - getDepth(b));
     if (first === undefined) continue;
     const root = first.slice(0, -marker.length);
-    // A pom.xml below another one belongs to a module.
+    // A nested pom.xml is a Maven module, not a second project.
     const belongsToFirst = (path: string) =>
       path.startsWith(root) && (marker === "pom.xml" || isInCopy(path.slice(root.length)));
     const second = others.find((path) => !belongsToFirst(path));
@@ -121,7 +121,7 @@ function isInCopy(path: string): boolean {
   return copyFolder.test(path) || path.split("/").some(isBackupFolder);
 }
 
-/** Only the teacher can say whether topology.ts or topology-final.ts counts. */
+/** Throws if there are several candidates, such as topology.ts and topology-final.ts. The teacher must choose. */
 function requireOneTopology(student: string, files: FileTree, { topology }: Homework): void {
   if (topology === null || !files.has(topology)) return;
   const extension = extname(topology);

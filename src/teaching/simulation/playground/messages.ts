@@ -8,7 +8,7 @@ import type { Language } from "../../../platform/i18n/index.ts";
 export interface Setup {
   readonly seed: number;
   readonly nodes: number;
-  /** True means that the seed causes faults, and submits and kills topologies, as `storm-lab simulate` does. */
+  /** True if random faults, submissions and kills are generated from the seed, as in `storm-lab simulate`. */
   readonly isRandom: boolean;
   /** The length of the fault phase. Afterwards all faults are healed, and the invariants are checked. */
   readonly durationSecs: number;
@@ -59,7 +59,7 @@ export interface ComponentSnapshot {
   readonly type: "spout" | "bolt";
   /** The grouping of the component's input. */
   readonly grouping: string;
-  /** A task appears twice if its paused or partitioned worker was replaced. */
+  /** The component's tasks. A task appears twice if its worker was replaced while paused or partitioned. */
   readonly tasks: readonly TaskSnapshot[];
   /** The number of the component's tasks that are not running on any worker. */
   readonly missing: number;

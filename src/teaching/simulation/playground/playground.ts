@@ -25,7 +25,7 @@ const randomTopologies = 2;
 export class Playground {
   #run: PausedRun | null = null;
 
-  /** Throws SL-SIM-ACT. */
+  /** Applies a request to the simulated cluster, and returns a snapshot. Throws SL-SIM-ACT. */
   async handleCluster(order: ClusterRequest): Promise<ClusterSnapshot> {
     if (order.order === "open") this.#run = new PausedRun(order.setup, order.language);
     const run = must(this.#run, "an open run");
@@ -34,7 +34,7 @@ export class Playground {
     return run.takeSnapshot();
   }
 
-  /** Throws SL-STEP-CHOICE. */
+  /** Returns the state of a step-by-step simulation after the given choices. Throws SL-STEP-CHOICE. */
   async walk(order: WalkRequest): Promise<WalkSnapshot> {
     const walk = await Walk.replay(order);
     const t = createTranslator(steppingMessages, order.language);

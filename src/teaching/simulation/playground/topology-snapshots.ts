@@ -5,7 +5,7 @@ import type { WorkerProcess } from "../simulated-cluster.ts";
 import { wordCountComponents } from "../word-count.ts";
 import type { TaskSnapshot, TopologySnapshot } from "./messages.ts";
 
-/** `topologies` are those in ZooKeeper, by id. */
+/** Returns a snapshot of each topology. `topologies` contains the ones stored in ZooKeeper, keyed by id. */
 export function snapshotTopologies(
   topologies: ReadonlyMap<string, StormBase>,
   workers: readonly WorkerProcess[],

@@ -98,7 +98,7 @@ function getTupleTone(state: string): DiagramNode["tone"] {
   return state === "failed" ? "bad" : "warn";
 }
 
-/** Only the oldest message between two boxes can arrive next. The others are counted. */
+/** Returns the oldest message for each sender and receiver, with the number of messages queued behind it. */
 function pickFirstMessages<Message extends { readonly from: string; readonly to: string }>(
   messages: readonly Message[],
   describe: (message: Message) => Pick<DiagramMessage, "lines" | "tone">,

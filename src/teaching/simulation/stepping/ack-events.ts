@@ -100,7 +100,7 @@ export function findXorIds(xor: string, ids: readonly string[]): readonly string
   return null;
 }
 
-/** `arrived`: the message that arrived in this step. */
+/** Derives a step's events from the states before and after it. `arrived` is the message that it delivered. */
 export function computeAckEvents(before: AckView, after: AckView, arrived: Envelope<Message> | null): AckEvent[] {
   const events: AckEvent[] = arrived === null ? [] : onArrival(before, after, arrived);
   if (after.acked > before.acked) events.push({ news: "acked" });

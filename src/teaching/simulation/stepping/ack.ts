@@ -18,7 +18,7 @@ const conf: Conf = {
   "topology.message.timeout.secs": 30,
   "topology.acker.executors": 1,
   "topology.eventlogger.executors": 0,
-  // Most of the time the spout has nothing to emit.
+  // Poll the spout rarely, because most of the time it has nothing to emit.
   "topology.sleep.spout.wait.strategy.time.ms": 250,
 };
 /** The maximum wait. It exceeds the spout's ack timeout, which takes one to two message timeouts. */
@@ -161,7 +161,7 @@ export class AckScene implements Scene<AckView, AckEvent> {
   }
 }
 
-/** The scene's own components must not fail. */
+/** Rethrows a component's failure, which would be a bug in the scene. */
 function throwFailure(failure: unknown): never {
   throw new Error("the topology of one sentence has failed", { cause: failure });
 }

@@ -11,8 +11,8 @@ export interface ServerView {
 }
 
 /**
- * Why the received vote is better, worse or equal, in the order in which ZooKeeper compares votes.
- * A vote of an earlier round does not count. A vote of a later round takes the server into that round.
+ * The criterion that decided a comparison of two votes, listed in the order in which ZooKeeper applies them. A vote
+ * from an earlier round is ignored. A vote from a later round makes the server join that round.
  */
 export type Reason = "earlier-round" | "later-round" | "epoch" | "zxid" | "id" | "same";
 

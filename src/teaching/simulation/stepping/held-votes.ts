@@ -126,7 +126,7 @@ class HeldVotes extends ForwardingSocket {
   }
 }
 
-/** Returns null for a connection's first message, which names the caller. */
+/** Parses a vote. Returns null for a connection's first message, which only identifies the sender. */
 function readNotification(bytes: Uint8Array): Notification | null {
   const length = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getInt32(0);
   const message = length === bytes.length - 4 ? decodeNotification(bytes.subarray(4)) : null;

@@ -61,7 +61,7 @@ export function recordText({ scene, seed, choices }: WalkRecord): string {
 }
 
 /**
- * Ignores empty lines and lines that begin with #. Throws SL-STEP-RECORD when the text holds no steps of this scene.
+ * Parses a saved walk, ignoring empty lines and # comments. Throws SL-STEP-RECORD if it is not a walk of this scene.
  */
 export function readRecord(text: string, from: string, scene: SceneName): WalkRecord {
   const lines = text.split("\n").map((line) => line.trim());

@@ -7,7 +7,7 @@ import { getTrace, listPath } from "./trace.ts";
 
 const property = "acked-or-failed";
 
-/** Returns one diagnosis for each spout whose tuples have no tree. */
+/** Returns one diagnosis for each spout whose tuples are not tracked by an acker. */
 export function findUntracked(run: RunSummary): Diagnosis[] {
   const trace = getTrace(run);
   const silent = listSilentBolts(run);
@@ -52,7 +52,7 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
   );
   if (held.length === 0 && !run.hasFault) return findEmitAfterAck(run);
   return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, own]) => {
-    // A fault run may have been aborted just before an ack, so require that the bolt also holds the message's replay.
+    // A fault run may be aborted just before an ack, so blame the bolt only if it did not ack the replay either.
     const byMessage = Map.groupBy(own, ({ emit }) => emit && listPath(emit)[0]?.message);
     const isStuck = (all: typeof own) => new Set(all.map(({ emit }) => emit && listPath(emit)[0])).size > 1;
     const [witness] = run.hasFault ? ([...byMessage.values()].find(isStuck) ?? []) : own;

@@ -4,8 +4,8 @@ import type { RunSummary } from "./run-summary.ts";
 import type { View } from "./view.ts";
 
 /**
- * `component` is the bolt that returns results. Like a DRPC server, the view keeps only the first response to a
- * request, and ignores responses after the request failed.
+ * Creates the view for `component`, the bolt that returns DRPC results. Like a DRPC server, the view keeps only the
+ * first response to a request, and ignores responses after the request failed.
  */
 export function createAnswerView(component: string): View {
   return { component, kind: "answers", name: component, trend: 0, read: (run) => readAnswers(run, component) };

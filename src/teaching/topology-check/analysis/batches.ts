@@ -52,7 +52,8 @@ export function hasLongerBatches(reference: RunSummary, run: RunSummary, compone
 }
 
 /**
- * Returns the last attempt number of each txid. A fault implies another attempt, even if that attempt has no tuples.
+ * Returns the last attempt number of each txid. A lost tuple or a failed commit counts as one more attempt, because a
+ * retry without tuples leaves no events.
  */
 function findLastAttempts({ record }: RunSummary): Map<number, number> {
   const attempts = new Map<number, number>();
@@ -65,8 +66,8 @@ function findLastAttempts({ record }: RunSummary): Map<number, number> {
 }
 
 /**
- * Counts a component's emits and sums their last values, because with less input a counter emits as many tuples but
- * smaller counts.
+ * Counts a component's emits, and sums their last field. The sum is needed because a counting bolt that misses some
+ * input may emit just as many tuples, only with smaller counts.
  */
 function measureEmits(run: RunSummary, component: string): { readonly tuples: number; readonly sum: number } {
   const attempts = findLastAttempts(run);

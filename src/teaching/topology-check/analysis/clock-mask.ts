@@ -47,7 +47,8 @@ function toForm(text: string): string {
 }
 
 /**
- * Returns true if `text` is a time during the run. Comparing runs is not enough, as all may fall in the same minute.
+ * Returns true if `text` is a wall-clock time within the run. Comparing runs would not reveal a time such as "14:05",
+ * because all runs may happen in the same minute.
  */
 function isWithin(text: string, { startMs, endMs }: NonNullable<RunRecord["interval"]>): boolean {
   if ([Number(text), 1000 * Number(text)].some((ms) => ms > startMs - roundingMs && ms < endMs + roundingMs))

@@ -7,7 +7,9 @@ import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
 /**
- * Returns false if a bolt's emits show that it lost no state. Trident's emits depend on batching, so they show nothing.
+ * Returns true if a killed component may have lost state. A bolt that emitted the same tuples as in the reference run,
+ * apart from duplicates, has lost none. This test does not apply to spouts, or to Trident, whose emits depend on
+ * batching.
  */
 export function mayHaveForgotten(baseline: Baseline, run: RunSummary, id: string): boolean {
   if (baseline.isTransactional || listSpouts(run.nodes).includes(id)) return true;
@@ -29,7 +31,7 @@ export function findEarlierLoss(baseline: Baseline, run: RunSummary, dead: strin
 export function acksBeforeItsWork({ reference }: Baseline, component: string): boolean {
   const { deferring, executions } = getTrace(reference);
   if (reference.get(component).isSubprocess) {
-    // The bolt may do everything after `execute` returns, so compare the order of its output and its acks.
+    // A subprocess does all its work after `execute` returns, so check whether any output follows its last ack.
     const own = reference.record.events.filter(({ task }) => reference.getComponent(task) === component);
     return (
       own.findLastIndex(({ kind }) => kind === "print" || kind === "emit") >

@@ -34,7 +34,7 @@ export function toRun(diagnosis: Diagnosis): Run {
   return { processes, rows, broken: { promise: property, sentence, at: nameTask(diagnosis, blamed?.id ?? 0) } };
 }
 
-/** Such as `count`, or `count#2` if the component has several tasks. */
+/** Returns a task's label, such as `count`, or `count#2` if the component has several tasks. */
 function nameTask({ run }: Diagnosis, id: number): string {
   const { component = "", index = 0 } = run.record.tasks.find((task) => task.id === id) ?? {};
   return run.scenario.placement[component]?.length === 1 ? component : `${component}#${index + 1}`;

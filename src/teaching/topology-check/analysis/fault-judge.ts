@@ -112,7 +112,7 @@ class FaultJudge {
       if (hasTaskReports(view, this.#run)) continue;
       const differences = listDifferences(view, this.#run);
       if (differences.length === 0 || this.#isOthersDifference(view)) continue;
-      // Per-task summary lines may differ, because each Trident task stores its last batch id.
+      // Ignore differences in per-task summary lines, which occur because each Trident task stores its last batch id.
       if (this.#run.hasBatches && differsOnlyInSummaries(view, this.#run)) continue;
       if (view.instability === null) await this.#judgeStable(view, differences);
       else await this.#judgeUnstable(view, differences);
@@ -129,8 +129,8 @@ class FaultJudge {
   }
 
   /**
-   * Returns true if another view explains this difference: the state behind a DRPC response, or another bolt that
-   * writes the same file and is downstream of the fault.
+   * Returns true if this view's difference is only a consequence of another view's. A DRPC response can differ because
+   * the queried state differs, and a shared file because the fault hit another bolt that writes it.
    */
   #isOthersDifference(view: View): boolean {
     const { views } = this.#baseline;
@@ -172,8 +172,8 @@ class FaultJudge {
     if (totals !== null) return this.#addLoss(totals, shown);
     if (provesLoss(unexplained, differences, view.trend) || (await this.#lacksReplayedMessages(view, unexplained)))
       return this.#addLoss(this.#explainLoss(shown), shown);
-    // A kill may erase a bolt's deduplication state, and a replay may have a new id. In both cases there are duplicates
-    // that the second run does not show.
+    // The fault-free second run misses duplicates that arise when a kill erases a bolt's deduplication state, or when a
+    // replay gets a new id.
     const isRecognized = this.#listDead(view).length === 0 && !hasChangedReplays(this.#run);
     if (!isRecognized || !areEqual(second, view.expected)) return this.#addDuplicates(differences);
     this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
@@ -199,9 +199,7 @@ class FaultJudge {
     this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
   }
 
-  /**
-   * Judges a run without replays, in which a change indicates a loss. The second run has the same pauses and workers.
-   */
+  /** Judges a run without replays against a fault-free run with the same pauses. A difference indicates a loss. */
   async #judgeWithoutReplays(view: ComparedView): Promise<void> {
     const all = listDifferences(view, this.#run, view.read(await this.#runSecond()));
     // Ticks and windows restart with their worker, so the number of periodic reports may differ.
@@ -224,7 +222,7 @@ class FaultJudge {
     );
     if (repeater !== undefined) return this.#addRepeat(repeater, shown);
     if (losses.length === 0) return this.#addDuplicates(differences);
-    // The extra emits may be replays that are unrecognizable because both id and values changed.
+    // The extra emits may be replays that went unrecognized, because both their id and their values changed.
     if (hasMoreEmits(this.#baseline.reference, this.#run) && this.#findDropped(view.component) === null)
       return this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
     const evidence = this.#explainLoss(shown);
@@ -237,7 +235,7 @@ class FaultJudge {
     else this.#doubtView(view, "nothing-lost", "nothing-twice");
   }
 
-  /** Judges a view that varies even without faults, and so is comparable only at the same order and timing. */
+  /** Judges a view that varies even without faults. Runs are then comparable only if their order and timing match. */
   async #judgeUnstable(view: ComparedView, [first]: readonly ViewDifference[]): Promise<void> {
     const { placement, input, pauses } = this.#run.scenario;
     const dropped = this.#findDropped(view.component);
@@ -264,8 +262,8 @@ class FaultJudge {
   }
 
   /**
-   * Looks for dropped tuples in the trace. A spout that drops one is reported, because it would drop any. A bolt is
-   * only suspected, because its mistake may not affect the result.
+   * Looks for dropped tuples in the trace. A spout is reported for one dropped tuple, because it would drop any other
+   * too. A bolt only becomes a suspect, because the tuples that it drops may not affect the result.
    */
   #judgeTrace(last: string): void {
     if (this.#baseline.isTransactional || this.#verdict.diagnoses.length > 0) return;
@@ -421,7 +419,7 @@ class FaultJudge {
     return this.#baseline.isTransactional ? null : findMissingAnchor(this.#run, component);
   }
 
-  /** Skips a bolt that is known to lose state, which already explains why it writes less. */
+  /** Looks for a crash between two writes, unless the bolt is known to lose state, which already explains the loss. */
   #findInterruptedWrites(view: ComparedView): Evidence | null {
     if (this.#context.forgetful.has(view.component)) return null;
     return findInterruptedWrites(this.#baseline.reference, this.#run, view);
@@ -476,7 +474,7 @@ class FaultJudge {
     for (const difference of differences) this.#duplicates.push(difference);
   }
 
-  /** Returns true if a `sums` view is judged instead of this timing-dependent view. */
+  /** Returns true if this view depends on timing, and the component has a `sums` view to judge in its place. */
   #hasSums({ component, instability }: ComparedView): boolean {
     return (
       instability === "time" &&

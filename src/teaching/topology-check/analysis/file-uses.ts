@@ -20,7 +20,7 @@ export interface FileUse {
   site: string | undefined;
 }
 
-/** The component "" is the code that builds the topology. */
+/** Lists how a component uses each file. The component "" stands for the code that builds the topology. */
 export function listFileUses(run: RunSummary, component: string): FileUse[] {
   const uses = new Map<string, FileUse>();
   for (const { event, isFinal } of run.get(component).fileEvents) {
@@ -62,7 +62,9 @@ export function isSnapshot({ emptiedBy, isMoved, isOpenedInCleanup, isRead }: Fi
   return isMoved || isOpenedInCleanup || emptiedBy.length > (isRead ? 0 : 1);
 }
 
-/** Returns null if the way in which the file is written does not explain a loss in `run`. */
+/**
+ * Explains lost lines by how the file is written, such as truncation on restart. Returns null if that is not the cause.
+ */
 export function explainLostLines(
   reference: RunSummary,
   run: RunSummary,
@@ -76,7 +78,7 @@ export function explainLostLines(
   if (use === undefined || isSnapshot(use) || run.get(component).died.size === 0) return null;
   const lines = splitRecords(reference.record.files?.[use.name] ?? "").length;
   const tuples = reference.get(component).executed.length;
-  // A few lines written in `cleanup` are in-memory totals, so the way of writing is not the cause.
+  // If `cleanup` writes only a few lines, they are totals. Those were lost from memory, not from the file.
   const isSummary = use.isWrittenInCleanup && 2 * lines < tuples;
   if (isSummary || listFieldViews(reference, component).length > 0) return null;
   if (listUsesOfView(run, view).some(({ emptiedBy }) => emptiedBy.length > 1))

@@ -33,7 +33,7 @@ export function listFileViews(reference: RunSummary, component: string, name: st
     reference,
     own.map((text) => ({ task, text })),
   );
-  // Trident may have only one batch, and so write its state only once.
+  // In Trident, one truncation is enough evidence of a full rewrite, because the run may have only one batch.
   const isWhole = uses.some((use) => isSnapshot(use) || (reference.hasBatches && use.emptiedBy.length > 0));
   const lineViews = [clean, (text: string) => maskVolatileText(clean(text))].flatMap((toText) => {
     const readLines = (run: RunSummary) =>

@@ -7,8 +7,8 @@ import { compareEntries, type Entries, formatValue, type Place, type Values } fr
 /** The minimum number of changes for a trend, because an average may rise a few times in a row by chance. */
 const changesMin = 6;
 /**
- * Dates, times of day, UUIDs, long numbers, Java's identity hashes and names of threads,
- * and what Java's `Tuple.toString` adds.
+ * Matches text that varies between runs: dates, times, UUIDs, long numbers, Java's identity hashes and thread names,
+ * and the metadata in Java's `Tuple.toString`.
  */
 const volatileText = new RegExp(
   [
@@ -124,7 +124,8 @@ export function isAboutTuple(line: string, values: Values): boolean {
 }
 
 /**
- * Assumes that a result entry relates to a tuple if it equals the tuple, or contains its first value or a string of it.
+ * Guesses whether a result entry comes from a tuple: the entry must contain the tuple's first value, or any of its
+ * strings.
  */
 export function concernsTuple({ path, item }: Place, values: Values): boolean {
   if (typeof item === "string") return isAboutTuple(item, values);
@@ -180,8 +181,8 @@ export function isGenerator(tuples: number, distinct: number): boolean {
 }
 
 /**
- * Assumes that a spout only adds timestamps or ids to a fixed input if at least half of its columns are stable across
- * runs, and the stable part is more than a single counter.
+ * Guesses whether a spout emits a fixed input, and only adds timestamps or ids to it. At least half of the columns must
+ * be the same in every run, and they must be more than a single counter.
  */
 export function onlyAddsStamps(values: Values, isStable: readonly boolean[]): boolean {
   const stable = values.filter((_, column) => isStable[column]);

@@ -15,7 +15,10 @@ import type { PrintedLine, RunSummary } from "./run-summary.ts";
 import { mergeTasks } from "./value-views.ts";
 import type { Variations, View } from "./view.ts";
 
-/** Matches a number. A run of hyphens is not a minus sign. A Chinese unit may follow directly, but 1号 is a name. */
+/**
+ * Matches a number, optionally before a Chinese unit. Labels such as 1号 ("No. 1") do not match, and repeated hyphens
+ * are not read as a minus sign.
+ */
 const number = /(?<![\p{L}\p{N}.])(?:(?<!-)-)?\d+(?:\.\d+)?(?![\p{LC}\p{N}号楼])/gu;
 /** Matches a label followed by a number. */
 const labelledNumber = new RegExp(`(?<label>.*?)(?<number>${number.source})`, "gu");
@@ -50,7 +53,7 @@ export function listLineViews(
       return { component, kind, name: "printed", trend: 0, isByTask, read: (run) => readAll(select(run)), readLines };
     };
     const all = createView("lines", countItems);
-    // All lines count, because a window's output does not supersede that of earlier windows.
+    // Compare all lines, not just the last, because a window's output does not replace that of earlier windows.
     if (isFinal || hasWindows) return [all];
     const last = [
       createView("last-lines", readLastOfEachForm),
@@ -170,7 +173,7 @@ export function readNumbers(lines: readonly string[]): Entries {
   const entries: Entries = new Map();
   for (const line of lines.toSorted()) {
     const all = [...line.matchAll(number)];
-    // A number at the beginning is a key or a rank.
+    // Skip a number at the start of a line that has other numbers, because it is a key or a rank.
     const values = all.filter(({ index }) => index > 0 || all.length === 1);
     if (values.length === 0) countItems([line], [], entries);
     for (const { 0: text, index } of values) {

@@ -14,8 +14,8 @@ export interface DroppedTuple extends Evidence {
   /** The spout message. Null if a timer or tick caused the tuple, in which case a later tuple may replace it. */
   readonly message: Message | null;
   /**
-   * True if the tuple has no spout message and an equal or newer one arrived, as when a bolt emits its state at each
-   * tick.
+   * True if the tuple has no spout message, and was superseded by a later one, as when a bolt emits its whole state at
+   * each tick.
    */
   readonly isRepeated: boolean;
 }
@@ -51,8 +51,8 @@ export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | 
 }
 
 /**
- * Finds a lost tuple upstream of `last` that is anchored to only part of its batch: the bolt held other inputs and
- * acked them right after the emit, without ever anchoring to them.
+ * Finds a lost tuple upstream of `last` that was anchored to only some of its inputs. The sign is that the bolt acked
+ * other buffered inputs right after the emit, without anchoring to them.
  */
 export function findMissingAnchor(run: RunSummary, last: string): Evidence | null {
   const { emits, executions } = getTrace(run);
@@ -68,7 +68,7 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
     if (run.get(lost.component).written.length > 0 || isWindowed(run.nodes, lost.component)) continue;
     const own = executions.filter(({ event }) => event.task === lost.event.task);
     const nextAt = own.find(({ at }) => at > lost.at)?.at ?? Number.POSITIVE_INFINITY;
-    // Later tuples wait in the pipe to a subprocess, which has not seen them yet.
+    // A subprocess has not yet seen the inputs after the tuple's parent, because they are still in its pipe.
     const readAt = run.get(lost.component).isSubprocess ? (lost.parents[0]?.at ?? 0) : lost.at;
     const held = holding.find(
       ({ event, at, ackedAt }) =>
@@ -105,8 +105,8 @@ export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: 
 }
 
 /**
- * Blames a replay that did not affect the result of `last` on an upstream window, or else on the last bolt to receive
- * it.
+ * Finds the bolt to blame when a replay had no effect on the result of `last`. That is an upstream windowed bolt if
+ * there is one, and otherwise the last bolt that received the replay.
  */
 export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | null {
   const upstream = listUpstream(run.nodes, last);
@@ -118,7 +118,7 @@ export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | nu
   return ignored === undefined ? null : explainIgnored(run, message, ignored);
 }
 
-/** Looks for a replay that has the values of another message, or has kept less than half of its own. */
+/** Finds a replay with the wrong contents: it has another message's values, or over half of its values changed. */
 export function findChangedReplay({ stableColumns }: Baseline, run: RunSummary): Evidence | null {
   const trace = getTrace(run);
   for (const { component, emits } of listFailedAndReplayed(run)) {
@@ -149,8 +149,8 @@ export function compareEmits({ reference, stableColumns }: Baseline, run: RunSum
 }
 
 /**
- * Returns true if the lost tuple was resent, or its key ends with repeated equal tuples, as when a bolt emits full
- * state.
+ * Returns true if later emits made up for the lost tuple: it was resent, or the last few tuples for its key are
+ * identical, as when a bolt emits its whole state periodically.
  */
 function isSentAgain({ emits }: Trace, lost: Emit): boolean {
   const toKey = ({ event: { values } }: Emit) => formatValue(values.filter((_, column) => isKeyColumn(values, column)));

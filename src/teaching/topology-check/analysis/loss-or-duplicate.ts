@@ -7,7 +7,8 @@ import { areEqual, type Difference, type Entries, isMissing, isRepeated, round }
 import type { View } from "./view.ts";
 
 /**
- * Returns true if the replays explain the difference. A number may be in between, because work can be partly repeated.
+ * Returns true if the replays explain the difference. A number may lie between the values of the reference run and the
+ * second run, because only part of a message's work may be repeated.
  */
 export function isDuplicate(difference: Difference, secondRun: Entries): boolean {
   const { key, item, expected, actual } = difference;
@@ -44,12 +45,15 @@ export interface Experiment {
   /** The number of replayed messages. */
   readonly messages: number;
   /**
-   * True if some first attempts partly reached the result, so that a match with the third run would be a coincidence.
+   * True if a replayed message partly affected the result before it failed. Matching the third run then proves nothing.
    */
   readonly hasPartlyArrived: boolean;
 }
 
-/** Returns true if the fault run is missing the same data as the third run, or part of one message's share of a sum. */
+/**
+ * Returns true if the replayed messages are missing from the result: it equals the third run's, or a sum lacks part of
+ * the only replayed message's contribution.
+ */
 export function lacksReplayedMessages(unexplained: readonly Difference[], experiment: Experiment): boolean {
   const { faultRun, secondRun, thirdRun, messages, hasPartlyArrived } = experiment;
   if (!hasPartlyArrived && areEqual(faultRun, thirdRun)) return true;

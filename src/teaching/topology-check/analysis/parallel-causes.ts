@@ -129,7 +129,7 @@ export function judgeParallelRun(baseline: Baseline, run: RunSummary, engine: Ru
       if (!baseline.isTransactional) doubt ??= explainSplitReport(component);
       continue;
     }
-    // Timing is exact in the simulator, and also for Java windows, which do not use the machine's clock here.
+    // Timing is reproducible in the simulator, and for Java windows, whose clock the check controls.
     const isTimeExact =
       engine === "simulator" || (engine === "java" && !run.hasBatches && followsWindow(run.nodes, view.component));
     const isComparable = view.instability !== "time" || (isTimeExact && hasOneWorker(run));
@@ -150,7 +150,7 @@ function findDifference(
   view: ComparedView,
 ): ViewDifference | "unknown" | null {
   if (hasTaskReports(view, run)) return compareTaskReports(reference, run, view);
-  // Each task may print the heading of its report.
+  // Ignore repeated lines in per-task output, because each task may print the same heading.
   return listDifferences(view, run).find((each) => view.isByTask !== true || !isRepeated(each)) ?? null;
 }
 
@@ -170,7 +170,7 @@ function diagnose(
     { component, tasks, inputs, isOneWorker: hasOneWorker(run), isTrident: run.hasBatches },
     effect,
   );
-  // A tuple that is missing has no execution at the last bolt.
+  // A missing tuple never reached the terminal bolt, so show the component where the runs first differ.
   const witnessed = shown.actual === undefined || shown.view.kind === "answers" ? deviating : shown.view.component;
   return {
     property,
@@ -211,9 +211,7 @@ function areInOrder(executions: readonly Execution[], toGroup: (execution: Execu
   });
 }
 
-/**
- * Returns the shuffle-grouped bolt that reorders a key's tuples between a single spout task and the keyed `component`.
- */
+/** Finds a shuffle-grouped bolt between a single spout task and `component`, which can reorder a key's tuples. */
 function findShuffledFeeder(run: RunSummary, component: string): string | undefined {
   const [input, ...others] = run.nodes.find(({ id }) => id === component)?.inputs ?? [];
   const spouts = listSpouts(run.nodes).filter((id) => listUpstream(run.nodes, component).includes(id));

@@ -51,7 +51,7 @@ export function hasMoreEmits(reference: RunSummary, run: RunSummary): boolean {
   return listSpouts(run.nodes).some((id) => run.get(id).emitted.length > reference.get(id).emitted.length);
 }
 
-/** Returns after how many failures a spout stopped replaying a message, or null if no spout did. */
+/** Returns how often a message had failed when its spout stopped replaying it, or null if no spout gave up. */
 export function countFailuresUntilGivenUp(
   run: RunSummary,
 ): { readonly spout: string; readonly failures: number } | null {

@@ -124,7 +124,7 @@ export class RunSummary {
     return this.get(component).snapshots.some(({ changedKey }) => changedKey !== undefined);
   }
 
-  /** True means that each fault of the scenario is a kill at rest. */
+  /** True if all faults of the scenario are kills while the topology is at rest (no tuples in flight). */
   get killsOnlyAtRest(): boolean {
     return this.scenario.faults.every(({ kind }) => kind === "kill-at-rest");
   }
@@ -133,7 +133,9 @@ export class RunSummary {
     return this.#tasks.get(task)?.worker ?? 0;
   }
 
-  /** The outcome for a report. It has the tuples of `resultBolt` even if that is not a last bolt. */
+  /**
+   * Returns the outcome for a report. It includes the input tuples of `resultBolt`, even if that bolt is not terminal.
+   */
   toOutcome(resultBolt?: string): Outcome {
     const lastBolts = listLastBolts(this.nodes).map(({ id }) => id);
     const toLists = (values: Snapshot["published"], prefix = "") =>

@@ -166,7 +166,7 @@ export function describeParallelMistake(
       );
 }
 
-/** `silent`: the bolts that never ack. */
+/** Describes a spout tuple that no acker tracks. `silent` lists the bolts that never ack. */
 export function describeUntracked(emit: Emit, silent: readonly string[]): Text {
   const { component, event } = emit;
   const names = silent.map((id) => `"${id}"`);

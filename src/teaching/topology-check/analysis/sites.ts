@@ -22,7 +22,7 @@ function findCall({ cause, component, emit }: Diagnosis, reference: RunSummary):
     events.find(
       (event) => event.kind === kind && event.site !== undefined && reference.getComponent(event.task) === component,
     )?.site;
-  // Only the reference run always records source lines, so use its most similar emit.
+  // Use the most similar emit of the reference run, because other runs may not record source lines.
   const similar = getTrace(reference).emits.filter(
     ({ component: id, event }) =>
       id === component &&

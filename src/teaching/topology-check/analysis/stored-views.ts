@@ -78,7 +78,7 @@ function isCounter(value: ResultValue): boolean {
   return typeof value === "number" || (isObject(value) && Object.values(value).every(isCounter));
 }
 
-/** Names a key, a field or a column, without the row. */
+/** Returns a name such as `table.column`, leaving out the row in the middle of the path. */
 function namePlace(path: readonly string[]): string {
   return [...path.slice(0, 1), ...path.slice(1).slice(-1)].join(".");
 }

@@ -74,7 +74,7 @@ function splitRows(lines: readonly string[], keys: ReadonlySet<string>): Row[] {
       if (last === undefined || (keys.has(text) && last.numbers.length > 0)) rows.push({ keys: [], numbers: [], line });
       rows.at(-1)?.[keys.has(text) ? "keys" : "numbers"].push(text);
     }
-    // Drop a number before the first key as a rank or window number, unless the key has no other number.
+    // A number before the first key is usually a rank or a window number. Keep it only if the key has no other number.
     const [first, second, ...rest] = rows;
     if (first === undefined || second === undefined || first.keys.length > 0) return rows;
     return [second.numbers.length === 0 ? { ...second, numbers: first.numbers } : second, ...rest];

@@ -75,7 +75,7 @@ export function listOutputViews(reference: RunSummary, component: string): View[
   const name = written.length > 0 ? "written" : "printed";
   if (executed.length === 0 || reference.get(component)[name].length !== executed.length) return [];
   const read = (run: RunSummary) => countItems(run.get(component)[name].map(() => name));
-  // Compare the texts too, because a window may emit the same number of tuples for half the input.
+  // Compare the texts as well as the count, because a window may produce as many lines from half of the input.
   const readTexts = (run: RunSummary) => countItems(run.get(component)[name].map(maskVolatileText));
   const hasChanged = (run: RunSummary) => !areEqual(readTexts(reference), readTexts(run));
   return [{ component, kind: "output", name, trend: 1, read, hasChanged, isAuxiliary: name === "written" }];
@@ -97,7 +97,10 @@ interface TupleSource {
   list(run: RunSummary): readonly Values[];
 }
 
-/** Reads a bolt's input tuples. On a real clock it masks times, which could otherwise look stable for a minute. */
+/**
+ * Creates a reader for a bolt's input tuples. For runs on a real clock it masks times of day, which would otherwise
+ * look stable until the minute changes.
+ */
 function createSource(reference: RunSummary, component: string, variations: Variations): TupleSource {
   const list = (run: RunSummary) => run.get(component).executed;
   if (reference.record.interval === undefined) return { component, list };
@@ -140,7 +143,10 @@ function readSeries(tuples: readonly Values[], summarize: (numbers: readonly num
   return entries;
 }
 
-/** Groups the tuples' numbers by key and column, in order. Each path is the key with `?` in that column. */
+/**
+ * Groups the tuples' numbers into one series per key and column. The counts of ("cat", 1) and ("cat", 2) form the
+ * series with the path `cat`, `?`.
+ */
 function groupNumbers(tuples: readonly Values[]): { path: string[]; numbers: number[] }[] {
   const series = new Map<string, { path: string[]; numbers: number[] }>();
   for (const values of tuples) {

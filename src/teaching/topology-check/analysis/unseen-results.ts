@@ -18,8 +18,7 @@ export function findUnseenResults(
   const reasons = reference.nodes.flatMap(({ id }) => {
     const own = results.filter(({ component }) => component === id);
     const isLast = lastBolts.includes(id) && reference.get(id).executed.length > 0;
-    // One input-dependent view is enough, as a bolt may also print constant text. But every database must show a
-    // change.
+    // One input-dependent view is enough, as other output may be constant. But every database must be input-dependent.
     const needsAll = !hasSeenAny || (isLast && !own.some(({ showsControl }) => showsControl));
     const blind = own.find(({ kind, showsControl }) => !showsControl && (needsAll || kind === "stored"));
     const explain = blind?.instability === "chance" ? explainInstability : explainUnnoticedControl;
@@ -29,10 +28,10 @@ export function findUnseenResults(
   return new Map(reasons);
 }
 
-/** Finds output to a file or server that no view reads, and that the control runs therefore cannot test. */
+/** Finds output to a file or server that no view covers, so that the check cannot tell whether it is correct. */
 function findUnreadOutput(reference: RunSummary, bolt: string, views: readonly ComparedView[]): Text | null {
   const { files = {}, stored, mayWriteUnseen, databases } = reference.record;
-  // If a database could not be read, a file or another database is no substitute.
+  // If any database could not be read, the result may be there, so files and other databases are not enough.
   const sufficient = ["published", "answers", ...(databases === "unread" ? [] : ["stored", "file"])];
   if (views.some(({ kind }) => sufficient.includes(kind))) return null;
   const { written, lines, isSubprocess } = reference.get(bolt);

@@ -43,8 +43,8 @@ export function rebaseViews(views: readonly ComparedView[], reference: RunSummar
 }
 
 /**
- * Omits a bolt's per-task bookkeeping, such as a count per upstream task. In a parallel run, such a field has extra
- * keys, and such a published map has keys that contain a task number.
+ * Omits the views of a bolt's per-task bookkeeping, such as a count per upstream task. A parallel run reveals them: a
+ * field gets extra keys, or a published map gets keys that contain a task number.
  */
 export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSummary): ComparedView[] {
   return views.filter((view) => {
@@ -60,7 +60,7 @@ export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSum
   });
 }
 
-/** `expected`: what the run is compared with. Default: the reference. */
+/** Compares a run's view with `expected`, which defaults to the view of the reference run. */
 export function listDifferences(
   view: ComparedView,
   run: RunSummary,
@@ -68,7 +68,7 @@ export function listDifferences(
 ): ViewDifference[] {
   let differences = compareEntries(expected, view.read(run));
   if (differences.length > 0 && (view.kind === "fields" || view.kind === "printed")) {
-    // A static field is the same map in all tasks of a worker.
+    // Count equal maps within one worker only once, because they may be a single static field.
     const byWorker = [...(view.readTasks?.(run) ?? [])].map(
       ([task, value]) => [`${run.getWorker(task)} ${JSON.stringify(value)}`, value] as const,
     );
@@ -110,7 +110,7 @@ class ViewChooser {
     this.#controls = controls;
     this.#reference = reference;
     this.#variations = variations;
-    // Trident runs all operations up to the first repartitioning in the tasks of their source.
+    // In Trident, spouts count as bolts, because they run all operations up to the first repartitioning.
     this.#bolts = reference.nodes.filter(({ kind }) => kind === "bolt" || isTransactional).map(({ id }) => id);
     this.#lastBolts = listLastBolts(reference.nodes).map(({ id }) => id);
   }
@@ -154,13 +154,13 @@ class ViewChooser {
       const own = published.filter(({ component }) => component === id);
       const stored = this.#chooseStoredViews(id);
       if (isTransactional) return [...[...own, ...stored].map((view) => this.#compare(view)), ...files];
-      // A stateful bolt's state also contains internal data, such as ids for deduplication.
+      // Skip a stateful bolt's stored state, because it also contains internal data such as ids for deduplication.
       const values = [...own, ...stored.filter(({ name }) => name !== nameState(id))].map((view) =>
         this.#compare(view),
       );
       if (!this.#lastBolts.includes(id)) return [...values, ...files];
       if (files.length === 0) return values.length > 0 ? values : this.#inferLastBolt(id);
-      // The file may be just a log, with the real totals in memory.
+      // Compare the in-memory values too, because the file may be just a log.
       return [
         ...files,
         ...(values.length > 0 ? values : listFieldViews(reference, id).map((view) => this.#compare(view))),
@@ -210,8 +210,7 @@ class ViewChooser {
     const held = fields.length > 0 ? fields : this.#chooseStoredViews(id);
     const hasWindows = isWindowed(reference.nodes, id);
     if (held.length > 0) {
-      // Compare printed lines too, because merged states can look correct although several tasks saw the same key as
-      // new.
+      // Compare printed lines too. If a key is split across tasks, the merged state can still look correct.
       const lines =
         hasWindows && !held.some(isState) ? this.#chooseLineViews(id, false, true) : this.#listParallelLineViews(id);
       return [...held.map((view) => this.#compare(view)), ...lines];
@@ -223,7 +222,7 @@ class ViewChooser {
     const isLinePerTuple = printsEachTuple(reference, id, this.#variations);
     const phases = isLinePerTuple ? [true] : [false, true];
     const lines = phases.flatMap((isFinal) => this.#chooseLineViews(id, isFinal, areTuplesExact));
-    // A printed line may depend on a variable that is set in only one worker.
+    // Compare the lines in parallel runs too, because they may depend on a variable that is set in only one worker.
     const parallelLines =
       isLinePerTuple && areTuplesExact && !mayPrintOwnId(reference, id) ? this.#listParallelLineViews(id) : [];
     return [
@@ -248,14 +247,19 @@ class ViewChooser {
     return sums.instability === null && sums.expected.size > 0 ? [sums, ...chosen] : chosen;
   }
 
-  /** The line count inherits the instability of the input tuples, even if the fault-free runs happen to agree on it. */
+  /**
+   * Chooses the views that count a bolt's output. If the bolt's input tuples vary between runs, these views are marked
+   * as unstable too, even if the fault-free runs happened to agree.
+   */
   #chooseOutputViews(id: string, tuples: readonly ComparedView[]): ComparedView[] {
     const { instability = null, dependsOnOrder = false } = tuples.at(-1) ?? {};
     const views = this.#choose(listOutputViews(this.#reference, id));
     return instability === null ? views : views.map((view) => ({ ...view, instability, dependsOnOrder }));
   }
 
-  /** Picks a stable view, or else a non-random one, which is comparable between runs with equal order and timing. */
+  /**
+   * Picks a view that is equal in all fault-free runs. Failing that, picks one that varies only with order or timing.
+   */
   #choose(views: readonly View[]): ComparedView[] {
     const all = views.map((view) => this.#compare(view));
     const seen = all.filter((view) => view.showsControl);

@@ -51,7 +51,7 @@ export function findBuffering(reference: RunSummary, view: ComparedView): Buffer
   return byCount || byTime ? { byCount, byTime } : null;
 }
 
-/** Returns null if the way in which the bolt writes does not explain a loss after a crash. */
+/** Explains a loss after a crash by how the bolt writes, such as buffering. Returns null if that is not the cause. */
 export function explainLostWrites(
   reference: RunSummary,
   run: RunSummary,
@@ -59,11 +59,11 @@ export function explainLostWrites(
 ): Omit<Evidence, "listWitnesses"> | null {
   const { component, name: database } = view;
   if (run.get(component).died.size === 0 || listExecutions(reference, view).length === 0) return null;
-  // If in-memory totals restart from zero, the way of writing is not the cause.
+  // A bolt with in-memory totals loses them in a crash, however it writes them.
   if (listFieldViews(reference, component).length > 0) return null;
   if (reference.get(component).clearedAtStart.has(database)) return { cause: "file-overwritten", component, database };
   const buffering = findBuffering(reference, view);
-  // At rest a tick has already flushed the buffer, so the lost data was a total, unless each tuple has its own entry.
+  // Before a kill at rest, a tick has flushed any buffer. With fewer entries than tuples, a total was lost instead.
   const isTotal = run.killsOnlyAtRest && view.expected.size < reference.get(component).executed.length;
   return buffering === null || (isTotal && !buffering.byCount) ? null : { cause: "early-ack", component, database };
 }
@@ -73,7 +73,7 @@ export function explainLostWrites(
  * seen.
  */
 export function findInterruptedWrites(reference: RunSummary, run: RunSummary, view: ComparedView): Evidence | null {
-  // A bolt that writes in-memory totals writes fewer after a crash, even though it ignores no replay.
+  // Skip bolts with in-memory totals: after a crash they write less, even if they handle every replay.
   if (listFieldViews(reference, view.component).length > 0) return null;
   const own = listExecutions(run, view);
   for (const interrupted of own.filter(({ diedAt, hasReturned }) => diedAt !== null && !hasReturned)) {
@@ -118,7 +118,7 @@ export function findLostTotals(
     : null;
 }
 
-/** Returns no executions unless the view reads a database and the bolt acks explicitly. */
+/** Returns the executions of the view's bolt if it writes to a database. Returns none for states and for Trident. */
 function listExecutions(run: RunSummary, { kind, component, name }: View): Execution[] {
   if (kind !== "stored" || name === nameState(component) || run.hasBatches) return [];
   return getTrace(run).executions.filter((execution) => execution.component === component);

@@ -13,7 +13,7 @@ import { pythonEventsFile, pythonOverlay } from "./python-overlay.ts";
 const fileBytesMax = 16_000_000;
 const sqliteHeader = "SQLite format 3\0";
 
-/** Disposing removes the overlay. */
+/** The file overlay of one run. Disposing removes it. */
 export class RunFiles implements AsyncDisposable {
   readonly overlay: FileOverlay;
   readonly #fs: FileSystem;
@@ -28,7 +28,7 @@ export class RunFiles implements AsyncDisposable {
       for (const path of new Set([resolve(name), resolve(codeFolder, name)])) this.overlay.hide(path);
   }
 
-  /** Call it before a component in Python starts. */
+  /** Sets up the overlay for Python. Call it before a Python component starts. */
   async preparePython(): Promise<void> {
     await this.#fs.makeDirectory(this.overlay.folder);
     await this.#fs.writeFile(join(this.overlay.folder, "sitecustomize.py"), Buffer.from(pythonOverlay));
@@ -80,7 +80,10 @@ export function nameFile(path: string): string {
   return name.startsWith("..") ? path : name;
 }
 
-/** Returns null for binary data. Zero bytes are allowed, because two writers of one file can leave holes. */
+/**
+ * Decodes a file as text, or returns null if it is binary. Zero bytes count as text, because two writers of one file
+ * can leave holes.
+ */
 function decode(bytes: Uint8Array): string | null {
   const text = new TextDecoder().decode(bytes);
   if (text.startsWith(sqliteHeader)) return text;

@@ -7,8 +7,8 @@ import type { CheckReport } from "../report.ts";
 import { type JavaRunnerOptions, openJavaRunner } from "./java-runner.ts";
 
 /**
- * Throws SL-CHECK-OUTSIDE, what `openJavaRunner` throws, SL-JAR-FAILED if a task throws without a fault,
- * and the signal's reason.
+ * Checks a jar's topology, and returns the report. Throws SL-CHECK-OUTSIDE, the errors of `openJavaRunner`,
+ * SL-JAR-FAILED if a task throws without a fault, and the signal's reason.
  */
 export async function checkJar(
   program: JarOptions & Pick<JavaRunnerOptions, "services" | "allowedHosts">,

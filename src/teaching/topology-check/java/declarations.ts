@@ -4,7 +4,9 @@ import type { ComponentNode } from "../runner.ts";
 
 const builderClass = /^org\/apache\/storm\/(topology|drpc)\/\w*(Builder|Declarer)$/;
 
-/** Matches components by the string constant of their id. A component with a computed id gets no source line. */
+/**
+ * Adds each component's source line, found by its id as a string constant. A component with a computed id gets none.
+ */
 export function addDeclarations(nodes: readonly ComponentNode[], calls: readonly LocatedCall[]): ComponentNode[] {
   const found = new Map(nodes.map((node) => [node.id, node]));
   let before: LocatedCall[] = [];

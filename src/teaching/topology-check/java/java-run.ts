@@ -73,7 +73,7 @@ interface Slot {
   status: WorkerStatus | null;
 }
 
-/** The probe intervals. `quick` applies for `quickFor` after a start, a command or a spout event. */
+/** The intervals between probes. `quick` is used for `quickFor` ms after a worker start, command or spout event. */
 const probeMs = { quick: 5, slow: 20, quickFor: 100 } as const;
 /** The startup timeout, which is generous because a JVM starts slowly on a busy machine. */
 const startMsMax = 180_000;
@@ -111,7 +111,7 @@ export class JavaRun {
   readonly #restarts: Promise<void>[] = [];
   #tasks: RunRecord["tasks"] = [];
   #sent: IdleCommand[] = [];
-  /** Returns the first error. */
+  /** Creates the error for the run's first failure. Null while there is none. */
   #failure: (() => unknown) | null = null;
   #counts = { characters: 0, expiries: 0, exceptions: 0, checkpointFails: 0 };
   #hasExpiredHeld = false;
@@ -186,7 +186,7 @@ export class JavaRun {
         activeMs = nowMs;
         wasIdle = false;
       }
-      // One idle round is not enough, because a tuple may have been in transit between two workers' responses.
+      // Require two idle rounds in a row, because a tuple may have been in transit while the workers responded.
       const isIdle = statuses.every((status) => status.isIdle);
       const isCertain = isIdle && wasIdle;
       wasIdle = isIdle;
@@ -339,7 +339,7 @@ export class JavaRun {
     Object.assign(slot, { java: null, isReady: false, status: null });
     this.#startedMs = this.#now();
     if (old !== null) this.#sendTridentCommand(this.#options.batches?.restart());
-    // Allow commands to be repeated, because another tick may refill a bolt that lost its state.
+    // Forget the sent commands so that they are sent again, because another tick may restore a bolt's lost state.
     this.#sent = this.#sent.filter((command) => command === "stop");
     const restart = async () => {
       if (old !== null) await this.#options.killWorker(old);
@@ -381,7 +381,7 @@ export class JavaRun {
       onPut: (key, text) => this.#put(key, text),
       onFault: (fault) => {
         this.#faults[fault] = null;
-        // A later tick or timer may send the lost value again.
+        // Allow more ticks and time, because the bolt may send the lost value again.
         if (this.#options.awaitsFinalValues !== true) return;
         this.#sent = this.#sent.filter((command) => command !== "tick");
         this.#commandMs = this.#now();
@@ -427,7 +427,7 @@ export class JavaRun {
     if (event.kind === "emit") this.#sent = [];
     this.#sendTridentCommand(this.#options.batches?.add(event));
     if (event.batch !== undefined && this.#options.batches?.isLimited === true) this.#limited.add(event.task);
-    // The user's code may fail many batches, as long as each one passes in the end.
+    // Reset the count at each new batch, because user code may fail many batches that succeed on a retry.
     if (event.batch?.attempt === 0) this.#counts.checkpointFails = 0;
   }
 

@@ -175,8 +175,8 @@ async function createRunner(
   const spouts = listSpouts(listUserComponents(topology));
   const input = new TridentInput();
   /**
-   * Whether the spouts emit without gaps, by task counts, because a parallel task may idle while skipping others'
-   * input.
+   * Records whether the spouts emit without pauses. It is keyed by the task counts, because a parallel spout task may
+   * idle while it skips the input of other tasks.
    */
   const isSteady = new Map<string, boolean>();
   const flow = listUserComponents(topology).map(({ id }) => id);
@@ -204,7 +204,7 @@ async function createRunner(
         takeProcess: () => pool.take({ jars, jvmOptions, isTrident }, kind),
         killWorker: (java) => ((kind === "warm" || hasChildren) && !signal.aborted ? pool.release(java) : java.kill()),
         explainFailure: (end) => {
-          // A reference run with hidden files is only an attempt, so its failure is not shown.
+          // A reference run with hidden files fails if the program needs them. That is expected, so show no output.
           const isTrial = scenario.seed === referenceSeed && scenario.hiddenFiles !== undefined;
           if (kind === "new" && !isTrial) showOutput(context, end.errors);
           return program.explain(end);
@@ -244,7 +244,7 @@ function listReached(
   );
 }
 
-/** Passes on only some of the user's JVM options, because others may bind a port or select a conflicting collector. */
+/** Returns the user's JVM options that are safe for workers. Others may bind a port or select a conflicting GC. */
 function listWorkerOptions(conf: CapturedTopology["conf"]): string[] {
   const all = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
   return all.filter((option) => /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option));
@@ -276,7 +276,7 @@ function chooseProcessKind(
   outside: readonly string[],
 ): ProcessKind {
   if (runtime.processes.environment.STORM_LAB_NEW_PROCESSES === "1" || usesProcessState(code.calls)) return "new";
-  // In a reused JVM, connections would outlive their worker. So would open files, which only Windows then locks.
+  // Do not reuse JVMs if connections could outlive their worker. Open files matter only on Windows, which locks them.
   return outside.every((each) => each === childProcesses || (each === fileWrites && systemFeatures.hasPosixTools))
     ? "warm"
     : "new";

@@ -42,7 +42,7 @@ function formatAddress(brokers: KafkaOutline["brokers"]): string {
   return typeof brokers === "string" ? brokers : brokers.servers;
 }
 
-/** Source: DynamicBrokersReader of storm-kafka 1.1.1. */
+/** Looks up a Kafka broker's address in ZooKeeper. Source: DynamicBrokersReader of storm-kafka 1.1.1. */
 async function findBrokers(runtime: Runtime, { servers, path }: Exclude<KafkaOutline["brokers"], string>) {
   const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
   await using client = openZooKeeper(runtime, { servers, connectionTimeoutMs });

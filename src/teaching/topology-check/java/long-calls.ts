@@ -6,7 +6,7 @@ import type { TaskStatus } from "./messages.ts";
 
 /** The CPU time limit for one call of `execute`. */
 const executeCpuMsMax = 20_000;
-/** Other calls get more, since `open` and `prepare` may load large files. */
+/** The CPU time limit for all other calls. It is higher because `open` and `prepare` may load large files. */
 const otherCpuMsMax = 60_000;
 /** A call that is blocked for this long is reported as the reason why the run timed out. */
 const waitingMsMax = 100_000;

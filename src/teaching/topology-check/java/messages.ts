@@ -22,7 +22,7 @@ export interface CheckWorker {
   kill(): void;
 }
 
-/** The events of a JVM. Capture.java sends only the first, and a worker all others. */
+/** The events that a JVM sends. Capture.java sends the first one listed here, and workers send the rest. */
 export interface CheckListener {
   onTopology(
     name: string,
@@ -75,7 +75,7 @@ export interface StartCommand
   readonly store: Readonly<Record<string, string>>;
   /** The records for each Kafka spout, by component id. Keys and values are in base64. */
   readonly partitions: Readonly<Record<string, readonly RecordedPartition[]>>;
-  /** Only for Trident: the last batch that may begin, and whether the calls have begun. */
+  /** Only for Trident: the last batch that may start, and whether the DRPC calls have started. */
   readonly trident?: { readonly lastTxid: number; readonly isCalling: boolean } | undefined;
 }
 

@@ -44,20 +44,21 @@ const silenceMs = { short: 150, long: 2000 } as const;
  */
 const threadsMs = { idle: 1500, max: 10_000 } as const;
 /**
- * The time allowed for threads, ticks and checkpoints before a pause ends or windows close. No tuple times out in it.
+ * How long threads, ticks and checkpoints get to finish before a pause ends or windows close. Tuples do not time out
+ * during this wait.
  */
 const settleMs = 3000;
-/** The maximum wait for a checkpoint. One starts every second, even if a long window needs a timeout of hours. */
+/** The maximum wait for a checkpoint. Checkpoints start every second, even if the message timeout is hours long. */
 const checkpointsMsMax = 30_000;
 const slowPauseMs = 600;
-/** A bolt may send its totals only on every fifth tick, or every 5 s by its own clock or timer. */
+/** How long to wait for final values, because a bolt may emit its totals only on every fifth tick, or every 5 s. */
 const finalValues = { ticks: 5, waitMs: 6000 } as const;
 
 export function chooseNextStep(run: IdleRun): NextStep {
   const { tasks, sent, waitedMs } = run;
   const spouts = tasks.filter(({ isSpout, isInternal }) => isSpout && !isInternal);
   const bolts = tasks.filter(({ isSpout }) => !isSpout);
-  // Without a fault, the same tuples would time out again. So they fail once, and are not replayed.
+  // The spouts were stopped because tuples time out even without a fault. Expire these once, and end the run.
   if (sent.includes("stop")) return sent.includes("expire") ? "unfinished" : "expire";
   if (bolts.some(({ held }) => held > 0))
     return run.hasExpiredHeld ? "release" : (advanceWindows(run, "advance-time") ?? "expire");
@@ -71,7 +72,7 @@ export function chooseNextStep(run: IdleRun): NextStep {
   const mayPause = dependsOnTime(run) && !run.hasSteadySpouts && run.silentMs < silenceMs.long;
   if (hasBatches && (isCheckpointLost || mayPause)) return "wait";
   if (spouts.some(({ held }) => held > 0)) return "release";
-  // Each tick may move results one bolt further.
+  // Several ticks may be needed, because each one may move results only one bolt downstream.
   const ticks = sent.slice(sent.findLastIndex(movesWindows) + 1).filter((command) => command === "tick");
   if (ticks.length < countTicks(run, bolts)) return "tick";
   const isPending = spouts.some(({ pending }) => pending > 0);
@@ -112,7 +113,8 @@ function dependsOnTime({ readsClock, tasks }: IdleRun): boolean {
 }
 
 /**
- * Chooses the step at a pause. It does not expire a lost tuple while bolts hold others, because all expire together.
+ * Chooses the next step during a pause. Expiring affects all pending tuples, so a lost tuple is not expired while bolts
+ * still hold others.
  */
 function chooseAtPause(run: IdleRun, isPending: boolean): NextStep {
   const advance = advanceWindows(run, run.isSlow ? "advance-time" : "advance-watermarks");
@@ -122,11 +124,14 @@ function chooseAtPause(run: IdleRun, isPending: boolean): NextStep {
   return run.isSlow && dependsOnTime(run) && run.silentMs < slowPauseMs ? "wait" : "rest";
 }
 
-/** Returns null if no window is open. A throttled spout still has input, so only advancing time can unblock it. */
+/**
+ * Chooses the command that advances or closes open windows, or null if none is open. If a spout is throttled, its input
+ * has not ended, so time is advanced instead of closing the windows.
+ */
 function chooseForWindows(run: IdleRun): NextStep | null {
   if (run.tasks.some(({ isThrottled, isInternal }) => isThrottled && !isInternal))
     return advanceWindows(run, "advance-time");
-  // Close a bolt's windows again only for tracked tuples, because untracked ones may refill them at every tick.
+  // Close a bolt's windows a second time only if it holds tracked tuples. Untracked ones may arrive forever.
   const open = run.tasks.filter(
     ({ component, inWindows = 0, pending }) =>
       inWindows > 0 && (pending > 0 || !run.sent.includes(`close-windows ${component}`)),
@@ -135,7 +140,10 @@ function chooseForWindows(run: IdleRun): NextStep | null {
   return first === undefined ? null : `close-windows ${first}`;
 }
 
-/** Returns the command, or null once it was sent often enough. Each one may move results through one windowed bolt. */
+/**
+ * Returns `command`, or null once it has been sent as many times as there are windowed bolts. Each time may move
+ * results through only one of them.
+ */
 function advanceWindows({ tasks, sent }: IdleRun, command: "advance-time" | "advance-watermarks"): NextStep | null {
   const windowed = tasks.filter(({ inWindows }) => inWindows !== undefined);
   const bolts = new Set(windowed.map(({ component }) => component)).size;

@@ -93,7 +93,7 @@ const ownSigns: Readonly<Record<string, RegExp>> = {
   ),
 };
 
-/** Calls that may also modify a file, including any library call that takes one. */
+/** Calls that might modify a file, including any library call with a file as its argument. */
 const weakFileSigns = [
   /^java\/io\/(RandomAccessFile\.<init>|File\.(mkdir|set|createTemp))/,
   /^java\/nio\/(file\/(Files\.(create|set|newByteChannel)|FileSystems\.new)|channels\/\w*FileChannel\.open)/,

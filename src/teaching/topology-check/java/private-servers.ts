@@ -71,8 +71,8 @@ const driverFiles =
 const knownDrivers = /^(com\.mysql|org\.mariadb|com\.alibaba\.druid)\./;
 
 /**
- * The servers stop when `scope` is disposed. `folder` must exist. Throws SL-SERVICE-MISSING, SL-SERVICE-START and
- * SL-SERVICE-SQL.
+ * Starts the servers, which run until `scope` is disposed. `folder` must exist. Throws SL-SERVICE-MISSING,
+ * SL-SERVICE-START and SL-SERVICE-SQL.
  */
 export async function startPrivateServers(
   scope: Scope,
@@ -171,7 +171,10 @@ async function findSqlFiles(runtime: Runtime, { sqlFiles = [], workingFolder }: 
   return (await readSqlFiles(runtime, paths)).sort((a, b) => rank(a) - rank(b));
 }
 
-/** Jedis 2.1 to 5.1 and the JDBC drivers all write to their socket's stream. `observer` is a class of `src/jvm`. */
+/**
+ * Redirects `Socket.getOutputStream` to `observer`, a class in `src/jvm`. This reveals all writes of Jedis 2.1 to 5.1
+ * and of the JDBC drivers.
+ */
 function observeWrites(observer: string): CallRedirects {
   const name = "getOutputStream";
   const target = { owner: `stormlab/check/${observer}`, name, descriptor: "(Ljava/net/Socket;)Ljava/io/OutputStream;" };

@@ -4,7 +4,8 @@ import type { ResultObject, ResultValue } from "../../../storm/results/values.ts
 import { toRedisValue } from "../redis-value.ts";
 
 /**
- * Keys outside database 0 include the database number, and set members map to true. Returns null for a truncated read.
+ * Converts the contents of Redis. Keys outside database 0 include the database number, and set members map to true.
+ * Returns null for a truncated read.
  */
 export function toRedisContent(read: StoredTables): ResultObject | null {
   if (!isWhole(read)) return null;
@@ -14,8 +15,8 @@ export function toRedisContent(read: StoredTables): ResultObject | null {
 }
 
 /**
- * Rows are keyed by primary key, or else listed. AUTO_INCREMENT ids are omitted, because they depend on the order and
- * on failed inserts. Returns null for a truncated read.
+ * Converts each MySQL table to a map by primary key, or to a list if it has none. AUTO_INCREMENT ids are omitted,
+ * because they depend on the order and on failed inserts. Returns null for a truncated read.
  */
 export function toMysqlContent(read: StoredTables, isWanted: (column: string) => boolean): ResultObject | null {
   if (!isWhole(read)) return null;

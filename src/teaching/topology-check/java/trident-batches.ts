@@ -75,7 +75,7 @@ export class TridentBatches {
     return this.#allow(this.lastTxid + emptyBatches);
   }
 
-  /** Returns null if the calls have begun already. */
+  /** Returns the command that starts the DRPC calls, or null if they have already started. */
   beginCalls(): Command | null {
     if (this.#isCalling) return null;
     this.#isCalling = true;

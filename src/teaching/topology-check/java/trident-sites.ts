@@ -5,7 +5,10 @@ import type { TridentOutline } from "./messages.ts";
 
 type Operation = TridentOutline["operations"][number];
 
-/** A bolt is located at the source line of its state, else of its first class, else of its last field. */
+/**
+ * Finds a Trident component's source line. For a bolt, that is the line that declares its state, else its first
+ * operation's class, else its last field.
+ */
 export function locateTridentComponent(
   { stream, operations }: TridentOutline,
   calls: readonly LocatedCall[],

@@ -6,7 +6,10 @@ import type { StateMessage } from "./messages.ts";
 /** Matches the state fields that only serve to detect a replay or to track the current batch. */
 const bookkeepingField = /txid|txn|^tx|Tx|[bB]atch|[pP]rev|[pP]ending|[bB]uffer|[sS]taged|[aA]pplied/;
 
-/** A state's fields may be only a cache if the program uses servers (`reachesServers`) or the bolt writes files. */
+/**
+ * Adds the states' contents to the record. A state's in-memory fields are ignored if the program uses servers or the
+ * bolt writes files, because they may then be only a cache.
+ */
 export function addStates(record: RunRecord, messages: readonly StateMessage[], reachesServers: boolean): RunRecord {
   const getComponent = (task: number) => record.tasks.find(({ id }) => id === task)?.component ?? "";
   const isCommit = (event: TaskEvent): event is TaskEvent & { kind: "write" } =>
@@ -58,7 +61,8 @@ function isEmpty(value: ResultValue): boolean {
 }
 
 /**
- * Merges two tasks' states without summing, because a query reads a key from one task, and tasks may share a database.
+ * Merges the states of two tasks. Values of the same key are not summed, because a query reads each key from only one
+ * task, and the tasks may share a database.
  */
 function unite(first: ResultValue | undefined, second: ResultValue): ResultValue {
   if (Array.isArray(first) && Array.isArray(second)) return [...first, ...second];

@@ -4,7 +4,10 @@ import { isStormLabError } from "../../../platform/base/index.ts";
 import type { RunRecord } from "../runner.ts";
 import type { ProcessKind } from "./worker-pool.ts";
 
-/** Calls that prevent JVM reuse: a new class loader does not undo them, or they would not find the user's jars. */
+/**
+ * Calls that prevent JVM reuse, because their effect outlives a class loader, or because they look for the user's
+ * classes on the system class path.
+ */
 const processWideCalls = [
   /^java\/lang\/(System\.(set|clearProperty|getProperties|load)|Runtime\.(load|exec)|ProcessBuilder|ClassLoader\.getSystem)/,
   /^org\/apache\/storm\/.*ShellSpout\./,

@@ -42,7 +42,7 @@ export interface WorkerCode {
  */
 export type ProcessKind = "warm" | "new";
 
-/** Most runs need two workers, and a third one after a kill. */
+/** The number of JVMs to start ahead of time. Most runs start with two workers. */
 const standbyCount = 2;
 /** The timeout for a warm JVM to stop its worker. */
 const killMsMax = 3000;
@@ -51,7 +51,7 @@ const workerHeap = "-Xmx768m";
 /** Capture.java loads this class once `main` has submitted a topology. */
 const capturedClass = "stormlab/channel/TopologyText";
 
-/** LogAppender.java needs messages at level INFO. */
+/** The log4j2 configuration. The root level is INFO because LogAppender.java needs those messages. */
 const logging = `<configuration>
   <appenders><Console name="ERRORS" target="SYSTEM_ERR"><PatternLayout pattern="%c{1} [%p] %msg%n"/></Console></appenders>
   <loggers><root level="info"><appender-ref ref="ERRORS" level="error"/></root></loggers>
@@ -88,7 +88,7 @@ export class WorkerPool implements AsyncDisposable {
     const { home, linked, run } = program;
     const archived = [this.#agent.capture, ...listStormJars(home, "lib"), this.#agent.worker];
     const archive = await openLocalArchive(runtime, labHome, program.java, archived, capturedClass);
-    // StormSubmitter uploads this file, and the upload is discarded.
+    // StormSubmitter requires a jar to upload. Any jar will do, because the upload is discarded.
     const flags = [`-Dstorm.jar=${this.#agent.capture}`, ...archive.flags];
     return this.#start(
       flags,

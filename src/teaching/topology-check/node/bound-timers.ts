@@ -2,9 +2,7 @@
 import { AsyncResource } from "node:async_hooks";
 import type { Timers } from "../../../runtime/index.ts";
 
-/**
- * Binds timer callbacks to their context, so that output from a timer, such as a closing window's, belongs to its task.
- */
+/** Binds timer callbacks to their async context, so that their output is attributed to the task that set the timer. */
 export function bindTimers(timers: Timers): Timers {
   return {
     after: (delayMs, callback) => timers.after(delayMs, bind(callback)),

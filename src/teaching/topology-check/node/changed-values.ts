@@ -22,15 +22,13 @@ export class ChangedValues {
     };
   }
 
-  /**
-   * `bolt` is the prepared wrapper of a stateful bolt, which has the field `state`. Returns null for any other bolt.
-   */
+  /** Starts watching the `state` field of a stateful bolt's prepared wrapper. Returns null for any other bolt. */
   static watch(bolt: object): ChangedValues | null {
     const { state } = bolt as { state?: Partial<State> };
     return "bolt" in bolt && typeof state?.put === "function" ? new ChangedValues(state as State) : null;
   }
 
-  /** Call it after each `execute`. */
+  /** Records the values that were passed to `put`. Call it after each `execute`. */
   update(): void {
     for (const [text, key] of this.#put) this.#saved.set(text, { key, json: toJson(this.#state.get(key)) });
     this.#put.clear();

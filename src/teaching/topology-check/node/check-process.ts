@@ -18,7 +18,7 @@ import { CheckWorkerProcess } from "./worker-process.ts";
 const hangSecs = 10;
 const keepAliveMs = 60_000;
 
-/** Never resolves: the parent kills this process. */
+/** Serves the parent's requests. It never resolves, because the parent kills this process. */
 export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, host: UserCodeHost): Promise<void> {
   const channel = new Channel<SimulatorListener & CheckWorkerListener, Simulator & CheckWorker>(parent);
   receiveLocalSubmissions();
@@ -28,7 +28,7 @@ export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, h
   let worker: CheckWorkerProcess | null = null;
   const readLimit = () => (simulator ?? worker)?.conf["storm-lab.executor.hang.secs"] ?? hangSecs;
   host.watchLoop(createHangDetector(hangSecs, (hang) => (hang.isFatal ? fail(hangError(hang)) : undefined), readLimit));
-  // The message channel does not keep the process alive, because the simulator relies on the event loop draining.
+  // Keep the process alive with a timer. The channel must not do so, because the simulator drains the event loop.
   const keepAlive = () => runtime.timers.every(keepAliveMs, () => {});
   const alive = keepAlive();
   const simulate: Simulator["simulate"] = async (source, options) => {

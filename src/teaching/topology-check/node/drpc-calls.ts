@@ -18,7 +18,7 @@ import type { ComponentNode, DrpcCall } from "../runner.ts";
 /** The roles by the components' ids. */
 export type DrpcRoles = Readonly<Record<string, NonNullable<ComponentNode["drpcRole"]>>>;
 
-/** Throws SL-CHECK-CALLS. */
+/** Finds the components that receive DRPC calls and return their results. Throws SL-CHECK-CALLS. */
 export function findDrpcRoles({ topology }: LoadedTopology, calls: readonly DrpcCall[]): DrpcRoles {
   const { components } = topology.description;
   // Instantiate components only if the topology may use DRPC, because a factory may have side effects.

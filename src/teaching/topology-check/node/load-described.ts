@@ -8,7 +8,7 @@ import { findDrpcRoles } from "./drpc-calls.ts";
 import type { PlannableTopology } from "./scenario-plan.ts";
 import type { TopologyFile } from "./user-code-host.ts";
 
-/** Throws what `loadTopology` throws, and SL-CHECK-CALLS. */
+/** Loads the topology, and describes its components. Throws the errors of `loadTopology`, and SL-CHECK-CALLS. */
 export async function loadDescribed(
   runtime: Runtime,
   { file, args, calls, conf: overrides }: TopologyFile,

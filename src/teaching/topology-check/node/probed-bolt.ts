@@ -50,7 +50,7 @@ export class ProbedBolt extends BaseRichBolt {
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.#real = collector;
     this.#timeoutMs = (conf["topology.message.timeout.secs"] as number) * 1000;
-    // A windowed bolt rejects a timeout shorter than its window, and runs other than the reference may shorten it.
+    // The check may shorten the message timeout. Hide that from a windowed bolt, which would refuse to start.
     const isUnbounded = isWindowed(conf) && !this.#showsProgress;
     await this.#bolt.prepare(
       isUnbounded ? { ...conf, "topology.enable.message.timeouts": false } : conf,
@@ -76,7 +76,7 @@ export class ProbedBolt extends BaseRichBolt {
     const fault = this.#probe.receive();
     if (fault !== null) this.#probe.record({ kind: fault, ...arrival });
     if (fault === "loss") return;
-    // A tuple fails after one to two timeouts.
+    // Wait for more than two message timeouts, because Storm may take that long to fail a tuple.
     if (fault === "timeout") this.#delay = this.#wait(2.1 * this.#timeoutMs);
     return this.#delay === null ? this.#execute(tuple, arrival) : this.#delay.then(() => this.#execute(tuple, arrival));
   }

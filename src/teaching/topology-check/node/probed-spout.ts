@@ -31,7 +31,10 @@ interface Message extends Emit {
   readonly index: number;
 }
 
-/** The attempts per `nextTuple`, because a spout may skip lines, and the simulator polls an idle spout rarely. */
+/**
+ * How often the user's `nextTuple` is called in a row until it emits. A spout may skip input lines, and would otherwise
+ * be treated as idle and polled rarely.
+ */
 const triesMax = 20;
 /** The maximum number of new tuples to discard from a spout at its limit while waiting for a replay. */
 const droppedMax = 1000;
@@ -242,7 +245,10 @@ export class ProbedSpout extends BaseRichSpout {
     return [];
   }
 
-  /** Decides whether to fail a message again. Stops early so that exponential backoff is not mistaken for giving up. */
+  /**
+   * Decides whether to fail a message again. It stops once the spout's replays become slow, so that exponential backoff
+   * is not mistaken for giving up.
+   */
   #isFailing(index: number): boolean {
     const fault = this.#probe.faults.find((each) => each.kind === "failures" && each.message === index);
     if (fault === undefined || this.#forcedFailures >= limits.forcedFailures) return false;
@@ -275,7 +281,7 @@ export class ProbedSpout extends BaseRichSpout {
   }
 }
 
-/** Omits `encoded` for values that do not survive a JSON round trip. */
+/** Encodes an emit as JSON for later runs. Omits `encoded` if the values do not survive a JSON round trip. */
 function encode({ stream, values }: Emit): { encoded?: string } {
   const encoded = JSON.stringify([stream, toResultValue(values)]);
   return isDeepStrictEqual(JSON.parse(encoded), [stream, values]) ? { encoded } : {};

@@ -9,7 +9,10 @@ import { must } from "../../../platform/base/index.ts";
 import type { BatchRef, DrpcCall } from "../runner.ts";
 import type { TaskProbe } from "./task-probe.ts";
 
-/** Returns a bolt that sends tuples individually, because reports cannot show chunks. DRPC responses become events. */
+/**
+ * Instruments a Trident bolt, and records its DRPC responses as events. The bolt sends single tuples instead of packing
+ * many keys into one, because a report can show only single tuples.
+ */
 export function probeBatchBolt({ plan }: BatchBolt, probe: TaskProbe, calls: readonly DrpcCall[]): BatchBolt {
   const send = async (returnInfo: unknown, text: string): Promise<void> => {
     // The id of a request begins with the index of its call.

@@ -27,7 +27,7 @@ export class RunMonitor {
   readonly #spoutStates = new Map<number, SpoutState>();
   readonly #tickMs: number;
   readonly #holdingMs: number;
-  /** The time allowed for checkpoints and batches, which emit no events, to recover from a fault through a timeout. */
+  /** The time that checkpoints and batches get to recover from a fault. They emit no events while they time out. */
   readonly #recoveryMs: number;
   readonly #deadlineMs: number;
   /** The pending message ids of each spout task, with their emit counts. */
@@ -136,7 +136,9 @@ export class RunMonitor {
     return !isWorking && this.#hasInputEnded(states, elapsedMs - this.#spoutEmitMs) ? "release" : "running";
   }
 
-  /** A spout that has not reported exhaustion may just be pausing. */
+  /**
+   * Returns true if the spouts have been silent for long enough. A spout that has not reported its end gets more time.
+   */
   #hasInputEnded(states: readonly SpoutState[], silentMs: number): boolean {
     const { releaseMs, silenceMs } = this.#timing;
     const isCertain = this.#isTransactional || states.every((state) => state === "ended");
@@ -149,8 +151,8 @@ export class RunMonitor {
     if (spout === undefined) return;
     this.#seen.spoutEmit = true;
     this.#failing.delete(task);
-    // A batch cannot be truncated, so Trident's input must end by itself, as a recorded topic does. Each fault may
-    // replay all of it.
+    // A batch cannot be truncated, so abort the run if Trident's input does not end. The limit grows with the faults,
+    // because each one may replay the whole input.
     const { tuplesMax, faults } = this.#scenario;
     if (this.#isTransactional && !this.#readsTopics() && ++this.#batchTuples > tuplesMax * (1 + 3 * faults.length)) {
       this.limitedSpouts.add(spout);

@@ -32,9 +32,7 @@ export interface ScenarioPlan {
 }
 
 const timeoutKey = "topology.message.timeout.secs";
-/**
- * The time allowed for all pauses of a slow input (13 s before each power of two), during which windows hold tuples.
- */
+/** The extra message timeout for a slow input, which pauses for 13 s before messages 1, 2, 4, 8 and so on. */
 const slowInputSecs = 300;
 
 export function describeTopology(
@@ -59,7 +57,7 @@ export function describeTopology(
   return { name, components, isTransactional, outside };
 }
 
-/** Each task gets an executor of its own. `overrides` changes the topology's conf. */
+/** Plans a scenario's tasks, each in its own executor. `overrides` changes the topology's conf. */
 export function planScenario(
   { conf, topology }: PlannableTopology,
   { placement, input, pauses }: Scenario,

@@ -175,7 +175,7 @@ export class SimulatedRunner implements Runner {
     return partitions;
   }
 
-  /** The user's code may catch the error, so the run is ended here, too. */
+  /** Throws for an external access. It also ends the run directly, because the user's code may catch the error. */
   #refuse(access: OutsideAccess): never {
     this.#outside ??= new OutsideAccessError(`${access.kind} ${access.target}`.trim());
     this.#onOutside(this.#outside);
@@ -305,7 +305,7 @@ class SimulatedWorkers implements WorkerProcesses {
     probed.isDying = true;
     probed.isFinishing = false;
     this.#world.kill(pid);
-    // The files of the worker's spouts are real, and must be closed.
+    // Close the spouts' files, which are real and so outlive the simulated process.
     probed.worker.abandon();
   }
 

@@ -35,8 +35,8 @@ export class SpoutMessages {
 
   /**
    * Returns the index of the failed message that this tuple replays, or null. Also matches by value, because some
-   * spouts give a replay a new id. Beyond the tuple limit the values must be rare, because a spout that cycles through
-   * a few tuples repeats the failed one without replaying it.
+   * spouts give a replay a new id. After the spout reaches its tuple limit, only rare values match, because a spout
+   * that cycles through a few tuples would otherwise seem to replay.
    */
   takeReplay(values: unknown, messageId: unknown, isBeyondLimit: boolean): number | null {
     if (!this.awaitsReplay) return null;

@@ -6,7 +6,7 @@ import type { SchemaReader } from "./storage.ts";
 const schemaQuery =
   "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND name <> 'entries' AND name NOT LIKE 'sqlite%'";
 
-/** The reader reads each file once. A missing file has no tables. */
+/** Returns a reader that caches each file's schema. A missing file has no tables. */
 export function createSchemaReader(runtime: Runtime): SchemaReader {
   const schemas = new Map<string, Promise<readonly string[]>>();
   return (path) => {

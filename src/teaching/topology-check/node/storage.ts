@@ -35,7 +35,7 @@ export type StorageResponse = { readonly value: unknown } | { readonly error: st
 /** Returns the statements that create the tables of the user's SQLite file. */
 export type SchemaReader = (path: string) => Promise<readonly string[]>;
 
-/** Matches internal keys: the progress of checkpoints and Trident, and changelogs, whose contents Trident publishes. */
+/** Matches the keys that are not results: the progress of checkpoints and batches, and Trident's changelogs. */
 const bookkeepingKey =
   /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b/;
 /** Matches the key of a journal, which stores open windows or the buffered tuples of a join. */

@@ -1,4 +1,7 @@
-/** The control runs withhold input on purpose. A result that does not change in them could not reveal a loss either. */
+/**
+ * Control runs withhold some input on purpose, to test that the result depends on it. A result that stays the same
+ * could not reveal lost tuples either.
+ */
 
 import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import type { RunSummary } from "../analysis/run-summary.ts";
@@ -45,8 +48,9 @@ export async function runControl(
 }
 
 /**
- * Withholds the second half of the input. A maximum or a set may not change, so further runs withhold all but the first
- * message, and then only the first. Trident gets no input at all, because a batch cannot be truncated.
+ * Plans the control runs. The first withholds the second half of the input. That may not change a maximum or a set, so
+ * another run sends only the first message, and a third sends all but the first. Trident gets no input at all, because
+ * a batch cannot be truncated.
  */
 function planControls({ topology }: CheckSession, reference: RunSummary): MessageRef[][] {
   if (topology.isTransactional) {

@@ -33,8 +33,8 @@ import { tryWindowMemory } from "./window-memory.ts";
 const tracedCauses: readonly Cause[] = ["no-message-id", "no-replay", "replay-changed", "unanchored-emit", "early-ack"];
 
 /**
- * `parallel`: the components that may have several tasks.
- * Returns the number of single faults with `exhaustive`, and otherwise null.
+ * Runs the fault stage. `parallel` lists the components that may have several tasks. Returns the number of single
+ * faults tried with `exhaustive`, and otherwise null.
  */
 export function tryFaults(
   session: CheckSession,
@@ -116,7 +116,7 @@ class FaultStage {
     const baseline = this.#baseline;
     const run = await session.run(scenario);
     if (!run.hasFault) {
-      // Irregular input changes timing-dependent results, and a pause changes how two spouts interleave.
+      // Compare only stable views, because this run's pauses may have changed the timing and order of the input.
       const views = baseline.views.filter(({ instability }) => instability === null);
       await judgeWithoutFaults(session, { ...baseline, views }, run);
       return;
@@ -138,7 +138,10 @@ class FaultStage {
     if (suspicion !== null) await this.#followUp(scenario, suspicion);
   }
 
-  /** A run may not finish because only some inputs of a lost tuple were replayed, and their bolt waits for the rest. */
+  /**
+   * Judges a run that did not finish. One cause is a missing anchor: only some inputs of a lost tuple are replayed, and
+   * their bolt waits forever for the rest.
+   */
   #judgeUnfinished(run: RunSummary): void {
     const { reference, views, isTransactional } = this.#baseline;
     this.#unfinished.push(run);
@@ -177,7 +180,10 @@ class FaultStage {
     await this.#session.report(this.#baseline, diagnosis);
   }
 
-  /** Returns true if an already reported loss may explain this one. Not so for a traced cause, or a kill at rest. */
+  /**
+   * Returns true if this loss may be the effect of a mistake that was already reported. A loss whose cause is visible
+   * in the trace always counts as new.
+   */
   #mayBeKnownLoss({ cause, component, run }: Diagnosis): boolean {
     if (tracedCauses.includes(cause)) return false;
     // A bolt that fails to save state changes also loses them in a rollback.
@@ -209,7 +215,8 @@ class FaultStage {
 
   /**
    * Tests an order- or timing-dependent result for ignored replays, by comparing it with a run that omits the message.
-   * Logic on adjacent tuples may legitimately miss a few, so an order-dependent result fails only if all are ignored.
+   * A bolt that compares consecutive tuples may rightly ignore some replays, so an order-dependent result fails only if
+   * every replay is ignored.
    */
   async #tryOvertakenReplays(view: ComparedView, seed: number): Promise<void> {
     const session = this.#session;
@@ -242,7 +249,10 @@ class FaultStage {
     }
   }
 
-  /** Returns null unless the scenario's result is that of a run without the replayed messages. */
+  /**
+   * Runs the scenario, and returns a diagnosis if its result is the same as if the replayed messages had never been
+   * sent.
+   */
   async #findIgnoredReplay(view: ComparedView, scenario: Scenario): Promise<Diagnosis | null> {
     const run = await this.#session.run(scenario);
     const differences = run.record.ending === "complete" ? listDifferences(view, run) : [];

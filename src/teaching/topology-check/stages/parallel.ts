@@ -84,13 +84,13 @@ class ParallelStage {
     findings.countRun("same-in-parallel");
     const differs = this.#baseline.views.some((view) => listDifferences(view, run).length > 0);
     for (const id of reading) {
-      // In TypeScript, a Trident source also runs operations, so its emits are not the input.
+      // Skip TypeScript Trident sources. They also run operations, so their emits do not show which input they read.
       const found =
         isTransactional && this.#session.engine !== "java"
           ? null
           : findReadTwice(this.#baseline, run, id, stableColumns.get(id) ?? []);
       if (found !== null) findings.add(found, run.scenario.seed, reference);
-      // Each task of a limited spout emits up to the limit.
+      // The results are not comparable if the input is truncated (the limit applies per task) or random.
       if (reference.record.limitedSpouts.includes(id) || Object.hasOwn(recordedInput, id)) continue;
       if (differs) findings.doubt(texts.explainOtherInput(id), "same-in-parallel");
       else this.#right.add(id);

@@ -37,7 +37,7 @@ export async function runReference(session: CheckSession): Promise<RunSummary> {
   return session.run({ ...reference.scenario, tuplesMax: limits.tuplesOfLimitedSpout });
 }
 
-/** Returns null if there is nothing to compare further runs with. */
+/** Judges the reference run. Returns null if it cannot serve as a baseline for further runs. */
 export async function judgeReference(session: CheckSession, first: RunSummary): Promise<Baseline | null> {
   const { findings, nodes } = session;
   const { isTransactional } = session.topology;
@@ -114,7 +114,7 @@ function findProblem(reference: RunSummary, isTransactional: boolean) {
   const { ending, limitedSpouts, topics = [] } = reference.record;
   const emptyTopic = topics.find(({ records }) => records === 0);
   const hasOnlyEmptyTopics = topics.length > 0 && topics.every(({ records }) => records === 0);
-  // A checkpoint writes a state without any tuple, and so does Trident's first batch from an empty topic.
+  // State writes do not count as work: checkpoints and Trident's first batch write state even without input.
   const isEmpty = reference.nodes.every(({ id }) => {
     const { executed, written, steps } = reference.get(id);
     const hasWorked = isTransactional && !hasOnlyEmptyTopics && steps > 0;

@@ -1,5 +1,6 @@
 /**
- * Detects state tasks that overwrite each other's file. They still respond from memory, so all of them must be killed.
+ * Detects Trident state tasks that overwrite each other's file. Running tasks hide the damage by responding from
+ * memory, so the test kills all of them.
  */
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { listFileUses } from "../analysis/file-uses.ts";

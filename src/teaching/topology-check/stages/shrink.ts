@@ -28,7 +28,7 @@ export async function removeFaults(found: Diagnosis, { baseline, run, diagnose }
   return found;
 }
 
-/** Returns `found` itself if no smaller input reproduces it. */
+/** Looks for a smaller input that reproduces the mistake. Returns `found` if there is none. */
 export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
   if (baseline.isTransactional || found.cause === "input-read-twice" || found.run.scenario.faults.length > 1)
     return found;

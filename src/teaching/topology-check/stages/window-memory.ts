@@ -41,7 +41,7 @@ export async function tryWindowMemory(session: CheckSession, baseline: Baseline,
         seed,
         reference,
       );
-    // A restarted worker resets its window clock, so keys that contain a time may collide with earlier ones.
+    // Ignore views with times in their keys: a restart resets the window clock, so new keys may collide with old.
     else if ((difference.view.ignored ?? []).length === 0)
       findings.doubt(explainUnknownDifference(effect), "nothing-lost");
   }

@@ -44,7 +44,7 @@ export function arrangeLab(context: ArrangeContext, topology: TopologySummary | 
   const outputRows = state.zoom === "rows" ? 0 : (output?.rows ?? 0);
   const spare = height - step.rowsMin;
   const checkRows = Math.min(check.rows, Math.max(checkRowsMin, spare - Math.min(outputRows, outputRowsMin)));
-  // The panes at the side need half of the screen.
+  // If there are side panes, leave at least half of the height to them.
   const outputRowsMax = Math.min(spare - checkRows, sideWidth > 0 ? Math.floor(height * 0.45) : height);
   const below = output && limitRows(output, Math.min(outputRows, Math.max(outputRowsMin, outputRowsMax)));
   const note = checkRows < check.rows ? [span(`+ ${t("moreText")}`, "warn")] : [];

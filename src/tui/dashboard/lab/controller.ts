@@ -136,7 +136,7 @@ export class LabController {
 
   #findEvidence(session: LabSession): Evidence | null {
     const evidence = this.#newest?.stepId === getStepId(session) ? this.#newest.evidence : null;
-    // A command may have finished the step since the last check.
+    // Hide an old failure if the step is no longer checked, because a command may have completed it since.
     return session.isWatched || evidence?.met === true ? evidence : null;
   }
 

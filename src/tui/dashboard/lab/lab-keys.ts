@@ -10,7 +10,7 @@ export const labLanguages = ["java", "typescript"] as const;
 /** The letters after "d" are bound to other actions, so further answers are selected with the arrow keys. */
 const answerKeys = ["a", "b", "c", "d"];
 
-/** Null means that the key has its usual meaning. */
+/** Handles a key in the lab view. Returns null if the key has no special meaning there. */
 export function handleLabKey(state: UiState, key: string, around: KeyContext): KeyResult | null {
   const lab = around.model.lab?.activeLab ?? null;
   const target = key === "enter" ? getSelectedRow(state, around)?.target : undefined;
@@ -31,7 +31,10 @@ export function handleLabKey(state: UiState, key: string, around: KeyContext): K
   return answer === undefined ? withoutEffects(state) : act({ name: "predict", answer });
 }
 
-/** False for Ctrl-C, its menu, and the keys that leave the lab view. They also work while a lab starts. */
+/**
+ * Returns true if a key's meaning depends on the lab's current step. Ctrl-C, the interrupt menu and the keys that leave
+ * the lab view do not, so they work even while a lab is starting.
+ */
 export function dependsOnLab({ view, prompt, menu }: UiState, key: string): boolean {
   if (menu?.kind === "interrupt") return false;
   return view === "lab" && key !== "C-c" && (prompt !== null || !(key in viewKeys || key === "tab" || key === "q"));

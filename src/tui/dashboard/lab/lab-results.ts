@@ -57,7 +57,9 @@ function renderAnswer(run: CommandRun, t: DashboardTranslator): Span {
   return span(` → ${run.exitCode === null ? t("callWaits") : describeRunState(run, t)}`, "warn");
 }
 
-/** Requires each task's last line to be a complete map, because a truncated line would make the sums wrong. */
+/**
+ * Sums the word counts that the tasks printed last. Returns no table if a line is truncated, which would skew the sums.
+ */
 function tabulatePrintedCounts({ printed }: UiResults): UiResultTable[] {
   const lastLines = printed.flatMap(({ lines }) => lines.findLast((line) => line.includes(": {")) ?? []);
   const maps = parsePrintedCounts(lastLines.join("\n"));

@@ -59,7 +59,7 @@ function buildStepView(
     ]),
     ...(isDone && why !== "" ? [...whyHeading, ...buildTextRows(why)] : []),
   ];
-  // After an edit, the commands have to run again.
+  // Ignore commands from before the last edit, because the student must run them again.
   const command = findNextCommand(
     bodyRows,
     commands.filter(({ atMs }) => atMs >= Math.max(lab.stepBegunMs, lab.editedMs)),
@@ -103,7 +103,7 @@ function renderNextAction(lab: ActiveLab, hasCommandLeft: boolean, t: DashboardT
   return [span(t(evidence === null ? "checking" : "notDoneYet"), "heading")];
 }
 
-/** The most important line comes first, since a small screen hides the rest. */
+/** Renders the check's result with the most important line first, because a small screen hides the rest. */
 function renderCheckResult(
   { evidence, choices, prediction, compared, isDone }: ActiveLab,
   t: DashboardTranslator,

@@ -10,7 +10,7 @@ import type { ActiveLab } from "./snapshot.ts";
 
 const markerWidth = 2;
 
-/** `rowsMin` is the height without blank lines, which are dropped first when space is short. */
+/** Creates the pane. Its `rowsMin` is the height without blank lines, which are dropped first when space is short. */
 export function createStepPane(
   { view, state, t }: ArrangeContext,
   lab: ActiveLab,

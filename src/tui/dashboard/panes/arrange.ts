@@ -100,7 +100,7 @@ function arrangeOverview(context: ArrangeContext, topology: TopologySummary | nu
   const graph = topology && createPreview(context, isOnly ? { ...topology, facts: slots } : topology, rowsMax);
   if (topology === null || graph === null) return stack(nodes, problems, list, events);
   const rest = rowsMax - graph.rows;
-  // The events get a part of the rows of a tall screen.
+  // On a tall screen, reserve some rows for the events.
   const rows = rest - Math.floor(Math.max(0, rest - 2 * curveRowsMin) / 3);
   return stack(
     nodes,

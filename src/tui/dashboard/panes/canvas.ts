@@ -3,7 +3,7 @@ import { displayWidth } from "../../../platform/i18n/index.ts";
 import { type Line, type Span, span } from "../../cells.ts";
 
 export class Canvas {
-  /** The second cell of a wide character has no text. */
+  /** The cells, row by row. A wide character is followed by a cell without text. */
   readonly #cells: Span[][];
   readonly #left: number;
   readonly #top: number;

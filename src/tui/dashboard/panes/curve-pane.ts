@@ -75,7 +75,7 @@ export function createCurvePane(
   });
 }
 
-/** Each cell shows eight levels. */
+/** Draws the area with block characters, which give each cell eight levels of height. */
 function renderArea(values: readonly (number | null)[], top: number, rows: number, style: Style): Line[] {
   const levels = blocks.length - 1;
   const heights = values.map((value) => (value ? Math.max(1, Math.round((value / top) * rows * levels)) : 0));

@@ -53,7 +53,7 @@ interface Item<Edge> {
   height: number;
 }
 
-/** An arrow has its rate above it, and its grouping below it. */
+/** The rows for each input of a box: the rate, the arrow and the grouping. */
 const inputRows = 3;
 /** The maximum extra width of a gap, so that a small graph stays compact on a wide screen. */
 const stretchMax = 20;
@@ -115,7 +115,7 @@ function placeColumn<Edge>(column: Item<Edge>[], previous: readonly Item<Edge>[]
     const [first] = item.inputs;
     item.y =
       first === undefined ? free : Math.max(free, getMiddleRow(first.source) - getInputRow({ ...item, y: 0 }, 0));
-    // An arrow in the row of another source would seem to come from that source.
+    // Avoid the row of another source, or the arrow would seem to come from that source.
     while (item.inputs.some(({ source }, index) => (sources.get(getInputRow(item, index)) ?? source) !== source))
       item.y++;
     free = item.y + item.height;

@@ -19,7 +19,7 @@ export interface GraphPaneOptions {
 
 type Edge = StreamSummary & { readonly width: number };
 
-/** A dot moves by one cell in this time. */
+/** The time that an animated dot takes to move one cell. */
 export const dotStepMs = 250;
 const fullBoxRows = 5;
 const smallBoxRows = 3;
@@ -31,8 +31,8 @@ const gaugeWidth = 7;
 const factsWidth = gaugeWidth + 5;
 
 /**
- * If the boxes do not fit, they show only their names. If these do not fit either, the pane shows the part around the
- * selected box.
+ * Creates the graph pane. If the graph is too large, the boxes show only their names. If it is still too large, the
+ * pane shows the area around the selected box.
  */
 export function createGraphPane(
   topology: TopologySummary,
@@ -105,7 +105,7 @@ function renderBoxText(component: ComponentSummary, boxRows: number, t: Dashboar
   return [name, [span(formatCountWithNoun(executors, "executors", t))], load, ...details];
 }
 
-/** A spout has round corners, as in the web UI. `row` is the box's row in the table, or -1. */
+/** Draws a component's box. A spout has round corners, as in the web UI. `row` is the box's row in the table, or -1. */
 function drawBox(
   canvas: Canvas,
   { x, y, width, height }: Box,
@@ -134,11 +134,11 @@ const up = 1;
 const right = 2;
 const down = 4;
 const left = 8;
-/** The index is the sum of the directions in which a line leaves the cell. */
+/** The box-drawing characters, indexed by a bit mask of the directions in which lines leave the cell. */
 const junctions = " │─└││┌├─┘─┴┐┤┬┼";
 
 function drawWires(canvas: Canvas, { wires }: GraphLayout<Edge>, step: number): void {
-  // Only the wires of one source join. A wire that crosses the lane of another source is drawn over it.
+  // Draw junctions only between wires from the same source. Other wires cross without a junction.
   const sources = [...Map.groupBy(wires, ({ start }) => `${start.x} ${start.y}`).values()];
   for (const own of sources) for (const wire of own) drawRow(canvas, wire.start.y, wire.start.x, wire.laneX - 1);
   for (const own of sources) drawLane(canvas, own);
@@ -161,7 +161,7 @@ function drawRow(canvas: Canvas, y: number, from: number, to: number): void {
   canvas.write(from, y, span("─".repeat(Math.max(0, to - from + 1)), "accent"));
 }
 
-/** All these wires have the same start and the same lane. */
+/** Draws the vertical line that the wires from one source share. */
 function drawLane(canvas: Canvas, wires: readonly Wire<Edge>[]): void {
   const [first] = wires;
   if (first === undefined) return;

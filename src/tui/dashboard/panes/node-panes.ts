@@ -44,7 +44,9 @@ function createNodePane({ cells }: Row, lines: readonly Line[], index: number, i
   return (width, height) => pane(width, height).map((line) => line.map((each) => ({ ...each, press: `row ${index}` })));
 }
 
-/** Each daemon of a main role has a line with its state. The others share as few lines as possible. */
+/**
+ * Renders a node's daemons. Nimbus, supervisor and ZooKeeper each get a line with their state; the rest share lines.
+ */
 function renderDaemons(model: ClusterModel, { node, host }: Row, width: number, t: DashboardTranslator): Line[] {
   const daemons = model.health.daemons.filter((each) => each.node === (node ?? host));
   const render = (daemon: DescribedDaemon): Line => {

@@ -26,7 +26,7 @@ export interface PaneOptions {
 /** The rows, or the columns, that a frame takes. */
 export const frameSize = 2;
 
-/** `render` gets the size within the frame. Lines that do not fit are cut off. */
+/** Creates a framed pane. `render` receives the size inside the frame, and lines that do not fit are cut off. */
 export function createPane(options: PaneOptions, render: (width: number, height: number) => readonly Line[]): Pane {
   const { title, note = [], footer = [], isChosen = false, style = "frame" } = options;
   const [across = "", down = "", ...corners] = isChosen ? "═║╔╗╚╝" : "─│┌┐└┘";
@@ -64,7 +64,7 @@ export function createTextPane(options: PaneOptions, lines: readonly Line[], wid
   return { pane, rows: wrap(width - frameSize).length + frameSize };
 }
 
-/** A wrapped line has the style of its last part. */
+/** Wraps a line. If it needs wrapping, all of it gets the style of its last span. */
 export function wrapLine(line: Line, width: number): Line[] {
   if (measure(line) <= width) return [line];
   const style = line.at(-1)?.style;

@@ -33,7 +33,7 @@ export function createTablePane(view: View, selection: TableSelection, options: 
   return { pane, rows };
 }
 
-/** The newest event comes first. */
+/** Creates the pane of events, newest first. */
 export function createEventsPane(model: ClusterModel, t: DashboardTranslator): Pane {
   return (width, height) => {
     const lines = model.events.slice(0, height).map((each) => renderEvent(model, each, t));
@@ -63,7 +63,7 @@ export function createResultsPane({ results }: ClusterModel, id: string, t: Dash
   );
 }
 
-/** Returns null if there are no lines. */
+/** Creates the pane of problems, or returns null if `lines` is empty. */
 export function createProblemsPane(lines: readonly Line[], width: number, t: DashboardTranslator): SizedPane | null {
   // The first line describes the most severe problem.
   const style = lines[0]?.[0]?.style;

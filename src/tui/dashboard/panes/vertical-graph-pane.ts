@@ -4,7 +4,7 @@ import { type Line, span } from "../../cells.ts";
 import type { ComponentSummary, TopologySummary } from "../topology-summary.ts";
 import { createPane, frameSize, measure, type SizedPane } from "./pane.ts";
 
-/** If `rowsMax` has no room for boxes, each component takes one line. */
+/** Creates the pane. If boxes would need more than `rowsMax` rows, each component is drawn as a single line. */
 export function createVerticalGraphPane(topology: TopologySummary, rowsMax: number): SizedPane {
   const draw = (drawComponent: (component: ComponentSummary) => Line[]) =>
     topology.components.flatMap((component, index) => [...drawInputs(topology, index), ...drawComponent(component)]);
@@ -16,8 +16,8 @@ export function createVerticalGraphPane(topology: TopologySummary, rowsMax: numb
 }
 
 /**
- * Draws one stream per source, preferring the shortest label, which is the default stream's. An arrow names its source
- * unless the source is directly above.
+ * Draws one arrow for each source of a component. If a source has several streams, the one with the shortest label (the
+ * default stream) is shown. An arrow names its source unless the source is directly above.
  */
 function drawInputs({ components, streams }: TopologySummary, index: number): Line[] {
   const inputs = streams
@@ -40,7 +40,7 @@ function renderLabel({ label, details, mark, style, executors }: ComponentSummar
   return [span(` ${mark} `, style), span(escapeControls(label), "bold"), span(` (${executors}) `), ...services];
 }
 
-/** A spout has round corners. */
+/** Draws a component's box, with round corners for a spout. */
 function drawBox(component: ComponentSummary): Line[] {
   const { type, style } = component;
   const label = renderLabel(component);

@@ -18,7 +18,7 @@ export interface Quota {
   readonly canDelete: (folder: WorkerFolder, entry: Entry) => boolean;
 }
 
-/** Storm's PQ_SIZE and MAX_ROUNDS: how many files are in memory at once, and how often they are collected. */
+/** How many files one round of deletion considers, and the maximum rounds. Source: Storm's PQ_SIZE and MAX_ROUNDS. */
 const roundFiles = 1024;
 const roundsMax = 512;
 /** Files that a worker has open, or that describe it. */
@@ -68,7 +68,7 @@ export async function deleteOldest(
   return { files, bytes };
 }
 
-/** Returns at most `roundFiles`, oldest first. */
+/** Returns the oldest files, at most `roundFiles` of them. */
 async function listOldest(
   fs: FileSystem,
   folders: readonly WorkerFolder[],
@@ -86,7 +86,7 @@ async function listOldest(
   return found.sort(byAge).slice(0, roundFiles);
 }
 
-/** Returns false if the file was modified in the meantime, or cannot be deleted. */
+/** Deletes a file. Returns false if it was modified since it was listed, or cannot be deleted. */
 async function tryRemove(fs: FileSystem, log: Runtime["log"], { path, size, modifiedMs }: Entry): Promise<boolean> {
   try {
     const now = await fs.stat(path);

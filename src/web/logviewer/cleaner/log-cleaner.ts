@@ -87,7 +87,7 @@ export class LogCleaner implements AsyncDisposable {
     }
   }
 
-  /** Never rejects, so that an error on one node does not affect the others. */
+  /** Cleans one node. Never rejects, so that an error on one node does not affect the others. */
   async #cleanNode(node: CleanedNode): Promise<DeletionTotals> {
     let done: DeletionTotals = { files: 0, bytes: 0 };
     try {
@@ -156,7 +156,7 @@ export class LogCleaner implements AsyncDisposable {
     return sum(done, await deleteOldest(this.#runtime, this.#scope.signal, folders, quota));
   }
 
-  /** Finds the worker by its slot, or by the id in its worker.yaml. */
+  /** Returns true if the folder's worker is running, judging by its slot or by the id in its worker.yaml. */
   async #isAlive({ path, slot }: WorkerFolder, { ids, slots }: LiveWorkers): Promise<boolean> {
     if (slots.has(slot)) return true;
     const { fs } = this.#runtime;

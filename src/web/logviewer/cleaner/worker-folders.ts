@@ -19,7 +19,7 @@ export interface WorkerFolder {
 /** The maximum depth for computing sizes. No log is nested deeper, and extreme nesting could be malicious. */
 const depthMax = 16;
 
-/** `root`: the real path of a node's workers-artifacts. */
+/** Lists the workers' log folders. `root` is the real path of a node's workers-artifacts folder. */
 export async function listWorkerFolders(fs: FileSystem, root: string): Promise<WorkerFolder[]> {
   const found: WorkerFolder[] = [];
   for (const topology of await listDirectories(fs, root)) {
@@ -29,7 +29,7 @@ export async function listWorkerFolders(fs: FileSystem, root: string): Promise<W
   return found;
 }
 
-/** `folder` must be a real path. Entries that are deleted during the listing are omitted. */
+/** Lists the entries of `folder`, which must be a real path. Skips entries that are deleted during the listing. */
 export async function listEntries(fs: FileSystem, folder: string, depth = 0): Promise<Entry[]> {
   const found: Entry[] = [];
   for (const name of await listFolderIfExists(fs, folder)) {

@@ -34,7 +34,7 @@ export function renderDiagram(
   const ways = messages.map((message) => {
     const isTwoWay = messages.some(({ from, to }) => from === message.to && to === message.from);
     const ends = findEnds(message, size, isTwoWay ? laneOffset : 0);
-    // On diagonal arrows, two labels at the midpoint would overlap.
+    // Move the labels of two opposite diagonal arrows away from the midpoint, where they would overlap.
     return { message, ends, share: isTwoWay && ends[0][1] !== ends[1][1] ? 0.33 : 0.5 };
   });
   const marker = {
@@ -59,7 +59,7 @@ export function renderDiagram(
   );
 }
 
-/** Each level of the tree is a row. */
+/** Renders the tuple tree, with one row per level. */
 export function renderTupleTree(tree: readonly DiagramTuple[], t: PlaygroundTranslator): View {
   const width = 400;
   const rowHeight = 130;
@@ -116,7 +116,7 @@ function renderLine([[x1, y1], [x2, y2]]: readonly [Point, Point], kind: string)
   return h("line", { x1, y1, x2, y2, class: kind });
 }
 
-/** The first line is the title. */
+/** Renders a box, with the first line as its title. */
 function renderBox([x, y]: Point, [width, height]: Size, lines: readonly string[], tone: Tone): View {
   return h(
     "g",

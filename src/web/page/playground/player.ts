@@ -115,7 +115,7 @@ export class Player {
   /** Updates the URL. It points to the current time while paused, and to the start of the run while playing. */
   #keepAddress(): void {
     const { atMs: nowMs = 0, verdict = null } = this.snapshot ?? {};
-    // Point just past the end of a finished run, because its checks have not yet run at the last moment.
+    // For a finished run, add 1 ms so that opening the URL also runs the final checks.
     const atMs = this.isPlaying ? null : Math.ceil(nowMs) + (verdict === null ? 0 : 1);
     history.replaceState(null, "", formatRoute({ ...this.#route, atMs }));
   }

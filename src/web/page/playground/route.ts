@@ -14,7 +14,7 @@ const secondsMax = 3600;
 /** The default fault phase: ten minutes for manual faults, and 30 s for random ones, as in `storm-lab simulate`. */
 export const getDefaultSecs = (isRandom: boolean): number => (isRandom ? 30 : 600);
 
-/** A value that is missing or out of range takes its default. */
+/** Parses the URL fragment. Missing or out-of-range values get their defaults. */
 export function parseRoute(hash: string): PlaygroundRoute {
   const values = new URLSearchParams(hash.slice(1));
   const parseInteger = (name: string, min: number, max: number): number | null => {

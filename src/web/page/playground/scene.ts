@@ -19,7 +19,7 @@ export function renderFailure(texts: readonly (string | Text)[], language: Langu
   );
 }
 
-/** An unavailable button is not marked `disabled`, because it would lose the keyboard focus. */
+/** Renders a button. An unavailable button is not marked `disabled`, because it would lose the keyboard focus. */
 export function renderActionButton(text: string, can: boolean, onClick: () => void): View {
   return h("button", { "aria-disabled": !can, onClick: can ? onClick : null }, text);
 }

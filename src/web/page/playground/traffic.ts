@@ -103,7 +103,7 @@ export class Traffic {
 
 type Point = { readonly x: number; readonly y: number };
 
-/** A path between two hosts of one row bends upwards, so that it does not run behind their neighbours. */
+/** Returns the control point of a path between two hosts. Within one row, the path arcs over the hosts in between. */
 function computeControlPoint(a: Point, b: Point): [x: number, y: number] {
   const isRow = Math.abs(a.y - b.y) < 30;
   return [(a.x + b.x) / 2, (a.y + b.y) / 2 - (isRow ? 90 + Math.abs(a.x - b.x) / 8 : 0)];

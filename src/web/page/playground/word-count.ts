@@ -66,7 +66,7 @@ function renderTask({ worker, isPaused, lastText, counts }: TaskSnapshot, { chos
   );
 }
 
-/** Each task can send to each task of the next component. */
+/** Draws a line from each task of `source` to each task of `target`. */
 function renderStream(source: ComponentSnapshot, target: ComponentSnapshot): View {
   const listEnds = ({ tasks, missing }: ComponentSnapshot) => {
     const count = tasks.length + missing;

@@ -65,7 +65,7 @@ export function ClusterView({
   );
 }
 
-/** Counts a slot as used as soon as it is assigned. Nimbus would count it only after the next heartbeat. */
+/** The summary tiles. A slot counts as used once it is assigned, whereas nimbus waits for the next heartbeat. */
 function Tiles({ t, snapshot: { topologies } }: { readonly t: Translate; readonly snapshot: UiSnapshot }): View {
   const { value: summary, failure } = useQuery<UiClusterSummary>("cluster/summary", everyMs);
   if (summary === null) return renderLoading(t, failure);

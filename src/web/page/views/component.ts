@@ -70,7 +70,7 @@ function renderWindowTable(t: Translate, page: UiComponent): View {
   );
 }
 
-/** Shows at a glance which executor is slower than the others. */
+/** Draws a latency bar for each executor, so that a slow one stands out. */
 function renderLatencyBars(t: Translate, executors: readonly UiExecutor[]): View {
   const latencies = executors.map(getLatency);
   const longest = Math.max(0.001, ...latencies);

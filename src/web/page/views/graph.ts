@@ -91,7 +91,8 @@ export function GraphView({ t, page, names, shape, rates, pipeline, problems, wi
 }
 
 /**
- * The graph scrolls instead of shrinking its text below 11 pixels. Widths are in rem, so they scale in projector mode.
+ * Returns the graph's CSS width limits. The minimum keeps its text at 11 pixels or more. They are in rem, so that they
+ * grow in projector mode.
  */
 function computeWidths(graph: GraphLayout): { minWidth: string; maxWidth: string } {
   const toRem = (scale: number) => `${(graph.width * scale) / 16}rem`;
@@ -192,7 +193,7 @@ const detailHeight = 17;
 type Level = "good" | "warn" | "bad";
 const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: "●" };
 
-/** Above a capacity of 0.5, the bolt needs attention. Near 1, it slows down the whole topology. */
+/** Rates a bolt's capacity. From 0.5 the bolt needs attention, and near 1 it slows down the whole topology. */
 function getCapacityLevel(capacity: number): Level {
   if (capacity >= 0.8) return "bad";
   return capacity >= 0.5 ? "warn" : "good";

@@ -68,7 +68,7 @@ interface UsedSlot {
   readonly port: number;
   readonly name: string;
   readonly id: string;
-  /** A worker without heartbeats is starting, unless its topology has an error. */
+  /** A worker without heartbeats is shown as `starting`, or as `dead` if its topology has an error. */
   readonly state: "used" | "starting" | "dead";
   readonly colour: number;
 }

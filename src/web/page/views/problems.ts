@@ -12,7 +12,7 @@ export interface Health extends HealthReport {
 }
 
 const everyMs = 1000;
-/** Any further problems are collapsed, so that the rest of the page stays visible. */
+/** The number of problems shown. Further ones are collapsed, so that the rest of the page stays visible. */
 const unfoldedMax = 4;
 const noReport: HealthReport = { daemons: [], problems: [] };
 
@@ -21,7 +21,7 @@ export function useHealth(): Health {
   return { ...(value ?? noReport), failure };
 }
 
-/** The problems of the `linked` topologies link to their pages. */
+/** Renders the problems. A problem of a topology in `linked` gets a link to that topology's page. */
 export function renderProblems(
   t: Translate,
   { problems, failure }: Omit<Health, "daemons">,

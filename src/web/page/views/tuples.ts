@@ -143,7 +143,7 @@ function renderSettledCell(
   return renderBadge(settled === "acked" ? "good" : "bad", `${t(settled)} ${formatSinceStart(tree, settledMs)}`);
 }
 
-/** `worker` is `host:port`. */
+/** Formats a worker's `host:port` for display. */
 function formatWorker(t: Translate, worker: string): string {
   return worker.replace(/^.*(?=:)/, (host) => t.formatAddress(host));
 }

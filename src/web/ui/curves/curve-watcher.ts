@@ -44,7 +44,10 @@ export class CurveWatcher {
     this.#forget = cluster.log.listen((event) => this.#mark(event));
   }
 
-  /** Takes an id, or a name for the newest topology of that name. Returns null if none has run within the last hour. */
+  /**
+   * Returns a topology's curves by id or name. A name selects the newest such topology. Returns null if none has run
+   * within the last hour.
+   */
   find(idOrName: string): UiCurves | null {
     this.#enter();
     const found = [...this.#topologies].findLast(([id, { name }]) => id === idOrName || name === idOrName);

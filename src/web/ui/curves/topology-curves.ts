@@ -97,7 +97,7 @@ function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, n
   if (isSame && uptimeSecs === last.uptimeSecs) return last;
   const before = isSame ? last : { uptimeSecs: 0, total: noWork };
   const secs = Math.max(1, uptimeSecs - before.uptimeSecs);
-  // Times are estimated from samples, so their sum can shrink.
+  // Clamp at 0, because total latencies are estimated from samples and so can decrease.
   const computeRate = (name: keyof Work) => Math.max(0, total[name] - before.total[name]) / secs;
   const perSecond = { tuples: computeRate("tuples"), timed: computeRate("timed"), timeMs: computeRate("timeMs") };
   return { slot, uptimeSecs, total, perSecond, holdsUntilMs: nowMs + Math.min(secs, heartbeatSecsMax) * 1000 };

@@ -49,9 +49,7 @@ export const emptySnapshot: ClusterSnapshot = {
   topologies: new Map(),
 };
 
-/**
- * `watch` is called at the next change that a ZooKeeper watch can report. Heartbeats and errors are not among these.
- */
+/** Reads the cluster's state. `watch` is called at the next change, except for changes to heartbeats and errors. */
 export async function takeSnapshot(state: ClusterState, watch: () => void): Promise<ClusterSnapshot> {
   const [ids, infos, queue] = await Promise.all([
     state.listTopologyIds(watch),

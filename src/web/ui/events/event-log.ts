@@ -4,7 +4,7 @@ import type { ComponentNameCache, UiClusterEvent } from "../../../storm/client/i
 
 export type NewEvent = Omit<UiClusterEvent, "seq" | "atMs">;
 
-/** The number of events in about an hour of a busy classroom. */
+/** The number of events to keep, which covers about an hour in a busy classroom. */
 const keptMax = 10_000;
 
 export class EventLog {

@@ -43,7 +43,8 @@ export function createEventStream(
 const keepAliveEveryMs = 15_000;
 
 /**
- * `runId` identifies this run of the daemon, to reject ids from earlier runs. `lastEventId` is set on a reconnect.
+ * Returns the first text for a client: the events that it missed since `lastEventId`, or else a snapshot. `runId`
+ * identifies this run of the daemon, so that ids from earlier runs are ignored.
  */
 export function streamStart({ log, snapshot }: ClusterWatcher, runId: string, lastEventId: string | null): StreamStart {
   const seq = log.lastSeq;
@@ -77,7 +78,7 @@ function formatMessage(id: string, event: string, data: unknown): string {
   return `id: ${id}\nevent: ${event}\ndata: ${JSON.stringify(data)}\n\n`;
 }
 
-/** Turns maps into objects, or into lists if the key is part of the value. */
+/** Converts a snapshot for JSON. Maps become objects, or lists if their values already contain the key. */
 function toSnapshotJson({ nimbuses, leader, supervisors, topologies }: ClusterSnapshot): unknown {
   return {
     nimbuses: [...nimbuses.values()],

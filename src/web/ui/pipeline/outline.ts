@@ -86,7 +86,10 @@ function listServices(conf: Conf): string[] {
     });
 }
 
-/** The agent of a Java worker redirects its clients to the cluster's Kafka, whichever host the program names. */
+/**
+ * Returns the brokers that a Java worker really uses. storm-lab's agent redirects Kafka clients to the cluster's own
+ * Kafka, unless the configured host is explicitly allowed.
+ */
 function mapBrokers(bootstrapServers: string, topologyConf: Conf): string {
   const options = JSON.stringify(topologyConf);
   const own = /-Dstorm-lab\.service\.kafka=([\w.:]+)/.exec(options)?.[1];

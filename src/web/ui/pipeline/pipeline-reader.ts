@@ -37,7 +37,7 @@ export class PipelineReader {
     return fetchLags(this.#options.runtime, await this.#fetchOutlines(id));
   }
 
-  /** Rejects with NotAliveException. */
+  /** Returns a topology's component names, lags and watermarks. Rejects with NotAliveException. */
   async fetchPipeline(id: string): Promise<UiPipeline> {
     const { nimbus, results } = this.#options;
     const info = await nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });

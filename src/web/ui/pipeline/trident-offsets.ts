@@ -10,7 +10,7 @@ interface StoredProgress {
   readonly metadata: Readonly<Record<number, Readonly<Record<string, BatchRanges>>>>;
 }
 
-/** `path` is the znode of storm-lab's Trident coordinator. */
+/** Reads the offsets of a TypeScript stream. `path` is the znode of its Trident coordinator. */
 export async function readTridentOffsets(
   store: OffsetStore,
   path: string,
@@ -23,7 +23,8 @@ export async function readTridentOffsets(
 }
 
 /**
- * Source of the znode layout: OpaquePartitionedTridentSpoutExecutor and KafkaTridentSpoutBatchMetadata of Storm 2.8.
+ * Reads the offsets of a Java stream. Source of the znode layout: OpaquePartitionedTridentSpoutExecutor and
+ * KafkaTridentSpoutBatchMetadata of Storm 2.8.
  */
 export async function readJavaOffsets(
   store: OffsetStore,

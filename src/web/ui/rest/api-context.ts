@@ -44,11 +44,11 @@ export interface ApiContext {
   readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
   /** Takes an id or a name. Returns null if no such topology has run within the last hour. */
   findCurves(topology: string): UiCurves | null;
-  /** Rejects with NotAliveException. */
+  /** Returns what a topology has published, stored and printed. Rejects with NotAliveException. */
   fetchResults(topologyId: string): Promise<UiResults>;
   /** Returns the lag of each Kafka source, by component id. Rejects with NotAliveException. */
   fetchLags(topologyId: string): Promise<ReadonlyMap<string, KafkaLag>>;
-  /** Rejects with NotAliveException. */
+  /** Returns a topology's component names, lags and watermarks. Rejects with NotAliveException. */
   fetchPipeline(topologyId: string): Promise<UiPipeline>;
   fetchHealth(): Promise<HealthReport>;
   nowMs(): number;

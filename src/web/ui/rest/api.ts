@@ -32,7 +32,7 @@ export class Api {
     this.#world = world;
   }
 
-  /** Never rejects. */
+  /** Handles a request. Never rejects, because errors become responses. */
   handle(apiRequest: ApiRequest): Promise<HttpResponse> {
     const { request, parts } = apiRequest;
     if (request.method !== "GET") return this.#dispatch(apiRequest);
@@ -71,8 +71,9 @@ interface FoundRoute {
 }
 
 /**
- * Returns the route, or the methods that this path permits. An empty list means that there is no such path. A literal
- * segment takes precedence over a parameter: in topology/summary, `summary` is not a topology.
+ * Returns the matching route or, if there is none, the HTTP methods that the path supports. An empty list means that
+ * there is no such path. A literal segment takes precedence over a parameter: in topology/summary, `summary` is not a
+ * topology.
  */
 export function routeFor(method: string, parts: readonly string[]): FoundRoute | string[] {
   const known = routes.flatMap((route) => {
@@ -102,7 +103,7 @@ function validateQuery({ queryNames }: Route, query: ReadonlyMap<string, string>
   return null;
 }
 
-/** Throws BadPathError. */
+/** Parses and validates a request's body. Throws BadPathError. */
 function parseBody({ body: shape }: Route, bytes: Uint8Array): unknown {
   if (shape === null) return undefined;
   let value: unknown;

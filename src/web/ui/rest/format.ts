@@ -6,7 +6,7 @@ export function formatUptime(secs: number): string {
   return describeUptime(secs).en;
 }
 
-/** Such as `10m 0s`, or `All time`. */
+/** Formats a statistics window, such as `10m 0s` or `All time`. */
 export function formatWindow(window: string): string {
   return describeWindow(window).en;
 }

@@ -20,8 +20,8 @@ export interface LogLinks {
 }
 
 /**
- * `ownHost` is the address on which this daemon listens.
- * It serves the logs of every loopback address, since these are on this machine. `port` is the port for logs.
+ * Creates the link builders. `ownHost` is this daemon's address, and `port` its port for logs. Links for loopback hosts
+ * point to this daemon, because their logs are on this machine.
  */
 export function logLinks({ port, ownHost, servesAllNodes }: LogLinkOptions): LogLinks {
   const isHere = (host: string) => servesAllNodes || /^127\.|^localhost$|^::1$/.test(host);

@@ -14,7 +14,7 @@ import { type ActionName, isActionName, runAction, type ZkCall } from "./zk-acti
 import { askFourLetterWord, explainSilence, findServers, toClientOptions, type ZkServers } from "./zk-servers.ts";
 import type { ZkInputs } from "./zk-subcommands.ts";
 
-/** `parsed` is the input of the subcommand `name`. */
+/** Connects to the servers, and runs the subcommand `name` with the input `parsed`. */
 export async function runOnce(context: CommandContext, name: string, parsed: ParsedInput): Promise<void> {
   if (name !== "four-letter" && !isActionName(name)) throw shellOnlyError(name);
   const input = parsed as unknown as ZkInputs[typeof name];
@@ -62,7 +62,10 @@ async function runInSession(
   await waitForAbort(ended.signal);
 }
 
-/** The npm client uses the protocol of ZooKeeper 3.4, and its `setData` needs data. See docs/design/zookeeper.md. */
+/**
+ * Returns true if the npm client can run the command. That client supports only the protocol of ZooKeeper 3.4, and
+ * cannot call `setData` without data. See docs/design/zookeeper.md.
+ */
 function isOldProtocol(name: ActionName, { args, options }: ZkInputs[ActionName]): boolean {
   if ("container" in options) return !options.container && options.ttl === undefined;
   if (name === "set") return "data" in args && args.data !== undefined;

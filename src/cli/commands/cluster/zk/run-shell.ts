@@ -51,7 +51,7 @@ export async function runShell(context: CommandContext, input: ConnectionInput, 
     reader.setPrompt(shell.prompt);
     reader.prompt(true);
   };
-  // After Ctrl-Z and `fg`, the reader stays paused until it prompts.
+  // After Ctrl-Z and `fg`, readline stays paused until the prompt is shown again.
   reader.on("SIGCONT", showPrompt);
   let exitCode = 0;
   showPrompt();

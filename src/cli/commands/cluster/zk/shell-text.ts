@@ -32,7 +32,7 @@ export function splitLine(line: string): string[] {
   });
 }
 
-/** Turns the command of a hint into a line for the shell. */
+/** Removes the `storm-lab zk` prefix from the command in a hint, so that it can be typed in the `zk` shell. */
 export function toShellLine(commandLine: string): string {
   return commandLine.replace(/^storm-lab zk --help$/, "help").replace(/^storm-lab zk /, "");
 }

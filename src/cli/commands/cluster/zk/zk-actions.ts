@@ -33,7 +33,7 @@ export interface ZkCall {
   print(data: object, text: string, zkCliText?: string): void;
   /** Returns the handler for a watch. A one-shot command exits after `count` events. */
   expectEvents(count: number): WatchHandler;
-  /** Rejects if the user wants to keep these nodes. */
+  /** Asks the user to confirm the deletion of `count` znodes. Rejects if the user declines. */
   confirmDelete(path: string, count: number): Promise<void>;
 }
 
@@ -95,7 +95,7 @@ const actions: { readonly [Name in ActionName]: (call: ZkCall, input: ZkInputs[N
   },
   async setAcl({ zk, print }, { args: { path, acl: text, version }, options }) {
     const acl = toAcl(text);
-    // The nodes are listed first, since the new ACL may forbid that.
+    // List the descendants first, because the new ACL may forbid listing them.
     const below = options.recursive ? (await listSubtree(zk, path)).slice(1) : [];
     const stat = await zk.setAcl(path, acl, options.expectVersion ?? version);
     for (const one of below) await zk.setAcl(one, acl, options.expectVersion ?? version);
@@ -130,7 +130,7 @@ const actions: { readonly [Name in ActionName]: (call: ZkCall, input: ZkInputs[N
 
 const limitNames = ["count", "bytes", "countHardLimit", "byteHardLimit"] as const;
 
-/** zkCli prints a list as Java does. */
+/** Formats a list as `[a, b]`, like zkCli. */
 export function formatJavaList(items: readonly string[]): string {
   return `[${items.join(", ")}]\n`;
 }

@@ -54,7 +54,7 @@ export function toClientOptions(
 /** Returns a more specific error if no server accepted a session. Other errors are returned unchanged. */
 export async function explainSilence({ runtime, servers, clusterAuth }: ZkServers, error: unknown): Promise<unknown> {
   if (!isStormLabError(error) || error.exitCode !== exitCodes.noCluster) return error;
-  // A server can report that it refuses this machine only in response to a four-letter-word command.
+  // Send a four-letter-word command, because only in that response can a server say that it refuses this machine.
   const answer = await askEachServer(runtime, parseConnectString(servers), "ruok", refusalTimeoutMs).catch(
     (thrown: unknown) => thrown,
   );

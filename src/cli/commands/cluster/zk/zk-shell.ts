@@ -76,7 +76,8 @@ export class ZkShell implements AsyncDisposable {
   }
 
   /**
-   * Connects with only the user's credentials, like zkCli. With the cluster's password, no ACL would ever deny access.
+   * Connects with only the user's credentials, like zkCli. The cluster's password is not used, because it would bypass
+   * every ACL.
    */
   async connect(auth: readonly AuthInfo[]): Promise<void> {
     await this.close();
@@ -216,7 +217,7 @@ export class ZkShell implements AsyncDisposable {
 
   #redo(number: number): Promise<void> {
     const line = this.#history.get(number);
-    // A successful `redo` is stored as the command that it repeated, so only current or failed lines contain `redo`.
+    // Never repeat a `redo`, which could loop forever. (A successful `redo` is stored as the command that it repeated.)
     if (line === undefined || splitLine(line).includes("redo"))
       throw badOptionError("number", `${number}`, {
         en: "the number of an earlier command, as shown by history",
@@ -235,7 +236,10 @@ export class ZkShell implements AsyncDisposable {
     });
   }
 
-  /** Rejects connection options, so that a line pasted from a lab cannot run on different servers than it specifies. */
+  /**
+   * Rejects connection options such as `--server`. Otherwise a line pasted from a lab would silently run on the shell's
+   * servers instead of the ones that it names.
+   */
   #refuseConnectionOptions({ options: { server, auth, timeout, config, cluster } }: ConnectionInput): void {
     const isSameServer = server === undefined || server === this.#servers.servers;
     if (isSameServer && auth.length === 0 && (timeout ?? config ?? cluster) === undefined) return;
@@ -251,8 +255,8 @@ export class ZkShell implements AsyncDisposable {
   }
 
   /**
-   * All watches share this handler, so a change is printed once.
-   * `None` only follows a reconnection, which is printed already.
+   * All watches share this handler, so that each change is printed once. It ignores `None` events, because they only
+   * follow a reconnection, which is reported separately.
    */
   readonly #onEvent: WatchHandler = ({ type, path }) => {
     if (type !== "None") this.#printEvent("SyncConnected", type, path);

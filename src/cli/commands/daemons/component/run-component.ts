@@ -32,7 +32,7 @@ export interface ComponentArgs {
 export async function runComponent(context: CommandContext, { file, id, args }: ComponentArgs): Promise<number> {
   const runtime = context.openRuntime({ name: "component" });
   const userCodeGuard = new UserCodeGuard<ComponentProcess>(context, (error) => userCodeGuard.run?.fail(error));
-  // Standard error also goes to the worker's log.
+  // Forward the output of user code to the worker. The worker also logs this process's standard error.
   const startCatching = () => {
     userCodeGuard.releasePrints = captureOutput(process, (stream, line) => {
       if (stream === "stdout" && userCodeGuard.run !== null) userCodeGuard.run.print(line);
@@ -89,7 +89,7 @@ class LoadFailure {
   }
 }
 
-/** If the component's constructor threw, the error names the component and its task. */
+/** Wraps an exception from the component's constructor in an error that names the component and its task. */
 function loadError(thrown: unknown, componentId: string, handshake: Handshake | null): unknown {
   if (isStormLabError(thrown) || handshake === null) return thrown;
   return componentError({ componentId, taskId: handshake.context.taskid, thrown });

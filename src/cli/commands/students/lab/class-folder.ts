@@ -1,4 +1,4 @@
-/** What `lab start` must do about a lab's folder if the class keeps its files. */
+/** Checks and completes a lab's folder for `lab start` when the class server stores the student's files. */
 import { defineError, exitCodes, suggest } from "../../../../platform/base/index.ts";
 import { getProfileFolder, isSourcePath, readSyncState } from "../../../../teaching/classroom/index.ts";
 import { installFiles, installTypes, type LabSession, readLabFiles } from "../../../../teaching/lab-engine/index.ts";
@@ -15,7 +15,10 @@ export async function requireHandedInFolder(
   if (receipts.some((each) => each.lab === lab.id)) throw lostFolderError(progress.folder, lab.id);
 }
 
-/** Adds inputs and libraries, which a lab lacks if it was restored before the student accepted it. */
+/**
+ * Adds the lab's inputs and libraries to its folder. They are missing if the student's files were restored before the
+ * student agreed to download the lab.
+ */
 export async function addMissingData(
   { runtime, root, student }: LabContext,
   { lab, progress }: LabSession,

@@ -24,11 +24,13 @@ import { getComputer, openCurrentProgress } from "./current-student.ts";
 import { getCurrentSession, type LabContext, loadLabTexts, openCluster } from "./lab-context.ts";
 import { ProblemWatch } from "./problem-watch.ts";
 
-/** How long a command waits for each reply. A screen syncs in the background, so it can wait longer. */
+/** How long a command waits for each reply from the class. An open lab syncs in the background, and waits longer. */
 const commandTimeoutMs = 1000;
 const screenTimeoutMs = 3000;
 const syncEveryMs = 2000;
-/** A broadcast fault is only for the students who are present when it is sent. */
+/**
+ * A fault that the teacher broadcast longer ago than this is ignored, so that it does not hit students who come later.
+ */
 const faultAgeMs = 60_000;
 const minuteMs = 60_000;
 
@@ -39,7 +41,10 @@ export interface ClassNews {
   readonly status: DeliveryStatus | null;
 }
 
-/** Sends the student's work once. A screen that repeats this passes `problems`. */
+/**
+ * Sends the student's work to the class, and returns the teacher's messages. Callers that sync periodically pass
+ * `problems`, to report the cluster's worst problem too.
+ */
 export async function syncWithClass(labContext: LabContext, problems?: ProblemWatch): Promise<ClassNews> {
   const { language } = labContext.context.globals;
   const computer = getComputer(labContext.runtime);
@@ -93,7 +98,7 @@ export class ClassLink implements AsyncDisposable {
     this.#running = this.#run(labContext).finally(() => {
       this.#hasEnded = true;
     });
-    // Disposing reports the error.
+    // Avoid an unhandled rejection. The error is thrown when this object is disposed.
     this.#running.catch(() => {});
   }
 
@@ -128,7 +133,7 @@ export class ClassLink implements AsyncDisposable {
   }
 }
 
-/** Returns null if there is nothing to show. */
+/** Acts on a note from the teacher. Returns the text to show the student, or null if there is none. */
 async function handleNote(
   labContext: LabContext,
   member: ClassMember,

@@ -8,7 +8,10 @@ export function getComputer(runtime: Runtime): Computer {
   return { runtime, labsHome: getLabsHome(), home: getHomeFolder() };
 }
 
-/** `student` has the number and the name. It is null if nobody has joined a class. Throws SL-DATA-FORMAT. */
+/**
+ * Returns the current student and their progress file. The student is null if nobody has joined a class. Throws
+ * SL-DATA-FORMAT.
+ */
 export async function openCurrentProgress(runtime: Runtime) {
   const computer = getComputer(runtime);
   const student = await findCurrentStudent(computer);

@@ -51,7 +51,7 @@ export interface LabContext {
   /** The package's folder `labs/`. */
   readonly root: string;
   readonly catalog: LabCatalog;
-  /** The student whose progress `file` is. Null means that nobody has joined a class. */
+  /** The student who owns the progress in `file`, or null if nobody has joined a class. */
   readonly student: Session | null;
   readonly file: ProgressFile;
 }

@@ -29,7 +29,7 @@ export class ProblemWatch {
         lab.needs === null ? null : await fetchClusterStatus(provisionContext, await loadLabLayout(labContext, lab));
       this.#worst = status?.problems.find(({ severity }) => severity !== "resolved") ?? null;
     } catch (error) {
-      // Best effort: the student has no lab or no cluster yet, which the board shows by the step and its check.
+      // Best effort: this fails if the student has no lab or cluster yet, which the board already shows.
       runtime.log.debug(`the class gets no diagnosis: ${getErrorMessage(error)}`);
       this.#worst = null;
     }

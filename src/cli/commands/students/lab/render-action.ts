@@ -5,7 +5,7 @@ import type { Language } from "../../../../platform/i18n/index.ts";
 import type { Action, EditAction } from "../../../../teaching/lab-engine/index.ts";
 import type { LabTranslator } from "./texts.ts";
 
-/** Files that were written are not shown, since the student can read them. */
+/** Returns the lines that describe one action of the solution. */
 export function renderAction(action: Action, t: LabTranslator, language: Language): string[] {
   if (typeof action === "string") return [];
   if ("start" in action) return [`${formatCommand(action.start)}   ${t("goesOn", { name: action.name })}`];

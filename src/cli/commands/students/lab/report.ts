@@ -36,7 +36,7 @@ interface ReportInput {
   readonly options: { readonly name: string | undefined; readonly number: string | undefined };
 }
 
-/** Writes into the lab's folder, or into the working directory if that folder is missing. */
+/** Writes the report into the lab's folder, or into the working directory if that folder is missing. */
 export async function runReport(labContext: LabContext, { args, options }: ReportInput): Promise<void> {
   const { context, runtime, root, catalog } = labContext;
   const { lab, progress } =

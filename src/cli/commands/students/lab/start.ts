@@ -99,7 +99,7 @@ async function resolveLab(labContext: LabContext, named: string | undefined): Pr
   return under ?? findNextUnfinishedLab(labContext, 0) ?? (catalog.labs[0] as Lab);
 }
 
-/** Returns null if starting the cluster is part of the lab, or the lab needs none. */
+/** Prepares the lab's cluster. Returns null if the lab needs no cluster, or if the student starts it as an exercise. */
 async function prepareCluster(labContext: LabContext, lab: Lab, fetchJdk: boolean): Promise<string | null> {
   const { context, provisionContext, namedCluster } = labContext;
   if (lab.needs === null) return null;

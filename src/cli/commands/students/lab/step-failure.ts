@@ -16,7 +16,10 @@ import { getCurrentSession, openLabContext, printLabResult } from "./lab-context
 
 const clearScreen = "\u001b[H\u001b[J";
 
-/** Without a terminal it prints all steps. Throws SL-LAB-NONE and SL-STEP-RECORD. */
+/**
+ * Steps through the lab's failing run, or prints all steps if there is no terminal. Throws SL-LAB-NONE and
+ * SL-STEP-RECORD.
+ */
 export async function stepFailure(context: CommandContext): Promise<undefined> {
   const { stdout, globals, interrupted } = context;
   const { language } = globals;

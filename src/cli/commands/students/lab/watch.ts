@@ -94,14 +94,14 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
     const isDue = change !== changeMs || runtime.clock.monotonicMs() - checkedMs >= checkMs;
     if (session.isWatched && isDue) {
       const edit = await findLastEditMs(runtime, session.progress?.folder ?? "");
-      // A check may take a minute, and the verdict on the screen refers to the previous version of the file.
+      // Replace the outdated verdict as soon as a file is saved, because the new check may take a minute.
       if (edit !== editMs) status(stdout.style("dim", page.t("checking")));
       editMs = edit;
       changeMs = change;
       const wasDone = session.isDone;
       const evidence = await session.check();
       checkedMs = runtime.clock.monotonicMs();
-      // Unchanged files return the same evidence object.
+      // If no file has changed, the check returns the same object as before.
       if (wasDone) later = evidence === first ? null : evidence;
       else if (evidence?.met === true) {
         first = evidence;

@@ -1,5 +1,5 @@
 /**
- * `storm-lab class fetch` gets the labs that the teacher hands out, if the student agrees. `class join` asks the same.
+ * `storm-lab class fetch` offers to download the labs that the teacher hands out. `class join` makes the same offer.
  */
 
 import { exitCodes, type StormLabError, suggestCommand } from "../../../../platform/base/index.ts";
@@ -33,7 +33,7 @@ export async function runFetch(
   throw canRunWizard(context) ? notConfirmedError() : needsYesError([{ en: "take this lab", zh: "接收这个实验" }]);
 }
 
-/** Offers each lab of which this computer lacks the current version. Returns counts of labs. */
+/** Offers to download each of the teacher's labs that is missing or outdated here. Returns counts for the summary. */
 export async function fetchNewLabs(context: CommandContext, member: ClassMember, hasAgreed: boolean) {
   const offers = await member.fetchOffers();
   const { labs } = await openLabCatalog(member.computer.runtime);
@@ -45,7 +45,9 @@ export async function fetchNewLabs(context: CommandContext, member: ClassMember,
   return { offered: offers.length, known: offers.length - missing.length, declined };
 }
 
-/** Shows the offer, and asks unless the student `hasAgreed`. Returns false if nothing was fetched. */
+/**
+ * Shows the offered lab and downloads it, asking first unless `hasAgreed` is set. Returns false if nothing was fetched.
+ */
 async function fetchIfAgreed(
   context: CommandContext,
   member: ClassMember,

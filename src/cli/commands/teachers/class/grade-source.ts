@@ -49,7 +49,10 @@ export async function findSubmissions(
   });
 }
 
-/** A folder may hold only a few late submissions, so the students who are missing from it keep their marks. */
+/**
+ * Saves the marks in the class. When a folder was graded, students without a submission in it keep their marks, because
+ * the folder may contain only a few late submissions.
+ */
 export function storeMarks(
   runtime: Runtime,
   store: ClassStore,
@@ -67,7 +70,7 @@ export function storeMarks(
   return saveMarks(runtime, store, homework.id, maxPoints, marks);
 }
 
-/** The deadline is in local time. It includes the whole minute, or the whole day if it has no time. */
+/** Parses a deadline in local time. The deadline is the end of the given minute, or of the day if no time is given. */
 function parseDeadline(text: string): number {
   const [, day, time = "23:59"] = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d))?$/.exec(text) ?? [];
   const untilMs = Date.parse(`${day}T${time}:59.999`);

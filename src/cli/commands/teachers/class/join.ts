@@ -45,7 +45,7 @@ export async function runJoin(context: CommandContext, { args, options }: JoinIn
   const previous = await readSession(computer);
   const owner = previous?.isShared === false ? previous.number : "";
   const address = parseClassAddress((args.code ?? (await askFor(context, t("askCode"), "CODE"))).normalize("NFKC"));
-  // A Chinese input method types full-width digits.
+  // Normalize the number, because Chinese input methods may produce full-width digits.
   const number = (options.number ?? (await askFor(context, t("askNumber"), "--number", owner))).normalize("NFKC");
   if (!isStudentNumber(number))
     throw badOptionError(t("askNumber"), number, { en: "up to 40 digits and letters", zh: "最多 40 个数字或英文字母" });

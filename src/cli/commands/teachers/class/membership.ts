@@ -40,7 +40,7 @@ export async function runData(context: CommandContext): Promise<void> {
   context.stdout.write((await member.fetchData()).map((line) => `${line}\n`).join(""));
 }
 
-/** Returns the receipts, followed by what the teacher has not received. */
+/** Formats the receipts for the student's work, followed by the work that the teacher has not received. */
 export function formatDelivery({ globals, stdout }: CommandContext, session: Session, delivery: Delivery): string {
   const { text, isComplete } = describeDelivery(session, { ...delivery, receipts: [] }, globals.language);
   const receipts = delivery.receipts.map((receipt) => describeReceipt(receipt, globals.language));

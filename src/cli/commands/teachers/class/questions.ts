@@ -9,7 +9,10 @@ import { getClassTranslator } from "./texts.ts";
 
 const pinTriesMax = 3;
 
-/** `source` names the option that replaces the question. `usual` is the default answer. */
+/**
+ * Prompts for a value, with `usual` as the default. If there is neither a terminal nor a default, the error tells the
+ * user to pass the option `source`.
+ */
 export async function askFor(context: CommandContext, question: string, source: string, usual = ""): Promise<string> {
   const canAsk = canRunWizard(context);
   const answer = canAsk ? await promptLine(context, usual === "" ? `${question}:` : question, usual) : usual;
@@ -17,7 +20,9 @@ export async function askFor(context: CommandContext, question: string, source: 
   return answer;
 }
 
-/** Returns `usual` without a terminal, or with `--yes`. Ctrl-C cancels the command. */
+/**
+ * Asks a yes/no question. Returns `usual` without asking if there is no terminal or `--yes` is set. Throws on Ctrl-C.
+ */
 export async function askYesNo(
   context: CommandContext,
   options: { readonly yes: boolean },
@@ -29,7 +34,7 @@ export async function askYesNo(
   return answer;
 }
 
-/** A new PIN is typed twice. */
+/** Reads the PIN from STORM_LAB_PIN, or prompts for it. A new PIN must be typed twice. */
 export async function askForPin(context: CommandContext, isNew: boolean): Promise<string> {
   const t = getClassTranslator(context.globals.language);
   const given = process.env.STORM_LAB_PIN ?? "";

@@ -64,7 +64,10 @@ export async function runServe(
   printResult(context, { v: 1, type: "class-closed" }, `${t("closed")}\n`);
 }
 
-/** The name defaults to that of the roster's file, so that one class's roster never replaces another's by accident. */
+/**
+ * Chooses the class's name. The default is the name of the roster file, so that one class's roster never replaces
+ * another's by accident.
+ */
 function chooseName(named: string | undefined, roster: string | undefined): string | undefined {
   const file = roster === undefined ? undefined : basename(resolve(roster));
   const name = named ?? file?.slice(0, file.length - extname(file).length).replaceAll(/[^\p{L}\d_-]+/gu, "-");
@@ -87,7 +90,7 @@ async function loadRoster({ fs }: Runtime, path: string) {
   });
 }
 
-/** Adds the lab to this computer's catalog, so that the board knows its steps. */
+/** Packs a lab for the students, and adds it to this computer's catalog so that the board can show its steps. */
 async function prepareLab(runtime: Runtime, folder: string) {
   const catalog = await openLabCatalog(runtime);
   const lab = await catalog.resolve(folder);

@@ -29,8 +29,8 @@ export interface ReportOptions {
 const marks = { holds: ["✓", "+", "green"], fails: ["✗", "x", "red"], unknown: ["?", "?", "yellow"] } as const;
 
 /**
- * Formats the report. It starts with the compared results, or with a guarantee that holds. Any other verdict comes
- * last, because the end of the output stays visible in a terminal.
+ * Formats the report. The compared results come first, as does a guarantee that holds. Any other verdict is printed
+ * last, where it cannot scroll off the screen.
  */
 export function renderReport(context: CommandContext, report: CheckReport, options: ReportOptions): string[] {
   const { stdout } = context;

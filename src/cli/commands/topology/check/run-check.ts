@@ -170,7 +170,7 @@ function formatCommand({ args, rest, options }: Input, settings: ProgramSettings
   return `${getShellCommand()} check ${formatProgramWords(["--seed", String(seed), ...repeated, args.file], rest)}`;
 }
 
-/** Writes to standard error, so that the report is alone on standard output. */
+/** Shows the progress on standard error, so that standard output contains only the report. */
 class ProgressLine {
   readonly #context: CommandContext;
   readonly #runtime: Runtime;

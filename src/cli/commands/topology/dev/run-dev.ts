@@ -17,7 +17,7 @@ import { resolveProgramPath } from "../program-path.ts";
 import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 import { getDevTranslator, printNote } from "./texts.ts";
 
-/** Approximately how long a run takes to produce its first result. */
+/** The delay before the process for the next run is started: about the time that a run needs for its first result. */
 const standbyAfterMs = { node: 1500, java: 6000 };
 /** The timeout for killing the topology on exit. */
 const killMs = 10_000;

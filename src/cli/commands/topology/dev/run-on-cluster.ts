@@ -40,7 +40,10 @@ export async function runOnCluster(context: CommandContext, run: ClusterRun): Pr
   await watchResults(context, runtime, createResultsClient(context, opened, client), first);
 }
 
-/** Replaces the hint of `submit`, because it suggests --name, which `dev` would pass on to the topology. */
+/**
+ * Rethrows an error of `submit` with a hint for `dev`. The original hint suggests `--name`, which `dev` would pass on
+ * to the topology.
+ */
 function rethrowWithDevHint(error: unknown): never {
   if (!isStormLabError(error, "SL-TOPOLOGY-NAME-TAKEN")) throw error;
   throw new StormLabError({

@@ -1,4 +1,6 @@
-/** One run of `storm-lab dev`. It loads its code before the user saves, and reads the user's files only afterwards. */
+/**
+ * One run of `storm-lab dev`. The process preloads storm-lab's code, waits for a save, and then reads the user's files.
+ */
 import { type StormLabError, suggestCommand, wrongUsageError } from "../../../../platform/base/index.ts";
 import { waitForAbort } from "../../../../runtime/index.ts";
 import { connectToDev } from "../../../../storm/dev/index.ts";

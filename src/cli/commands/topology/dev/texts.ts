@@ -26,7 +26,7 @@ export function getDevTranslator({ globals }: CommandContext) {
   return createTranslator(texts, globals.language);
 }
 
-/** With JSON, standard output is only for results. */
+/** Prints a status line. With JSON output it goes to standard error, so that standard output contains only results. */
 export function printNote({ globals, stdout, stderr }: CommandContext, line: string): void {
   (globals.output === "text" ? stdout : stderr).write(`${line}\n`);
 }

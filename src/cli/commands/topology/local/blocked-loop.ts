@@ -31,7 +31,7 @@ export function watchLocalRun(
   const allowInterrupt = (): void => {
     suspendSignalListeners(timers);
     screen.live?.restore();
-    // The hangup signal may have arrived while a listener was installed, and it is not sent again.
+    // If the terminal is closed, raise SIGHUP again, because the first one went to a listener that could not run.
     if (process.stdout.isTTY && !isatty(process.stdout.fd)) process.kill(process.pid, "SIGHUP");
   };
   const find = createHangDetector(hangSecs, reportHang, () => conf()?.["storm-lab.executor.hang.secs"]);
@@ -39,7 +39,7 @@ export function watchLocalRun(
   startLoopWatchdog((blockedSecs) => {
     find(blockedSecs);
     if (blockedSecs >= hangSecs) allowInterrupt();
-    // Components that are being closed get more time.
+    // After Ctrl-C, skip the short limit, so that the components have time to close.
     else if (!context.interrupted.aborted) findLong(blockedSecs);
   }, allowInterrupt);
 }

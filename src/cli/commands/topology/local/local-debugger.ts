@@ -38,7 +38,7 @@ export async function waitForNodeDebugger(runtime: Runtime, screen: Screen, work
     return waitForInspector(port);
   };
   if (waitAt(await chooseDebuggerPort(runtime, "node"))) return;
-  // Two runs that start together both find the usual port free.
+  // Another run that started at the same time may have taken the port, so retry with any free port.
   screen.printNote(t("taken"));
   const port = await tryListen(runtime, anyPort);
   if (!waitAt(port)) throw debuggerPortError(port);

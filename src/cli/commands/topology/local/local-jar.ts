@@ -27,15 +27,18 @@ import { ProgramServices } from "./program-services.ts";
 import { countWorkers, type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 import { printStayEvent } from "./waiting.ts";
 
-/** The slots of Storm's LocalCluster. */
+/** The number of slots in Storm's LocalCluster. */
 const localSlots = 6;
 
-/** Starts the JVM early for a later `runLocalJar`. Returns null if `runLocalJar` must start it and report any error. */
+/**
+ * Starts the JVM ahead of `runLocalJar`. Returns null if that is not possible; `runLocalJar` then starts the JVM
+ * itself, and reports any error.
+ */
 export async function startStandby(
   context: CommandContext,
   { file: path, args: argv, overrides, request, libraries, until, opensDebugger }: LocalArgs,
 ): Promise<LocalStandby | null> {
-  // Such a run needs JVM options that depend on the program.
+  // These runs need JVM options that depend on the program, so the JVM cannot start early.
   if (request.services.length > 0 || until === "ctrl-c") return null;
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const options = {
@@ -123,7 +126,7 @@ export async function runLocalJar(
     // After a lab's timeout, errors such as "no spout has emitted" are only a consequence of the timeout.
     if (!(isRunByLab && hasGivenUp)) throw error;
   } finally {
-    // Ctrl-C may come before there is a topology.
+    // Stop the program here too, because Ctrl-C may arrive before it has submitted a topology.
     await (program as JavaProgram | null)?.stop();
     traces?.flush();
   }
@@ -141,7 +144,7 @@ function requireSlots(localArgs: LocalArgs): void {
 
 async function printLastWarnings(context: CommandContext, program: JavaProgram | null): Promise<void> {
   warnOfLoss(context, { kind: "late-tuples", count: program?.lateTuples ?? 0 });
-  // The first warning may have scrolled away.
+  // Repeat the first warning, because it may have scrolled off the screen.
   const problem = await program?.describeFirstProblem();
   if (problem) warn(context, escapeControls(problem[context.globals.language]));
 }

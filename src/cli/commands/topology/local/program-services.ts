@@ -91,7 +91,7 @@ export class ProgramServices implements AsyncDisposable {
     await (await this.#started?.catch(() => null))?.[Symbol.asyncDispose]();
   }
 
-  /** A child process of `dev` cannot read the keyboard. */
+  /** True if the user can be prompted. A child process of `dev` cannot read the keyboard. */
   get #canAsk(): boolean {
     return this.#args.isDev !== true && canPromptAtKeyboard(this.#context);
   }

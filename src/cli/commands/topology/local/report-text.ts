@@ -40,7 +40,10 @@ const columns: readonly Column[] = [
   { head: "capacityHead", formatCell: (metrics) => (metrics.kind === "spout" ? "" : metrics.capacity.toFixed(2)) },
 ];
 
-/** `flow` lists the component ids in row order. `getRate` returns a component's tuples per second. */
+/**
+ * Formats a table with a row for each component. `flow` lists the component ids in row order, and `getRate` returns a
+ * component's tuples per second.
+ */
 export function renderComponentTable(
   components: Components,
   flow: readonly string[],
@@ -75,7 +78,7 @@ function renderTable(
   return formatTable(rows);
 }
 
-/** Returns what a component has handled: a spout's emitted tuples, or a bolt's executed ones. */
+/** Returns the number of tuples that a spout has emitted, or that a bolt has executed. */
 export function countHandled(metrics: Metrics | undefined): number {
   if (metrics === undefined) return 0;
   return metrics.kind === "spout" ? metrics.emitted : metrics.executed;
@@ -91,7 +94,7 @@ export function renderProgress(
   return `${t("elapsed", { seconds: seconds.toFixed(0).padStart(4) })}  ${parts.join("  ")}`;
 }
 
-/** Formats each published result: as `storm-lab results` does, without bars. */
+/** Formats each published result like `storm-lab results`, but without the bar charts. */
 export function renderResults(
   { results, omitted }: Pick<TopologyReport, "results" | "omitted">,
   t: CommandTranslator,

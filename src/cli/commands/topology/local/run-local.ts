@@ -52,10 +52,13 @@ export type RunLoader = (screen: Screen, runtime: Runtime, onBusy: () => void) =
 const redrawMs = 500;
 /** The interval between reads of the results, which may be large. */
 const resultsMs = 2000;
-/** The maximum entries per task for which the final table is exact. JSON output contains all entries. */
+/** The maximum number of entries read from each task for the final table. JSON output has no such limit. */
 const finalEntriesMax = 100_000;
 const plainLineMs = 2000;
-/** The delay before a run is announced as ready, because Trident reads its topics' end offsets just after `open`. */
+/**
+ * The delay before the user is told to send records. Trident reads its topics' end offsets just after `open`, and would
+ * skip records that were sent earlier.
+ */
 const readyMs = 500;
 /** The delay before the slow-start notice. It is longer for Java. */
 const slowMs = 5000;
@@ -72,7 +75,7 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
     await waitForNodeDebugger(runtime, screen, countWorkers(localArgs));
   const userCodeGuard = new UserCodeGuard<LocalRun>(context, () => screen.restore());
   const { globals, stdout } = context;
-  // Only a topology file runs in this process.
+  // Capture output only for a topology file, because other programs run in a separate process.
   if (load === undefined && (globals.output !== "text" || stdout.interactive))
     userCodeGuard.releasePrints = captureOutput(process, screen.printed);
   if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
@@ -174,7 +177,7 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
     if (report === null) screen.printNote(screen.t("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
     else {
       const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
-      // A run that ends by itself has closed all windows, except in Java.
+      // Show the watermarks only if windows may still be open: after Ctrl-C, or for a Java program.
       const watermarks = interrupted.aborted || localArgs.isJava ? renderWatermarks(report.components, screen.t) : [];
       endRun(context, { live: screen.live, flow: run.flow }, report, seconds, [...watermarks, ...last]);
       for (const [component, { counters }] of Object.entries(report.components))
@@ -260,7 +263,7 @@ function nextCommands(localArgs: LocalArgs, t: CommandTranslator): Array<readonl
   if (countWorkers(localArgs) === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
   next.push([t("asJson"), `${again} --output json`]);
   const starter = file.replace(/(?<=^|\/)solution(?=\/topology\.ts$)/, "starter");
-  // The starter runs with its own short text, since it prints too much for a long one.
+  // Suggest the starter without the user's arguments, because it prints too much for a long input.
   if (starter !== file) next.push([t("beginners"), `${program} local ${quoteTypedArg(starter)}`]);
   return next;
 }

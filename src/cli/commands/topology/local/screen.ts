@@ -39,14 +39,14 @@ export class Screen {
       this.live = new LiveTable({ terminal: stdout, timers: this.#timers, name, flow, t: this.t });
   }
 
-  /** Prints a line of storm-lab itself. */
+  /** Prints one of storm-lab's own messages. */
   printNote(line: string): void {
     const { globals, stdout, stderr } = this.#context;
     if (this.live !== null) this.live.print(`${line}\n`);
     else (globals.output === "text" ? stdout : stderr).write(`${line}\n`);
   }
 
-  /** Prints a line of user code. It stays unchanged unless it goes to a terminal. */
+  /** Prints a line of output from user code. The line is altered only if it goes to a terminal. */
   printed = (stream: "stdout" | "stderr", line: string): void => {
     const { globals, stdout, stderr } = this.#context;
     const to = stream === "stdout" && globals.output === "text" ? stdout : stderr;

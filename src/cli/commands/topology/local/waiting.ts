@@ -26,7 +26,9 @@ const texts = {
   },
 } as const satisfies Catalogue;
 
-/** `isKafkaHere`: `storm-lab kafka send` reaches the broker that the topology reads. */
+/**
+ * Prints why the run is still waiting. `isKafkaHere` is true if `storm-lab kafka send` reaches the topology's broker.
+ */
 export function printStayEvent(screen: Screen, event: StayEvent, isKafkaHere: boolean): void {
   const t = createTranslator(texts, screen.t.language);
   if (event.type === "held") {

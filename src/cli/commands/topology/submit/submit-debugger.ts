@@ -42,7 +42,7 @@ const texts = {
   },
 } as const;
 
-/** Throws SL-COMMAND-VALUE for Apache's nimbus, and for a cluster in containers. */
+/** Prepares a submission with `--debugger`. Throws SL-COMMAND-VALUE if the cluster runs Apache Storm or containers. */
 export async function prepareDebugger(
   context: CommandContext,
   { runtime, cluster }: ClientContext,
@@ -72,7 +72,7 @@ export async function prepareDebugger(
   };
 }
 
-/** `layout` is null for a cluster that `up` has not made. */
+/** Returns instructions for attaching a debugger to each worker. `layout` is null unless `up` created the cluster. */
 function describeDebuggerPorts(
   slots: readonly Slot[],
   layout: ClusterLayout | null,
@@ -100,7 +100,7 @@ function describeDebuggerPorts(
   return byName.size > 1 ? [...lines, t("all")] : lines;
 }
 
-/** Returns null for a node on this machine. */
+/** Returns the `ssh` arguments that reach a host, or null if the host is this machine. */
 function findSshArgs(layout: ClusterLayout | null, host: string): string[] | null {
   if (layout === null ? /^(localhost$|127\.)/.test(host) : getTraits(layout.spec).sharesMachine) return null;
   const spec = layout?.spec.hosts[layout.nodes.findIndex(({ name, address }) => host === name || host === address)];

@@ -22,7 +22,7 @@ import { prepareDebugger } from "./submit-debugger.ts";
 import { printNextCommands } from "./submit-output.ts";
 import { provideForJava, requireMysql } from "./submit-services.ts";
 
-/** `storm jar` handles these options itself. */
+/** The Maven options of Storm's own `storm jar` command. */
 const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxyUsername", "--proxyPassword"];
 
 const submitsItself = {
@@ -75,7 +75,7 @@ export async function runSubmitJar(
   return exitCodes.done;
 }
 
-/** `path`: a jar, a source file or a folder. */
+/** A Java program to submit. Its `path` is a jar, a source file or a folder. */
 export interface JavaSubmission
   extends Omit<BuildOptions, "command">,
     Pick<SubmitJarOptions, "overrides" | "replace" | "wait"> {
@@ -88,8 +88,8 @@ export interface JavaSubmission
 }
 
 /**
- * Builds the program if need be, runs it, and prints what it reports.
- * Returns its topologies; none after an interruption.
+ * Builds the program if necessary, runs it, and prints its events. Returns the topologies that it submitted, or none
+ * after an interruption.
  */
 export async function submitJavaProgram(
   context: CommandContext,

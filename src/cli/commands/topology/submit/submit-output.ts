@@ -44,7 +44,7 @@ const firstBatchTexts = {
   },
 } as const;
 
-/** `cluster` is the cluster's display name. */
+/** Prints one event of a submission. `cluster` is the cluster's display name. */
 export function printSubmitEvent(context: CommandContext, cluster: string, event: SubmitEvent): void {
   const translate = getCommandTranslator(context);
   const { language } = context.globals;
@@ -189,7 +189,7 @@ function warnAboutAddons(context: CommandContext, addons: readonly ForeignAddon[
     warn(context, translate("foreignAddon", { name, systems: systems.join(", "), nodeSystem }));
     if (install.length === 0) context.stderr.write(`  ${translate("addonBuild", { nodeSystem })}\n`);
   }
-  // One command names all packages, since npm removes those that an earlier command has not saved.
+  // Suggest one command for all packages, because a second `npm install` would remove the first one's unsaved packages.
   const packages = addons.flatMap(({ install }) => install.map(quoteTypedArg)).join(" ");
   if (packages !== "") context.stderr.write(`  ${translate("addonInstall", { packages })}\n`);
 }

@@ -92,7 +92,7 @@ export async function provideForJava(
         print(getCommandTranslator(context)("hasSqlFile", { file: quoteTypedArg(relative(".", path)) }));
     await loadFiles(context, runtime, site, sqlFiles, needs.databases);
   }
-  // Apache's supervisors do not start the agent.
+  // Redirecting server addresses needs storm-lab's Java agent, which Apache's supervisors do not load.
   const canMap = layout.spec.engine === "storm-lab";
   if (canMap) {
     if (own.length > 0) print(t("mapped", { titles: formatTitles(own) }));

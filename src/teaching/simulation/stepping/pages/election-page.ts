@@ -6,7 +6,7 @@ import type { SteppingTranslator } from "./stepping-messages.ts";
 
 type Vote = NonNullable<ElectionView["servers"][number]["standing"]>["vote"];
 
-/** Servers and votes share one table, so that compared values are in the same column. */
+/** Renders servers and votes in one table, so that the values to compare are in the same column. */
 export function renderElection({ servers, votes }: ElectionView, t: SteppingTranslator): string[] {
   const head = ["", t("server"), t("state"), t("votesFor"), t("epoch"), t("zxid"), t("round"), ""];
   const own: Row[] = servers.map(({ name, standing, serves }) => {

@@ -55,7 +55,7 @@ function sumResources(all: readonly (ReadonlyMap<string, number> | undefined)[])
   return total;
 }
 
-/** Also lists seeds that are offline. A seed with this machine's own address never counts as missing, as in Storm. */
+/** Lists the nimbuses, including `nimbus.seeds` that are offline. As in Storm, localhost is never listed as offline. */
 export function buildNimbusSummary(
   { nimbuses }: ClusterSummary,
   { conf, links }: ApiContext,

@@ -130,7 +130,7 @@ function toExecutorStats<T extends object>(
   ];
 }
 
-/** Oldest first. */
+/** Converts a component's errors for the response, oldest first. */
 function toErrors(errors: readonly ErrorInfo[], id: string, { links, nowMs }: ApiContext) {
   return [...errors]
     .sort((a, b) => a.error_time_secs - b.error_time_secs)

@@ -78,7 +78,7 @@ function averageByKey(all: readonly Numbers[], counts: readonly Numbers[]): Map<
   return new Map([...sumByKey(weighed)].map(([key, sum]) => [key, sum === 0 ? 0 : sum / (total.get(key) ?? 1)]));
 }
 
-/** Joins the parts of each key with a newline, which no id contains. */
+/** Keys the values by component id and stream id, joined with a newline because no id contains one. */
 function keyByInput(pairs: readonly (readonly [GlobalStreamId, number])[] | undefined): Map<string, number> {
   return new Map((pairs ?? []).map(([{ componentId, streamId }, value]) => [`${componentId}\n${streamId}`, value]));
 }

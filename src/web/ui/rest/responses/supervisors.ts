@@ -69,7 +69,7 @@ export function toWorker(each: WorkerSummary, { links }: ApiContext): ShapeType<
   };
 }
 
-/** A supervisor reports its resources under either the Resource Aware Scheduler's names or its storm.yaml keys. */
+/** Returns a supervisor's resources, which it reports under the Resource Aware Scheduler's names or storm.yaml's. */
 export function getCapacity({ total_resources: total }: SupervisorSummary): { mem: number; cpu: number } {
   return {
     mem: total?.get("memory.mb") ?? total?.get("supervisor.memory.capacity.mb") ?? 0,

@@ -35,7 +35,7 @@ export function buildOwnerList(
   return { owners: all.map(toOwner), schedulerDisplayResource: displaysResources };
 }
 
-/** For an owner without topologies, all numbers are 0. */
+/** Builds an owner's resource summary. All numbers are 0 if the owner has no topologies. */
 export function buildOwnerPage(
   name: string,
   [found]: readonly OwnerResourceSummary[],
@@ -74,7 +74,10 @@ export function toTopology(each: TopologySummary | TopologyPageInfo): ShapeType<
   };
 }
 
-/** The requested total follows Storm's documentation. Storm's code adds the assigned heap instead. */
+/**
+ * Returns the resource fields. `requestedTotalMem` is the requested on-heap plus off-heap memory, as Storm documents
+ * it. Storm's own code adds the assigned heap instead.
+ */
 function toResources(each: TopologySummary | TopologyPageInfo) {
   const { requested_memonheap: requestedMemOnHeap = 0, requested_memoffheap: requestedMemOffHeap = 0 } = each;
   const { assigned_memonheap: assignedMemOnHeap = 0, assigned_memoffheap: assignedMemOffHeap = 0 } = each;

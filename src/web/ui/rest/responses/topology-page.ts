@@ -25,7 +25,7 @@ export function buildTopologyPage(
   world: ApiContext,
 ): ShapeType<typeof topologyPageShape> {
   const { id, debug_options: debug } = page;
-  // Apache Storm's nimbus sends the whole conf, with its secrets.
+  // Redact the conf, because Apache Storm's nimbus sends it with its secrets.
   const configuration = redactConf(readJson(page.topology_conf ?? "{}") as Readonly<Record<string, unknown>>);
   return {
     ...toTopology(page),
@@ -58,7 +58,7 @@ export function buildTopologyPage(
   };
 }
 
-/** A link is null if it is not configured. */
+/** Returns the external links from the conf, with null for those that are not set. */
 export function getExternalLinks(conf: ApiContext["conf"]) {
   const getLink = (key: string) => (conf.get(key) as string | undefined) ?? null;
   return {
