@@ -18,7 +18,10 @@ describe("storm-lab migrate", () => {
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, small);
     await lab.up();
-    assert.match(await lab.run(["migrate", "storm-lab"]), /^the cluster classroom already runs on storm-lab: nothing to do\n/);
+    assert.match(
+      await lab.run(["migrate", "storm-lab"]),
+      /^the cluster classroom already runs on storm-lab: nothing to do\n/,
+    );
     assert.match(await lab.run(["migrate", "java"], 2), /SL-COMMAND-VALUE/);
 
     await lab.run(["submit", join(repositoryRoot, "labs/02-word-count/solution/topology.ts")]);
