@@ -62,7 +62,7 @@ describe("the command in a shell", () => {
     assert.equal(terse.stderr.trimEnd().split("\n").length, 3);
     await using verbose = startStormLab(["explain", "SL-NONE", "--verbose"], { env: plain });
     await verbose.assertExit(2, timeouts.process);
-    assert.match(verbose.stderr, /src.cli.commands.explain\.ts:\d+/);
+    assert.match(verbose.stderr, /src.cli.commands.students.explain\.ts:\d+/);
   });
 
   it("prints no colours into a pipe unless FORCE_COLOR is set, and honours --no-color and --ascii", async () => {

@@ -163,7 +163,7 @@ describe("documents", () => {
     assert.deepEqual(unknown, []);
   });
 
-  it("never suggest `npx storm-lab` (nor do hints), because we do not own that name on npm", () => {
+  it("never suggest running the package from npm (nor do hints), because we do not own its name there", () => {
     const pattern = /\b(npx|npm (i|install|exec)) (-\S+ )*storm-lab\b/;
     const files = [...textFiles, ...codeFiles].filter(({ text }) => pattern.test(text));
     assert.deepEqual(
