@@ -1,4 +1,4 @@
-/** Operations that start or change a cluster. Each acquires the lock, builds the desired file, and calls `converge`. */
+/** Starts or changes a cluster. Each operation takes the lock, builds the new cluster.yaml, and calls `converge`. */
 
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Service } from "../../src/services/index.ts";

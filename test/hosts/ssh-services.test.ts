@@ -47,7 +47,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   };
   const noListeners = ["ECONNREFUSED", "ECONNREFUSED", "ECONNREFUSED"];
 
-  it("use the programs that node1 has, and get those that it lacks", async () => {
+  it("reuse the software that is installed on node1, and install what is missing", async () => {
     const listPlanned = async () =>
       (await run("up", "--with", "kafka,redis,mysql", "--dry-run")).match(/(?<=put )(OpenJDK|Redis|MySQL)/g);
     await useHosts(4, 2, 3);

@@ -1,4 +1,4 @@
-/** Acks the tuples that it holds until a tick. */
+/** Acks each tuple on arrival, although the bolt emits its batch only at the next tick. */
 // check: fails early-ack in batch, unanchored-emit in batch
 import type { Tuple } from "storm-lab";
 import { createBolt, defineTopology, OrderSpout, print, readOrder } from "./parts.ts";

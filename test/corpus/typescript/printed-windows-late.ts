@@ -1,4 +1,4 @@
-/** Most orders do not matter to a maximum. But each replay is too late for its window. */
+/** Prints each window's most expensive purchase. Replays miss their window, which rarely changes that maximum. */
 // check: fails late-replay in dearest
 import { Duration } from "storm-lab";
 import { defineTopology, OrderSpout, orders, PrintDearest } from "./parts.ts";

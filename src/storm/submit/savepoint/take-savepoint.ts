@@ -155,7 +155,7 @@ async function waitForRest(context: SavepointContext, request: Request, running:
   const tasks = [...running.components.keys()];
   let first: Reports = new Map();
   let firstAtMs = 0;
-  /** The first round that has begun `restMs` after `first`. */
+  /** The earliest polling round that started at least `restMs` after `firstAtMs`. */
   let dueRound = Number.POSITIVE_INFINITY;
   let busy: readonly number[] = [];
   let silent: readonly number[] = [];
