@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- java-cost [--baseline COMMIT] [--rounds N] [--only classroom,speed,dev,late]` measures the resource
+ * `npm run bench -- java-cost [--baseline COMMIT] [--rounds N] [--only start,speed,…]` measures the resource
  * usage of Java topologies, compared with an earlier commit. The builds take turns, except in `late`. It needs a JDK,
  * Maven, Redis, MariaDB, and the services' ports.
  *
@@ -17,7 +17,7 @@ import { parseArgs } from "node:util";
 import { type Figures, printComparison, repeat, runInTurns } from "../comparison.ts";
 import { checkout, describeMachine, print } from "../kit.ts";
 import { buildCommit } from "../regression/baseline.ts";
-import { measureClassroom, measureDev, measureFullSpeed, measureLate, warmUp } from "./parts.ts";
+import { measureClassroom, measureDev, measureFullSpeed, measureLate, measureStart, warmUp } from "./parts.ts";
 import type { Side } from "./side.ts";
 
 const { values } = parseArgs({
@@ -25,7 +25,7 @@ const { values } = parseArgs({
   options: {
     baseline: { type: "string", default: "eb3eacc05" },
     rounds: { type: "string", default: "3" },
-    only: { type: "string", default: "classroom,speed,dev,late" },
+    only: { type: "string", default: "start,classroom,speed,dev,late" },
   },
 });
 const rounds = Number(values.rounds);
@@ -37,6 +37,7 @@ const before = await prepareSide(fileURLToPath(buildCommit(values.baseline)), va
 const now = await prepareSide(checkout, "HEAD");
 await printComparison(values.baseline, values.only, {
   warm: async () => [],
+  start: () => repeat(rounds, () => runInTurns(measureStart, before, now)),
   classroom: () => repeat(rounds, () => runInTurns(measureClassroom, before, now)),
   speed: () => repeat(rounds, () => runInTurns(measureFullSpeed, before, now)),
   dev: async () => toRounds(await runInTurns((side) => measureDev(side, rounds), before, now)),

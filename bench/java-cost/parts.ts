@@ -31,7 +31,7 @@ const lateAfterMs = 300_000;
 /** One cluster with services runs the word count in two workers, and then lab 24. */
 export async function measureClassroom({ root, home }: Side): Promise<Figures> {
   await using cluster = await BenchCluster.make(root, home);
-  const upCpuSeconds = await measureCpuSeconds(home, () => cluster.run(...withServices));
+  await cluster.run(...withServices);
   const words = await submitWords(cluster, 2);
   await sleep(settleMs);
   const idle = await measureWorkers(cluster, 2, windowMs);
@@ -43,9 +43,20 @@ export async function measureClassroom({ root, home }: Side): Promise<Figures> {
     "two workers at 10 lines/s, % of a core": slowPercent,
     "two idle workers, % of a core": idle.corePercent,
     "lab 24's worker at 2 orders/s, % of a core": await measurePipelineLab(cluster, windowMs),
+    "error lines in these workers' logs": errors + (await countLoggedErrors(cluster, "exact")),
+  };
+}
+
+/** Measures `up`, and then `submit` until the topology has counted its first line. */
+export async function measureStart({ root, home }: Side): Promise<Figures> {
+  await using cluster = await BenchCluster.make(root, home);
+  const upCpuSeconds = await measureCpuSeconds(home, () => cluster.run(...withServices));
+  const words = await submitWords(cluster, 2);
+  await words.checkCounts();
+  return {
     "submit with two workers, processor s": words.submitCpuSeconds,
     "up with three services, processor s": upCpuSeconds,
-    "error lines in these workers' logs": errors + (await countLoggedErrors(cluster, "exact")),
+    "error lines during the workers' start": await countLoggedErrors(cluster, "words"),
   };
 }
 
