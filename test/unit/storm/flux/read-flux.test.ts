@@ -46,7 +46,7 @@ streams:
       "you probably meant parallelism",
       'topology.yaml:8 parallelism is "two"',
       "topology.yaml:9 a bolt has no id",
-      "topology.yaml:6 the id split is there twice",
+      "topology.yaml:6 the id split is used twice",
       'topology.yaml:14 type is "SHUFLE"',
     ]);
   });
