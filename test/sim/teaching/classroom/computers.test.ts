@@ -2,17 +2,17 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { describeDelivery } from "../../../../src/teaching/classroom/index.ts";
-import { type Desk, listDone, Room, starter } from "./room.ts";
+import { type ClassClient, listDone, Room, starter } from "./room.ts";
 
 const own = { isShared: false };
 const yes = async () => true;
 const handedIn = { ...starter, "src/A.java": "first" };
 
 /** Student 1 has handed in one step and one change from `pc`, and is still signed in there. */
-function afterLesson(body: (room: Room, pc: Desk) => Promise<void>, isShared = true, seed = 1): Promise<void> {
+function afterLesson(body: (room: Room, pc: ClassClient) => Promise<void>, isShared = true, seed = 1): Promise<void> {
   return Room.run(async (room) => {
     await room.serve({ name: "a" });
-    const pc = room.desk("pc");
+    const pc = room.createClient("pc");
     await pc.join("1", { isShared });
     await pc.start();
     await pc.finishStep("one");
@@ -22,15 +22,15 @@ function afterLesson(body: (room: Room, pc: Desk) => Promise<void>, isShared = t
   }, seed);
 }
 
-async function readDone(desk: Desk): Promise<string[]> {
-  return listDone((await desk.openProgress()).progress);
+async function readDone(client: ClassClient): Promise<string[]> {
+  return listDone((await client.openProgress()).progress);
 }
 
 /** Joins from an empty computer, whose files therefore reflect what the class server has stored. */
-async function joinAt(room: Room, host: string, number = "1"): Promise<Desk> {
-  const desk = room.desk(host);
-  await desk.join(number);
-  return desk;
+async function joinAt(room: Room, host: string, number = "1"): Promise<ClassClient> {
+  const client = room.createClient(host);
+  await client.join(number);
+  return client;
 }
 
 describe("a shared computer", () => {
@@ -74,7 +74,7 @@ describe("a shared computer", () => {
 
   it("gives work done before joining only to the student who claims it, without overwriting their answers", () =>
     afterLesson(async (room) => {
-      const pc = room.desk("wiped");
+      const pc = room.createClient("wiped");
       await pc.start();
       await pc.finishStep("early");
       await pc.join("2");
@@ -159,7 +159,7 @@ describe("a student with two computers", () => {
       await pc.fs.remove("/home/student-1");
       assert.deepEqual((await pc.sync())?.lostFolders, ["sums"]);
       const firstFile = `${await pc.findFolder()}/src/A.java`;
-      const again = room.desk("pc");
+      const again = room.createClient("pc");
       void pc.join("1");
       while ((await again.fs.stat(firstFile)) === null) await room.pass(0);
       room.world.kill(pc.process.pid);
@@ -214,7 +214,7 @@ describe("a student with two computers", () => {
           await Promise.race([laptop.join("1", own), room.pass(5000)]);
           isInterrupted = !laptop.process.alive;
           room.world.crashHost("pc");
-          await room.desk("pc").join("1", own);
+          await room.createClient("pc").join("1", own);
           const files = Object.entries(await (await joinAt(room, "third")).read());
           assert.deepEqual(
             files.map(([path, text]) => `${path.replace(/-\w{8}$/, "")}: ${text}`),

@@ -85,8 +85,8 @@ export class Room {
     return { runtime, store: await openServedClass(runtime, "/class", name) };
   }
 
-  desk(host: string): Desk {
-    return new Desk(this, host);
+  createClient(host: string): ClassClient {
+    return new ClassClient(this, host);
   }
 
   async pass(ms: number): Promise<void> {
@@ -95,7 +95,7 @@ export class Room {
 }
 
 /** A process on a student's computer. */
-export class Desk {
+export class ClassClient {
   readonly process: SimulatedProcess;
   readonly computer: Computer;
   readonly fs: Runtime["fs"];

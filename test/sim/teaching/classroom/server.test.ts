@@ -16,16 +16,16 @@ import {
 } from "../../../../src/teaching/classroom/index.ts";
 import { packSources } from "../../../../src/teaching/classroom/source-files.ts";
 import { hashFiles, writeFolder } from "../../../../src/teaching/homework/index.ts";
-import { type Desk, listDone, Room, toTree } from "./room.ts";
+import { type ClassClient, listDone, Room, toTree } from "./room.ts";
 
 const minuteMs = 60_000;
 const refused = (reason: string) => ({ code: "SL-CLASS-REFUSED", details: { reason } });
 
 /** Student 1 is signed in at `pc`, and has handed in a lab. */
-function withStudent(body: (room: Room, pc: Desk, member: ClassMember) => Promise<void>): Promise<void> {
+function withStudent(body: (room: Room, pc: ClassClient, member: ClassMember) => Promise<void>): Promise<void> {
   return Room.run(async (room) => {
     await room.serve();
-    const pc = room.desk("pc");
+    const pc = room.createClient("pc");
     await pc.join("1");
     await pc.start();
     await pc.finishStep("one");
@@ -50,7 +50,7 @@ describe("joining a class", () => {
   it("locks a student number for ten minutes after five wrong PINs, across a restart", () =>
     withStudent(async (room, pc) => {
       for (let tries = 0; tries < 5; tries++)
-        await assert.rejects(room.desk("eve").join("1", { pin: "guess" }), refused("pin"));
+        await assert.rejects(room.createClient("eve").join("1", { pin: "guess" }), refused("pin"));
       await room.serve();
       await assert.rejects(pc.join("1"), refused("locked"));
       assert.equal((await pc.sync())?.failure, null, "the open session is not affected");
@@ -66,7 +66,7 @@ describe("joining a class", () => {
       await room.pass(16 * minuteMs);
       await assert.rejects(pc.join("1"), refused("reset-expired"));
       await store.postNote({ kind: "reset-pin", student: session.id });
-      assert.equal((await room.desk("other").join("1", { pin: "new" })).restored.length, 1);
+      assert.equal((await room.createClient("other").join("1", { pin: "new" })).restored.length, 1);
       await assert.rejects(pc.join("1"), refused("pin"));
     }));
 
@@ -103,7 +103,7 @@ describe("the class server", () => {
   it("gives files and records only to their owner", () =>
     withStudent(async (room, pc, member) => {
       const { digest } = (await member.sync()).receipts[0] ?? assert.fail();
-      const { session } = await room.desk("eve").join("2");
+      const { session } = await room.createClient("eve").join("2");
       const connect = (id: string) => new ClassConnection(pc.computer.runtime, { ...session, id });
       await assert.rejects(connect(session.id).download(digest, 1), refused("missing"));
       await assert.rejects(connect(member.session.id).download(digest, 1), refused("signed-out"));
@@ -262,7 +262,7 @@ describe("the records of a class", () => {
         "students/00112233445566aa.ndjson": lines.join(""),
         "students/00112233445566bb.ndjson": lines[0] ?? "",
       };
-      await writeFolder(room.desk("teacher").fs, toTree(files), "/class/served");
+      await writeFolder(room.createClient("teacher").fs, toTree(files), "/class/served");
       const { store } = await room.openClass();
       assert.deepEqual(
         store.rows.map(({ name, progress }) => [name, ...listDone(progress)]),

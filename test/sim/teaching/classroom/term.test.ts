@@ -13,7 +13,7 @@ import type { Receipt } from "../../../../src/teaching/classroom/fields.ts";
 import { type Delivery, formatResultsCsv } from "../../../../src/teaching/classroom/index.ts";
 import { readZip } from "../../../../src/teaching/homework/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
-import { type Desk, listDone, Room, starter } from "./room.ts";
+import { type ClassClient, listDone, Room, starter } from "./room.ts";
 
 const isFull = process.env.STORM_LAB_FULL_TERM === "1";
 const classSize = isFull ? 60 : 6;
@@ -56,8 +56,8 @@ class Term {
 
   async run(): Promise<void> {
     const room = this.#room;
-    for (let seat = 0; seat < classSize; seat += 3)
-      room.world.setClockSkew(`pc${seat}`, (this.#random.below(48) - 24) * 3_600_000);
+    for (let index = 0; index < classSize; index += 3)
+      room.world.setClockSkew(`pc${index}`, (this.#random.below(48) - 24) * 3_600_000);
     for (let lesson = 0; lesson < lessons; lesson++) {
       for (const [name, students] of this.#classes) {
         if (this.#random.below(2) === 0) room.address = { ...room.address, port: room.address.port + 1 };
@@ -124,32 +124,32 @@ class Term {
     }
   }
 
-  async #attend(student: Truth, seat: string, lesson: number): Promise<void> {
+  async #attend(student: Truth, sharedHost: string, lesson: number): Promise<void> {
     const random = this.#random;
     const isShared = !student.hasHomework && random.below(4) > 0;
-    const desk = this.#room.desk(isShared ? seat : `laptop${student.number}`);
-    if (isShared && random.below(3) === 0) await desk.fs.remove("/home");
-    await this.#retry(() => desk.join(student.number, { isShared }).then(() => null, toFailure));
-    assert.deepEqual(listDone((await desk.openProgress()).progress), student.done.toSorted());
-    for (const [lab, files] of student.files) assert.deepEqual(selectSources(await desk.read(lab)), files);
-    await this.#handIn(student, desk);
+    const client = this.#room.createClient(isShared ? sharedHost : `laptop${student.number}`);
+    if (isShared && random.below(3) === 0) await client.fs.remove("/home");
+    await this.#retry(() => client.join(student.number, { isShared }).then(() => null, toFailure));
+    assert.deepEqual(listDone((await client.openProgress()).progress), student.done.toSorted());
+    for (const [lab, files] of student.files) assert.deepEqual(selectSources(await client.read(lab)), files);
+    await this.#handIn(student, client);
     const lab = `task${Math.floor(lesson / 2)}`;
-    if (!student.files.has(lab)) await desk.start(lab);
+    if (!student.files.has(lab)) await client.start(lab);
     for (let steps = 1 + random.below(3); steps > 0; steps--) {
-      await this.#work(student, desk, lab);
-      await this.#handIn(student, desk);
+      await this.#work(student, client, lab);
+      await this.#handIn(student, client);
     }
-    if (!isShared || random.below(2) === 0) await desk.leave();
+    if (!isShared || random.below(2) === 0) await client.leave();
     student.hasHomework = !isShared && lesson < lessons - 1 && random.below(2) === 0;
     if (student.hasHomework) {
-      await this.#work(student, desk, lab);
-      const delivery = await desk.sync();
+      await this.#work(student, client, lab);
+      const delivery = await client.sync();
       assert.deepEqual([delivery?.unsentSteps, delivery?.unsentFiles], [[lab], [lab]]);
     }
-    this.#room.world.kill(desk.process.pid);
+    this.#room.world.kill(client.process.pid);
   }
 
-  async #work(student: Truth, desk: Desk, lab: string): Promise<void> {
+  async #work(student: Truth, client: ClassClient, lab: string): Promise<void> {
     const step = `step${student.done.length}`;
     const { "src/B.java": extra, ...rest } = student.files.get(lab) ?? selectSources(starter);
     // Make some files large enough to be uploaded in several chunks.
@@ -159,16 +159,16 @@ class Term {
       "src/A.java": `// ${student.number} ${step}\r\n`,
       ...(extra === undefined && { "src/B.java": padding }),
     };
-    await desk.write({ "src/B.java": null, ...files }, lab);
-    await desk.finishStep(step, lab);
+    await client.write({ "src/B.java": null, ...files }, lab);
+    await client.finishStep(step, lab);
     student.files.set(lab, files);
     student.done.push(`${lab}/${step}`);
   }
 
   /** The student waits until the screen says that the teacher has everything. */
-  #handIn(student: Truth, desk: Desk): Promise<void> {
+  #handIn(student: Truth, client: ClassClient): Promise<void> {
     return this.#retry(async () => {
-      const { failure, unsentFiles, unsentSteps, receipts } = (await desk.sync()) ?? assert.fail("signed out");
+      const { failure, unsentFiles, unsentSteps, receipts } = (await client.sync()) ?? assert.fail("signed out");
       if (unsentFiles.length + unsentSteps.length > 0) return failure ?? assert.fail("unsent without a reason");
       for (const receipt of receipts)
         if (!student.receipts.some((each) => each.receipt.digest === receipt.digest))

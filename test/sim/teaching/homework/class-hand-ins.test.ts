@@ -6,13 +6,13 @@ import { listHandIns, readMarks, saveMarks } from "../../../../src/teaching/clas
 import { selectVersion } from "../../../../src/teaching/homework/grading/hand-ins.ts";
 import { readSubmission } from "../../../../src/teaching/homework/grading/submissions.ts";
 import type { Homework } from "../../../../src/teaching/homework/homework-file.ts";
-import { type Desk, Room, starter, toTree } from "../classroom/room.ts";
+import { type ClassClient, Room, starter, toTree } from "../classroom/room.ts";
 
 /** Student 1 has handed in the starter from `pc`, and then an answer. */
-function withAnswer(body: (room: Room, pc: Desk) => Promise<void>): Promise<void> {
+function withAnswer(body: (room: Room, pc: ClassClient) => Promise<void>): Promise<void> {
   return Room.run(async (room) => {
     await room.serve();
-    const pc = room.desk("pc");
+    const pc = room.createClient("pc");
     await pc.join("1");
     await pc.start();
     await pc.sync();
@@ -25,7 +25,7 @@ function withAnswer(body: (room: Room, pc: Desk) => Promise<void>): Promise<void
 describe("a student's folder that `class join` has updated", () => {
   it("is graded without its outdated files", () =>
     withAnswer(async (room, pc) => {
-      const other = room.desk("other");
+      const other = room.createClient("other");
       await other.join("1");
       await other.write({ "src/A.java": "better", "topology.ts": "better" });
       await other.sync();
