@@ -26,8 +26,8 @@ const linesMax = 1000;
 export function listChanges(starter: Files, current: Files): FileChange[] {
   return [...new Set([...starter.keys(), ...current.keys()])].sort().flatMap((path): FileChange[] => {
     if (!current.has(path)) return [{ path, kind: "deleted", hunks: [] }];
-    const before = splitLines(starter.get(path));
-    const after = splitLines(current.get(path));
+    const before = decodeLines(starter.get(path));
+    const after = decodeLines(current.get(path));
     if (before.join("\n") === after.join("\n")) return [];
     const isPrintable = Math.max(before.length, after.length) <= linesMax && !after.some((line) => line.includes("\0"));
     return [
@@ -36,7 +36,7 @@ export function listChanges(starter: Files, current: Files): FileChange[] {
   });
 }
 
-function splitLines(bytes: Uint8Array = new Uint8Array()): string[] {
+function decodeLines(bytes: Uint8Array = new Uint8Array()): string[] {
   const text = decodeText(bytes).trimEnd();
   return text === "" ? [] : text.split("\n").map((line) => line.trimEnd());
 }
