@@ -64,7 +64,7 @@ export function readRun(name: string, selection = ""): Text[] {
   const [en = [], zh = []] = readBlocks(name).map(({ output }) =>
     output.split("\n").filter((line) => !line.startsWith("✓")),
   );
-  if (en.length !== zh.length) throw new Error(`the run ${name} has other lines in Chinese than in English`);
+  if (en.length !== zh.length) throw new Error(`the run ${name} has different lines in Chinese and English`);
   return selectLines(en, selection, name).map((index) => ({ en: en[index] ?? "…", zh: zh[index] ?? "…" }));
 }
 

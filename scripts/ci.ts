@@ -86,7 +86,7 @@ async function runResumable(name: string, runAll: (run: FullRun) => Promise<Coun
   const folder = join("node_modules", ".cache", `ci-${name}`);
   const run = new FullRun(join(root, folder), describeCommit(), values.resume);
   const kept = readResults(run.resultsFile).length;
-  if (kept > 0) write(`== going on after ${kept} files and steps that have passed; to begin anew, remove ${folder}\n`);
+  if (kept > 0) write(`== resuming: ${kept} files and steps have already passed; to start over, remove ${folder}\n`);
   const saving = setInterval(() => run.save(), saveEveryMs);
   const counts = await runAll(run).finally(() => clearInterval(saving));
   if (counts.failed === 0) run.remove();
@@ -100,7 +100,9 @@ async function runFull(run: FullRun): Promise<Counts> {
   const where = { date: new Date().toISOString().slice(0, 10), machine: `${cpus().length} × ${cpus()[0]?.model}` };
   const leftOut = listLeftOut(run.resultsFile).length;
   writeFileSync(page, recordResult(readFileSync(page, "utf8"), { ...run.save(), ...counts, ...where, leftOut }));
-  write("\nCommit docs/soak.md with the result, and test/durations.json, from which the rotation goes on.\n");
+  write(
+    "\nCommit docs/soak.md with the result, and test/durations.json, which the next test rotation continues from.\n",
+  );
   return counts;
 }
 

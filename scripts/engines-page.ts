@@ -14,7 +14,7 @@ const inJava: Readonly<Record<string, Text>> = {
   direct: { en: `${yes.en}, in Java`, zh: `${yes.zh}，在 Java 里` },
   groupingsOfPrograms: { en: "not tried", zh: "没有试过" },
   directOfPrograms: {
-    en: "the worker ends here, too; the submit cannot see such a program in a jar",
+    en: "the worker crashes here, too; submit cannot detect such a program in a jar",
     zh: "worker 在这里也会结束；提交时看不出 jar 里有这样的程序",
   },
   trident: { en: `${yes.en}, Storm's own`, zh: `${yes.zh}，Storm 自己的` },

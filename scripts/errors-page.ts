@@ -20,8 +20,8 @@ const exitMeanings: Readonly<Record<keyof typeof exitCodes, Text>> = {
     en: "something that is needed is not there; nothing was started",
     zh: "缺少需要的东西；什么都没有启动",
   },
-  noCluster: { en: "no such cluster, or it does not run", zh: "没有这个集群，或它没有在运行" },
-  conflict: { en: "it exists already, or its port or name is taken", zh: "已经存在，或端口、名字被占用" },
+  noCluster: { en: "no such cluster, or it is not running", zh: "没有这个集群，或它没有在运行" },
+  conflict: { en: "it already exists, or its port or name is taken", zh: "已经存在，或端口、名字被占用" },
   deadline: { en: "a deadline passed", zh: "超时" },
   partlyDone: { en: "partly done, or check cannot tell", zh: "只完成了一部分，或 check 无法判断" },
   labNotMet: {

@@ -82,7 +82,7 @@ export const externalErrors = [
   {
     code: "SL-INPUT-UTF8",
     meaning: {
-      en: "A text has bytes that are not UTF-8. What could not be read became U+FFFD; the run goes on.",
+      en: "A text has bytes that are not valid UTF-8. They were replaced with U+FFFD, and the run continues.",
       zh: "文本里有不是 UTF-8 的字节，它们已被替换为 U+FFFD；运行会继续。",
     },
     hint: {

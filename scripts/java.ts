@@ -25,7 +25,7 @@ const { status, stdout, error } = spawn.sync("mvn", args, {
   stdio: ["ignore", "pipe", "inherit"],
   encoding: "utf8",
 });
-const output = error ? `Maven does not start; install it and a JDK (${error.message})\n` : stdout;
+const output = error ? `Maven could not be started; install it and a JDK (${error.message})\n` : stdout;
 const passed = Number(/Tests run: (\d+), Failures: 0, Errors: 0, Skipped: 0$/m.exec(output)?.[1] ?? 0);
 const failed = status === 0 && passed > 0 ? 0 : 1;
 if (failed > 0) process.stdout.write(output);

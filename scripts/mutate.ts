@@ -105,7 +105,7 @@ function isModuleTest(file: string, module: string): boolean {
 async function timeSuite(files: readonly string[], workspace: Workspace): Promise<number> {
   const startMs = performance.now();
   if ((await workspace.runTests(files, timeouts.test)) !== "passed")
-    throw new Error(`these tests fail without a fault: ${files.join(" ")}`);
+    throw new Error(`these tests fail even without a mutation: ${files.join(" ")}`);
   return performance.now() - startMs;
 }
 

@@ -31,7 +31,11 @@ export const soaks: Readonly<Record<string, Soak>> = {
     "sim/teaching/simulation/cluster-seeds",
     1000,
   ),
-  decoders: createSeedSoak("every decoder before changed, cut, joined and made-up messages", "sim/platform/wire", 2000),
+  decoders: createSeedSoak(
+    "every decoder, given mutated, truncated, concatenated and random messages",
+    "sim/platform/wire",
+    2000,
+  ),
   "drpc-calls": {
     what: "calls at two real DRPC servers that are killed in turn, every answer checked",
     kind: "e2e",
@@ -52,7 +56,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     500,
   ),
   "drpc-topology-seeds": createSeedSoak(
-    "a DRPC topology on three workers before two servers, all of them killed",
+    "a DRPC topology on three workers with two servers, all of them killed",
     "sim/storm/drpc/topology-seeds",
     1000,
   ),
@@ -64,26 +68,26 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_KILL_SECONDS: "60" },
   },
   "page-crowd": {
-    what: "the page before 200 supervisors and 100 topologies whose workers die, no frame above 100 ms",
+    what: "the web page with 200 supervisors and 100 topologies whose workers die, no frame above 100 ms",
     kind: "web",
     tests: "web/crowd",
     measure: "20 rounds",
     env: { STORM_LAB_CROWD_ROUNDS: "20", STORM_LAB_CROWD_FRAME_MS: "100" },
   },
   playground: {
-    what: "the playground in Chromium beside storm-lab simulate, the same timeline for each seed",
+    what: "the playground in Chromium compared with storm-lab simulate, the same timeline for each seed",
     kind: "web",
     tests: "web/playground",
     measure: "seeds 1 to 50",
     env: { STORM_LAB_SEEDS: "50" },
   },
   "playground-acts": createSeedSoak(
-    "a person's faults, repeated by their command",
+    "faults injected by hand, then reproduced by their command",
     "sim/teaching/simulation/playground",
     100,
   ),
   "cluster-kills": {
-    what: "a tracked word count on a cluster all parts of which are killed, one at a time and in pairs",
+    what: "a tracked word count on a cluster where all parts are killed, one at a time and in pairs",
     kind: "e2e",
     tests: "e2e/cluster-kills",
     measure: "600 seconds",
@@ -97,7 +101,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_CLUSTER_KILL_SECONDS: "600" },
   },
   check: {
-    what: "storm-lab check on mistakes that a program has planted in ten correct topologies, beside --exhaustive",
+    what: "storm-lab check on mistakes that a program has planted in ten correct topologies, compared with --exhaustive",
     kind: "e2e",
     tests: "e2e/check-mutants",
     measure: "300 mutants",
@@ -118,7 +122,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_WHOLE_CORPUS: "1" },
   },
   hostile: {
-    what: "strangers at every port of a cluster, while words are counted and functions are called",
+    what: "unknown clients on every port of a cluster, while words are counted and functions are called",
     kind: "e2e",
     tests: "e2e/hostile-ports",
     measure: "600 seconds",
@@ -130,7 +134,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     2000,
   ),
   "trident-kills": {
-    what: "words counted through Trident into rows and a changelog in SQLite, on a cluster all parts of which are killed",
+    what: "words counted through Trident into rows and a changelog in SQLite, on a cluster where all parts are killed",
     kind: "e2e",
     tests: "e2e/trident-kills",
     measure: "600 seconds",
@@ -198,7 +202,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_SEEDS: "500" },
   },
   "java-labs": {
-    what: "the labs in Java but lab 24, from a bundle, with a Maven that reaches no repository",
+    what: "the labs in Java except lab 24, from a bundle, with a Maven that reaches no repository",
     kind: "interop",
     tests: "interop/labs/java-classroom",
     measure: "every step",
@@ -226,7 +230,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_SEEDS: "3", STORM_LAB_PAUSE_SECONDS: "180" },
   },
   sequences: {
-    what: "the total after each of ten drawn commands, on processes, in containers, through Apache Storm and from Kafka",
+    what: "the total after each of ten random commands, on processes, in containers, through Apache Storm and from Kafka",
     kind: "interop",
     tests: "interop/engines/sequences",
     measure: process.env.STORM_LAB_SEQUENCES ?? "seeds 1 to 240",
@@ -240,7 +244,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_EVERY_STEP: "1" },
   },
   "hosts-outages": {
-    what: "a tracked word count on three hosts: a cable out, a host switched off and on, another version",
+    what: "a tracked word count on three hosts: an unplugged cable, a host switched off and on, another version",
     kind: "hosts",
     tests: "hosts/ssh-outages",
     measure: "60 seconds without the cable",

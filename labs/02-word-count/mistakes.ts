@@ -1,4 +1,4 @@
-/** The half-right answers that students give in lab 2. `lab verify` proves that each one fails. */
+/** The half-right answers that students give in lab 2. `lab verify` checks that each one fails. */
 import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 import { editFirst, firstEdits } from "./first-topology.ts";
 

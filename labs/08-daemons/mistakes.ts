@@ -1,4 +1,4 @@
-/** The half-right answers that students give in lab 8. `lab verify` proves that each one fails. */
+/** The half-right answers that students give in lab 8. `lab verify` checks that each one fails. */
 import type { Mistakes } from "storm-lab/lab";
 
 export const mistakes: Mistakes = {

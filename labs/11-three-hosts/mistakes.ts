@@ -1,4 +1,4 @@
-/** The half-right answers that students give in lab 11. `lab verify` proves that each one fails. */
+/** The half-right answers that students give in lab 11. `lab verify` checks that each one fails. */
 import type { Action, Mistakes } from "storm-lab/lab";
 import { textFile } from "./cluster.ts";
 import { home, machines } from "./machines.ts";

@@ -1,4 +1,4 @@
-/** The half-right answers that students give in lab 13. `lab verify` proves that each one fails. */
+/** The half-right answers that students give in lab 13. `lab verify` checks that each one fails. */
 import type { Action, Mistakes } from "storm-lab/lab";
 
 const submit: Action = ["submit", "topology.ts"];
@@ -21,7 +21,7 @@ export const mistakes: Mistakes = {
     },
   ],
   death: {
-    none: "labs 1 and 12 prove the killed topology with the same code; here it would restart Java workers twice",
+    none: "labs 1 and 12 verify the killed topology with the same code; here it would restart Java workers twice",
   },
   calls: [{ name: "calls once", actions: [["drpc", "call", "exclamation", "hello"]], fails: /^1 calls answered/ }],
   back: [

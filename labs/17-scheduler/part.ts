@@ -65,7 +65,7 @@ export const schedulerPart: Part<Scenario, Schedule> = {
     ),
     mistake("overlooks what runs", "stay", taken, "new Set()", /is given twice/),
     {
-      ...mistake("begins anew each time", "stay", kept, "[]", /but it could stay|only its supervisor/),
+      ...mistake("starts over each time", "stay", kept, "[]", /but it could stay|only its supervisor/),
       edits: [
         [kept, "[]"],
         [taken, "new Set()"],

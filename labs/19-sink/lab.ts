@@ -55,7 +55,7 @@ async function checkCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
   if (met) return { ...fail({ en, zh }), met };
   const again = `storm-lab kill ${topology} -w 0`;
   return fail({
-    en: `${en}. The run is over, and ${truth} is right. Mend the sink, type ${again} and submit again.`,
+    en: `${en}. The run is over, and ${truth} is right. Fix the sink, type ${again} and submit again.`,
     zh: `${zh}。运行已经结束，正确的是 ${truth}。请修改 sink，输入 ${again}，再重新提交。`,
   });
 }

@@ -1,4 +1,4 @@
-/** The half-right answers that students give in lab 19. `lab verify` proves that each one fails. */
+/** The half-right answers that students give in lab 19. `lab verify` checks that each one fails. */
 
 import type { Action, Mistakes } from "storm-lab/lab";
 import { listPartMistakes } from "../../src/teaching/checker/index.ts";
@@ -16,7 +16,7 @@ export const mistakes: Mistakes = {
     {
       name: "submits the code of the step crashes",
       actions: [["kill", "sink", "-w", "0"], "solution", skipReplay, ["submit", "topology.ts"]],
-      fails: /^the worker was killed 2 times; .* Mend the sink/,
+      fails: /^the worker was killed 2 times; .* Fix the sink/,
     },
   ],
 };

@@ -31,7 +31,7 @@ export function bundleDamagedError(file: string, why: Text): StormLabError {
 
 export const pathOccupiedError = defineError({
   code: "SL-BUNDLE-EXISTS",
-  meaning: { en: "The file or folder for a bundle exists already.", zh: "离线包的目标文件或目标文件夹已经存在。" },
+  meaning: { en: "The file or folder for a bundle already exists.", zh: "离线包的目标文件或目标文件夹已经存在。" },
   hint: {
     en: "move it away; or give export another file name, or import another --dir",
     zh: "把它移走；或给 export 换一个文件名，给 import 换一个 --dir",

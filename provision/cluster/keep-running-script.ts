@@ -37,7 +37,7 @@ ${keepLines}`;
 const checkLines = `check() {
   local pid
   if ! pid=$(running "$3"); then
-    echo "$2 does not run"
+    echo "$2 is not running"
     failed=1
   elif [[ $(<"/proc/$pid/stat") == *") T "* ]]; then
     echo "$2 is paused"

@@ -23,7 +23,7 @@ start() {
   local name=$2 pid_file=$3 folder=$4 output=$5
   shift 5
   if running "$pid_file" >/dev/null; then
-    echo "$name runs already"
+    echo "$name is already running"
     return
   fi
   mkdir -p "$(dirname "$pid_file")" "$folder" "$(dirname "$output")"
@@ -93,7 +93,7 @@ ${pidFileFunctions}${isKept ? `\n${buildLockLines("run")}` : ""}
 stop() {
   local pid left=100
   if ! pid=$(running "$2"); then
-    echo "$1 does not run"
+    echo "$1 is not running"
     return
   fi
   kill "$pid"

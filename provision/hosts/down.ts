@@ -72,7 +72,7 @@ export async function applyDownOnHosts(
   const left = await removePrograms(context, hosts?.parts ?? [], removal === undefined);
   if (left.size > 0 && !forget) throw partsLeftError(layout, left);
   await context.hosts.release(layout.spec, removal === undefined).catch((error: unknown) => {
-    // `--forget` must succeed even if the hosts or the container engine are gone for good.
+    // `--forget` must succeed even if the hosts or the container engine are gone permanently.
     if (!forget || !isStormLabError(error)) throw error;
   });
   if (removal === undefined) return;

@@ -193,7 +193,7 @@ const takenError = defineError({
   },
   exitCode: exitCodes.conflict,
   describe: (file: string) => ({
-    what: { en: `${file} exists already`, zh: `${file} 已经存在` },
+    what: { en: `${file} already exists`, zh: `${file} 已经存在` },
     why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
     hint: isBatchFile
       ? suggest({ en: "rename that file; then: {0}", zh: "给那个文件改名，再运行：{0}" }, "storm-lab path add")

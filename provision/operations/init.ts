@@ -129,7 +129,7 @@ const notWritableError = defineError({
 
 const fileExistsError = defineError({
   code: "SL-CLUSTER-FILE-EXISTS",
-  meaning: { en: "The file that init should write exists already.", zh: "init 要写的文件已经存在。" },
+  meaning: { en: "The file that init should write already exists.", zh: "init 要写的文件已经存在。" },
   hint: suggest(
     {
       en: "{0}   uses it, {1}   changes it; or name another file with --file",

@@ -168,7 +168,7 @@ function createServer(spec: ServerSpec, jars: ApacheJars, javaOptions: readonly 
     },
     mode: () => fetchServerMode(spec.clientPort),
     start() {
-      if (child !== null) throw new Error(`server ${spec.id} runs already`);
+      if (child !== null) throw new Error(`server ${spec.id} is already running`);
       const logging = `-Dlogback.configurationFile=${join(spec.folder, "logback.xml")}`;
       const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
       const java = ["-cp", jars.classPath, logging, ...javaOptions, main, join(spec.folder, "zoo.cfg")];
@@ -189,7 +189,7 @@ function createServer(spec: ServerSpec, jars: ApacheJars, javaOptions: readonly 
         await pause(pollMs);
       }
       throw new Error(
-        `Apache ZooKeeper ${spec.id} does not serve after ${deadlineMs} ms:\n${(await log()).slice(-4000)}`,
+        `Apache ZooKeeper ${spec.id} is not serving after ${deadlineMs} ms:\n${(await log()).slice(-4000)}`,
       );
     },
     async kill() {

@@ -110,5 +110,5 @@ function isValid(script: string): boolean {
 }
 
 function fail(statement: string): never {
-  throw new Error(`a chunk cannot be made of: ${statement}`);
+  throw new Error(`this statement is not supported in a chunk: ${statement}`);
 }

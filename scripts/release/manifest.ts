@@ -7,7 +7,7 @@ export interface ReleaseSources {
   /** The result of `describeCommit`. */
   readonly commit: string;
   readonly changelog: string;
-  /** True means that the folder of this version exists already. */
+  /** True means that the folder of this version already exists. */
   readonly isBuilt: boolean;
 }
 
@@ -18,7 +18,7 @@ export function findReleaseProblems({ version, commit, changelog, isBuilt }: Rel
     problems.push(`A release is built from a commit, but the sources are ${commit}. Commit your changes.`);
   if (/^## (\S+)$/m.exec(/^## .*$/m.exec(changelog)?.[0] ?? "")?.[1] !== version)
     problems.push(`The first section of CHANGELOG.md is not "## ${version}". Write it, or change package.json.`);
-  if (isBuilt) problems.push(`release/${version} exists already. Remove it, or change the version in package.json.`);
+  if (isBuilt) problems.push(`release/${version} already exists. Remove it, or change the version in package.json.`);
   return problems;
 }
 

@@ -198,7 +198,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     );
     await using again = startProcess(`${lab.getFolder()}/start-all.sh`, [], { cwd: "/" });
     await again.assertExit(0, timeouts.cluster);
-    for (const id of ids) assert.match(again.stdout, new RegExp(`^${id} runs already$`, "m"));
+    for (const id of ids) assert.match(again.stdout, new RegExp(`^${id} is already running$`, "m"));
   });
 
   it("runs alongside a second cluster, and stays healthy when that one is removed", async () => {

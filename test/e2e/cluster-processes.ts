@@ -167,7 +167,7 @@ export class ClusterHome implements AsyncDisposable {
 
   async getPid(id: string): Promise<number> {
     const row = (await this.listProcesses()).find((process) => process.id === id);
-    if (row?.pid == null) throw new Error(`${id} does not run`);
+    if (row?.pid == null) throw new Error(`${id} is not running`);
     return row.pid;
   }
 

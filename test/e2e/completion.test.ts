@@ -60,7 +60,7 @@ for (const shell of shells) {
       assert.deepEqual(
         await complete("storm-lab kill "),
         shell === "pwsh" ? ["topology.ts"] : [],
-        "its nimbus does not run",
+        "its nimbus is not running",
       );
     });
   });

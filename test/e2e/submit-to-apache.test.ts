@@ -141,7 +141,7 @@ describe("a submit to Apache Storm", () => {
     assert.match(first.stdout, /^storm-lab itself is now in the cluster's blob store, as storm-lab-[\w.-]+\.tgz: /);
     assert.match(
       first.stderr,
-      /^warning on Apache Storm, counters and gauges: they go to the worker's log, each minute\n$/,
+      /^warning on Apache Storm, counters and gauges: they are written to the worker's log once a minute\n$/,
     );
     await using spout = await startSpout();
     await spout.assertExit(0, timeouts.process);

@@ -103,7 +103,7 @@ export function describeClusterContract(steering: () => Steering, changeProgram:
     assert.equal((await listRows()).find(({ id }) => id === "supervisor2")?.state, "stopped");
     await using doctor = steering().stormLab("doctor");
     await doctor.assertExit(3, timeouts.largeCluster);
-    assert.match(doctor.stdout, /^✗ SL-DOCTOR-STOPPED supervisor2 on node3 does not run$/m);
+    assert.match(doctor.stdout, /^✗ SL-DOCTOR-STOPPED supervisor2 on node3 is not running$/m);
     assert.match(await run("up", "--yes"), new RegExp(`✓ ${on("node3")}start supervisor2`));
   });
 

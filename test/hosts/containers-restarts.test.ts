@@ -67,7 +67,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     await run("stop", "drpc1");
     await run("fault", "kill", "nimbus1");
     await lab.docker("restart", node1);
-    await waitForHealth(/^unhealthy .*"nimbus1 does not run\\ndrpc1 does not run\\n"$/);
+    await waitForHealth(/^unhealthy .*"nimbus1 is not running\\ndrpc1 is not running\\n"$/);
     assert.deepEqual(await listStopped(), ["nimbus1", "drpc1"]);
   });
 

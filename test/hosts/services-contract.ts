@@ -68,7 +68,7 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
 
   it("are shown by `status`, even after a fault", async () => {
     await run("fault", "kill", "redis");
-    assert.match(await run("status"), /^✓ Kafka: [\s\S]+^✗ redis1 on node1 does not run$/m);
+    assert.match(await run("status"), /^✓ Kafka: [\s\S]+^✗ redis1 on node1 is not running$/m);
   });
 
   it("keep their data over stop-all.sh and start-all.sh", async () => {

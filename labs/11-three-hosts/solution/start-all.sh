@@ -4,7 +4,7 @@
 # start NODE DAEMON CONFIGURATION
 start() {
   ssh -n "$1" "cd by-hand
-    (kill -0 \$(cat $2.pid)) 2>/dev/null && echo $1: $2 runs already && exit
+    (kill -0 \$(cat $2.pid)) 2>/dev/null && echo $1: $2 is already running && exit
     nohup /opt/storm-lab/bin/storm-lab $2 --config $3 --pid-file $2.pid >$2.out 2>&1 </dev/null &
     echo $1: $2 started"
 }

@@ -302,7 +302,7 @@ async function pollUntilFound<T>(runtime: Runtime, what: string, poll: () => Pro
   const intervalMs = (waitedMs: number) => Math.min(waitedMs, pollIntervalMs);
   const found = await waitFor(runtime, { what, intervalMs, timeoutMs: visibleTimeoutMs }, poll);
   if (found !== undefined) return found;
-  throw engineRefusedError(`${what} exists already, but is not shown`);
+  throw engineRefusedError(`${what} already exists, but is not shown`);
 }
 
 const visibleTimeoutMs = 10_000;

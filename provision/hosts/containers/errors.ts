@@ -183,7 +183,7 @@ export const engineRefusedError = defineError({
   describe: (answer: string, cause?: unknown) => ({
     what: { en: `the container engine answered: ${answer.trim()}`, zh: `容器引擎返回：${answer.trim()}` },
     why: {
-      en: "usually the disk is full, the engine cannot limit memory or CPU, or a container has this name already",
+      en: "usually the disk is full, the engine cannot limit memory or CPU, or a container already has this name",
       zh: "通常是磁盘已满、引擎无法限制内存或 CPU，或已有同名的容器",
     },
     cause,

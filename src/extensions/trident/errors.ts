@@ -57,7 +57,7 @@ export const smallerReplayError = defineError({
       zh: `你的状态可能把 stream ${stream} 的批次 ${txid} 里的记录算两次`,
     },
     why: {
-      en: "a lower topology.spout.max.batch.size has moved records to later batches, but the state may have written them already",
+      en: "a lower topology.spout.max.batch.size has moved records to later batches, but the state may already have written them",
       zh: "topology.spout.max.batch.size 调小后，一部分记录移到了后面的批次，但状态可能已经写入过它们",
     },
   }),

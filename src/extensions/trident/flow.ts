@@ -107,7 +107,7 @@ export function withFields({ node }: Flow, added: readonly string[]): readonly s
 function repeatedFieldError(field: string, fields: readonly string[]): StormLabError {
   return tridentFieldError({
     what: {
-      en: `an operation adds the field "${field}" to a Trident stream that has it already`,
+      en: `an operation adds the field "${field}" to a Trident stream that already has it`,
       zh: `一个操作给 Trident stream 添加字段“${field}”，但它已经有这个字段了`,
     },
     why: { en: `the stream has: ${fields.join(", ")}`, zh: `这个 stream 的字段：${fields.join(", ")}` },

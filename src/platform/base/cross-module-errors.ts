@@ -166,7 +166,7 @@ export const tupleTypeError = defineError({
     zh: "字段的值与 getString 等方法要求的类型不符。",
   },
   hint: {
-    en: "use getValue, or emit the value in the type that is read",
+    en: "use getValue, or emit a value of the type that the getter expects",
     zh: "改用 getValue，或按读取时的类型发出这个值",
   },
   exitCode: exitCodes.refused,

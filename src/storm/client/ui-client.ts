@@ -240,7 +240,7 @@ function uiUnreachableError(url: string, reason: string, cause?: unknown): Storm
   return uiAwayError({
     what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
     why: {
-      en: "it does not run, is busy, or another program uses its port",
+      en: "it is not running or is busy, or another program uses its port",
       zh: "它没有运行、正忙，或者端口被另一个程序占用",
     },
     hint: suggest(

@@ -158,7 +158,7 @@ export class Submissions {
       const base = this.#buildStormBase(request, merged, topology, second);
       known = true;
       const created = await actions.runSerially(() => term.writes.createStorm(id, base));
-      if (!created) throw applicationError("INTERNAL_ERROR", `${id} exists already; submit again`);
+      if (!created) throw applicationError("INTERNAL_ERROR", `${id} already exists; submit again`);
     } catch (error) {
       // Do not delete the code if the topology may have been created.
       if (known) throw error;

@@ -41,7 +41,7 @@ export const lateTuplesError = defineError({
     en:
       "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. " +
       "Before a windowed bolt, one spout task also helps. " +
-      "Filter out times that lie far in the future: one of them can make all later tuples late. " +
+      "Filter out times that are far in the future: one of them can make all later tuples late. " +
       "In Trident, the option rewindTo then sets the watermark back; get-errors names the date.",
     zh:
       "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +

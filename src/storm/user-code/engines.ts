@@ -56,7 +56,7 @@ export const features = {
     },
     onApacheStorm: "no",
     why: {
-      en: "Storm's worker groups these tuples, and it runs only groupings in Java",
+      en: "Storm's worker groups these tuples, and it runs only groupings written in Java",
       zh: "这些 tuple 由 Storm 的 worker 分组，而它只能运行 Java 写的 grouping",
     },
     isUsed: (grouping, source, streamId) => {
@@ -87,13 +87,13 @@ export const features = {
   },
   coordination: {
     name: {
-      en: "DRPC functions by LinearDRPCTopologyBuilder, batch bolts",
+      en: "DRPC functions with LinearDRPCTopologyBuilder, batch bolts",
       zh: "用 LinearDRPCTopologyBuilder 写的 DRPC 函数、batch bolt",
     },
     onApacheStorm: "yes",
   },
   functions: {
-    name: { en: "DRPC functions by DRPCSpout and ReturnResults", zh: "用 DRPCSpout 和 ReturnResults 写的 DRPC 函数" },
+    name: { en: "DRPC functions with DRPCSpout and ReturnResults", zh: "用 DRPCSpout 和 ReturnResults 写的 DRPC 函数" },
     onApacheStorm: "yes",
   },
   trident: { name: { en: "Trident", zh: "Trident" }, onApacheStorm: "yes" },
@@ -118,14 +118,14 @@ export const features = {
     pattern: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
   },
   ticks: { name: { en: "tick tuples", zh: "tick tuple" }, onApacheStorm: "yes" },
-  hooks: { name: { en: "hooks of a task", zh: "task 的 hook" }, onApacheStorm: "yes" },
+  hooks: { name: { en: "task hooks", zh: "task 的 hook" }, onApacheStorm: "yes" },
   errors: { name: { en: "reportError", zh: "reportError" }, onApacheStorm: "yes" },
   programs: { name: { en: "components in other languages", zh: "其他语言的组件" }, onApacheStorm: "yes" },
   emitAnswer: {
     name: { en: "the task ids that emit returns", zh: "emit 返回的 task id" },
     onApacheStorm: "less",
     why: {
-      en: "set storm-lab.multilang.task.ids to true in the component's conf, or reading them may be an error (SL-CHILD-UNTOLD)",
+      en: "set storm-lab.multilang.task.ids to true in the component's conf; otherwise reading them may fail (SL-CHILD-UNTOLD)",
       zh: "请在组件的 conf 里把 storm-lab.multilang.task.ids 设为 true，否则读取它们可能出错（SL-CHILD-UNTOLD）",
     },
   },
@@ -149,7 +149,7 @@ export const features = {
   metrics: {
     name: { en: "counters and gauges", zh: "计数器和 gauge" },
     onApacheStorm: "less",
-    why: { en: "they go to the worker's log, each minute", zh: "每分钟写进 worker 的日志" },
+    why: { en: "they are written to the worker's log once a minute", zh: "每分钟写进 worker 的日志" },
     pattern: /\.register(Counter|Gauge)\(/,
   },
 } as const satisfies Readonly<Record<string, Feature>>;

@@ -116,7 +116,7 @@ export class LabCatalog {
     const own = this.builtIn.find(({ id }) => id === lab.id);
     if (own !== undefined)
       throw definitionError(folder, {
-        en: `lab ${own.number} has the id ${lab.id} already; give your lab another one`,
+        en: `lab ${own.number} already has the id ${lab.id}; give your lab another one`,
         zh: `实验 ${own.number} 已经使用了 id ${lab.id}；请给你的实验换一个`,
       });
     const index = this.#entries.findIndex(({ id }) => id === lab.id);

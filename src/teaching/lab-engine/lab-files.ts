@@ -212,7 +212,7 @@ const labFolderError = defineError({
   },
   exitCode: exitCodes.conflict,
   describe: (folder: string, number: number, language: string | undefined) => ({
-    what: { en: `${folder} exists already, and is not empty`, zh: `${folder} 已经存在，而且不是空的` },
+    what: { en: `${folder} already exists, and is not empty`, zh: `${folder} 已经存在，而且不是空的` },
     why: {
       en: "a new or finished lab begins at its first step, and needs an empty folder for its files",
       zh: "新的实验和已完成的实验都从第一步开始，需要一个空文件夹来放文件",

@@ -64,7 +64,7 @@ export async function killTopologies({ topologies }: ClusterLab, cluster: LabClu
 }
 
 /**
- * Removes network faults, resumes paused processes, and starts daemons that do not run.
+ * Removes network faults, resumes paused processes, and starts daemons that are not running.
  * Without a cluster there is nothing to repair.
  */
 export function healCluster(lab: Lab, open: OpenCluster): Promise<string[]> {

@@ -14,7 +14,7 @@ import { findRandomPortOffset } from "./lab-ports.ts";
 import { findMissingPrograms, isLabSupported, requirePrograms } from "./programs.ts";
 import { killTopologies } from "./reset.ts";
 import { isStudentCopy, requireTeacherCopy } from "./student-copy.ts";
-import { listForeignImports, proveLab, type StageReport, validateLabs } from "./verify.ts";
+import { listForeignImports, type StageReport, validateLabs, verifyLab } from "./verify.ts";
 
 /**
  * Returns what is wrong in the texts and imports of the labs and of their Java versions.
@@ -147,9 +147,9 @@ async function solveLab(
   const open = async () => new LabCluster(context, await loadCluster(context, cluster), interrupted);
   const move = await findRandomPortOffset(runtime, lab.ports ?? []);
   const cleanUp = async () => lab.needs !== null && (await killTopologies(lab, await open()));
-  const proof = { runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onManualStep };
+  const run = { runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onManualStep };
   const isRemote = lab.needs !== null && !getTraits((await open()).layout.spec).sharesMachine;
-  const ok = await proveLab(isRemote ? { ...proof, intervalMs: remoteIntervalMs } : proof).catch(
+  const ok = await verifyLab(isRemote ? { ...run, intervalMs: remoteIntervalMs } : run).catch(
     async (error: unknown) => {
       // Ignore errors of the cleanup, so that they do not hide the original error.
       await Promise.allSettled([cleanUp()]);

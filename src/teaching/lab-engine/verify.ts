@@ -26,7 +26,7 @@ export interface StageReport {
   readonly warning?: Evidence["warning"];
 }
 
-export interface ProofContext extends ActionContext {
+export interface VerifyContext extends ActionContext {
   readonly interrupted: AbortSignal;
   /** The pause between two checks. Default: 500. */
   readonly intervalMs?: number;
@@ -78,14 +78,14 @@ export function listForeignImports(files: ReadonlyMap<string, Uint8Array>): stri
 }
 
 /** Verifies each step of a lab. Returns false at the first unexpected result, because later steps build on it. */
-export async function proveLab(proving: ProofContext): Promise<boolean> {
-  const { lab, runtime, folder, open } = proving;
+export async function verifyLab(context: VerifyContext): Promise<boolean> {
+  const { lab, runtime, folder, open } = context;
   const baselines = new Map<string, unknown>();
   const getContext = () => createCheckContext(lab, { runtime, folder, baselines }, open);
-  await using acts = new ActionRunner(proving);
+  await using acts = new ActionRunner(context);
   const runAction = async (each: Action): Promise<void> => {
     await acts.run(each);
-    if ("topologies" in lab && lab.needs.cluster) await waitUntilFetched(proving, lab.topologies, await open());
+    if ("topologies" in lab && lab.needs.cluster) await waitUntilFetched(context, lab.topologies, await open());
   };
   await acts.run("starter");
   for (const step of lab.steps) {
@@ -96,21 +96,21 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
     if (proof === undefined) continue;
     const isIntended = (evidence: Evidence) => isRefusal(evidence, proof.fails);
     const limitMs = proof.once === true ? 0 : stageTimeoutMs;
-    if (!(await runStage(proving, step, getContext, "starter", isIntended, limitMs))) return false;
+    if (!(await runStage(context, step, getContext, "starter", isIntended, limitMs))) return false;
     const mistakes = lab.mistakes[step.id] ?? [];
     for (const mistake of "none" in mistakes ? [] : mistakes) {
       const restore = await acts.snapshot(mistake.actions);
       for (const each of mistake.actions) await runAction(each);
-      if (!(await proveMistake(proving, step, getContext, mistake))) return false;
+      if (!(await verifyMistake(context, step, getContext, mistake))) return false;
       await restore();
       for (const each of mistake.undo ?? []) await runAction(each);
       if (mistake.resetsStep === true) baselines.set(step.id, await step.baseline?.(await getContext()));
     }
     for (const each of proof.solution) await runAction(each);
-    if (!(await runStage(proving, step, getContext, "solution", ({ met }) => met, limitMs))) return false;
+    if (!(await runStage(context, step, getContext, "solution", ({ met }) => met, limitMs))) return false;
     if (proof.thorough === undefined) continue;
-    const ok = await runStage(proving, { ...step, check: proof.thorough }, getContext, "solution", ({ met }) => met, 0);
-    if (!ok || proving.interrupted.aborted) return false;
+    const ok = await runStage(context, { ...step, check: proof.thorough }, getContext, "solution", ({ met }) => met, 0);
+    if (!ok || context.interrupted.aborted) return false;
   }
   return true;
 }
@@ -120,7 +120,7 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
  * download, and verification, unlike a student, is fast enough to cause that.
  */
 async function waitUntilFetched(
-  { runtime, interrupted, intervalMs = pollIntervalMs }: ProofContext,
+  { runtime, interrupted, intervalMs = pollIntervalMs }: VerifyContext,
   topologies: readonly string[],
   cluster: LabCluster,
 ): Promise<void> {
@@ -140,7 +140,7 @@ async function waitUntilFetched(
 
 /** Polls the step's check until it gives the intended result, or the time limit is reached. */
 async function runStage(
-  { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: ProofContext,
+  { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: VerifyContext,
   step: LabStep,
   given: () => Promise<CheckContext>,
   name: StageReport["stage"],
@@ -165,8 +165,8 @@ async function runStage(
  * Verifies that a step's check rejects a mistake. The check must never pass, because a single pass would complete the
  * step for a student.
  */
-async function proveMistake(
-  { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: ProofContext,
+async function verifyMistake(
+  { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: VerifyContext,
   step: LabStep,
   given: () => Promise<CheckContext>,
   { name, fails, holdMs = defaultHoldMs }: Mistake,
@@ -216,7 +216,9 @@ function stepFaults({ steps }: Lab): string[] {
       ...(needsCheck(step) === (step.check !== undefined)
         ? []
         : [`${step.id}: a ${step.kind} step ${needsCheck(step) ? "needs" : "has"} a check`]),
-      ...(needsCheck(step) && step.proof === undefined ? [`${step.id}: its check is not proven`] : []),
+      ...(needsCheck(step) && step.proof === undefined
+        ? [`${step.id}: its check cannot be verified without a proof field`]
+        : []),
       ...((step.kind === "predict") === (step.choices?.length ?? 0) > 1
         ? []
         : [`${step.id}: predict steps have choices`]),
@@ -248,7 +250,9 @@ function findMistakeFaults({ steps, mistakes, folder }: Lab): string[] {
   const worlds = checked.filter(({ promises }) => promises !== undefined);
   const ofPart = worlds.reduce((sum, { id }) => sum + count(id), 0);
   return [
-    ...(worlds.length > 0 && ofPart < mistakesMin ? [`it proves ${ofPart} typical mistakes of ${mistakesMin}`] : []),
+    ...(worlds.length > 0 && ofPart < mistakesMin
+      ? [`it has ${ofPart} typical mistakes, but needs ${mistakesMin}`]
+      : []),
     ...checked
       .filter(({ id }) => folder === undefined && count(id) === 0 && !hasReason(id))
       .map(({ id }) => `${id}: it has no half-right answer in mistakes, and no reason for that`),

@@ -77,7 +77,7 @@ export class FaultInjector {
     });
   }
 
-  /** Causes a fault that lasts until `heal`. Nothing happens when the named process does not run. */
+  /** Causes a fault that lasts until `heal`. Nothing happens when the named process is not running. */
   injectManual({ verb, host, port, peer }: Action): void {
     const { world, workers, zooKeeper, hosts } = this.#cluster;
     const worker = workers.find((each) => each.host === host && each.port === port);

@@ -14,7 +14,7 @@ import type { JdkArchive } from "./jdk-archive.ts";
  * Unpacks the .tar.gz $1 into a hidden folder, and renames that to $2 if its Java runs. On macOS, the JDK's home is in
  * Contents/Home.
  */
-export const unpackJdkScript = `[ ! -e "$2" ] || { echo "$2 exists already" >&2; exit 1; }
+export const unpackJdkScript = `[ ! -e "$2" ] || { echo "$2 already exists" >&2; exit 1; }
 work="\${2%/*}/.unpacking-$$"
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM

@@ -187,7 +187,7 @@ const texts = {
     zh: "名称须为 1 到 32 个字符，只用 a-z、0-9 和 -，并以字母或数字开头",
   },
   nameTaken: {
-    en: "the cluster {name} exists already: choose another name (storm-lab down --cluster {name} removes the old one)",
+    en: "the cluster {name} already exists: choose another name (storm-lab down --cluster {name} removes the old one)",
     zh: "集群 {name} 已经存在：请换一个名称（storm-lab down --cluster {name} 可将其删除）",
   },
 

@@ -27,7 +27,7 @@ export const zkNoNodeError = defineError({
 
 const zkNodeExistsError = defineError({
   code: "SL-ZK-NODE-EXISTS",
-  meaning: { en: "The node exists already: somebody created it before.", zh: "节点已经存在：之前有人创建过。" },
+  meaning: { en: "The node already exists: somebody created it before.", zh: "节点已经存在：之前有人创建过。" },
   hint: {
     en: "Choose another path, or change the node's data with zk set.",
     zh: "换一个路径，或用 zk set 修改这个节点的数据。",
@@ -119,7 +119,7 @@ const zkNoWatcherError = defineError({
   code: "SL-ZK-NO-WATCHER",
   meaning: { en: "This client has set no such watch on the node.", zh: "这个客户端没有在节点上设过这样的 watch。" },
   hint: {
-    en: "You need not do anything: a watch that has fired is gone already.",
+    en: "You need not do anything: a watch that has fired is already gone.",
     zh: "不需要做什么：已经触发过的 watch 会自动消失。",
   },
   exitCode: exitCodes.refused,

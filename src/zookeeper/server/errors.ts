@@ -309,7 +309,7 @@ export function electionPortError(error: unknown, host: string, port: number, se
         },
     why: busy
       ? {
-          en: `this server runs already, or another one also has ${serverId} in its myid`,
+          en: `this server is already running, or another one also has ${serverId} in its myid`,
           zh: `这个服务器已经在运行，或者另一个服务器的 myid 也是 ${serverId}`,
         }
       : {

@@ -12,7 +12,7 @@ import { startProcess, startStormLab, timeouts, waitForOutput } from "../../kit/
 import { interopSkipped } from "../interop.ts";
 
 /** Whether to verify every step of the labs, which takes minutes. `npm run soak -- java-labs` turns this on. */
-const provesEveryStep = process.env.STORM_LAB_EVERY_STEP === "1";
+const verifiesEveryStep = process.env.STORM_LAB_EVERY_STEP === "1";
 
 const buildSettings = (repository: string) => `<settings><localRepository>${repository}</localRepository>
 <mirrors><mirror><id>away</id><mirrorOf>*</mirrorOf><url>https://127.0.0.1:1/</url></mirror></mirrors></settings>`;
@@ -61,7 +61,7 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
       timeouts.test,
     );
 
-    if (!provesEveryStep) return;
+    if (!verifiesEveryStep) return;
     const { labs } = JSON.parse(await runCommand("lab list -o json")) as {
       labs: { id: string; languages: string[] }[];
     };

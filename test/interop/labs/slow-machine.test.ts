@@ -13,9 +13,9 @@ import {
   type Evidence,
   explainEvidence,
   LabCluster,
-  proveLab,
   type StageReport,
   toErrorEvidence,
+  verifyLab,
 } from "../../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
 import { limitCpu } from "../../hosts/cpu-quota.ts";
@@ -90,7 +90,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
       await using quota = limitCpu(0.25);
       try {
         await cluster.run(["up", "--yes", "--ports", "free"]);
-        await proveLab({
+        await verifyLab({
           runtime: withFactor(5),
           lab: { ...lab, steps },
           root: `${repositoryRoot}/labs`,

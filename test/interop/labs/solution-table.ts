@@ -16,7 +16,7 @@ export interface Comparison {
 type Counts = Readonly<Record<string, number>>;
 
 const sameAsLab1 = "it is the topology of lab 1";
-const needsServices = "it needs Kafka and Redis at their usual ports; services/pipeline-lab.test.ts proves the lab";
+const needsServices = "it needs Kafka and Redis at their usual ports; services/pipeline-lab.test.ts verifies the lab";
 const inContract =
   "it publishes nothing; function-case.ts of the engine contract expects the same answers of both engines";
 

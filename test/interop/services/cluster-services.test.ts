@@ -51,7 +51,7 @@ it("a cluster's services are shown, killed, started with their data, and removed
 
   await lab.listProcesses();
   for (const service of ["kafka", "redis", "mysql"]) await lab.run(["fault", "kill", service]);
-  assert.match(await lab.run(["status"]), /✗ kafka1 on node1 does not run\n {2}storm-lab start kafka/);
+  assert.match(await lab.run(["status"]), /✗ kafka1 on node1 is not running\n {2}storm-lab start kafka/);
   const refusal = await lab.run(["local", "topology.mjs", "--with", "kafka"], exitCodes.conflict);
   assert.match(refusal, /SL-SERVICE-ZOOKEEPER/);
   assert.match(await lab.run(["down", "--dry-run"]), /Redis loses all its keys \(they could not be listed/);

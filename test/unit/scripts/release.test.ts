@@ -19,7 +19,7 @@ describe("a release", () => {
     assert.match(findReleaseProblems({ ...sources, commit: "0123abcd+changes" }).join(), /Commit your changes/);
     assert.match(findReleaseProblems({ ...sources, version: "0.1.0" }).join(), /not "## 0\.1\.0"/);
     assert.match(findReleaseProblems({ ...sources, changelog: "## Next version\n## 0.2.0\n" }).join(), /CHANGELOG/);
-    assert.match(findReleaseProblems({ ...sources, isBuilt: true }).join(), /exists already/);
+    assert.match(findReleaseProblems({ ...sources, isBuilt: true }).join(), /already exists/);
   });
 
   it("lists checksums as sha256sum prints them", () => {

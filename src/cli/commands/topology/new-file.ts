@@ -27,7 +27,7 @@ export async function requireNewFile(file: string, marker: RegExp | null = null)
 
 const fileExistsError = defineError({
   code: "SL-FILE-EXISTS",
-  meaning: { en: "The file that the command should write exists already.", zh: "命令要写入的文件已经存在。" },
+  meaning: { en: "The file that the command should write already exists.", zh: "命令要写入的文件已经存在。" },
   hint: { en: "name another file", zh: "换一个文件名" },
   exitCode: exitCodes.conflict,
   describe: (file: string) => ({

@@ -80,7 +80,7 @@ async function writeLab(context: CommandContext, folder: string, templates: read
     builtIn.map((lab) => lab.id),
   );
   const message = localize(context.globals.language, {
-    en: `wrote the lab ${folder}. lab.yaml explains its files. Prove it after each change:`,
+    en: `wrote the lab ${folder}. lab.yaml explains its files. Verify it after each change:`,
     zh: `已生成实验 ${folder}。各个文件的作用见其中的 lab.yaml。每次修改后请验证：`,
   });
   printResult(

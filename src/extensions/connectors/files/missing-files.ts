@@ -13,7 +13,7 @@ export class MissingFiles {
   }
 
   /**
-   * Call after each scan. Reports stop for good once a file is found, because log rotation may briefly leave no files.
+   * Call after each scan. Reports never resume once a file is found, because log rotation may briefly leave no files.
    */
   check(fileCount: number): void {
     this.hasSeenFile ||= fileCount > 0;

@@ -4,7 +4,7 @@ import type { ProblemText } from "./problem-text.ts";
 
 export const daemonTexts = {
   "SL-DOCTOR-STOPPED": {
-    what: { en: "{process} on {node} does not run", zh: "{node} 上的 {process} 没有运行" },
+    what: { en: "{process} on {node} is not running", zh: "{node} 上的 {process} 没有运行" },
     why: { en: "it was stopped or killed", zh: "它被停止或被杀掉了" },
     hint: { en: "storm-lab start", zh: "storm-lab start" },
   },
@@ -44,7 +44,7 @@ export const daemonTexts = {
   "SL-DOCTOR-NIMBUS-LEADER": {
     what: { en: "no nimbus leads (nimbus.seeds: {seeds})", zh: "没有 nimbus 是 leader（nimbus.seeds：{seeds}）" },
     why: {
-      en: "nimbus does not run, or has just been started, or nimbus.seeds names other machines",
+      en: "nimbus is not running, or has just been started, or nimbus.seeds names other machines",
       zh: "nimbus 没有运行，或刚刚启动，或 nimbus.seeds 写的是别的机器",
     },
     hint: { en: "start nimbus, and read its log", zh: "启动 nimbus，并看它的日志" },
@@ -146,7 +146,7 @@ export const daemonTexts = {
   "SL-DOCTOR-OTHER-CLUSTER": {
     what: { en: "the nimbus at {address} belongs to another cluster", zh: "{address} 上的 nimbus 属于另一个集群" },
     why: {
-      en: "your cluster does not run there, and the other one has taken its address",
+      en: "your cluster is not running there, and the other one has taken its address",
       zh: "你的集群没有在那里运行，另一个集群占用了它的地址",
     },
     hint: {

@@ -37,7 +37,7 @@ export const topologyTexts = {
       zh: "{host} 上没有 supervisor 在运行，所以无法访问 {topology} 在 {file} 里的状态",
     },
     why: {
-      en: `the topology waits for that host; if it is gone for good, the state is lost: \
+      en: `the topology waits for that host; if it is gone permanently, the state is lost: \
 --fresh starts from scratch, and --from restores a savepoint`,
       zh: "topology 在等那台主机；如果它不会再回来，状态就丢失了：--fresh 从头开始，--from 恢复一个 savepoint",
     },

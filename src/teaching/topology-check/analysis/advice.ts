@@ -122,7 +122,7 @@ export function chooseAdvice({ cause, component, property, file, database, emit,
     };
   if (cause === "missing-ack" && run.hasFault)
     return {
-      en: "Ack a replayed tuple, too, even if its work is done already.",
+      en: "Ack a replayed tuple, too, even if its work is already done.",
       zh: "重发的 tuple 也要 ack，即使它的工作已经做完。",
     };
   const isSpout = run.nodes.some(({ id, kind }) => id === component && kind === "spout");

@@ -4,7 +4,7 @@ import { pause, type Runtime, waitForAbort } from "../../../../src/runtime/index
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import type { FolderCheckContext, FolderLab } from "../../../../src/teaching/lab-engine/index.ts";
 import type { Mistake, Proof } from "../../../../src/teaching/lab-engine/lab.ts";
-import { proveLab, type StageReport } from "../../../../src/teaching/lab-engine/verify.ts";
+import { type StageReport, verifyLab } from "../../../../src/teaching/lab-engine/verify.ts";
 
 const folder = "/student";
 const root = "/labs";
@@ -29,7 +29,7 @@ async function runStormLab(runtime: Runtime, [command]: readonly string[]): Prom
   return 0;
 }
 
-async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
+async function verify(proof: Proof, mistakes: readonly Mistake[] = []) {
   const world = new SimulatedWorld({ seed: 1 });
   world.registerProgram("storm-lab", runStormLab);
   const { runtime } = world.start({ host: "desk" });
@@ -44,7 +44,7 @@ async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
     steps: [{ id: "light", kind: "do", baseline: async () => "night", check: isLit, proof }],
   };
   const stages: StageReport[] = [];
-  const proving = {
+  const context = {
     runtime,
     lab,
     root,
@@ -56,12 +56,12 @@ async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
     onManualStep: () => {},
     onStage: (stage: StageReport) => stages.push(stage),
   };
-  const proven = runtime.fs.makeDirectory(`${root}/lamp/starter`).then(() => proveLab(proving));
-  const isProven = await world.finish(proven, { what: "the proof", deadlineMs: 300_000 });
+  const verified = runtime.fs.makeDirectory(`${root}/lamp/starter`).then(() => verifyLab(context));
+  const isVerified = await world.finish(verified, { what: "the proof", deadlineMs: 300_000 });
   const hasBulb =
     (await world.finish(runtime.fs.stat(`${folder}/bulb`), { what: "the file", deadlineMs: 1000 })) !== null;
   return {
-    isProven,
+    isVerified,
     hasBulb,
     stages: stages.map(({ stage, ok, seen }) => `${stage} ${ok} ${seen}`),
     left: world.processes,
@@ -72,62 +72,62 @@ const lamp = { start: ["lamp"], name: "lamp", ready: /burns/ };
 
 describe("the verification of a lab without a cluster", () => {
   it("keeps a background command running for the check, and stops it at the end", async () => {
-    const { isProven, stages, left } = await prove({ starter: [], fails: /^dark/, solution: [lamp] });
+    const { isVerified, stages, left } = await verify({ starter: [], fails: /^dark/, solution: [lamp] });
     assert.deepEqual(stages, ["starter true dark, before: night", "solution true lit, before: night"]);
-    assert.ok(isProven);
+    assert.ok(isVerified);
     assert.equal(left.length, 1);
   });
 
   it("stops a command where a student presses Ctrl-C, and writes files", async () => {
     const starter = [lamp, { stop: "lamp" }];
-    const { stages } = await prove({ starter, fails: /^dark/, solution: [{ write: "lamp", text: "by hand" }] });
+    const { stages } = await verify({ starter, fails: /^dark/, solution: [{ write: "lamp", text: "by hand" }] });
     assert.deepEqual(stages, ["starter true dark, before: night", "solution true lit, before: night"]);
   });
 
   it("fails when the starter passes the check, or the solution does not", async () => {
-    const early = await prove({ starter: [lamp], fails: /^dark/, solution: [] });
-    assert.deepEqual([early.isProven, early.stages], [false, ["starter false lit, before: night"]]);
+    const early = await verify({ starter: [lamp], fails: /^dark/, solution: [] });
+    assert.deepEqual([early.isVerified, early.stages], [false, ["starter false lit, before: night"]]);
     assert.equal(early.left.length, 1);
-    const never = await prove({ starter: [], fails: /^dark/, solution: [] });
+    const never = await verify({ starter: [], fails: /^dark/, solution: [] });
     assert.deepEqual(never.stages.at(-1), "solution false dark, before: night");
   });
 
   it("tries a partly correct answer before the solution, and then restores its files", async () => {
     const mistake = { name: "buys a bulb", actions: [{ write: "bulb", text: "" }], fails: /^dark/ };
-    const { isProven, stages, hasBulb } = await prove({ fails: /^dark/, solution: [lamp] }, [mistake]);
+    const { isVerified, stages, hasBulb } = await verify({ fails: /^dark/, solution: [lamp] }, [mistake]);
     assert.deepEqual(stages.slice(1), [
       'mistake "buys a bulb" true dark, before: night',
       "solution true lit, before: night",
     ]);
-    assert.deepEqual([isProven, hasBulb], [true, false]);
+    assert.deepEqual([isVerified, hasBulb], [true, false]);
   });
 
   it("fails when a partly correct answer passes, or fails with an unexpected message", async () => {
     const proof = { fails: /^dark/, solution: [lamp] };
-    const passes = await prove(proof, [{ name: "it", actions: [lamp], fails: /./ }]);
-    assert.deepEqual([passes.isProven, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
-    const other = await prove(proof, [{ name: "it", actions: [], fails: /^dim/ }]);
-    assert.deepEqual([other.isProven, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
+    const passes = await verify(proof, [{ name: "it", actions: [lamp], fails: /./ }]);
+    assert.deepEqual([passes.isVerified, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
+    const other = await verify(proof, [{ name: "it", actions: [], fails: /^dim/ }]);
+    assert.deepEqual([other.isVerified, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
   });
 
   it("fails when a partly correct answer passes shortly after it got the expected message", async () => {
     const late = { name: "it", actions: [{ start: ["late-lamp"], name: "lamp" }], fails: /^dark/ };
     assert.equal(
-      (await prove({ fails: /^dark/, solution: [] }, [late])).stages.at(-1),
+      (await verify({ fails: /^dark/, solution: [] }, [late])).stages.at(-1),
       'mistake "it" false lit, before: night',
     );
   });
 
   it("does not time out when `holdMs` is longer than the stage's time limit", async () => {
     const slow = { name: "it", actions: [], fails: /^dark/, holdMs: 130_000 };
-    assert.ok((await prove({ fails: /^dark/, solution: [lamp] }, [slow])).isProven);
+    assert.ok((await verify({ fails: /^dark/, solution: [lamp] }, [slow])).isVerified);
   });
 
   it("rejects when a command fails, exits before it is ready, or is stopped without being started", async () => {
     const failed = { code: "SL-LAB-VERIFY" };
-    await assert.rejects(prove({ starter: [["fail"]], fails: /^dark/, solution: [] }), failed);
+    await assert.rejects(verify({ starter: [["fail"]], fails: /^dark/, solution: [] }), failed);
     const early = { start: ["fail"], name: "it", ready: /ready/ };
-    await assert.rejects(prove({ starter: [early], fails: /^dark/, solution: [] }), failed);
-    await assert.rejects(prove({ starter: [{ stop: "lamp" }], fails: /^dark/, solution: [] }), failed);
+    await assert.rejects(verify({ starter: [early], fails: /^dark/, solution: [] }), failed);
+    await assert.rejects(verify({ starter: [{ stop: "lamp" }], fails: /^dark/, solution: [] }), failed);
   });
 });

@@ -110,8 +110,8 @@ Remove the reason above from the solution or the task, or leave this check out o
     en: "check cannot tell that this answer is wrong. grade would leave it to you, with the status review.",
     zh: "check 无法判断这份答案是错的。grade 会把它标为 review，交给你决定。",
   },
-  unproven: {
-    en: "{lab} was not proven: it needs {needs}, and proves itself when it is named",
+  unverified: {
+    en: "{lab} was not verified: it needs {needs}, so it is verified only if you name it",
     zh: "没有验证 {lab}：它需要 {needs}，指明它的名字才会验证",
   },
   teacherNow: { en: "Your teacher: {text}", zh: "老师：{text}" },

@@ -41,7 +41,7 @@ export async function runVerify(
     createCluster: (name) => startCluster(labContext, name),
     removeCluster: (name) => removeCluster(createQuietContext(labContext), labContext.provisionContext, name),
     onSkipped: (lab, needs) => {
-      const text = labContext.t("unproven", { lab: formatTitle(lab), needs: needs.join(", ") });
+      const text = labContext.t("unverified", { lab: formatTitle(lab), needs: needs.join(", ") });
       printLabResult(labContext, `· ${text}\n`, { type: "lab-unproven", lab: lab.id, in: lab.in, needs });
     },
     onStage: (lab, stage) => {

@@ -117,10 +117,10 @@ export const KeyAlreadyExistsException = exception(
   defineError({
     code: "SL-STORM-KEY-ALREADY-EXISTS",
     meaning: {
-      en: "The blob store has this key already (KeyAlreadyExistsException).",
+      en: "The blob store already has this key (KeyAlreadyExistsException).",
       zh: "blob store 里已经有这个键（KeyAlreadyExistsException）。",
     },
-    why: { en: "The blob store has this key already.", zh: "blob 存储里已经有这个 key" },
+    why: { en: "The blob store already has this key.", zh: "blob 存储里已经有这个 key" },
     hint: { en: "Update the blob, delete it first, or use another key.", zh: "更新这个 blob，先删除它，或换一个 key" },
     exitCode: exitCodes.conflict,
   }),
