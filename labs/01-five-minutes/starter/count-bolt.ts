@@ -1,4 +1,4 @@
-/** Counts words; begins at 0 when its worker begins. 单词计数；worker 重新启动时从 0 开始。 */
+/** Counts words; restarts at 0 with its worker. 单词计数；worker 重新启动时从 0 开始。 */
 import { BaseBasicBolt, type Conf, type TopologyContext, type Tuple } from "storm-lab";
 
 export class CountBolt extends BaseBasicBolt {

@@ -1,4 +1,4 @@
-/** From a sentence to its words. 把句子拆成单词。 */
+/** Splits a sentence into words. 把句子拆成单词。 */
 import { BaseBasicBolt, type BasicOutputCollector, type OutputFieldsDeclarer, type Tuple } from "storm-lab";
 
 export class SplitBolt extends BaseBasicBolt {

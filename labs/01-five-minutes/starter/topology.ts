@@ -1,4 +1,4 @@
-/** Sentences, split into words, counted: for ever. 句子拆成单词，单词计数，永不停止。 */
+/** Counts the words of endless sentences. 句子拆成单词，单词计数，永不停止。 */
 import { Config, TopologyBuilder, type TopologyDefinition } from "storm-lab";
 import { CountBolt } from "./count-bolt.ts";
 import { SentenceSpout } from "./sentence-spout.ts";

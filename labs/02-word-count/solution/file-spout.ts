@@ -89,7 +89,7 @@ export class FileSpout extends BaseRichSpout {
 
   private async read(): Promise<void> {
     try {
-      // The file is opened here, not in `open`, since from now on somebody waits for the stream and sees its errors.
+      // The file is opened here, not in `open`, because only now does a reader await the stream and see its errors.
       this.stream ??= readUnpacked(this.path);
       this.chunks ??= this.stream.iterator() as AsyncIterator<Buffer>;
       const { done, value } = await this.chunks.next();
@@ -109,7 +109,7 @@ function readUnpacked(path: string): Readable {
   return packed;
 }
 
-/** `pipeline` passes an error of the file on to whoever reads the unpacked side. */
+/** `pipeline` forwards file errors to the reader of the decompressed stream. */
 function unpackedBy(packed: Readable, unpack: Duplex): Readable {
   pipeline(packed, unpack, () => {});
   return unpack;

@@ -9,7 +9,7 @@ import {
   type Tuple,
 } from "storm-lab";
 
-/** A longer line is split in steps, so that its first words can leave meanwhile. */
+/** A longer line is split in steps, so that its first words can be sent in the meantime. */
 const longLineLength = 64 * 1024;
 
 export class SplitBolt extends BaseRichBolt {

@@ -11,7 +11,7 @@ export default function wordCount(args: readonly string[]): TopologyDefinition {
   const words = builder.setBolt("split", new SplitBolt(), 4).shuffleGrouping(lines);
   builder.setBolt("count", new CountBolt(), 2).fieldsGrouping(words, ["word"]);
 
-  // How many lines each spout task may have on the way. This bounds the memory, and the time that a line waits.
+  // The maximum number of pending lines per spout task. This bounds the memory, and the time that a line waits.
   const conf = new Config().setNumWorkers(2).setMaxSpoutPending(1000);
   return { name: "word-count", conf, topology: builder.createTopology() };
 }

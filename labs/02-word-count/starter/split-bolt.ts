@@ -1,4 +1,4 @@
-/** Splits lines into words, each with the number 1 as a text. */
+/** Splits lines into words, each with the count 1 as a string. */
 import {
   BaseRichBolt,
   type Conf,

@@ -28,9 +28,9 @@ export default function wordCount(args: readonly string[]): TopologyDefinition {
 }
 
 /**
- * `submit` packs a file that the code names in this way, so every worker has it.
+ * `submit` packs files referenced by `new URL`, so every worker has them.
  * 代码这样写出的文件，submit 会一起打包。
- * The second place is that in storm-lab's own folder `labs/`.
+ * The fallback path is used when this file runs from storm-lab's own `labs/` folder.
  */
 function sampleText(): string {
   const beside = fileURLToPath(new URL("./sample.txt", import.meta.url));

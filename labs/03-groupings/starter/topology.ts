@@ -1,5 +1,5 @@
 /**
- * One spout, and bolts that differ in how they are given its fruits. 一个 spout，几个 bolt：区别只在水果怎样分给它们。
+ * One spout, and bolts that read it with different groupings. 一个 spout，几个 bolt：区别只在水果怎样分给它们。
  */
 import { Config, TopologyBuilder, type TopologyDefinition } from "storm-lab";
 import { BasketBolt } from "./basket-bolt.ts";

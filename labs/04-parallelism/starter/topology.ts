@@ -1,5 +1,5 @@
 /**
- * Numbers, and work on them: 2 workers, 2 executors for the work, 4 tasks.
+ * A number spout and a work bolt on 2 workers. The bolt has 2 executors and 4 tasks.
  * 2 个 worker，work 有 2 个 executor、4 个 task。
  */
 import { Config, TopologyBuilder, type TopologyDefinition } from "storm-lab";

@@ -1,5 +1,5 @@
 /**
- * Counts what its task has done; begins at 0 when its worker begins.
+ * Counts what its task has done; restarts at 0 with its worker.
  * 数一数自己这个 task 做了多少；worker 重新启动就从 0 开始。
  */
 import { BaseBasicBolt, type Conf, type TopologyContext } from "storm-lab";

@@ -1,5 +1,5 @@
 /**
- * Tells the customer. At order 7 the mail server is away, once. 给顾客发邮件。到订单 7 时，邮件服务器恰好有一次连不上。
+ * Tells the customer. At order 7 the mail server fails once. 给顾客发邮件。到订单 7 时，邮件服务器恰好有一次连不上。
  */
 import { BaseRichBolt, type Conf, type OutputCollector, type TopologyContext, type Tuple } from "storm-lab";
 

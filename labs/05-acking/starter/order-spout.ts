@@ -1,5 +1,5 @@
 /**
- * Twenty orders. The message id of each is its number: by it Storm tells what became of it.
+ * Twenty orders. Each order's number is its message id, which Storm passes to ack or fail.
  * 二十个订单，编号就是消息 id。
  */
 import {
@@ -16,7 +16,7 @@ export class OrderSpout extends BaseRichSpout {
   private collector!: SpoutOutputCollector;
   private next = 1;
   private readonly sentMs = new Map<number, number>();
-  /** Order → how many seconds after it was sent it failed. */
+  /** Order → seconds from its emit to its failure. */
   private readonly failed = new Map<number, number>();
 
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {

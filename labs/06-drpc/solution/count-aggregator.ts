@@ -1,4 +1,4 @@
-/** Adds up what the tasks before have counted for a request. 把各个 task 对同一请求的计数相加。 */
+/** Adds up the upstream tasks' counts for a request. 把各个 task 对同一请求的计数相加。 */
 import {
   BaseBatchBolt,
   type BatchOutputCollector,

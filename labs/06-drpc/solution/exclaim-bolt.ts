@@ -1,5 +1,5 @@
 /**
- * Puts a mark behind the argument. The request id comes first in every tuple, so that the result finds its call.
+ * Appends "!" to the argument. The request id comes first in every tuple, so that the result finds its call.
  *
  * 在参数后面加一个感叹号。每个 tuple 的第一个值都是请求 id，结果靠它找到对应的调用。
  */

@@ -1,7 +1,7 @@
 /**
  * A small social network: who tweeted a page, and who follows whom.
- * It is made up from a seed, the same for everybody and every time:
- * a person's followers are computed when they are asked for, so the million and more of edges take no memory.
+ * It is generated from a seed, the same for everybody and every time:
+ * a person's followers are computed on demand, so over a million edges take no memory.
  *
  * 一个小型社交网络：谁转发了某个网址，谁关注了谁。它由一个种子生成，每次、每台机器都一样；粉丝在被问到时才计算，
  * 所以一百多万条边不占内存。
@@ -26,7 +26,7 @@ export function followersOf(person: number): number[] {
   return visited(followerCount(person), mixed(person, 2), mixed(person, 3));
 }
 
-/** Each once; none for a text that is no address. */
+/** Returns each person once, or nobody if the text is not a URL. */
 export function tweetersOf(url: string): number[] {
   if (!/^https?:\/\/./.test(url)) return [];
   const page = hashed(url);
@@ -34,14 +34,14 @@ export function tweetersOf(url: string): number[] {
 }
 
 /**
- * How many people have a page before their eyes: the followers of all that tweeted it, each counted once.
- * In one loop, for comparison.
+ * How many people can see a page: the followers of all that tweeted it, each counted once.
+ * It is computed in a single loop, for comparison with the topology.
  */
 export function reachOf(url: string): number {
   return new Set(tweetersOf(url).flatMap(followersOf)).size;
 }
 
-/** `count` different people: from `start` on, by one step. */
+/** Returns `count` distinct people, at a fixed interval from `start`. */
 function visited(count: number, start: number, step: number): number[] {
   const width = 1 + (step % (people - 1));
   return Array.from({ length: count }, (_, index) => (start + index * width) % people);

@@ -1,4 +1,4 @@
-/** From one who tweeted to all who follow. 从转发者到他的所有粉丝。 */
+/** Emits the followers of a person. 从转发者到他的所有粉丝。 */
 import { BaseBasicBolt, type BasicOutputCollector, type OutputFieldsDeclarer, type Tuple } from "storm-lab";
 import { followersOf } from "./follower-graph.ts";
 

@@ -1,4 +1,4 @@
-/** From a page to those who tweeted it. 从网址到转发它的人。 */
+/** Emits the people who tweeted a page. 从网址到转发它的人。 */
 import { BaseBasicBolt, type BasicOutputCollector, type OutputFieldsDeclarer, type Tuple } from "storm-lab";
 import { tweetersOf } from "./follower-graph.ts";
 

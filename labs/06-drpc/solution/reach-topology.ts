@@ -1,5 +1,5 @@
 /**
- * Storm's second example of DRPC: how many people have a page before their eyes? One call asks for hundreds of people's
+ * Storm's second example of DRPC: how many people can see a page? One call asks for hundreds of people's
  * followers and counts thousands of them, each once, on as many tasks as you like.
  *
  *   storm-lab submit reach-topology.ts --tasks 4 --workers 2

@@ -1,5 +1,5 @@
 /**
- * Where the programs of this lab meet. The lab's checks read it too: change an address here, and all follow.
+ * The addresses that this lab's programs and checks use. A change here applies to all of them.
  *
  * 本实验的程序在这些地址碰头。实验的检查也读这个文件：在这里改地址，大家都会跟着变。
  */

@@ -4,6 +4,6 @@ import { news } from "./places.ts";
 
 const socket = new Subscriber();
 socket.connect(news);
-// What begins so. Without this line nothing comes. 只收这样开头的；没有这一行就什么也收不到。
+// A prefix. Without this line nothing arrives. 只收这样开头的；没有这一行就什么也收不到。
 socket.subscribe("news");
 for await (const [item] of socket) console.log(`subscribe: ${item}`);

@@ -1,5 +1,5 @@
 /**
- * Workers as Storm had them on ZeroMQ: each pulls at an address of its own, and pushes to all. They count words:
+ * Like Storm's early ZeroMQ workers, each pulls from its own address, and pushes to all. They count words:
  * `storm-lab run worker.ts 1`
  *
  * 像当年 Storm 在 ZeroMQ 上那样的 worker：每个在自己的地址上 pull，再 push 给所有的 worker。它们一起数单词。

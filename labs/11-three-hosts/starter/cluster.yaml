@@ -2,7 +2,7 @@
 name: three
 target: ssh
 hosts: [node1, node2, node3]
-# Where the program lies on the machines, and the cluster below it.
+# The folder on each machine that holds the program and the cluster's files.
 home: /opt/storm-lab
 # The cluster accepts only its own hosts. Everybody may read its page, and the lab's checks read it too.
 allow:

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Three containers in place of three machines, with Docker on Linux. It prints the lines for /etc/hosts.
 # Root's password is storm. Each installs its SSH server first, from the internet: that takes a minute.
-# They go with: docker rm -f node1 node2 node3 && docker network rm three-hosts
+# To remove them: docker rm -f node1 node2 node3 && docker network rm three-hosts
 set -e
 docker network create --subnet 172.30.7.0/24 three-hosts >/dev/null
 for n in 1 2 3; do

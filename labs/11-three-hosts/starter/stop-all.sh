@@ -4,7 +4,7 @@ for node in node3 node2 node1; do
   ssh -n "$node" 'cd by-hand
     (kill $(cat *.pid)) 2>/dev/null
     /opt/storm-lab/bin/storm-lab kill_workers --config storm.yaml
-    # A daemon takes its file away when it ends: until then its port is in use.
+    # A daemon deletes its pid file when it exits: until then its port is in use.
     for _ in $(seq 50); do (ls *.pid) >/dev/null 2>&1 || break; sleep 0.2; done
     rm -f *.pid'
   echo "$node: stopped"

@@ -1,5 +1,5 @@
 /**
- * Sentences, split into words by a Python program, counted: for ever.
+ * An endless word count in which a Python program splits the sentences.
  * 句子由一个 Python 程序拆成单词，再计数，永不停止。
  */
 import { scheduler } from "node:timers/promises";

@@ -16,7 +16,7 @@ export class BadLuck {
     this.run = run;
   }
 
-  /** So many lines are counted. 已经数了这么多行。 */
+  /** `counted` is the number of lines counted so far. 已经数了这么多行。 */
   strikes(counted: number): void {
     const before = this.notebook.read("deaths");
     if (before >= deaths || counted < this.lineOf(before)) return;

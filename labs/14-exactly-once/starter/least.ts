@@ -1,5 +1,5 @@
 /**
- * At least once: a line is crossed off when it is acked; until then it comes again.
+ * At least once: a line is marked as done when it is acked; until then it is replayed.
  * 至少一次：ack 之后才划掉，否则会重发。
  */
 import {

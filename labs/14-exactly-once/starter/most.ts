@@ -1,5 +1,5 @@
 /**
- * At most once: a line is crossed off, then it is sent, and nobody asks what became of it.
+ * At most once: a line is marked as done before it is sent, and is never tracked.
  * 至多一次：先划掉，再发送，不问结果。
  */
 import {

@@ -1,5 +1,5 @@
 /**
- * A file that outlives the worker: how far a run is, and what it has counted.
+ * A file that outlives the worker: it holds a run's progress and its counts.
  * worker 崩溃后仍在的文件：读到哪里，数了多少。
  */
 import { resolve } from "node:path";

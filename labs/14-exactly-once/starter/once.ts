@@ -30,7 +30,7 @@ export default function once([run = "1"]: readonly string[]): TopologyDefinition
   return { name: "once", conf, topology: topology.build() };
 }
 
-/** A batch is a hundred lines, the same however often it comes. 每批一百行，重发时内容相同。 */
+/** A batch is a hundred lines, the same in every replay. 每批一百行，重发时内容相同。 */
 class BatchSpout implements IPartitionedTridentSpout<number> {
   readonly componentKind = "partitioned-trident-spout";
   private notebook!: Notebook;

@@ -11,7 +11,7 @@ export function countWords(
 }
 
 /**
- * A function of Trident: it gets one tuple, and may emit several. Trident 的 function：收到一个 tuple，可以发出多个。
+ * A Trident function: it gets one tuple, and may emit several. Trident 的 function：收到一个 tuple，可以发出多个。
  */
 export function split(tuple: trident.TridentTuple, collector: trident.TridentCollector): void {
   // Emit each word of the line. 发出这一行里的每个单词。

@@ -1,5 +1,5 @@
 /**
- * Storm's acker: it tells a spout when a sentence is fully processed. Save this file, and the lab tries it.
+ * Storm's acker: it tells a spout when a sentence is fully processed. Save this file, and the lab tests it.
  * Storm 的 acker：句子处理完时，它通知 spout。保存文件后，实验会自动检查。
  */
 
@@ -21,7 +21,7 @@ export interface Entry {
   ticks: number;
 }
 
-/** What a spout hears about the message's root. Null: nothing yet. 给 spout 的回答；null 表示暂时不回答。 */
+/** What to tell the spout about this root. Null: nothing yet. 给 spout 的回答；null 表示暂时不回答。 */
 export type Answer = { spout: number; say: "ack" | "fail" } | null;
 
 /**

@@ -1,5 +1,5 @@
 /**
- * What a ZooKeeper server does with a vote. Save this file, and the lab tries it.
+ * What a ZooKeeper server does with a vote. Save this file, and the lab tests it.
  * ZooKeeper 服务器怎样处理一张选票。保存文件后，实验会自动检查。
  */
 

@@ -1,4 +1,4 @@
-/** Decides which topology gets which slots. Save this file, and the lab tries it. 决定哪个 topology 得到哪些 slot。 */
+/** Decides which topology gets which slots. Save this file, and the lab tests it. 决定哪个 topology 得到哪些 slot。 */
 
 /** A slot is a text such as "node2:6700". slot 是 "node2:6700" 这样的字符串。 */
 export interface Supervisor {

@@ -1,4 +1,4 @@
-/** Decides which task counts a word. Save this file, and the lab tries it. 决定一个词由哪个 task 来数。 */
+/** Decides which task counts a word. Save this file, and the lab tests it. 决定一个词由哪个 task 来数。 */
 
 /** `share`: its part of the text. 0.2 is every fifth word. 它在文本中的占比：0.2 表示每五个词里有一个。 */
 export interface Frequent {

@@ -1,5 +1,5 @@
 /**
- * Adds a batch of words to the counts in a store. Save this file, and the lab tries it. 把一批词加到存储里的计数上。
+ * Adds a batch of words to the counts in a store. Save this file, and the lab tests it. 把一批词加到存储里的计数上。
  */
 
 /**
@@ -20,7 +20,7 @@ export interface Entry {
 }
 
 /**
- * A database that outlives the worker. One `set` happens wholly or not at all.
+ * A database that outlives the worker. Each `set` is atomic.
  * worker 崩溃后仍在的数据库；一次 `set` 要么全做，要么没做。
  */
 export interface Store {

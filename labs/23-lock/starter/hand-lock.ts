@@ -1,4 +1,4 @@
-/** You write this file: a lock with a plain client of ZooKeeper. 这个文件由你来写：用普通的 ZooKeeper 客户端实现锁。 */
+/** You write this file: a lock with a plain ZooKeeper client. 这个文件由你来写：用普通的 ZooKeeper 客户端实现锁。 */
 import type { Client } from "./client.ts";
 import type { Lock } from "./lock.ts";
 

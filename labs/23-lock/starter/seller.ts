@@ -29,7 +29,7 @@ export class Seller {
     return this.client.create(`${folder}/turn-`, "PERSISTENT_SEQUENTIAL", words.join(" "));
   }
 
-  /** The record's last change shows until when the turn has lasted. 记录的最后修改时间表明锁持有到了什么时候。 */
+  /** The record's last change shows when the turn ended. 记录的最后修改时间表明锁持有到了什么时候。 */
   async touch(turn: string): Promise<void> {
     await this.client.write(turn, await this.client.read(turn));
   }

@@ -4,7 +4,7 @@ import * as trident from "storm-lab/trident";
 import * as parts from "./parts.ts";
 
 export default function exact([run = "1"]: readonly string[]): TopologyDefinition {
-  // A new number begins anew: with other offsets in ZooKeeper, and other keys in Redis.
+  // Change the number to start over, with new offsets in ZooKeeper and new keys in Redis.
   // 换一个编号就从头开始：新的 offset，新的 Redis key。
   const key = `exact-${run}`;
   const topology = new trident.TridentTopology();

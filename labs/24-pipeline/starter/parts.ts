@@ -17,7 +17,7 @@ export const redis = "redis://127.0.0.1:6379";
 
 let isFirst = true;
 
-/** Emits the city and the cups, unless the line is no order. 发出城市和杯数；不是订单的行会被跳过。 */
+/** Emits the city and the cups, unless the line is invalid. 发出城市和杯数；不是订单的行会被跳过。 */
 function emitOrder(line: string, collector: { emit(values: [string, number]): unknown }): void {
   // The lab's check reads this line. 实验的检查要读这一行。
   if (isFirst) console.log(`first order of this worker at ${Date.now()}`);

@@ -15,7 +15,7 @@ export class CountBolt extends storm.BaseBasicBolt {
 }
 
 export default function sales([run = "1"]: readonly string[]): storm.TopologyDefinition {
-  // A new number begins anew: with another consumer group, and another key in Redis.
+  // Change the number to start over, with a new consumer group and a new key in Redis.
   // 换一个编号就从头开始：新的消费者组，新的 Redis key。
   const key = `sales-${run}`;
   const builder = new storm.TopologyBuilder();

@@ -9,7 +9,7 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 
-/** Splits lines into words, each with the number 1 as a text. 把一行拆成单词，每个单词带上文本 "1"。 */
+/** Splits lines into words, each with the count 1 as a string. 把一行拆成单词，每个单词带上文本 "1"。 */
 public class SplitBolt extends BaseRichBolt {
     private transient OutputCollector collector;
 

@@ -7,7 +7,7 @@ import org.apache.storm.topology.TopologyBuilder;
 import org.apache.storm.tuple.Fields;
 
 /**
- * One spout, and bolts that differ in how they are given its fruits. 一个 spout，几个 bolt：区别只在水果怎样分给它们。
+ * One spout, and bolts that read it with different groupings. 一个 spout，几个 bolt：区别只在水果怎样分给它们。
  */
 public class FruitTopology {
 
@@ -24,7 +24,7 @@ public class FruitTopology {
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
         if (System.getProperty("storm.jar") == null) {
-            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology("groupings", conf, builder.createTopology());
         } else {

@@ -8,7 +8,7 @@ import org.apache.storm.topology.base.BaseBasicBolt;
 import org.apache.storm.tuple.Tuple;
 
 /**
- * Counts what its task has done; begins at 0 when its worker begins.
+ * Counts what its task has done; restarts at 0 with its worker.
  * 数一数自己这个 task 做了多少；worker 重新启动就从 0 开始。
  */
 public class WorkBolt extends BaseBasicBolt {

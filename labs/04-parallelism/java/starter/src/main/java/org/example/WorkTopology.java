@@ -5,7 +5,7 @@ import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.topology.TopologyBuilder;
 
-/** Numbers, and work on them. The argument is the topology's name. 发出数字，再处理它们。参数是 topology 的名字。 */
+/** Emits and processes numbers. The argument names the topology. 发出数字，再处理它们。参数是 topology 的名字。 */
 public class WorkTopology {
 
     public static void main(String[] args) throws Exception {
@@ -19,7 +19,7 @@ public class WorkTopology {
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
         if (System.getProperty("storm.jar") == null) {
-            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology(name, conf, builder.createTopology());
         } else {

@@ -8,7 +8,7 @@ import org.apache.storm.topology.base.BaseRichBolt;
 import org.apache.storm.tuple.Tuple;
 
 /**
- * Tells the customer. At order 7 the mail server is away, once. 给顾客发邮件。到订单 7 时，邮件服务器恰好有一次连不上。
+ * Tells the customer. At order 7 the mail server fails once. 给顾客发邮件。到订单 7 时，邮件服务器恰好有一次连不上。
  */
 public class MailBolt extends BaseRichBolt {
     private transient OutputCollector collector;

@@ -11,7 +11,7 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Values;
 
 /**
- * Twenty orders. The message id of each is its number: by it Storm tells what became of it.
+ * Twenty orders. Each order's number is its message id, which Storm passes to ack or fail.
  * The lab's checks read the printed lines.
  * 二十个订单，编号就是消息 id。实验的检查要读取打印的各行，请保留它们。
  */

@@ -9,7 +9,7 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 
-/** Adds up what the tasks before have counted for a call. 把各个 task 对同一次调用的计数相加。 */
+/** Adds up the upstream tasks' counts for a call. 把各个 task 对同一次调用的计数相加。 */
 public class CountAggregator extends BaseBatchBolt<Object> {
     private int count;
     private transient BatchOutputCollector collector;

@@ -32,7 +32,7 @@ final class FollowerGraph {
     }
 
     /**
-     * Returns different people. Most keys have a few, and some have thousands.
+     * Returns distinct people. Most keys have a few, and some have thousands.
      * 返回互不相同的人，通常只有几个，有时有几千个。
      */
     private static IntStream people(int fewest, int key, int salt) {

@@ -11,7 +11,7 @@ import org.apache.storm.shade.org.apache.zookeeper.ZooKeeper;
 
 /**
  * An election: everybody who runs this program wants to lead, and one of them does. `storm-lab run . anna`
- * Storm has ZooKeeper's own client inside. A project without Storm imports the same classes from org.apache.zookeeper.
+ * Storm bundles ZooKeeper's own client. A project without Storm imports the same classes from org.apache.zookeeper.
  *
  * 选举：运行这个程序的每个人都想当 leader，其中一个会当选。
  * Storm 自带 ZooKeeper 的官方客户端。在不用 Storm 的项目里，从 org.apache.zookeeper 导入同样的类即可。

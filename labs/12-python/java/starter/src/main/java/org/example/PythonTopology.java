@@ -20,7 +20,7 @@ import org.apache.storm.tuple.Values;
 import org.apache.storm.utils.Utils;
 
 /**
- * Sentences, split into words by a Python program, counted: for ever.
+ * An endless word count in which a Python program splits the sentences.
  * 句子由一个 Python 程序拆成单词，再计数，永不停止。
  */
 public class PythonTopology {
@@ -35,7 +35,7 @@ public class PythonTopology {
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
         if (System.getProperty("storm.jar") == null) {
-            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology("python", conf, builder.createTopology());
         } else {

@@ -7,7 +7,7 @@ package org.example;
 public class BadLuck {
     private static final int DEATHS = 2;
 
-    /** So many lines are counted. 已经数了这么多行。 */
+    /** `counted` is the number of lines counted so far. 已经数了这么多行。 */
     public static void strike(Notebook notebook, int run, long counted) {
         long before = notebook.read("deaths");
         if (before < DEATHS && counted >= lineOf(run, before)) {

@@ -15,7 +15,7 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Values;
 
 /**
- * At least once: a line is crossed off when it is acked; until then it comes again.
+ * At least once: a line is marked as done when it is acked; until then it is replayed.
  * 至少一次：ack 之后才划掉，否则会重发。
  */
 public class Least extends BaseRichSpout {
@@ -36,7 +36,7 @@ public class Least extends BaseRichSpout {
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
         if (System.getProperty("storm.jar") == null) {
-            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology("least", conf, builder.createTopology());
         } else {

@@ -13,7 +13,7 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Values;
 
 /**
- * At most once: a line is crossed off, then it is sent, and nobody asks what became of it.
+ * At most once: a line is marked as done before it is sent, and is never tracked.
  * 至多一次：先划掉，再发送，不问结果。
  */
 public class Most extends BaseRichSpout {
@@ -34,7 +34,7 @@ public class Most extends BaseRichSpout {
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
         if (System.getProperty("storm.jar") == null) {
-            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology("most", conf, builder.createTopology());
         } else {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * A file that outlives the worker: how far a run is, and what it has counted.
+ * A file that outlives the worker: it holds a run's progress and its counts.
  * worker 崩溃后仍在的文件：读到哪里，数了多少。
  */
 public class Notebook {
@@ -34,7 +34,7 @@ public class Notebook {
         return OPEN.computeIfAbsent(file, Notebook::new);
     }
 
-    /** The file lies on the worker's node, beside the jar. 文件在 worker 所在的节点上，和 jar 放在一起。 */
+    /** The file is on the worker's node, beside the jar. 文件在 worker 所在的节点上，和 jar 放在一起。 */
     private Notebook(String name) {
         URI jar = URI.create(Notebook.class.getProtectionDomain().getCodeSource().getLocation().toString());
         file = Paths.get(jar).resolveSibling(name);

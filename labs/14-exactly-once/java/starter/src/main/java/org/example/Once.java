@@ -33,7 +33,7 @@ public class Once {
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
         if (System.getProperty("storm.jar") == null) {
-            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology("once", conf, topology.build());
         } else {
@@ -41,7 +41,7 @@ public class Once {
         }
     }
 
-    /** A batch is a hundred lines, the same however often it comes. 每批一百行，重发时内容相同。 */
+    /** A batch is a hundred lines, the same in every replay. 每批一百行，重发时内容相同。 */
     static class BatchSpout implements IBatchSpout {
         private final String file;
 

@@ -21,7 +21,7 @@ public class WordCount {
     }
 
     /**
-     * A function of Trident: it gets one tuple, and may emit several.
+     * A Trident function: it gets one tuple, and may emit several.
      * Trident 的 function：收到一个 tuple，可以发出多个。
      */
     public static class Split extends BaseFunction {

@@ -29,7 +29,7 @@ public class LedgerBolt extends BaseBasicBolt {
         }
         payments.put(id, true);
         balances.merge(tuple.getStringByField("shop"), tuple.getLongByField("cents"), Long::sum);
-        // A basic bolt acks when execute returns, so the change is saved before.
+        // A basic bolt acks when execute returns, so the change is saved first.
         // basic bolt 在 execute 返回后才 ack，所以改动已经先保存了。
         store.save();
         System.out.println(balances);

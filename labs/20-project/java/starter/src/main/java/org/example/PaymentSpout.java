@@ -18,7 +18,7 @@ import org.apache.storm.tuple.Values;
 /** Emits the lines of the file of payments. 逐行发出款项文件的内容。 */
 public class PaymentSpout extends BaseRichSpout {
     private final String file;
-    /** The indexes of the lines that wait for their emit. 等待发出的各行的下标。 */
+    /** The indexes of the lines waiting to be emitted. 等待发出的各行的下标。 */
     private final Queue<Integer> waiting = new ArrayDeque<>();
     private transient SpoutOutputCollector collector;
     private transient List<String> lines;

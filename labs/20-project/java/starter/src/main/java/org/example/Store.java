@@ -26,7 +26,7 @@ public class Store {
     private final Path file;
     private final HashMap<String, Map<String, ?>> maps;
 
-    /** Call it in main. The files then lie in target/store. 在 main 里调用。文件会放在 target/store 里。 */
+    /** Call it in main. The files are then in target/store. 在 main 里调用。文件会放在 target/store 里。 */
     public static void configure(Config conf) {
         conf.put(FOLDER_KEY, new File("target/store").getAbsolutePath());
     }

@@ -12,7 +12,7 @@ import org.apache.storm.tuple.Values;
 /** Joins a ride with its fare, however long either half takes. 把行程和它的车费配成一对，不管哪一半来得多晚。 */
 public class PairBolt extends BaseBasicBolt {
     private transient Store store;
-    // A whole pair stays: its emit may get lost, and then only one half is replayed.
+    // A complete pair is kept: its emit may get lost, and then only one half is replayed.
     // 配好的一对也要保留：发出的 tuple 可能丢失，而那时只有一半会重发。
     private transient Map<String, String> drivers;
     private transient Map<String, Long> fares;

@@ -23,7 +23,7 @@ import org.apache.storm.tuple.Values;
 public class TaxiSpout extends BaseRichSpout {
     private final String file;
     private final String kind;
-    /** The indexes of the lines that wait for their emit. 等待发出的各行的下标。 */
+    /** The indexes of the lines waiting to be emitted. 等待发出的各行的下标。 */
     private final Queue<Integer> waiting = new ArrayDeque<>();
     private transient SpoutOutputCollector collector;
     private transient List<String> lines;

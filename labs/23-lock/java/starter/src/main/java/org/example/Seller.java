@@ -53,7 +53,7 @@ public class Seller {
         return client.create(folder + "/turn-", text.getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
     }
 
-    /** The record's last change shows until when the turn has lasted. 记录的最后修改时间表明锁持有到了什么时候。 */
+    /** The record's last change shows when the turn ended. 记录的最后修改时间表明锁持有到了什么时候。 */
     void touch(String turn) throws Exception {
         write(turn, read(turn));
     }

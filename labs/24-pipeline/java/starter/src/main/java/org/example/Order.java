@@ -10,7 +10,7 @@ public class Order {
     private static final Pattern LINE = Pattern.compile("([A-Za-z]+),(\\d{1,6})");
     private static final AtomicBoolean IS_FIRST = new AtomicBoolean(true);
 
-    /** Returns the city and the cups. Null means that the line is no order. 返回城市和杯数；不是订单的行返回 null。 */
+    /** Returns the city and the cups. Null means that the line is invalid. 返回城市和杯数；不是订单的行返回 null。 */
     public static Values parse(String line) {
         if (IS_FIRST.getAndSet(false)) {
             // The lab's check reads this line. 实验的检查要读这一行。

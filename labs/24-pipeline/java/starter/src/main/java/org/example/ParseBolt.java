@@ -7,7 +7,7 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 
-/** Makes a city and its cups of each record of Kafka. 把 Kafka 的每条记录解析成城市和杯数。 */
+/** Parses each Kafka record into a city and its cups. 把 Kafka 的每条记录解析成城市和杯数。 */
 public class ParseBolt extends BaseBasicBolt {
     @Override
     public void execute(Tuple tuple, BasicOutputCollector collector) {

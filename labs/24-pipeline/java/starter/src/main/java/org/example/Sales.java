@@ -14,7 +14,7 @@ import org.apache.storm.tuple.Fields;
 public class Sales {
 
     public static void main(String[] args) throws Exception {
-        // A new number begins anew: with another consumer group, and another key in Redis.
+        // Change the number to start over, with a new consumer group and a new key in Redis.
         // 换一个编号就从头开始：新的消费者组，新的 Redis key。
         String key = "sales-" + (args.length > 0 ? args[0] : "1");
         JedisPoolConfig redis = new JedisPoolConfig.Builder().setHost("127.0.0.1").setPort(6379).build();
@@ -30,7 +30,7 @@ public class Sales {
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
         if (System.getProperty("storm.jar") == null) {
-            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology("sales", conf, builder.createTopology());
         } else {
