@@ -171,7 +171,7 @@ export { getHostName, getNodeHostName, toNodeName } from "./cluster/node-part.ts
 export { hostLeftError } from "./hosts/errors.ts";
 export { listListeners, listProxiedServices } from "./hosts/listeners.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
-export { listLaxHosts } from "./operations/change-allow-list.ts";
+export { listPermissiveHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
 export { listLocalClusterServices, openKafkaServices } from "./operations/services.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";

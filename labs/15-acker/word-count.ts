@@ -69,8 +69,8 @@ export function* shrink(scenario: Scenario): Iterable<Scenario> {
   for (const [index, sentence] of scenario.sentences.entries()) {
     const { tuples } = sentence;
     const fewer = tuples.length > 2 ? tuples.slice(1).map((_, at) => tuples.toSpliced(at + 1, 1)) : [];
-    const mended = tuples.flatMap((tuple, at) => (tuple.fails ? [tuples.with(at, { ...tuple, fails: false })] : []));
-    for (const each of [...fewer, ...mended])
+    const repaired = tuples.flatMap((tuple, at) => (tuple.fails ? [tuples.with(at, { ...tuple, fails: false })] : []));
+    for (const each of [...fewer, ...repaired])
       yield { ...scenario, sentences: scenario.sentences.with(index, { ...sentence, tuples: each }) };
   }
 }

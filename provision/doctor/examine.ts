@@ -10,7 +10,7 @@ import {
   getClusterFilePath,
   getTraits,
   listClusterNames,
-  listLaxHosts,
+  listPermissiveHosts,
   loadCluster,
   type ProvisionContext,
   parseClusterFile,
@@ -160,7 +160,7 @@ export async function examineAll(
 
 async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {
   const path = getAllowListPath(layout.folder);
-  return (await listLaxHosts(context, layout.spec)).map(({ host, sources, command }) =>
+  return (await listPermissiveHosts(context, layout.spec)).map(({ host, sources, command }) =>
     warning("SL-DOCTOR-OLD-ALLOW-LIST", { host, sources }, path, command),
   );
 }

@@ -34,11 +34,11 @@ export interface AllowResult {
   readonly before: readonly AllowEntry[];
   /** The hosts that could not be reached. They keep the list that they have. */
   readonly lostHosts: readonly string[];
-  readonly laxHosts: readonly LaxHost[];
+  readonly permissiveHosts: readonly PermissiveHost[];
 }
 
 /** A host whose allow list still has an entry that was removed from the other hosts. */
-export interface LaxHost {
+export interface PermissiveHost {
   readonly host: string;
   /** The sources that only this host accepts, formatted for display. */
   readonly sources: string;
@@ -64,13 +64,13 @@ export async function readAllowList(context: ProvisionContext, name: string): Pr
     layout: { ...layout, spec: { ...layout.spec, allow: deployed.entries } },
     before: deployed.entries,
     lostHosts: deployed.lost.map(({ host }) => host),
-    laxHosts: findLaxHosts(name, deployed),
+    permissiveHosts: findPermissiveHosts(name, deployed),
   };
 }
 
 /** Returns the reachable hosts that allow a source which another host refuses. */
-export async function listLaxHosts(context: ProvisionContext, spec: ClusterSpec): Promise<LaxHost[]> {
-  return findLaxHosts(spec.name, await readDeployedLists(context, spec));
+export async function listPermissiveHosts(context: ProvisionContext, spec: ClusterSpec): Promise<PermissiveHost[]> {
+  return findPermissiveHosts(spec.name, await readDeployedLists(context, spec));
 }
 
 /**
@@ -102,7 +102,7 @@ export async function changeAllowList(
       layout,
       before: [deployed, ...deployed.hosts].flatMap(({ entries }) => entries),
       lostHosts: deployed.lost.map(({ host }) => host),
-      laxHosts: [],
+      permissiveHosts: [],
     };
   });
 }
@@ -135,7 +135,7 @@ function requireHosts({ hosts, lost: [first] }: DeployedLists, needsAll: boolean
   if (first !== undefined && (needsAll || hosts.length === 0)) throw first.error;
 }
 
-function findLaxHosts(cluster: string, deployed: DeployedLists): LaxHost[] {
+function findPermissiveHosts(cluster: string, deployed: DeployedLists): PermissiveHost[] {
   return deployed.hosts.flatMap(({ host, entries }) => {
     const more = subtractAllowEntries(entries, deployed.entries);
     const [first] = more;

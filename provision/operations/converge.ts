@@ -119,11 +119,11 @@ export async function converge(
   // Verify the cluster even if nothing changes, because running daemons are not necessarily healthy.
   if (steps.every(({ action }) => action.kind === "left"))
     await site.verify(signal).catch((error: unknown) => preflight.diagnose(context, layout, fileName, error));
-  const { all, forGood } = listDestructiveSteps(plan);
+  const { all, permanent } = listDestructiveSteps(plan);
   const opening = describeOpening(plan, layout);
   if (opening !== null) await callbacks.confirmOpening(opening, options.yes === true);
   if (options.yes !== true && all.length > 0) {
-    const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : forGood;
+    const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : permanent;
     await callbacks.confirmStops(
       plan,
       critical.map(({ text }) => text),

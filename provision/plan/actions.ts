@@ -104,16 +104,16 @@ export function listStartedDaemons(actions: readonly Action[]): Daemon[] {
 }
 
 /** Returns the steps that stop or delete something, and the subset whose effect is permanent. */
-export function listDestructiveSteps(plan: Plan): Readonly<Record<"all" | "forGood", readonly PlannedStep[]>> {
+export function listDestructiveSteps(plan: Plan): Readonly<Record<"all" | "permanent", readonly PlannedStep[]>> {
   const steps = listSteps(plan);
-  const forGood = steps.filter(
+  const permanent = steps.filter(
     ({ action }) => action.kind === "remove" || (action.kind === "stop" && action.isForGood === true),
   );
   const all = steps.filter(
     ({ action }) =>
       action.kind === "remove" || action.kind === "stop" || (action.kind === "machine" && action.isReplaced),
   );
-  return { all, forGood };
+  return { all, permanent };
 }
 
 /** A progress report for a plan. */

@@ -95,7 +95,7 @@ describe("the doctor's checks of topologies", () => {
       timeouts.cluster,
       `all of ${expected}`,
     ).catch((error: unknown) => assert.fail(`${String(error)}; it found ${[...found.keys()]}`));
-    assert.ok(!found.has("SL-DOCTOR-ZNODE"), "what it said to do has mended it");
+    assert.ok(!found.has("SL-DOCTOR-ZNODE"), "what it said to do has repaired it");
     const getMessage = (code: string) => found.get(`SL-DOCTOR-${code}`)?.what ?? "";
     assert.match(getMessage("FILE-MISSING"), /broken of broken .*words\.txt/);
     assert.match(getMessage("COMPONENT-ERROR"), /careless of careless .*no such table: words/);

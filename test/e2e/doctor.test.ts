@@ -75,9 +75,9 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
     assert.ok(found.some(({ fix }) => fix === "storm-lab start supervisor1 --cluster classroom"));
   }
   assert.match(await lab.run(["doctor", "--fix"], 2), /SL-CONFIRM/);
-  const mended = await lab.run(["doctor", "--fix", "--yes", "--lang", "zh"]);
-  assert.match(mended, /drpc1 没有运行/);
-  assert.match(mended, /启动 classroom 的 zookeeper3: 完成/);
+  const repaired = await lab.run(["doctor", "--fix", "--yes", "--lang", "zh"]);
+  assert.match(repaired, /drpc1 没有运行/);
+  assert.match(repaired, /启动 classroom 的 zookeeper3: 完成/);
   await waitForFinding(lab, "");
 }
 

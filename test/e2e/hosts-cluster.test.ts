@@ -103,10 +103,10 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       for (const name of ["node2/logs/supervisor.log", "node3/conf/storm.yaml", "zk-cluster/8001/conf/zoo.cfg"])
         assert.ok(names.includes(`three/${name}`), names.join(" "));
       await hosts[1]?.run(["rm", `${layout.folder}/start-all.sh`]);
-      const mended = await up();
+      const repaired = await up();
       assert.ok(
-        mended.some((text) => /^node3: start supervisor2 /.test(text)),
-        mended.join("\n"),
+        repaired.some((text) => /^node3: start supervisor2 /.test(text)),
+        repaired.join("\n"),
       );
       assert.equal((await hosts[1]?.run(["test", "-x", `${layout.folder}/start-all.sh`]))?.code, 0);
 
@@ -197,8 +197,8 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
         ["zookeeper1", "nimbus1", "drpc1", "ui1", "supervisor1"],
       );
       third.isOff = false;
-      const mended = await up(`${small}1\n`);
-      assert.match(mended[0] ?? "", /^127\.0\.0\.13: stop supervisor2 /);
+      const repaired = await up(`${small}1\n`);
+      assert.match(repaired[0] ?? "", /^127\.0\.0\.13: stop supervisor2 /);
       assert.equal((await third.run(["ls", "-A", third.home])).stdout, "");
       assert.deepEqual(await up(`${small}1\n`), []);
 

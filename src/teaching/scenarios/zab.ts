@@ -74,7 +74,7 @@ class ZabScenario {
     const { t } = this.#transcript;
     const world = this.#world;
     const ensemble = this.#ensemble;
-    const findWinner = () => ensemble.hosts.find((host) => ensemble.getStanding(host)?.state === "LEADING");
+    const findWinner = () => ensemble.hosts.find((host) => ensemble.getElectionStatus(host)?.state === "LEADING");
     await world.until(() => findWinner() !== undefined, { what: "a new leader is elected" });
     this.#transcript.add(t("elected", { leader: must(findWinner(), "winner") }));
     await world.until(() => ensemble.serving.size === 2, { what: "two servers serve" });

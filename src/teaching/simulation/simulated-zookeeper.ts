@@ -60,9 +60,9 @@ export class SimulatedZooKeeper {
   }
 
   /** Returns the server's election status, or null while it is down or starting. */
-  getStanding(host: string): ElectionStatus | null {
+  getElectionStatus(host: string): ElectionStatus | null {
     const { process, running } = this.#getMember(host);
-    return process?.alive === true ? (running?.standing() ?? null) : null;
+    return process?.alive === true ? (running?.electionStatus() ?? null) : null;
   }
 
   process(host: string): SimulatedProcess | null {

@@ -92,7 +92,7 @@ function renderWrappedRow(
       const lines = parts[column] ?? [];
       return span((isCut ? lines.slice(part).join(" ") : lines[part]) ?? "", style);
     });
-    const chosenKind = part === 0 ? "chosen" : "goes on";
+    const chosenKind = part === 0 ? "chosen" : "continued";
     return renderRow(cells, index, columns, layout, isChosen ? chosenKind : "other");
   });
 }
@@ -102,7 +102,7 @@ function renderRow(
   row: number | null,
   columns: readonly Column[],
   { widths, gap }: Layout,
-  kind: "chosen" | "goes on" | "other",
+  kind: "chosen" | "continued" | "other",
 ): Line {
   return cells.map(({ text, style }, index) => {
     const marker = kind === "chosen" ? "▸ " : "  ";

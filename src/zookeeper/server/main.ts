@@ -41,7 +41,7 @@ export interface RunningServer {
   /** The admin server's port, or null unless admin.enableServer is set. */
   readonly adminPort: number | null;
   /** Returns the server's status in its ensemble's election; null for a standalone server. */
-  readonly standing: () => ElectionStatus | null;
+  readonly electionStatus: () => ElectionStatus | null;
   /** Rejects on a fatal error; never resolves. */
   readonly failed: Promise<never>;
   /** Stops gracefully: no more responses are sent, and all acknowledged writes are on disk. */
@@ -143,12 +143,12 @@ async function openServer(runtime: Runtime, config: ZooConfig, scope: Scope): Pr
   scope.defer(() => Promise.allSettled([loading]));
   await loading;
   scope.defer(schedulePurge(runtime, database, config.purge));
-  let getElectionStatus: RunningServer["standing"] = () => null;
+  let getElectionStatus: RunningServer["electionStatus"] = () => null;
   if (quorum === null) serveStandalone(runtime, config, server, database);
   else {
     const peer = new quorum.QuorumPeer({ runtime, config, myId: serverId, database, host: server });
     server.leaderId = () => peer.leaderSid;
-    getElectionStatus = () => peer.standing;
+    getElectionStatus = () => peer.electionStatus;
     const ended = peer.run().catch((error: unknown) => server.fail(error));
     scope.defer(() => {
       peer.close();
@@ -160,7 +160,7 @@ async function openServer(runtime: Runtime, config: ZooConfig, scope: Scope): Pr
     config,
     clientPort: server.clientPort,
     adminPort,
-    standing: getElectionStatus,
+    electionStatus: getElectionStatus,
     failed: server.failed,
     stop: () => scope.close(),
   };

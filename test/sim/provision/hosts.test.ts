@@ -173,9 +173,9 @@ describe("a cluster on hosts", () => {
     await assert.rejects(change(false), { code: "SL-HOST-LOST" });
     assert.deepEqual((await finish(readAllowList(context, "c"))).lostHosts, ["h3"]);
     third.isLost = false;
-    const { layout, laxHosts } = await finish(readAllowList(context, "c"));
+    const { layout, permissiveHosts } = await finish(readAllowList(context, "c"));
     assert.deepEqual(layout.spec.allow, []);
-    assert.deepEqual(laxHosts, [
+    assert.deepEqual(permissiveHosts, [
       { host: "h3", sources: "192.0.2.7", command: "storm-lab allow 192.0.2.7 --remove --cluster c" },
     ]);
   });

@@ -34,7 +34,7 @@ function electRealLeaders({ zxids, down, isolated }: Scenario): string[] {
   for (const [id, server] of servers) send(id, server.startRound(zxids[id - 1] ?? 0, 1));
   for (const [to, notification] of inFlight) send(to, servers.get(to)?.receive(notification));
   for (const server of servers.values()) server.onTimeout(true);
-  return up.filter((id) => servers.get(id)?.standing.state === "LEADING").map((id) => `zk${id}`);
+  return up.filter((id) => servers.get(id)?.status.state === "LEADING").map((id) => `zk${id}`);
 }
 
 describe("the election of lab 16", () => {

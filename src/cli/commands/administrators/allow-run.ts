@@ -39,7 +39,7 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
   const name = await resolveTargetCluster(provisionContext, input);
   const t = getAccessTranslator(context);
   const change = { sources, services, isRemoval };
-  const { layout, before, lostHosts, laxHosts } =
+  const { layout, before, lostHosts, permissiveHosts } =
     sources.length === 0
       ? await readAllowList(provisionContext, name)
       : await changeAllowList(provisionContext, name, change, context.interrupted);
@@ -52,7 +52,7 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
     );
     if (wider !== undefined) warn(context, t("stillAllowed", { source, entry: wider.from }));
   }
-  for (const lax of laxHosts) warn(context, t("laxHost", { ...lax }));
+  for (const host of permissiveHosts) warn(context, t("permissiveHost", { ...host }));
   if (lostHosts.length > 0) {
     if (isRemoval) throw hostsLeftOpenError(name, change, lostHosts);
     warn(context, t("lostHosts", { hosts: lostHosts.join(", ") }));

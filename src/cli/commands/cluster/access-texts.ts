@@ -24,7 +24,7 @@ const texts = {
     zh: "文件允许的范围比集群现在的大。它将会{action}",
   },
   stillAllowed: { en: "the entry {entry} still allows {source}", zh: "{entry} 这一项仍然允许 {source} 连接" },
-  laxHost: {
+  permissiveHost: {
     en: "{host} still accepts {sources}. To close it: {command}",
     zh: "{host} 仍然接受 {sources}。要让它拒绝：{command}",
   },

@@ -79,7 +79,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
       atMs: Math.round(this.world.nowMs - this.#startMs),
       servers: hosts.map((name) => ({
         name,
-        standing: this.#zooKeeper.getStanding(name),
+        standing: this.#zooKeeper.getElectionStatus(name),
         serves: serving.has(name),
       })),
       votes: this.#mailbox.envelopes.map(({ from, to, payload }) => ({

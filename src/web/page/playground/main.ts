@@ -89,7 +89,7 @@ function renderNewRunForm(
       defaultValue: route.seed,
     }),
     ...(route.scene === "cluster" ? ofCluster : []),
-    h("button", null, t("anew")),
+    h("button", null, t("newRun")),
   );
 }
 

@@ -21,7 +21,7 @@ export const messages = {
   seed: { en: "Seed", zh: "种子" },
   nodes: { en: "Nodes", zh: "节点数" },
   isRandom: { en: "Random faults", zh: "随机制造故障" },
-  anew: { en: "New run", zh: "重新开始" },
+  newRun: { en: "New run", zh: "重新开始" },
   play: { en: "Play", zh: "播放" },
   stop: { en: "Stop time", zh: "暂停时间" },
   step: { en: "Next event", zh: "下一个事件" },

@@ -42,8 +42,8 @@ export class Election {
     });
   }
 
-  get standing(): ElectionStatus {
-    return this.#machine.standing;
+  get status(): ElectionStatus {
+    return this.#machine.status;
   }
 
   /** Opens the election port. */

@@ -90,7 +90,7 @@ export class FastLeaderElection {
     this.#settled = this.#initial;
   }
 
-  get standing(): ElectionStatus {
+  get status(): ElectionStatus {
     const state = this.#state;
     const phase = this.#phase;
     const vote = state === "LOOKING" ? { ...this.#proposal, electionEpoch: this.#round } : this.#settled;

@@ -87,8 +87,8 @@ export class QuorumPeer {
     return this.#leaderSid;
   }
 
-  get standing(): ElectionStatus {
-    return this.#election.standing;
+  get electionStatus(): ElectionStatus {
+    return this.#election.status;
   }
 
   /** Participates in the ensemble until `close`. Rejects if the election port is unavailable or the disk fails. */

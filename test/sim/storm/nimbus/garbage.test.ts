@@ -10,7 +10,7 @@ interface Case {
   /** The path below Storm's root. `ID` stands for a running topology. */
   readonly path: string;
   /** Whether nimbus overwrites the garbage. Otherwise it stays until removed manually. */
-  readonly isMended?: true;
+  readonly isRepaired?: true;
   /** Whether only the node's name matters, so its value cannot be unreadable. */
   readonly isNameOnly?: true;
 }
@@ -18,7 +18,7 @@ interface Case {
 const cases: readonly Case[] = [
   { path: "storms/test" },
   { path: "assignments/test" },
-  { path: "assignments/ID", isMended: true },
+  { path: "assignments/ID", isRepaired: true },
   { path: "supervisors/test" },
   { path: "nimbuses/test" },
   { path: "workerbeats/ID/s1-6700" },
@@ -50,7 +50,7 @@ async function startWithTopology(seed: number) {
 }
 
 describe("nimbus with undecodable znodes", () => {
-  for (const [index, { path, isMended, isNameOnly }] of cases.entries()) {
+  for (const [index, { path, isRepaired, isNameOnly }] of cases.entries()) {
     it(`keeps scheduling and responding with garbage at ${path}`, async () => {
       const { fixture, nimbus, id, raw } = await startWithTopology(100 + index);
       const at = `/storm/${path.replace("ID", id)}`;
@@ -95,7 +95,7 @@ describe("nimbus with undecodable znodes", () => {
       const warnings = fixture.logs.filter((line) => line.includes(" warn ") && line.includes(`${at} holds no`));
       assert.ok(warnings.length <= 3, `once by each who reads it: ${warnings.join("\n")}`);
       const after = await fixture.finish(raw.getData(at));
-      if (isMended) assert.notDeepEqual(after?.data, garbage);
+      if (isRepaired) assert.notDeepEqual(after?.data, garbage);
       else assert.deepEqual(after?.data, garbage, "it is left to who wrote it");
     });
   }
