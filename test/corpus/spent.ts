@@ -1,5 +1,5 @@
 /**
- * Asks a state of Trident without a `groupBy`, so only one of its partitions answers.
+ * Queries a Trident state without a `groupBy`, so only one of its partitions answers.
  * It has its own LocalCluster and LocalDRPC.
  */
 import { LocalCluster, LocalDRPC } from "storm-lab";

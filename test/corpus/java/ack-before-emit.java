@@ -1,5 +1,5 @@
 // check: fails early-ack in price
-// Behind a split, a bolt acks its input, and then uses it as an anchor.
+// After a split, a bolt acks its input, and then uses it as an anchor.
 import java.util.*;
 import org.apache.storm.*;
 import org.apache.storm.spout.SpoutOutputCollector;

@@ -1,5 +1,5 @@
 // check: fails no-message-id in signals
-// The spout repeats three values without ids. An equal value is no replay, so the bolt is innocent.
+// The spout repeats three values without ids. A repeated value is not a replay, so the bolt is not at fault.
 import java.util.*;
 import org.apache.storm.*;
 import org.apache.storm.spout.SpoutOutputCollector;

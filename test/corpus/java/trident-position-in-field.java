@@ -1,5 +1,5 @@
 // check: fails state-in-memory in loans
-// The spout replays its batches, but begins anew after a kill.
+// The spout replays its batches, but starts over after a kill.
 import java.io.*;
 import java.util.*;
 import org.apache.storm.*;

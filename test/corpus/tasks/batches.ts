@@ -1,4 +1,4 @@
-/** Adds up the amounts of each user at each tick, and then for good. */
+/** Adds up the amounts of each user at each tick, and then overall. */
 import type { Tuple } from "storm-lab";
 import { defineTask, Stateless, Totals } from "./parts.ts";
 

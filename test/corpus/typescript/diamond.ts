@@ -1,4 +1,4 @@
-/** Each order reaches the last bolt on two ways. */
+/** Each order reaches the last bolt by two paths. */
 // check: holds at-least-once
 import { createBolt, defineTopology, OrderSpout, orders, print, readOrder } from "./parts.ts";
 

@@ -1,4 +1,4 @@
-/** Counts behind a shuffle, in a field that nobody sees. */
+/** Counts after a shuffle, in a field that nobody sees. */
 // check: fails key-split in count, state-in-memory in count
 import { BaseBasicBolt, type Tuple } from "storm-lab";
 import { defineTopology, OrderSpout, readOrder } from "./parts.ts";

@@ -1,4 +1,4 @@
-/** Writes a file that is no text. */
+/** Writes a binary file. */
 // check: unknown
 import { appendFileSync } from "node:fs";
 import { createBolt, defineTopology, OrderSpout, orders, readOrder } from "./parts.ts";

@@ -1,4 +1,4 @@
-/** Holds orders until a tick, and then passes on only the large ones. The others rightly are the anchors of nothing. */
+/** Holds orders until a tick, and then passes on only the large ones. The others correctly anchor no tuple. */
 // check: holds at-least-once
 import type { Tuple } from "storm-lab";
 import { createBolt, defineTopology, OrderSpout, print, readOrder } from "./parts.ts";

@@ -1,4 +1,4 @@
-/** Has one tuple under way at a time, and a last bolt behind a global grouping. */
+/** Has one tuple in flight at a time, and a last bolt behind a global grouping. */
 // check: holds at-least-once
 import { defineTopology, OrderSpout, orders, print } from "./parts.ts";
 

@@ -115,7 +115,7 @@ export function print(): BaseRichBolt {
   });
 }
 
-/** Prints a heading with the time of day, and one line with the dearest order of each customer. */
+/** Prints a heading with the time of day, and one line with the most expensive order of each customer. */
 export class PrintDearest extends BaseWindowedBolt {
   execute(window: TupleWindow): void {
     const dearest = new Map<string, number>();
@@ -132,7 +132,7 @@ export class PrintDearest extends BaseWindowedBolt {
   }
 }
 
-/** Adds up the amounts of each customer. Without options it knows a replayed order by its id. */
+/** Adds up the amounts of each customer. Without options it detects a replayed order by its id. */
 export class UniqueTotals extends BaseStatefulBolt<KeyValueState<string, number>> {
   readonly #options: { readonly remembersIds?: boolean; readonly offset?: number; readonly publishes?: boolean };
   #collector!: OutputCollector;

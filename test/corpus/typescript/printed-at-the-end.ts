@@ -1,4 +1,4 @@
-/** Counts behind a shuffle, in a private field, and prints the counts in `cleanup`. */
+/** Counts after a shuffle, in a private field, and prints the counts in `cleanup`. */
 // check: fails key-split in count, state-in-memory in count
 import { BaseBasicBolt, type Tuple } from "storm-lab";
 import { defineTopology, OrderSpout, readOrder } from "./parts.ts";

@@ -1,6 +1,6 @@
 /**
  * The spout waits half a minute before a replay, and gives each emit a new UUID.
- * So the bolt cannot know a replay by it.
+ * So the bolt cannot use it to detect a replay.
  */
 // check: holds at-least-once
 import { randomUUID } from "node:crypto";

@@ -1,6 +1,6 @@
 /**
  * Puts each customer's orders only when the customer is new, and publishes nothing.
- * So a kill takes entries, and lowers no number.
+ * So a kill removes entries, but does not lower any number.
  */
 // check: fails state-not-put in index
 import { BaseStatefulBolt, type Conf, type KeyValueState, type OutputCollector, type Tuple } from "storm-lab";

@@ -1,4 +1,4 @@
-/** A filter of Trident remembers the ids that it has seen, and so empties a replayed batch. */
+/** A Trident filter remembers the ids that it has seen, and so empties a replayed batch. */
 // check: fails replay-ignored in NewOrders
 import { Count, DatabaseMapStateFactory, FixedBatchSpout, TridentTopology, type TridentTuple } from "storm-lab/trident";
 import { orders, ordersFile } from "./parts.ts";

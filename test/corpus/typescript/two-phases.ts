@@ -1,4 +1,4 @@
-/** Counts behind a shuffle and merges the parts, which is right in parallel. */
+/** Counts after a shuffle and merges the parts, which is right in parallel. */
 // check: fails state-in-memory in parts, state-in-memory in merge
 import { BaseBasicBolt, type Tuple } from "storm-lab";
 import { createBolt, defineTopology, OrderSpout, readOrder } from "./parts.ts";

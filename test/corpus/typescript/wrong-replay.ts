@@ -1,4 +1,4 @@
-/** Takes the id of a failed order for its index, and so replays the next one. */
+/** Mistakes the id of a failed order for its index, and so replays the next one. */
 // check: fails replay-changed in orders
 import type { Conf, SpoutOutputCollector, TopologyContext } from "storm-lab";
 import { defineTopology, OrderSpout, orders, print } from "./parts.ts";

@@ -26,8 +26,8 @@ import org.apache.storm.utils.Utils;
 /**
  * Runs a description of description.ts on Apache Storm, as interpreter.ts does on storm-lab.
  *
- * <p>Components take turns under the run's lock. So the acker hears all that one execution has to say before it hears of a child, as it
- * does on a machine that is not busy. When no tuple is under way any more, each spout emits a last tuple that nobody reads. The acker
+ * <p>Components take turns under the run's lock. So the acker gets all messages of one execution before any about a child tuple, as it
+ * does on a machine that is not busy. When no tuple is in flight any more, each spout emits a last tuple that nobody reads. The acker
  * answers in order, so that tuple's ack is the spout's last callback.
  */
 public class AcksInterpreter extends Interpreter {

@@ -15,7 +15,7 @@ import org.apache.storm.nimbus.ILeaderElector;
 import org.apache.storm.nimbus.NimbusInfo;
 
 /**
- * Keeps the code of the topologies in memory. In local mode each download opens Storm's own store anew, with connections to ZooKeeper
+ * Keeps the code of the topologies in memory. In local mode each download opens Storm's own store again, with connections to ZooKeeper
  * and a cleanup of its folders. That is much of a run's work, and a submission at the same moment may fail.
  */
 public final class MemoryBlobStore extends BlobStore {

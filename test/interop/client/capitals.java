@@ -1,5 +1,5 @@
 /*
- * The word count beside which this lies in the jar, with its words in capitals by Apache Commons Text, which neither the jar nor Storm has:
+ * The word count from the same jar, with its words put in upper case by Apache Commons Text, which neither the jar nor Storm has:
  * the program needs it before it submits, and the workers do after that.
  */
 import org.apache.commons.text.WordUtils;

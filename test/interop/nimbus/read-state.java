@@ -10,7 +10,7 @@ import org.apache.storm.generated.StormBase;
 import org.apache.storm.utils.ConfigUtils;
 import org.apache.storm.utils.LocalState;
 
-/** Reads by Storm's own classes what storm-lab keeps in ZooKeeper and, given a folder, in its LocalState. */
+/** Uses Storm's own classes to read what storm-lab keeps in ZooKeeper and, given a folder, in its LocalState. */
 class ReadState {
     public static void main(String[] args) throws Exception {
         Map<String, Object> conf = ConfigUtils.readStormConfig();

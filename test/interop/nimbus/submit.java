@@ -5,7 +5,7 @@ import org.apache.storm.StormSubmitter;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.thrift.TDeserializer;
 
-/** Submits by Storm's own StormSubmitter a topology whose Thrift lies in a file. */
+/** Submits a topology from a Thrift file with Storm's own StormSubmitter. */
 class Submit {
     public static void main(String[] args) throws Exception {
         StormTopology topology = new StormTopology();

@@ -75,9 +75,9 @@ async function runCommand(args: readonly string[], cwd: string): Promise<string>
 /** Acks that the spout's executors have reported to ZooKeeper. */
 async function readReportedAcks(state: ClusterState, id: string, port: number): Promise<number> {
   const [supervisor = ""] = await state.listSupervisorIds();
-  const beat = await state.getWorkerHeartbeat(id, supervisor, port);
+  const heartbeat = await state.getWorkerHeartbeat(id, supervisor, port);
   let acked = 0;
-  for (const [, { specific }] of beat?.executor_stats ?? []) {
+  for (const [, { specific }] of heartbeat?.executor_stats ?? []) {
     for (const count of specific.spout?.acked.get(":all-time")?.values() ?? []) acked += count;
   }
   return acked;
@@ -131,7 +131,7 @@ async function compareWithZooKeeper(state: ClusterState, port: number): Promise<
   await eventually(
     async () => ((await readReportedAcks(state, id, port)) === lines ? true : undefined),
     timeouts.cluster,
-    `${lines} acks in the worker's beat`,
+    `${lines} acks in the worker's heartbeat`,
   );
 }
 

@@ -139,7 +139,7 @@ class RecordingSpout extends BaseRichSpout {
     }
 }
 
-/** Works slowly, so that sentences are under way when a process dies. */
+/** Works slowly, so that sentences are in flight when a process dies. */
 class SplitBolt extends BaseBasicBolt {
     @Override
     public void execute(Tuple tuple, BasicOutputCollector collector) {

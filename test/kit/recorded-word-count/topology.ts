@@ -95,7 +95,7 @@ export class RecordingSpout extends BaseRichSpout {
   }
 }
 
-/** Works slowly, so that many sentences are under way when a process dies. */
+/** Works slowly, so that many sentences are in flight when a process dies. */
 class SplitBolt extends BaseRichBolt {
   private collector!: OutputCollector;
 

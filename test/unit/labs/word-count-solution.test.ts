@@ -157,10 +157,7 @@ test("SplitBolt splits a very long line in steps, resets its timeout, and emits 
   assert.ok(bolt.emitted.length < 40_000);
   await bolt.waitUntilSettled();
   assert.deepEqual(bolt.acked, [tuple]);
-  assert.ok(
-    bolt.resets.length > 5 && bolt.resets.every((reset) => reset === tuple),
-    "its time-out starts anew meanwhile",
-  );
+  assert.ok(bolt.resets.length > 5 && bolt.resets.every((reset) => reset === tuple), "its timeout is reset meanwhile");
   assert.deepEqual(
     bolt.emitted.map(({ values }) => values[0]),
     long.split(" ").filter((word) => word !== ""),

@@ -280,7 +280,7 @@ function definePeersContract(play: Play): void {
     await closeAll(harness, one, moved);
   });
 
-  play("after a disconnect a peer can be connected anew, and order holds from there", async (harness) => {
+  play("after a disconnect a peer can be reconnected, and order holds from there", async (harness) => {
     const [one, two] = await openPair(harness);
     for (let round = 0; round < 3; round++) {
       one.endpoint.disconnect(2);

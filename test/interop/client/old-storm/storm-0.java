@@ -1,4 +1,4 @@
-// For storm-core 0.9.7. The package lies below one of Storm's own, and must keep its name.
+// For storm-core 0.9.7. The package is below one of Storm's own, and must keep its name.
 package storm.trident.lesson;
 
 import backtype.storm.Config;

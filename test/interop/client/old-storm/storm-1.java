@@ -59,7 +59,7 @@ class Unlisted {
     }
 }
 
-/** Nothing that runs is missing. */
+/** No code that runs uses a missing API. */
 class Harmless {
     public static void main(String[] args) {
         Json.greet();

@@ -1,6 +1,6 @@
 /*
  * A word count for Apache Storm as its users write one: a spout with message ids, a split and a fields grouping, all acked.
- * What it found it writes into files of the folder that the configuration names, for the test beside it:
+ * It writes its results to files in the folder that the configuration names, for the test beside it:
  *   spout            "emitted acked failed", at every tenth ack and at the last
  *   count-<task id>  one line a word, at every tick of a second
  */

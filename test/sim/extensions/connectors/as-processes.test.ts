@@ -103,6 +103,6 @@ describe("KafkaSpout as its own process", () => {
     const before = values.length;
     await fixture.start(1, 6700);
     await fixture.until(() => new Set(values).size === 1000, "all records");
-    assert.ok(values.length < 1000 + before, "it does not begin anew");
+    assert.ok(values.length < 1000 + before, "it does not start over");
   });
 });

@@ -135,10 +135,10 @@ describe("the cluster state in ZooKeeper", () => {
     assert.deepEqual(await fixture.finish(state.getAssignment(id)), assignment);
     assert.deepEqual((await fixture.finish(state.getCredentials(id)))?.creds, new Map([["a", "b"]]));
     assert.deepEqual(await fixture.finish(state.listProfileRequests(id)), [request]);
-    const beat = { storm_id: id, executor_stats: [], time_secs: 5, uptime_secs: 3 };
-    await fixture.finish(state.setWorkerHeartbeat(id, "s1", 6700, beat));
+    const heartbeat = { storm_id: id, executor_stats: [], time_secs: 5, uptime_secs: 3 };
+    await fixture.finish(state.setWorkerHeartbeat(id, "s1", 6700, heartbeat));
     assert.deepEqual(await fixture.listChildren(`/storm/workerbeats/${id}`), ["s1-6700"]);
-    assert.deepEqual(await fixture.finish(state.getWorkerHeartbeat(id, "s1", 6700)), beat);
+    assert.deepEqual(await fixture.finish(state.getWorkerHeartbeat(id, "s1", 6700)), heartbeat);
     assert.deepEqual([...(await fixture.finish(state.listIdsWithData()))], [id]);
     await fixture.finish(writes.removeStorm(id));
     await fixture.finish(writes.removeWorkerData(id));
@@ -270,8 +270,8 @@ describe("a daemon's self-renewing ephemeral znodes", () => {
   it("are recreated after the session expires, and after they are deleted", async () => {
     const fixture = new StateFixture(7);
     const { state } = fixture.startDaemon("s1");
-    let beats = 0;
-    const kept = state.keepSupervisor("s1", 500, () => createSupervisorInfo(++beats));
+    let heartbeats = 0;
+    const kept = state.keepSupervisor("s1", 500, () => createSupervisorInfo(++heartbeats));
     await fixture.finish(kept.refresh());
     const path = "/storm/supervisors/s1";
     const first = await fixture.readOwner(path);

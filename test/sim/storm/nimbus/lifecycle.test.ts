@@ -258,12 +258,12 @@ describe("a nimbus that does not lead", () => {
     const first = fixture.startNimbus("n1");
     await fixture.until(() => first.leads, "n1 leads");
     fixture.startNimbus("n2");
-    const beat = { supervisor_id: "s1", worker_heartbeats: [] };
-    await fixture.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: beat }));
+    const heartbeat = { supervisor_id: "s1", worker_heartbeats: [] };
+    await fixture.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: heartbeat }));
     const heatbeat = { storm_id: "wc-1-1", executors: [], time_secs: 1 };
     const refusal = /not a leader, current leader is NimbusInfo\{host='n1'/;
     await assert.rejects(
-      fixture.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: beat }), "n2"),
+      fixture.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: heartbeat }), "n2"),
       refusal,
     );
     await assert.rejects(

@@ -87,7 +87,7 @@ async function startWithStats(seed: number) {
       }),
     );
   await sendHeartbeat(1);
-  return { fixture, id, name, beat: sendHeartbeat, worker: `s1:${workerPort}` };
+  return { fixture, id, name, sendHeartbeat, worker: `s1:${workerPort}` };
 }
 
 describe("nimbus' metrics", () => {
@@ -116,7 +116,7 @@ describe("nimbus' metrics", () => {
   });
 
   it("report component counters by worker, and update them with each heartbeat", async () => {
-    const { fixture, name, beat, worker } = await startWithStats(3);
+    const { fixture, name, sendHeartbeat, worker } = await startWithStats(3);
     const scraped = await scrape(fixture);
     const count = { topology: name, component: "count", worker };
     const sentences = { topology: name, component: "sentences", worker };
@@ -134,7 +134,7 @@ describe("nimbus' metrics", () => {
     assert.equal(sumSamples(scraped, "storm_cluster_topologies", { status: "ACTIVE" }), 1);
     const names = [...scraped.values()].flatMap(({ samples }) => samples.map(({ labels }) => labels.component ?? ""));
     assertEvery(names, (component) => !component.startsWith("__"));
-    await beat(2);
+    await sendHeartbeat(2);
     assert.equal(sumSamples(await scrape(fixture), "storm_topology_executed_total", count), 8000);
   });
 

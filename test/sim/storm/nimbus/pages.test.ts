@@ -75,14 +75,14 @@ async function startWithStats(seed: number) {
     // No executor with these tasks is assigned to this worker.
     [{ task_start: 5, task_end: 6 }, createBoltStats(1, 1)],
   ] as const;
-  const beat = { storm_id: id, executor_stats: stats, time_secs: 0, uptime_secs: 50 };
+  const heartbeat = { storm_id: id, executor_stats: stats, time_secs: 0, uptime_secs: 50 };
   const [[, slot] = [[], { node: "", port: new Set<number>() }]] =
     (await fixture.finish(fixture.state.getAssignment(id)))?.executor_node_port ?? [];
   const port = [...slot.port][0] ?? 0;
-  await fixture.finish(fixture.state.setWorkerHeartbeat(id, slot.node, port, beat));
+  await fixture.finish(fixture.state.setWorkerHeartbeat(id, slot.node, port, heartbeat));
   await fixture.finish(
     fixture.state.setWorkerHeartbeat(id, "long-gone", 6700, {
-      ...beat,
+      ...heartbeat,
       executor_stats: [[{ task_start: 2, task_end: 2 }, createBoltStats(9e9, 1)]],
     }),
   );

@@ -266,7 +266,7 @@ describe("a Java worker", () => {
       node.fixture.heartbeats.length = 0;
       await node.run(1000);
       assert.deepEqual(
-        node.fixture.heartbeats.map(({ worker_heartbeats: [beat] }) => beat?.executors),
+        node.fixture.heartbeats.map(({ worker_heartbeats: [heartbeat] }) => heartbeat?.executors),
         expected,
       );
     }

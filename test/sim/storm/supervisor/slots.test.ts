@@ -65,10 +65,10 @@ describe("a supervisor", () => {
     await fixture.finish(fixture.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await waitUntilRunning(fixture, wc);
     await fixture.world.until(() => fixture.heartbeats.length > 0, { what: "nimbus hears of the worker" });
-    const [beat] = fixture.heartbeats.at(-1)?.worker_heartbeats ?? [];
-    assert.equal(beat?.storm_id, "wc-1-1");
+    const [heartbeat] = fixture.heartbeats.at(-1)?.worker_heartbeats ?? [];
+    assert.equal(heartbeat?.storm_id, "wc-1-1");
     assert.deepEqual(
-      beat?.executors.map(({ task_start, task_end }) => [task_start, task_end]),
+      heartbeat?.executors.map(({ task_start, task_end }) => [task_start, task_end]),
       executors.map((range) => [...range]),
     );
     await fixture.finish(fixture.unassign("wc-1-1"), "unassigned");
@@ -164,7 +164,7 @@ describe("a supervisor", () => {
     fixture.topologyConf = { "topology.worker.timeout.secs": 300 };
     await fixture.finish(fixture.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await waitUntilRunning(fixture, wc);
-    await fixture.world.until(() => fixture.heartbeats.length > 0, { what: "the worker has beaten" });
+    await fixture.world.until(() => fixture.heartbeats.length > 0, { what: "the worker has sent a heartbeat" });
     const [worker] = fixture.listWorkers();
     fixture.world.pause(worker?.process.pid ?? 0);
     await fixture.world.run({ forMs: 120_000 });
@@ -180,7 +180,7 @@ describe("a supervisor", () => {
     const fixture = await begin(10, ["s1"]);
     await fixture.finish(fixture.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await waitUntilRunning(fixture, wc);
-    await fixture.world.until(() => fixture.heartbeats.length > 0, { what: "the worker has beaten" });
+    await fixture.world.until(() => fixture.heartbeats.length > 0, { what: "the worker has sent a heartbeat" });
     const [first] = fixture.listWorkers();
     fixture.topologyConf = { "topology.max.spout.pending": 10 };
     await fixture.world.until(() => first?.process.alive === false, { what: "it is ended", deadlineMs: 90_000 });

@@ -158,7 +158,7 @@ describe("transport under faults", () => {
     for (const life of lives) assert.equal(life.lostFrames, 0, "what a dead process missed is not the next one's loss");
   });
 
-  forEachSeed("a sender that is restarted begins anew, and its former frames do not mix with the new", async (seed) => {
+  forEachSeed("a sender that is restarted starts over, and its former frames do not mix with the new", async (seed) => {
     const [world, one, two] = await createPair(seed);
     const flood = new Flood(one, 2);
     await world.until(() => (two.got.get(1)?.length ?? 0) > 500, { what: "tuples" });

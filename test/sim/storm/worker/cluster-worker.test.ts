@@ -225,7 +225,10 @@ describe("a worker of a cluster", () => {
       [2, 3],
       [4, 4],
     ].map(([task_start, task_end]) => ({ task_start, task_end }));
-    await fixture.until(() => received.some((beat) => beat.executors.length === 3), "a heartbeat with its executors");
+    await fixture.until(
+      () => received.some((heartbeat) => heartbeat.executors.length === 3),
+      "a heartbeat with its executors",
+    );
     assert.deepEqual(received.at(-1)?.executors, executors);
     assert.equal(received.at(-1)?.storm_id, topologyId);
     await fixture.world.run({ forMs: 100 });
@@ -257,15 +260,16 @@ describe("a worker of a cluster", () => {
     const worker = await fixture.start(1, 6700);
     await fixture.until(() => new Set(record.acks).size === 300, "every sentence is acked");
     await fixture.world.run({ forMs: 4000 });
-    const beat = await fixture.finish(fixture.nimbus.state.getWorkerHeartbeat(topologyId, "s1", 6700));
-    const findStats = (first: number) => beat?.executor_stats.find(([{ task_start }]) => task_start === first)?.[1];
+    const heartbeat = await fixture.finish(fixture.nimbus.state.getWorkerHeartbeat(topologyId, "s1", 6700));
+    const findStats = (first: number) =>
+      heartbeat?.executor_stats.find(([{ task_start }]) => task_start === first)?.[1];
     assert.equal(findStats(4)?.emitted.get(":all-time")?.get("default"), 300);
     assert.equal(findStats(4)?.specific.spout?.acked.get("600")?.get("default"), 300);
     assert.deepEqual(findStats(2)?.specific.bolt?.executed.get("86400"), [
       [{ componentId: "say", streamId: "default" }, 300],
     ]);
     assert.ok(findStats(1) !== undefined, "the acker is there");
-    assert.ok((beat?.uptime_secs ?? 0) >= 2);
+    assert.ok((heartbeat?.uptime_secs ?? 0) >= 2);
     await fixture.finish(worker.running.stop());
     assert.equal(worker.outcome, "ended");
     assert.equal(await fixture.finish(fixture.nimbus.state.getWorkerHeartbeat(topologyId, "s1", 6700)), null);

@@ -137,9 +137,9 @@ describe("worker threads whose number is configured", () => {
     assert.deepEqual([working.record.fails, working.sunk.size], [[], 300]);
     await fixture.finish(worker.process.runtime.fs.makeDirectory(fixture.paths.artifacts(topologyId, 6700)));
     await fixture.world.run({ forMs: 2000 });
-    const beat = await fixture.finish(fixture.nimbus.state.getWorkerHeartbeat(topologyId, "s1", 6700));
+    const heartbeat = await fixture.finish(fixture.nimbus.state.getWorkerHeartbeat(topologyId, "s1", 6700));
     assert.deepEqual(
-      beat?.executor_stats.map(([, { thread }]) => thread?.number),
+      heartbeat?.executor_stats.map(([, { thread }]) => thread?.number),
       [0, 0, 1, 1, 2, 0],
     );
     await fixture.finish(worker.running.stop());

@@ -114,7 +114,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   "SL-DOCTOR-ZOO-SAMPLE": () =>
     onFirst({ config: null, problem: { what: "none", hint: "", sample: "/zoo_sample.cfg" } }),
   "SL-DOCTOR-ZOO-CFG-BROKEN": () =>
-    onFirst({ config: null, problem: { what: "line 3", hint: "mend it", sample: null } }),
+    onFirst({ config: null, problem: { what: "line 3", hint: "fix it", sample: null } }),
   "SL-DOCTOR-ZOO-CFG": () => onFirst({}, { serverLines: ["server.1=x"] }),
   "SL-DOCTOR-ZK-SHARED": () => onFirst({}, { clientPort: 2182 }),
   "SL-DOCTOR-MYID-MISSING": () => onFirst({ myid: null }),
@@ -181,7 +181,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
       ],
     }),
   "SL-DOCTOR-YAML-BROKEN": () =>
-    onCluster({ yamls: [createYamlFacts("node1", { problem: { what: "line 3", hint: "mend it" } })] }),
+    onCluster({ yamls: [createYamlFacts("node1", { problem: { what: "line 3", hint: "fix it" } })] }),
   "SL-DOCTOR-YAML-KEY": () => {
     const misspelt = [{ key: "nimbus.seed", guess: "nimbus.seeds" }];
     return onCluster({ yamls: [createYamlFacts("node1", { misspelt }), createYamlFacts("node2", { misspelt })] });

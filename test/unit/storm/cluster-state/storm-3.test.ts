@@ -13,14 +13,17 @@ import { openZooKeeper } from "../../../../src/zookeeper/index.ts";
 const encodeBeat = (time: string) => Buffer.from(`0b000100000001770d00020c0c00000000${time}0800040000000900`, "hex");
 const ofStorm2 = gzipSync(encodeBeat("0800036b000000"));
 const ofStorm3 = zstdCompressSync(encodeBeat("0a0003000000006b000000"));
-const beat = { storm_id: "w", executor_stats: [], time_secs: 0x6b000000, uptime_secs: 9 };
+const heartbeat = { storm_id: "w", executor_stats: [], time_secs: 0x6b000000, uptime_secs: 9 };
 
 describe("the data of Apache Storm 3", () => {
   it("is decoded like that of Storm 2, and encoded in Storm 2's format", () => {
     const packed = gzipThrift(ClusterWorkerHeartbeat);
-    assert.deepEqual([packed.decode(ofStorm2), packed.decode(ofStorm3)], [beat, beat]);
-    assert.deepEqual(Buffer.from(packed.encode(beat)), ofStorm2);
-    assert.deepEqual(toDataJson("/storm/workerbeats/w/s-1", ofStorm3, false), { data: beat, encoding: "zstd+thrift" });
+    assert.deepEqual([packed.decode(ofStorm2), packed.decode(ofStorm3)], [heartbeat, heartbeat]);
+    assert.deepEqual(Buffer.from(packed.encode(heartbeat)), ofStorm2);
+    assert.deepEqual(toDataJson("/storm/workerbeats/w/s-1", ofStorm3, false), {
+      data: heartbeat,
+      encoding: "zstd+thrift",
+    });
     assert.throws(() => gzipThrift(ClusterWorkerHeartbeat, 10).decode(ofStorm3), /at most 10 bytes/);
   });
 
@@ -45,7 +48,7 @@ describe("the data of Apache Storm 3", () => {
       await state.deleteOldHeartbeats();
       assert.deepEqual(
         [await state.getWorkerHeartbeat("w", "s", 2), await state.getWorkerHeartbeat("w", "s", 3)],
-        [null, beat],
+        [null, heartbeat],
       );
       const found = (await findUnreadableNodes(client, "/storm")).map(({ path, isOfStorm }) => [path, isOfStorm]);
       assert.deepEqual(found, [

@@ -66,7 +66,7 @@ describe("a Storm value in a znode", () => {
     const shown = decodeStormValue("/storm/storms/words-1-2", Buffer.from(StormBase.encode(base)));
     assert.deepEqual([(shown as typeof base).name, (shown as typeof base).status], ["words", "INACTIVE"]);
     const acked = new Map([[":all-time", new Map([["default", 7]])]]);
-    const beat = {
+    const heartbeat = {
       storm_id: "words-1-2",
       executor_stats: [
         [
@@ -83,7 +83,7 @@ describe("a Storm value in a znode", () => {
       uptime_secs: 2,
     } as const;
     const path = "/storm/workerbeats/words-1-2/n1-6700";
-    const { executor_stats } = decodeStormValue(path, Buffer.from(ClusterWorkerHeartbeat.encode(beat))) as {
+    const { executor_stats } = decodeStormValue(path, Buffer.from(ClusterWorkerHeartbeat.encode(heartbeat))) as {
       executor_stats: Record<string, { specific: unknown }>;
     };
     assert.deepEqual(executor_stats["[3,4]"]?.specific, {

@@ -150,7 +150,7 @@ describe("the acker's timeouts", () => {
     bench.send(ackAck, 1, 2, 2, 2);
     bench.tick();
     bench.send(ackAck, 1, 2, 1 ^ 2, 1 ^ 2);
-    assert.deepEqual(bench.notified, [], "the ledger begins anew, with no spout to tell");
+    assert.deepEqual(bench.notified, [], "the ledger starts over, with no spout to tell");
   });
 
   it("keep a root through two rotations", () => {

@@ -26,7 +26,7 @@ function createFixture(startSecs = 1000) {
   return {
     clock,
     cache,
-    beat: (node: string | null = "n1", all: readonly Executor[] = executors) =>
+    sendHeartbeat: (node: string | null = "n1", all: readonly Executor[] = executors) =>
       cache.record(
         { storm_id: "t", time_secs: 0, executors: all.map(([task_start, task_end]) => ({ task_start, task_end })) },
         node,
@@ -39,13 +39,13 @@ function createFixture(startSecs = 1000) {
 
 describe("executors, as nimbus sees them,", () => {
   it("count as alive during the launch timeout, and afterwards only while they send heartbeats", () => {
-    const { clock, beat, alive } = createFixture();
+    const { clock, sendHeartbeat, alive } = createFixture();
     assert.equal(alive(), 2);
     clock.ms = 119_000;
     assert.equal(alive(), 2);
     clock.ms = 120_000;
     assert.equal(alive(), 0);
-    beat("n1", [[1, 2]]);
+    sendHeartbeat("n1", [[1, 2]]);
     assert.equal(alive(), 1);
     clock.ms = 149_999;
     assert.equal(alive(), 1);
@@ -54,11 +54,11 @@ describe("executors, as nimbus sees them,", () => {
   });
 
   it("get no launch timeout when their supervisor is dead", () => {
-    const { clock, cache, beat, alive } = createFixture();
+    const { clock, cache, sendHeartbeat, alive } = createFixture();
     clock.ms = 40_000;
     assert.equal(alive({}, []), 0);
     assert.equal(alive({}, ["n2"]), 0);
-    beat();
+    sendHeartbeat();
     assert.equal(alive({}, []), 2, "a worker outlives its supervisor");
     clock.ms = 70_000;
     assert.equal(alive({}, []), 0);
@@ -79,13 +79,13 @@ describe("executors, as nimbus sees them,", () => {
   });
 
   it("are not kept alive by heartbeats from another node, nor without an assignment", () => {
-    const { clock, beat, alive } = createFixture();
+    const { clock, sendHeartbeat, alive } = createFixture();
     clock.ms = 200_000;
-    beat("n2");
+    sendHeartbeat("n2");
     assert.equal(alive(), 0);
-    beat(null);
+    sendHeartbeat(null);
     assert.equal(alive(), 2, "a worker that speaks for itself");
-    beat("n1");
+    sendHeartbeat("n1");
     assert.equal(alive({ executor_start_time_secs: [[[1, 2], 1000]] }), 1);
   });
 

@@ -77,14 +77,14 @@ describe("a rate", () => {
 
   it("is not too high if the first count is seen shortly before a heartbeat", () => {
     const rates = new Rates();
-    const found = [1400, 2000, 4000].map((nowMs, beat) => rates.add("k", beat * 40, nowMs));
+    const found = [1400, 2000, 4000].map((nowMs, heartbeat) => rates.add("k", heartbeat * 40, nowMs));
     assert.deepEqual(found, [null, null, 20]);
   });
 
   it("stays near a steady rate if heartbeats are seen a second early or late", () => {
     const rates = new Rates();
     const seenMs = [0, 2000, 4000, 6000, 9000, 10_000, 13_000, 14_000];
-    const found = seenMs.map((nowMs, beat) => rates.add("k", beat * 200, nowMs));
+    const found = seenMs.map((nowMs, heartbeat) => rates.add("k", heartbeat * 200, nowMs));
     assert.deepEqual(
       found.slice(4).map((rate) => Math.round(rate ?? 0)),
       [86, 100, 86, 120],
