@@ -103,7 +103,7 @@ function clusterTooSmallError(
       zh: "slot 被其他 topology 占用了，或者有 supervisor 停止了",
     },
     hint: suggest(
-      { en: "{0}   frees slots; or: {1}", zh: "{0}   腾出位置；或者：{1}" },
+      { en: "{0}   adds slots; or: {1}", zh: "{0}   增加 slot；或者：{1}" },
       `storm-lab scale supervisor=+1 --cluster ${name}`,
       `storm-lab lab start ${number} --cluster another`,
     ),

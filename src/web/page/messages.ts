@@ -190,7 +190,7 @@ const texts = {
   },
   followTuple: { en: "Follow a tuple", zh: "跟踪一个 tuple" },
   followNote: {
-    en: "Turns on Storm's debug mode. Pick a spout tuple to see how each worker processes it. Two tuples per second are traced.",
+    en: "Turns on Storm's debug mode. Pick a spout tuple to see how each worker processes it. At most two per second are traced.",
     zh: "会打开 Storm 的调试。选一个 spout 发出的 tuple，看每个 worker 如何处理它。每秒最多跟踪两个。",
   },
   followStart: { en: "Start", zh: "开始" },

@@ -108,7 +108,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       await using submit = lab.start(["submit", "app.jar", "Student", "sleeper", "--no-wait"]);
       await submit.assertExit(0, timeouts.command);
       assert.match(submit.stdout, /^submitted sleeper /m);
-      assert.match(submit.stderr, /rest of its main method did not run/);
+      assert.match(submit.stderr, /rest of its main method, if any, did not run/);
       await lab.run(["kill", "sleeper", "-w", "0"]);
     });
 

@@ -392,7 +392,7 @@ const texts = {
     zh: "正在等待集群发现新的 JDK；这可能需要半分钟",
   },
   idleProgramEnded: {
-    en: "The program submitted nothing more for a while, so storm-lab stopped it. The rest of its main method did not run.",
+    en: "The program submitted nothing more for a while, so storm-lab stopped it. The rest of its main method, if any, did not run.",
     zh: "程序有一段时间没有再提交，所以 storm-lab 结束了它。如果 main 还没有返回，其中余下的代码就没有运行。",
   },
   toBeLoaded: { en: "{file} to be loaded", zh: "程序（{file}）启动" },

@@ -303,7 +303,7 @@ function noSlotsError(topology: string, cluster: string): StormLabError {
       zh: "其他 topology 占满了 slot，quickstart 不会终止它们",
     },
     hint: suggest(
-      { en: "{0}   shows them;   {1}   frees their slots", zh: "{0}   查看它们；{1}   增加 slot" },
+      { en: "{0}   shows them;   {1}   adds slots", zh: "{0}   查看它们；{1}   增加 slot" },
       `storm-lab list --cluster ${cluster}`,
       `storm-lab scale supervisor=+1 --cluster ${cluster}`,
     ),
