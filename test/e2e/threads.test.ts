@@ -111,7 +111,7 @@ describe("threads of a local run", () => {
       /"b" \(task \d\) threw TypeError: late\n.*topology\.mjs:18/,
     ],
     [
-      "their number is set and a bolt needs the first thread",
+      "their number is set and a bolt needs the main thread",
       'process.chdir(".");',
       "SL-COMPONENT-FAILED",
       /process\.chdir\(\) is not supported in workers\n.*\n.*set storm-lab\.worker\.threads to 1/,

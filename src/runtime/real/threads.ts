@@ -46,7 +46,7 @@ export const realThreads: Threads = {
 };
 
 /**
- * Returns the channel to the thread that has started this one. Returns null if this is the first thread of its process.
+ * Returns the channel to the thread that has started this one. Returns null if this is the main thread of its process.
  */
 export function openThreadChannel(): ParentChannel | null {
   const port = parentPort;

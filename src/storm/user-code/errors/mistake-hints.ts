@@ -55,7 +55,7 @@ export function findMistakeHint(thrown: unknown): Hint | null {
   if (needsMainThread(thrown))
     return {
       en: "this works only in a worker's main thread; set storm-lab.worker.threads to 1 in the topology's conf",
-      zh: "这只能在 worker 的第一个线程里使用；请在 topology 的 conf 里把 storm-lab.worker.threads 设为 1",
+      zh: "这只能在 worker 的主线程里使用；请在 topology 的 conf 里把 storm-lab.worker.threads 设为 1",
     };
   if (message.includes("was compiled against a different Node.js version")) {
     const major = Number.parseInt(process.versions.node, 10);

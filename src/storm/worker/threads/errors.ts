@@ -96,7 +96,7 @@ export function describeCopiedVariable(variable: string): Text {
 export function describeMainThreadCall(call: string): Text {
   return {
     en: `the topology uses ${call}, which works only in the main thread of a process`,
-    zh: `topology 使用了 ${call}，它只在进程的第一个线程里有效`,
+    zh: `topology 使用了 ${call}，它只在进程的主线程里有效`,
   };
 }
 
@@ -105,7 +105,7 @@ export const lateMainThreadCallError = defineError({
   code: "SL-THREADS-CALL",
   meaning: {
     en: "Code in an additional thread added a signal or exit handler, which Node calls only in the main thread. The run continues.",
-    zh: "额外线程里的代码添加了信号或 exit 的处理函数，而 Node 只在第一个线程里调用它们。运行会继续。",
+    zh: "额外线程里的代码添加了信号或 exit 的处理函数，而 Node 只在主线程里调用它们。运行会继续。",
   },
   hint: {
     en: "If the topology needs the handler, set storm-lab.worker.threads to 1.",
@@ -118,7 +118,7 @@ export const lateMainThreadCallError = defineError({
       what: { en: `${call} has no effect in an additional thread`, zh: `${call} 在额外的线程里不起作用` },
       why: {
         en: `it works only in the main thread of a process${place.en}`,
-        zh: `它只在进程的第一个线程里有效${place.zh}`,
+        zh: `它只在进程的主线程里有效${place.zh}`,
       },
       hint: {
         en: `if the topology needs it, set ${threadsKey} to 1 in the topology's conf`,
