@@ -19,7 +19,7 @@ describe("a word count whose workers are killed", () => {
     for (const seed of generateSeeds(smoke)) {
       runs++;
       const result = await runSeed(seed);
-      assert.deepEqual(result.violations, [], `npm test -- --kinds sim --seed ${seed} sim/executor`);
+      assert.deepEqual(result.violations, [], `npm test -- --kinds sim --seed ${seed} sim/storm/executor`);
       deaths += result.deaths;
       replays += result.replays;
     }

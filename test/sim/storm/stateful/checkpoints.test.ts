@@ -63,7 +63,7 @@ describe("states whose workers are killed", () => {
     let replays = 0;
     for (const seed of generateSeeds({ smoke: 30 })) {
       const result = await runCounted(seed, planKills(seed));
-      assert.deepEqual(result.violations, [], `npm test -- --kinds sim --seed ${seed} sim/stateful`);
+      assert.deepEqual(result.violations, [], `npm test -- --kinds sim --seed ${seed} sim/storm/stateful`);
       runs++;
       deaths += result.deaths;
       replays += result.replays;

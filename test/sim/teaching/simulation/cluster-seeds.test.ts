@@ -2,8 +2,8 @@
  * Tests whole clusters of three to a thousand nodes with crashes, pauses, partitions,
  * expired sessions and wrong clocks.
  *
- *   npm test -- sim/simulate/cluster-seeds                            the first seeds
- *   npm test -- sim/simulate/cluster-seeds --seed 27                  one seed again, with every daemon's log
+ *   npm test -- simulation/cluster-seeds                              the first seeds
+ *   npm test -- simulation/cluster-seeds --seed 27                    one seed again, with every daemon's log
  *   npm run soak -- cluster-seeds                                     a thousand
  */
 import assert from "node:assert/strict";
@@ -28,7 +28,7 @@ describe("a cluster under faults", () => {
     for (const seed of generateSeeds({ smoke: smokeSeeds })) {
       const report = await runSeed(seed, replayed ? print : undefined);
       const broken = report.checks.filter(({ holds }) => !holds).map(({ check }) => check);
-      const again = `seed ${seed}; again: npm test -- sim/simulate/cluster-seeds --seed ${seed}`;
+      const again = `seed ${seed}; again: npm test -- simulation/cluster-seeds --seed ${seed}`;
       assert.deepEqual([...broken, ...report.violations], [], again);
       assert.ok(report.well, again);
       runs++;
