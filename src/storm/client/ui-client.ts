@@ -128,7 +128,7 @@ export class UiClient {
     return JSON.parse((await this.#exchange("GET", buildTarget(path, query), { signal })).text);
   }
 
-  /** Sends a POST request, such as `ui.post("topology/ID/kill/0")`. Rejects like `get`. */
+  /** Sends a POST request, such as `cluster.ui.post("topology/ID/kill/0")` in a teacher's lab. Rejects like `get`. */
   async post(path: string, body?: unknown, { signal }: UiRequestOptions = {}): Promise<unknown> {
     const sent = body === undefined ? {} : { body: JSON.stringify(body) };
     return JSON.parse((await this.#exchange("POST", buildTarget(path, {}), { ...sent, signal })).text);
