@@ -26,7 +26,7 @@ export function formatArgs({ command }: ProcessName): string[] {
   return command.map((arg) => escapeControls(truncateText(arg, argLengthMax)));
 }
 
-function formatProcess(name: ProcessName): string {
+function formatSubprocess(name: ProcessName): string {
   const commandLine = formatArgs(name).join(" ");
   return name.pid === null ? commandLine : `${commandLine} (pid ${name.pid})`;
 }
@@ -55,7 +55,7 @@ export const cannotStartError = defineError({
           en: "create a folder `resources` beside the topology's file and put the scripts there",
           zh: "在 topology 文件旁边建一个 `resources` 文件夹，把脚本放进去",
         };
-    const what = { en: `${formatProcess(name)} cannot be started`, zh: `无法启动 ${formatProcess(name)}` };
+    const what = { en: `${formatSubprocess(name)} cannot be started`, zh: `无法启动 ${formatSubprocess(name)}` };
     return {
       what,
       why,
@@ -75,7 +75,7 @@ export const processEndedError = defineError({
   hint: { en: "Read its last output in the worker's log.", zh: "在 worker 的日志里查看它最后的输出。" },
   exitCode: exitCodes.refused,
   describe: (name: ProcessName, status: string, last: string) => ({
-    what: { en: `${formatProcess(name)} ended: ${status}`, zh: `${formatProcess(name)} 结束了：${status}` },
+    what: { en: `${formatSubprocess(name)} ended: ${status}`, zh: `${formatSubprocess(name)} 结束了：${status}` },
     why:
       last === ""
         ? { en: "it printed no reason", zh: "它没有说明原因" }
@@ -107,8 +107,8 @@ export const processTimeoutError = defineError({
     const entry = `"${key}": ${longer}`;
     return {
       what: {
-        en: `subprocess heartbeat timeout: ${formatProcess(name)} has sent nothing for ${seconds} s`,
-        zh: `subprocess heartbeat timeout：${formatProcess(name)} 已有 ${seconds} 秒没有任何消息`,
+        en: `subprocess heartbeat timeout: ${formatSubprocess(name)} has sent nothing for ${seconds} s`,
+        zh: `subprocess heartbeat timeout：${formatSubprocess(name)} 已有 ${seconds} 秒没有任何消息`,
       },
       why: {
         en: `it hangs, or needs more time for ${awaited}`,
@@ -135,8 +135,8 @@ export const tooLargeError = defineError({
     const [mb, mbMax] = [bytes, bytesMax].map((each) => Math.round(each / 1024 / 1024));
     return {
       what: {
-        en: `${formatProcess(name)} holds ${mb} MB of memory`,
-        zh: `${formatProcess(name)} 占用了 ${mb} MB 内存`,
+        en: `${formatSubprocess(name)} holds ${mb} MB of memory`,
+        zh: `${formatSubprocess(name)} 占用了 ${mb} MB 内存`,
       },
       why: {
         en: `it may use at most ${mbMax} MB; it has a memory leak, or really needs more`,
@@ -160,8 +160,8 @@ export const invalidOutputError = defineError({
   exitCode: exitCodes.refused,
   describe: (name: ProcessName, text: string, reason: string) => ({
     what: {
-      en: `${formatProcess(name)} printed text that is not a message: ${escapeControls(text)}`,
-      zh: `${formatProcess(name)} 输出的不是协议消息：${escapeControls(text)}`,
+      en: `${formatSubprocess(name)} printed text that is not a message: ${escapeControls(text)}`,
+      zh: `${formatSubprocess(name)} 输出的不是协议消息：${escapeControls(text)}`,
     },
     why: {
       en: `it may write only messages of the protocol to standard output (${reason})`,
@@ -190,8 +190,8 @@ export const noHandshakeError = defineError({
   exitCode: exitCodes.refused,
   describe: (name: ProcessName, got: string) => ({
     what: {
-      en: `${formatProcess(name)} did not send its pid: ${got}`,
-      zh: `${formatProcess(name)} 没有发送它的 pid：${got}`,
+      en: `${formatSubprocess(name)} did not send its pid: ${got}`,
+      zh: `${formatSubprocess(name)} 没有发送它的 pid：${got}`,
     },
     why: {
       en: 'a component must answer the first message with {"pid": …}',
@@ -216,7 +216,7 @@ export const wrongMessageError = defineError({
   },
   exitCode: exitCodes.refused,
   describe: (name: ProcessName, what: Text) => ({
-    what: { en: `${formatProcess(name)} ${what.en}`, zh: `${formatProcess(name)} ${what.zh}` },
+    what: { en: `${formatSubprocess(name)} ${what.en}`, zh: `${formatSubprocess(name)} ${what.zh}` },
     why: {
       en: "a component must ack or fail each tuple once, and anchor only to tuples that are not acked or failed yet",
       zh: "组件对每个 tuple 只能 ack 或 fail 一次，并且只能锚定到还没有 ack 或 fail 的 tuple",
