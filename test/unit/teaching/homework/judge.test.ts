@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { createRealRuntime, type Runtime, type SpawnOptions } from "../../../../src/runtime/index.ts";
 import type { ResultValue } from "../../../../src/storm/results/values.ts";
 import { parseCheckOutput } from "../../../../src/teaching/homework/check-output.ts";
 import { describeDifference } from "../../../../src/teaching/homework/compare-results.ts";
@@ -9,7 +11,11 @@ import {
   renderStudentPage,
   renderTablePage,
 } from "../../../../src/teaching/homework/grading/grade-pages.ts";
+import { gradeSubmissions } from "../../../../src/teaching/homework/grading/grade-submissions.ts";
+import { writeFolder } from "../../../../src/teaching/homework/index.ts";
 import { judgeTopology } from "../../../../src/teaching/homework/judge.ts";
+import { loadLabFolder } from "../../../../src/teaching/homework/lab-folder.ts";
+import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const checks = [
   { name: "result", points: 1 },
@@ -214,4 +220,59 @@ describe("two results", () => {
     assert.equal(compare(wrap(1), wrap(2)), 'r["a"]["b"][100] is 2, but 1 is right.');
     assert.match(compare(wrap(1), wrap()) ?? "", /It lacks 1\.$/);
   });
+});
+
+it("grading gives unfinished submissions a second try, one at a time", async () => {
+  await using folder = await createTemporaryDirectory();
+  const real = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+  const files = Object.entries({
+    "lab/lab.yaml": "id: sums\ntopology: topology.ts\nresult: sum\nchecks:\n  result: 1\n",
+    "lab/en.md": "# Sums\n\n## result: The sum\n",
+    "lab/inputs/day.txt": "7\n",
+    "lab/hidden/night.txt": "7\n",
+    "lab/starter/topology.ts": "starter",
+    "lab/solution/topology.ts": "solution",
+    "class/anna/topology.ts": "anna",
+    "class/bo/topology.ts": "bo",
+    "class/chen/topology.ts": "chen",
+  });
+  await writeFolder(real.fs, new Map(files.map(([path, text]) => [path, Buffer.from(text)])), folder.path);
+  const events: string[] = [];
+  const error = { code: "SL-CHECK-UNFINISHED", message: "", why: "", hints: [], trace: [] };
+  /** Fakes `check`. Anna's finishes on the second try, and Chen's never does. */
+  const spawn = async ({ cwd }: SpawnOptions) => {
+    const author = await readFile(`${cwd}/topology.ts`, "utf8");
+    const isUnfinished = author === "chen" || (author === "anna" && !events.includes("anna starts"));
+    events.push(`${author} starts`);
+    const onOutput = (print: (stream: string, line: string) => void) =>
+      isUnfinished ? print("stderr", JSON.stringify({ error })) : print("stdout", printReport(7, "hhhh"));
+    return { exited: Promise.resolve(), onOutput, signal: () => {} };
+  };
+  const runtime = { ...real, processes: { ...real.processes, spawn, getIdentity: () => null } } as unknown as Runtime;
+  const { grades } = await gradeSubmissions(
+    runtime,
+    {
+      lab: await loadLabFolder(runtime, folder.join("lab"), 1),
+      submissions: folder.join("class"),
+      roster: null,
+      output: folder.join("grades"),
+      labHome: folder.path,
+      version: "1",
+      limits: {},
+      jobs: 3,
+      sandbox: false,
+      language: "en",
+      signal: new AbortController().signal,
+    },
+    {
+      onStart: () => {},
+      installStorm: async () => {},
+      onSolution: () => {},
+      onWarning: () => {},
+      onGrade: (_, { student }) => void events.push(`${student} ends`),
+    },
+  );
+  // The first seven events belong to the solution and the three first tries.
+  assert.deepEqual(events.slice(7), ["anna starts", "anna ends", "chen starts", "chen ends"]);
+  assert.match(renderCsv(context, grades), /\nanna,passed,.*\nbo,passed,.*\nchen,unfinished,,/s);
 });
