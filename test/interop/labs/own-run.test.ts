@@ -1,26 +1,43 @@
 /** Tests a lab check that runs while the student's own Java program is running. */
 import assert from "node:assert/strict";
+import { readdir, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
-import { timeouts } from "../../kit/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { readSolution, writeFiles } from "./java-labs.ts";
 
-it("a lab checks only after the student's own Java run has ended", { skip: interopSkipped }, async () => {
+/** A check of this program runs until it is interrupted. */
+const waiting = `public class Waiting {
+  public static void main(String[] args) throws Exception {
+    new java.util.concurrent.CountDownLatch(1).await();
+  }
+}`;
+
+it("a lab checks only after the student's own Java run or check has ended", { skip: interopSkipped }, async () => {
   await using lab = await createClusterHome();
   await shareStorm(lab.home);
   await lab.run(["up", "--yes", "--ports", "free"]);
   const folder = lab.directory.join("work");
   await lab.run(["lab", "start", "2", "--in", "java", "--folder", folder]);
   await writeFiles(await readSolution(2), folder);
-  await using own = lab.startIn(folder, ["local", "--until", "ctrl-c", ".", "FirstTopology"]);
-  await own.waitForLine(/got: /, timeouts.cluster);
-  await using check = lab.start(["lab", "check"]);
-  await check.assertExit(exitCodes.labNotMet, timeouts.command);
-  assert.match(check.stdout, /the check did not finish.*your own storm-lab local/s);
-  own.signal("SIGINT");
-  await own.exit(timeouts.command);
+  await writeFile(`${folder}/Waiting.java`, waiting);
+  for (const args of [
+    ["local", "--until", "ctrl-c", ".", "FirstTopology"],
+    ["check", "Waiting.java"],
+  ]) {
+    await using own = lab.startIn(folder, args);
+    const findRecord = async () => (await readdir(lab.home)).find((name) => name === `local-run-${own.pid}`);
+    // `check` does not show what the program prints.
+    if (args[0] === "local") await own.waitForLine(/got: /, timeouts.cluster);
+    else await eventually(findRecord, timeouts.process, "the record of the check");
+    await using check = lab.start(["lab", "check"]);
+    await check.assertExit(exitCodes.labNotMet, timeouts.command);
+    assert.match(check.stdout, /the check did not finish.*your own storm-lab local/s);
+    own.signal("SIGINT");
+    await own.exit(timeouts.command);
+  }
   assert.match(await lab.run(["lab", "check"]), /HELLO STORM/);
 });
