@@ -3,10 +3,12 @@ import assert from "node:assert/strict";
 import { appendFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
+import { exportBundle, importBundle } from "../../provision/bundle/index.ts";
+import type { ProvisionContext } from "../../provision/index.ts";
 import { encodeTarEntry, tarEnd } from "../../src/platform/base/tar.ts";
 import { zip } from "../../src/platform/base/zip.ts";
-import type { Runtime } from "../../src/runtime/index.ts";
-import { downloadJdk, installJdk } from "../../src/tools/index.ts";
+import type { Runtime, SpawnOptions } from "../../src/runtime/index.ts";
+import { buildJavaProbeScript, downloadJdk, installJdk } from "../../src/tools/index.ts";
 import { serveAdoptium } from "../kit/adoptium.ts";
 import { createTemporaryDirectory, onlyWithProgram, posixOnly } from "../kit/index.ts";
 import { runtime as realRuntime } from "./zookeeper-process.ts";
@@ -40,7 +42,7 @@ async function createMachine(mirror?: string) {
   const download = (system: string, signal = new AbortController().signal, onProgress = () => {}) =>
     downloadJdk(runtime, { version: 17, system, folder: home.join("got"), signal, onProgress });
   const install = async (system: string) => installJdk(runtime, await download(system));
-  return { home, paths, download, install, [Symbol.asyncDispose]: () => stack.disposeAsync() };
+  return { runtime, home, paths, download, install, [Symbol.asyncDispose]: () => stack.disposeAsync() };
 }
 
 describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithProgram("curl") }, () => {
@@ -65,6 +67,28 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
       machine.paths.filter((path) => !path.startsWith("/v3/")),
       [`/releases/${forLinux}`],
     );
+  });
+
+  it("goes into a bundle for a system without a pinned JDK, whose import installs it offline", async () => {
+    await using teacher = await createMachine("/Adoptium");
+    await using student = await createMachine();
+    const { fs, processes } = student.runtime;
+    const singleFile = teacher.home.join("storm-lab");
+    await writeFile(singleFile, "program");
+    const installation = { fs, singleFile, packageFolder: teacher.home.path, system: "darwin-arm64" };
+    const file = teacher.home.join("lab.tar.gz");
+    const exporter = { runtime: teacher.runtime, home: teacher.home.path } as ProvisionContext;
+    await exportBundle(exporter, installation, { file, jdk: true, signal: new AbortController().signal });
+    // Hide this machine's own Java.
+    const spawn = (options: SpawnOptions) =>
+      options.args.includes(buildJavaProbeScript([])) ? Promise.reject(new Error("no Java")) : processes.spawn(options);
+    const runtime: Runtime = { ...student.runtime, processes: { ...processes, spawn } };
+    const importer = { runtime, home: student.home.path } as ProvisionContext;
+    const { packages, jdk } = await importBundle(importer, installation, { file, folder: null });
+    assert.equal(packages, 2, "one archive for macOS, and one for its Linux nodes");
+    assert.equal(jdk, student.home.join(".jdks/temurin-17.0.6"));
+    assert.deepEqual(await readFile(`${jdk}/Contents/Home/bin/java`), java);
+    assert.deepEqual(student.paths, []);
   });
 
   it("discards a file with the wrong checksum", async () => {
