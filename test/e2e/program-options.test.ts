@@ -41,6 +41,15 @@ it("check passes --conf to a TypeScript topology, and accepts any option after -
   assert.match(run.stderr, /drink tea/);
 });
 
+it("local's hints repeat the options once, and keep the program's own options after --", async () => {
+  await using folder = await createTemporaryDirectory();
+  const file = await writeTopologyFile(folder, {});
+  await using run = startStormLab(["local", file, "--conf", "drink=tea", "--workers", "1", "--", "--output", "a.txt"]);
+  await run.assertExit(0, timeouts.command);
+  assert.match(run.stdout, /local --conf drink=tea \S+ --workers 2 -- --output a\.txt$/m);
+  assert.match(run.stdout, /local --conf drink=tea \S+ --output json -- --output a\.txt$/m);
+});
+
 it("dev runs a TypeScript topology in as many workers as --workers specifies", async () => {
   await using folder = await createTemporaryDirectory();
   await using run = startStormLab(["dev", await writeTopologyFile(folder, {}), "--workers", "2"]);

@@ -21,7 +21,7 @@ import { getShellCommand, isInDashboard } from "../../../shell.ts";
 import { captureOutput } from "../../../user-code-output.ts";
 import type { CommandTranslator } from "../../shared/texts.ts";
 import { listOwnTopics } from "../kafka-sources.ts";
-import { type ProgramSettings, workersMax } from "../program-options.ts";
+import { formatProgramWords, listSettingWords, type ProgramSettings, workersMax } from "../program-options.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { waitForNodeDebugger } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
@@ -250,18 +250,19 @@ export function countWorkers({ overrides }: LocalArgs): number {
 function nextCommands(localArgs: LocalArgs, t: CommandTranslator): Array<readonly [string, string]> {
   const { file, args, isJava, words, request } = localArgs;
   const program = getShellCommand();
-  const line = [...words, file, ...args].map(quoteTypedArg).join(" ");
-  const services = request.services.length > 0 ? ` --with ${request.services.join(",")}` : "";
-  const sql = request.sqlFiles.map((path) => ` --sql ${quoteTypedArg(path)}`).join("");
   if (isJava) {
-    const hosts = request.allowedHosts.map((host) => ` --allow-host ${host}`).join("");
-    const commands = [`${program} up${services}`, `${program} submit${sql}${hosts} ${line}`];
+    const services = request.services.length > 0 ? ` --with ${request.services.join(",")}` : "";
+    const settings = listSettingWords({ request: { ...request, services: [] }, words });
+    const commands = [`${program} up${services}`, `${program} submit ${formatProgramWords([...settings, file], args)}`];
     return [[t("onCluster"), joinCommands(commands, process.env)]];
   }
-  const again = `${program} local${services}${sql} ${line}`;
+  // Leave out `--workers N`, because one hint sets it and the other does not need it.
+  const settings = listSettingWords(localArgs).filter((word, at, all) => ![word, all[at - 1]].includes("--workers"));
+  const formatRerun = (...options: string[]) =>
+    `${program} local ${formatProgramWords([...settings, file, ...options], args)}`;
   const next: Array<readonly [string, string]> = [];
-  if (countWorkers(localArgs) === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
-  next.push([t("asJson"), `${again} --output json`]);
+  if (countWorkers(localArgs) === 1) next.push([t("inWorkers"), formatRerun("--workers", "2")]);
+  next.push([t("asJson"), formatRerun("--output", "json")]);
   const starter = file.replace(/(?<=^|\/)solution(?=\/topology\.ts$)/, "starter");
   // Suggest the starter without the user's arguments, because it prints too much for a long input.
   if (starter !== file) next.push([t("beginners"), `${program} local ${quoteTypedArg(starter)}`]);
