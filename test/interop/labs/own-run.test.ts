@@ -9,7 +9,7 @@ import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { readSolution, writeFiles } from "./java-labs.ts";
 
-/** A check of this program runs until it is interrupted. */
+/** This program never submits a topology, so `check` keeps running for two minutes. */
 const waiting = `public class Waiting {
   public static void main(String[] args) throws Exception {
     new java.util.concurrent.CountDownLatch(1).await();
