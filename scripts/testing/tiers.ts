@@ -73,7 +73,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["rotation", inFolder("sim/extensions", "trident/exactly-once trident/event-time connectors/file-spout")],
   ["rotation", inFolder("sim/storm", "drpc/topology-seeds drpc/calls-seeds cluster-state/leader-latch")],
   ["rotation", inFolder("sim/storm/stateful", "checkpoints changelog")],
-  ["rotation", inFolder("contract", "zookeeper/ensemble storm/transport/zeromq-ipc")],
+  ["rotation", inFolder("contract", "zookeeper/ensemble storm/transport/zeromq-ipc services/unpack-debs")],
   ["rotation", ["scenarios/teaching/scenarios/exercises"]],
 
   // These begin on machines without Java, and take minutes to install everything.

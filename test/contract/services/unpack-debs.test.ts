@@ -5,6 +5,7 @@ import { must } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { getService } from "../../../src/services/index.ts";
 import { prepareUnpackCommand } from "../../../src/services/programs/user-packages.ts";
+import { interopSkipped } from "../../interop/interop.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
@@ -13,7 +14,6 @@ import {
   timeouts,
   waitForOutput,
 } from "../../kit/index.ts";
-import { interopSkipped } from "../interop.ts";
 
 it("unpack-debs.sh yields a working Redis", { skip: interopSkipped || onlyWithProgram("apt-get") }, async () => {
   await using folder = await createTemporaryDirectory();
