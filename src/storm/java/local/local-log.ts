@@ -76,7 +76,7 @@ export const logging = `<configuration>
     <logger name="org.apache.storm.metrics2.cgroup" level="off"/>
     <logger name="org.apache.storm.container.cgroup" level="off"/>
     <!-- Curator logs an error when Storm closes a client that has only just connected. -->
-    <logger name="org.apache.storm.shade.org.apache.curator.framework.imps.CuratorFrameworkImpl" level="off"/>
+    <logger name="org.apache.storm.shade.org.apache.curator.framework.imps" level="off"/>
     <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     ${formatLogger("storm.executor.Executor", "TUPLES")}
