@@ -21,7 +21,7 @@ import { acked, type Edit, firstTopology, readOnce, saveEdit, together } from ".
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 /** The terminal is so large that all output stays on the screen and no line wraps. */
-const size = { columns: 400, rows: 700 };
+const size = { columns: 600, rows: 700 };
 /** How many of the counting bolt's printouts the transcript keeps. */
 const printsKept = 2;
 const prompt = "$ ";
@@ -99,7 +99,7 @@ async function playFirstHour(language: Language): Promise<void> {
   await doStep(lab, 3, []);
   // A worker must start before it can fail, so the command may need to be repeated.
   right.type(`${findCommand(right.text, /^\$ (storm-lab get-errors .*)$/gm)}${enter}`);
-  await right.waitFor(/ENOENT/);
+  await right.waitFor(/ENOENT[^\0]*^\$ *$/m);
   await doStep(lab, 4, []);
   await doStep(lab, 5, []);
   await predict(lab, "2");
