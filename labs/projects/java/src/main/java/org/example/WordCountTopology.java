@@ -19,7 +19,7 @@ public class WordCountTopology {
         StormTopology topology = topology(args.length > 0 ? args[0] : null);
         // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
         if (System.getProperty("storm.jar") == null) {
-            // You can pause at a breakpoint for ten minutes.
+            // This is for breakpoints; see `storm-lab docs ide`.
             conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
             new LocalCluster().submitTopology("wordcount", conf, topology);
         } else {

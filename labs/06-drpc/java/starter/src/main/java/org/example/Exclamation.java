@@ -23,7 +23,7 @@ public class Exclamation {
             StormSubmitter.submitTopology(args[0], conf, builder.createRemoteTopology());
             return;
         }
-        // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
+        // This is for breakpoints; see `storm-lab docs ide`. 用于断点调试。
         conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
         try (LocalDRPC drpc = new LocalDRPC(); LocalCluster cluster = new LocalCluster()) {
             cluster.submitTopology("drpc-demo", conf, builder.createLocalTopology(drpc));

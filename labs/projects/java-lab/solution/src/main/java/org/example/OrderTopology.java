@@ -19,7 +19,7 @@ public class OrderTopology {
     // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
     // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
     if (System.getProperty("storm.jar") == null) {
-      // You can pause at a breakpoint for ten minutes. 断点最多可以停十分钟。
+      // This is for breakpoints; see `storm-lab docs ide`. 用于断点调试。
       conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
       new LocalCluster().submitTopology("order-totals", conf, builder.createTopology());
     } else {
