@@ -5,6 +5,7 @@ import {
   defineError,
   exitCodes,
   findNearest,
+  formatProgramWords,
   formatUnsetCommand,
   quoteTypedArg,
   type StormLabError,
@@ -164,8 +165,7 @@ export function noJavaOnNodesError(versions: string, source: JavaSource): StormL
 
 /** Formats a command for a hint. The program's options go after `--`, so that storm-lab does not parse them. */
 export function formatCommand(command: JarCommand, program: readonly string[], args: readonly string[]): string {
-  const dashes = args.some((arg) => arg.startsWith("-")) ? ["--"] : [];
-  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteTypedArg).join(" ")}`;
+  return `storm-lab ${command} ${formatProgramWords(program, args)}`;
 }
 
 /** The error for an Apache Storm that is too old. `home` is the folder from STORM_HOME or `--storm-home`. */

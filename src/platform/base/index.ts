@@ -75,6 +75,7 @@ export {
   formatKillCommand,
   formatMoveCommand,
   formatPermissionsCommand,
+  formatProgramWords,
   formatRemoveCommand,
   formatScriptCommand,
   formatSetCommand,

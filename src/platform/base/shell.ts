@@ -168,3 +168,8 @@ function quotePowerShellArg(arg: string): string {
 function toBackslashes(path: string): string {
   return path.replaceAll("/", "\\");
 }
+
+/** Quotes a command line. `args` belong to the user's program, whose options may clash with storm-lab's. */
+export function formatProgramWords(ours: readonly string[], args: readonly string[]): string {
+  return [...ours, ...(args.some((arg) => arg.startsWith("-")) ? ["--"] : []), ...args].map(quoteTypedArg).join(" ");
+}

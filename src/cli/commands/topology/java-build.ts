@@ -10,7 +10,7 @@ import {
 } from "../../../java/build/index.ts";
 import type { BuildEvent, JarOptions } from "../../../java/index.ts";
 import { parseJavaOptions } from "../../../java/toolchain.ts";
-import { escapeControls } from "../../../platform/base/index.ts";
+import { escapeControls, formatProgramWords } from "../../../platform/base/index.ts";
 import { relative, resolve } from "../../../platform/base/paths.ts";
 import { getLabHome, type Runtime, realFileSystem } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -18,7 +18,6 @@ import { getShellCommand } from "../../shell.ts";
 import { canPromptAtKeyboard, promptLine } from "../cluster/confirm.ts";
 import { printBuildEvent } from "../shared/java-output.ts";
 import { getCommandTranslator, warn } from "../shared/texts.ts";
-import { formatProgramWords } from "./program-options.ts";
 
 export interface JavaProgramFiles extends JarOptions {
   /** Null means that the program runs in the user's own folder. */

@@ -2,7 +2,7 @@
  * The options that `local`, `dev`, `submit` and `check` share. Each command supports or explicitly rejects every option
  * (docs/design/java.md).
  */
-import { quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
 import { basename, resolve } from "../../../platform/base/paths.ts";
 import type { OptionSpec } from "../../command.ts";
 import type { OptionValues } from "../../define-command.ts";
@@ -100,11 +100,6 @@ export function readProgramSettings(
 /** Returns the arguments that reproduce these settings, for a command in a hint. */
 export function listSettingWords({ request, words }: Pick<ProgramSettings, "request" | "words">): string[] {
   return [...listRequestWords(request), ...words];
-}
-
-/** Quotes a command line. `args` belong to the user's program, whose options may clash with storm-lab's. */
-export function formatProgramWords(ours: readonly string[], args: readonly string[]): string {
-  return [...ours, ...(args.some((arg) => arg.startsWith("-")) ? ["--"] : []), ...args].map(quoteTypedArg).join(" ");
 }
 
 export function onlyForJavaError(flag: string, file: string): StormLabError {

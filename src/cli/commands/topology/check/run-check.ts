@@ -1,5 +1,5 @@
 /** Runs a check, shows its progress, and prints its report. */
-import { escapeControls, exitCodes } from "../../../../platform/base/index.ts";
+import { escapeControls, exitCodes, formatProgramWords } from "../../../../platform/base/index.ts";
 import { join, resolve } from "../../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../../runtime/index.ts";
@@ -21,13 +21,7 @@ import { canPrompt, confirm } from "../../cluster/confirm.ts";
 import { badOptionError } from "../../shared/option-values.ts";
 import type { checkCommand } from "../check.ts";
 import { isJavaProgram } from "../java-program.ts";
-import {
-  formatProgramWords,
-  listSettingWords,
-  onlyForJavaError,
-  type ProgramSettings,
-  readProgramSettings,
-} from "../program-options.ts";
+import { listSettingWords, onlyForJavaError, type ProgramSettings, readProgramSettings } from "../program-options.ts";
 import { resolveProgramPath } from "../program-path.ts";
 import { renderReport } from "./report-text.ts";
 import { type CheckTranslator, checkMessages } from "./texts.ts";

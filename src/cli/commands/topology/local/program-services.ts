@@ -1,7 +1,7 @@
 /** Reports a Java program's requirements, offers missing services, and starts them before the JVM. */
 
 import { checkNeeds, type Mapping, type Needs } from "../../../../java/index.ts";
-import { escapeControls, quoteTypedArg } from "../../../../platform/base/index.ts";
+import { escapeControls, formatProgramWords, quoteTypedArg } from "../../../../platform/base/index.ts";
 import { relative } from "../../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
@@ -10,7 +10,7 @@ import type { CommandContext } from "../../../command.ts";
 import { getShellCommand } from "../../../shell.ts";
 import { canPromptAtKeyboard, confirm } from "../../cluster/confirm.ts";
 import type { ServiceRequest } from "../../shared/service-options.ts";
-import { formatProgramWords, listSettingWords } from "../program-options.ts";
+import { listSettingWords } from "../program-options.ts";
 import type { LocalArgs } from "./run-local.ts";
 import type { Screen } from "./screen.ts";
 

@@ -3,7 +3,13 @@
  * With JSON output it prints one object at the end.
  */
 
-import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../../platform/base/index.ts";
+import {
+  escapeControls,
+  formatProgramWords,
+  isStormLabError,
+  joinCommands,
+  quoteTypedArg,
+} from "../../../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../../../runtime/index.ts";
 import { debuggerConf, parseOverrides } from "../../../../storm/conf/index.ts";
 import {
@@ -21,7 +27,7 @@ import { getShellCommand, isInDashboard } from "../../../shell.ts";
 import { captureOutput } from "../../../user-code-output.ts";
 import type { CommandTranslator } from "../../shared/texts.ts";
 import { listOwnTopics } from "../kafka-sources.ts";
-import { formatProgramWords, listSettingWords, type ProgramSettings, workersMax } from "../program-options.ts";
+import { listSettingWords, type ProgramSettings, workersMax } from "../program-options.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { waitForNodeDebugger } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
