@@ -85,6 +85,7 @@ export type {
   OutputFieldsDeclarer,
   Published,
   PublishedState,
+  ReportedComponent,
   Shape,
   Source,
   SpoutAckInfo,

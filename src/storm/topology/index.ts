@@ -132,6 +132,7 @@ export { countTasks, partitionFixed } from "./tasks.ts";
 export {
   type ComponentSpec,
   type InputSpec,
+  type ReportedComponent,
   type StormTopology,
   type TopologyDefinition,
   type TopologyDescription,

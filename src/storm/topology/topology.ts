@@ -28,6 +28,20 @@ export interface ComponentSpec {
   readonly shell?: readonly [executionCommand: string, script: string];
 }
 
+/** A spout or bolt, as the report of a check or of a lab lists it. */
+export interface ReportedComponent {
+  /** The component's name. */
+  readonly id: string;
+  /** Whether it is a spout or a bolt. */
+  readonly kind: "spout" | "bolt";
+  /** The number of tasks. */
+  readonly tasks: number;
+  /** The number of executors. It is only present for a run on a cluster. */
+  readonly executors?: number;
+  /** The streams that it subscribes to. A grouping looks like `shuffle` or `fields(word)`. */
+  readonly inputs: readonly { readonly source: string; readonly stream: string; readonly grouping: string }[];
+}
+
 export interface TopologyDescription {
   /** Sorted by id. Task ids are given in this order. */
   readonly components: readonly ComponentSpec[];

@@ -2,6 +2,7 @@
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import type { ReportedComponent } from "../../storm/topology/index.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 
 export type Lab = ClusterLab | FolderLab;
@@ -236,13 +237,7 @@ export interface RecordedRun {
   /** The topology's name, the input file or the command. */
   readonly name: string;
   /** The topology's graph. Empty if it is not known. */
-  readonly components: readonly {
-    readonly id: string;
-    readonly kind: "spout" | "bolt";
-    readonly tasks: number;
-    readonly executors?: number;
-    readonly inputs: readonly { readonly source: string; readonly stream: string; readonly grouping: string }[];
-  }[];
+  readonly components: readonly ReportedComponent[];
   /** What the run has published or printed, as lines of text. */
   readonly output: Text;
 }

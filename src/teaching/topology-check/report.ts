@@ -1,6 +1,8 @@
 /** The result of a check, as plain data. `check --output json` prints it, and `checkTopology` returns it. */
+
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
+import type { ReportedComponent } from "../../storm/topology/index.ts";
 import type { Run } from "../checker/index.ts";
 
 /**
@@ -36,13 +38,8 @@ export type Cause =
 export interface CheckReport {
   /** The topology's name. */
   readonly topology: string;
-  /** The user's components in the order of the data flow. A grouping looks like `shuffle` or `fields(word)`. */
-  readonly components: readonly {
-    readonly id: string;
-    readonly kind: "spout" | "bolt";
-    readonly tasks: number;
-    readonly inputs: readonly { readonly source: string; readonly stream: string; readonly grouping: string }[];
-  }[];
+  /** The user's components in the order of the data flow. */
+  readonly components: readonly ReportedComponent[];
   /** The engine that ran the topology: the simulator, real Node processes, or Java workers. */
   readonly engine: "simulator" | "processes" | "java";
   /** The guarantee that was asked for. */
