@@ -38,7 +38,7 @@ declare module "node-zookeeper-client" {
     readonly connectionManager: EventEmitter & {
       readonly zxid: Buffer;
       pendingBuffer: Buffer | null;
-      readonly socket?: { destroy(): void };
+      readonly socket?: { destroy(error: Error): void };
       findNextServer(connect: (server: object) => void): void;
       onSocketError(error: Error): void;
     };

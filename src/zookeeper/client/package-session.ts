@@ -195,9 +195,12 @@ class PackageSession implements ProtocolSession {
     this.#unanswered = socket;
   }
 
-  /** The package cannot close a connection, so this uses its socket. */
+  /**
+   * The package cannot close a connection, so this uses its socket. Only an error makes the package cancel its connect
+   * timer, which would otherwise keep the process alive, or close a later connection.
+   */
   #drop(): void {
-    this.#client.connectionManager.socket?.destroy();
+    this.#client.connectionManager.socket?.destroy(new Error("the server did not respond in time"));
   }
 
   readonly #watcher = (event: { readonly type: number; readonly path: string }) => {
