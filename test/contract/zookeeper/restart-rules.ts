@@ -6,6 +6,10 @@ import { timeouts, withDeadline } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
 import { Events, runtime, type World } from "./world.ts";
 
+const longSessionMs = timeouts.command;
+/** The zoo.cfg lines for these rules. Without them, a slow restart outlasts the maximum session timeout of 20 ticks. */
+export const restartConfig: readonly string[] = [`maxSessionTimeout=${longSessionMs}`];
+
 async function restart(world: World): Promise<void> {
   for (const server of world.ensemble.servers) await server.kill();
   for (const server of world.ensemble.servers) server.start();
@@ -51,12 +55,13 @@ export const restartRules: readonly Rule[] = [
   {
     name: "sessions, their ephemeral nodes and watches survive a restart",
     async run(world) {
-      const lasting = { connectionTimeoutMs: timeouts.response, sessionTimeoutMs: 60_000 };
+      const lasting = { connectionTimeoutMs: timeouts.response, sessionTimeoutMs: longSessionMs };
       const owner = world.openClient(lasting);
       const writer = world.openClient(lasting);
       const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const watched = await writer.create(world.createPath());
       const session = await owner.session();
+      assert.equal(session.timeoutMs, longSessionMs);
       const seen = new Events();
       await owner.getData(watched, { watch: seen.handler });
       await restart(world);

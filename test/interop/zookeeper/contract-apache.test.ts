@@ -11,7 +11,7 @@ import { lookingRules } from "../../contract/zookeeper/four-letter-word-rules.ts
 import { countingRules } from "../../contract/zookeeper/metrics-rules.ts";
 import { multiRules } from "../../contract/zookeeper/multi-rules.ts";
 import { nodeRules } from "../../contract/zookeeper/node-rules.ts";
-import { restartRules } from "../../contract/zookeeper/restart-rules.ts";
+import { restartConfig, restartRules } from "../../contract/zookeeper/restart-rules.ts";
 import { sessionRules } from "../../contract/zookeeper/session-rules.ts";
 import { watchRules } from "../../contract/zookeeper/watch-rules.ts";
 import { eventZxidRule, wireRules } from "../../contract/zookeeper/wire-rules.ts";
@@ -29,9 +29,7 @@ async function describeAll(): Promise<void> {
   describeContract("Apache ZooKeeper, one server, on the wire", start, onWire, [ownSessionAdapter]);
   describeContract("Apache ZooKeeper, one server, looked into", start, lookingRules, [ownSessionAdapter]);
   describeContract("Apache ZooKeeper, one server, counting", start, countingRules, [ownSessionAdapter]);
-  // Allow long sessions, because a Java server may take longer to restart than the default session timeout.
-  const startWithLongSessions = () =>
-    startApacheZooKeeper({ servers: 1, tickTimeMs, config: ["maxSessionTimeout=60000"] });
+  const startWithLongSessions = () => startApacheZooKeeper({ servers: 1, tickTimeMs, config: restartConfig });
   describeContract("Apache ZooKeeper, one server, restarted", startWithLongSessions, restartRules, both);
   const startThree = () => startApacheZooKeeper({ servers: 3, tickTimeMs, version: olderApacheZooKeeperVersion });
   describeContract("Apache ZooKeeper, three servers", startThree, ensembleRules, both);
