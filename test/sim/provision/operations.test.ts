@@ -24,6 +24,7 @@ import {
 } from "../../../provision/index.ts";
 import type { LogQuery } from "../../../provision/operations/read-logs.ts";
 import { createSpout } from "../../kit/health-facts.ts";
+import { isWindows } from "../../kit/systems.ts";
 // Preload this lazily imported module, because virtual time does not wait for imports.
 import "../../../src/storm/cluster-state/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
@@ -191,7 +192,8 @@ describe("a cluster", () => {
     assert.equal(spec.storm["storm.scheduler"], "org.apache.storm.scheduler.DefaultScheduler");
     for (const name of [null, "c"]) assert.deepEqual((await plan({ name, file: null })).plan.actions, []);
     await machine.write(file, `${text}engine: apache-storm\n`);
-    await assert.rejects(plan({}), { code: "SL-CLUSTER-MOVED" });
+    // Windows refuses Apache's daemons before the engines are compared.
+    await assert.rejects(plan({}), { code: isWindows ? "SL-CLUSTER-SYSTEM" : "SL-CLUSTER-MOVED" });
   });
 
   it("is written but not started by init, and must be named when there are several clusters", async () => {
