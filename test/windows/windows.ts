@@ -25,6 +25,7 @@ import {
   type RunningProcess,
   repositoryRoot,
   startProcess,
+  timeoutFactor,
   timeouts,
   waitForOutput,
 } from "../kit/index.ts";
@@ -96,6 +97,7 @@ export async function startWindows({
     ...{ WINEPREFIX: prefix, WINEDEBUG: "-all", WINEDLLOVERRIDES: "mscoree,mshtml=", STORM_LAB_LANG: "en" },
     ...(hasJava ? await addJava(drive, home, path) : {}),
     WINEPATH: path.join(";"),
+    STORM_LAB_TIMEOUT_FACTOR: String(timeoutFactor),
   };
   const programs = join(wine, "root/usr/lib/wine");
   const network = hasOwnNetwork ? await createNetworkNamespace() : null;
