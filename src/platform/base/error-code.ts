@@ -311,6 +311,7 @@ export type ErrorCode =
   | "SL-LAB-UNKNOWN"
   | "SL-LAB-UNREACHABLE"
   | "SL-LAB-VERIFY"
+  | "SL-LAB-VERIFY-TIMEOUT"
   | "SL-LINKS-ABSENT"
   | "SL-MAP-FULL"
   | "SL-MAVEN-FILE"

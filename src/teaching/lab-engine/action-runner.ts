@@ -4,8 +4,9 @@ import { getTraits } from "../../../provision/index.ts";
 import { buildShellArgv, formatKillCommand, shellKind } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Child, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
-import { actionFailedError, applyEdit } from "./apply-edit.ts";
+import { applyEdit } from "./apply-edit.ts";
 import type { OpenCluster } from "./check-context.ts";
+import { actionFailedError, actionTimeoutError } from "./errors.ts";
 import type { Action, EditAction, KillAction, Lab, StartAction } from "./lab.ts";
 import { installFiles, readLabFiles } from "./lab-files.ts";
 import { movePorts } from "./lab-ports.ts";
@@ -39,7 +40,7 @@ export class ActionRunner implements AsyncDisposable {
     this.#context = context;
   }
 
-  /** Throws SL-LAB-VERIFY if the action does not behave as the lab's author specified. */
+  /** Throws SL-LAB-VERIFY if the action does not behave as the lab's author specified, or SL-LAB-VERIFY-TIMEOUT. */
   async run(action: Action): Promise<void> {
     if (typeof action === "string") await this.#installFiles(action);
     else if ("start" in action) await this.#start(action);
@@ -123,8 +124,9 @@ export class ActionRunner implements AsyncDisposable {
     this.#running.set(name, typed);
     if (ready === undefined) return;
     const ended = typed.child.exited.then(() => false);
-    if (!(await this.#withTimeout(readyMs, Promise.race([isReady.promise, ended]))))
-      throw actionFailedError(["storm-lab", ...command], typed.lines);
+    const hasStarted = await this.#withTimeout(readyMs, Promise.race([isReady.promise, ended]));
+    if (hasStarted === null) throw actionTimeoutError(["storm-lab", ...command], ready, typed.lines);
+    if (!hasStarted) throw actionFailedError(["storm-lab", ...command], typed.lines);
   }
 
   async #stop(name: string): Promise<void> {
@@ -158,10 +160,10 @@ export class ActionRunner implements AsyncDisposable {
     return movePorts(text, this.#context.lab, this.#context.move);
   }
 
-  /** Returns false on timeout. */
-  #withTimeout(limitMs: number, promise: Promise<boolean>): Promise<boolean> {
+  /** Returns null on timeout. */
+  #withTimeout(limitMs: number, promise: Promise<boolean>): Promise<boolean | null> {
     const { timers } = this.#context.runtime;
-    return withTimeout(timers, stretchTimeout(timers, limitMs), promise, () => false);
+    return withTimeout(timers, stretchTimeout(timers, limitMs), promise, () => null);
   }
 }
 

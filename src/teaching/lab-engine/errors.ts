@@ -30,3 +30,47 @@ export const labUnfinishedError: (what: Text) => StormLabError = defineError({
     why: { en: "this machine may be busy", zh: "本机可能太忙" },
   }),
 });
+
+export const actionFailedError = defineError({
+  code: "SL-LAB-VERIFY",
+  meaning: {
+    en: "A command in a lab's proof has failed during lab verify.",
+    zh: "运行 lab verify 时，实验的 proof 里有一条命令失败了。",
+  },
+  hint: {
+    en: "correct this action in the lab's definition (the step's proof), or the files that it uses",
+    zh: "改正实验定义里的这个操作（这一步的 proof），或它用到的文件",
+  },
+  exitCode: exitCodes.labNotMet,
+  describe: (command: readonly string[], lines: readonly string[]) => ({
+    what: {
+      en: `${command.join(" ")} did not do what the lab's author says it does`,
+      zh: `${command.join(" ")} 的结果与实验作者所写的不符`,
+    },
+    why: describeOutput(lines),
+  }),
+});
+
+export const actionTimeoutError = defineError({
+  code: "SL-LAB-VERIFY-TIMEOUT",
+  meaning: {
+    en: "A background command in a lab's proof did not become ready in time during lab verify.",
+    zh: "运行 lab verify 时，实验的 proof 里有一条后台命令没有及时就绪。",
+  },
+  hint: {
+    en: "on a slow machine, set STORM_LAB_TIMEOUT_FACTOR to 3; otherwise compare the action's ready pattern with the output",
+    zh: "机器很慢时，把 STORM_LAB_TIMEOUT_FACTOR 设为 3；否则请对照输出，检查这个操作的 ready 表达式",
+  },
+  exitCode: exitCodes.deadline,
+  describe: (command: readonly string[], ready: RegExp, lines: readonly string[]) => ({
+    what: {
+      en: `timed out waiting for ${command.join(" ")} to print a line that matches ${ready}`,
+      zh: `等待 ${command.join(" ")} 打印与 ${ready} 匹配的行时超时`,
+    },
+    why: describeOutput(lines),
+  }),
+});
+
+function describeOutput(lines: readonly string[]): Text {
+  return { en: lines.join(" · ") || "it printed nothing", zh: lines.join(" · ") || "它什么都没有打印" };
+}

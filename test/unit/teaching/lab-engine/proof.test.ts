@@ -130,4 +130,9 @@ describe("the verification of a lab without a cluster", () => {
     await assert.rejects(verify({ starter: [early], fails: /^dark/, solution: [] }), failed);
     await assert.rejects(verify({ starter: [{ stop: "lamp" }], fails: /^dark/, solution: [] }), failed);
   });
+
+  it("reports a timeout, not a faulty lab, if a command is still running but not yet ready", async () => {
+    const starter = [{ ...lamp, ready: /warm/ }];
+    await assert.rejects(verify({ starter, fails: /^dark/, solution: [] }), { code: "SL-LAB-VERIFY-TIMEOUT" });
+  });
 });
