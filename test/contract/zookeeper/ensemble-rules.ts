@@ -87,8 +87,8 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "a session moves to another server when its own dies, with its ephemeral nodes",
     async run(world) {
-      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
-      const other = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const client = world.openClient();
+      const other = world.openClient();
       const path = await client.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await client.session();
       for (const server of world.ensemble.servers) {
@@ -105,7 +105,7 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "what was acknowledged survives the loss of the leader",
     async run(world) {
-      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const client = world.openClient();
       const parent = await client.create(world.createPath());
       for (let round = 0; round < 3; round++) {
         const down = await findLeader(world);
@@ -131,7 +131,7 @@ export const ensembleRules: readonly Rule[] = [
     async run(world) {
       const [first, second, third] = world.ensemble.servers;
       assert.ok(first && second && third);
-      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const client = world.openClient();
       const path = await client.create(world.createPath(), Buffer.from("x"));
       await first.kill();
       await second.kill();

@@ -26,7 +26,7 @@ export const restartRules: readonly Rule[] = [
   {
     name: "acknowledged writes survive kill -9",
     async run(world) {
-      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const client = world.openClient();
       const top = await client.create(world.createPath());
       const made = await Promise.all(
         Array.from({ length: 100 }, () =>
@@ -55,7 +55,9 @@ export const restartRules: readonly Rule[] = [
   {
     name: "sessions, their ephemeral nodes and watches survive a restart",
     async run(world) {
-      const lasting = { connectionTimeoutMs: timeouts.response, sessionTimeoutMs: longSessionMs };
+      // Under Wine, a killed server's connection sometimes just falls silent. A client notices that only after two
+      // thirds of its session timeout.
+      const lasting = { connectionTimeoutMs: longSessionMs, sessionTimeoutMs: longSessionMs };
       const owner = world.openClient(lasting);
       const writer = world.openClient(lasting);
       const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
@@ -76,7 +78,7 @@ export const restartRules: readonly Rule[] = [
     name: "a session that its client gave up is closed before the next one opens",
     needs38: true,
     async run(world) {
-      const owner = world.openClient({ sessionTimeoutMs: 2 * tickTimeMs, connectionTimeoutMs: timeouts.response });
+      const owner = world.openClient({ sessionTimeoutMs: 2 * tickTimeMs });
       const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await owner.session();
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
@@ -92,8 +94,8 @@ export const restartRules: readonly Rule[] = [
   {
     name: "ACLs and credentials survive a restart",
     async run(world) {
-      const ada = world.openClient({ connectionTimeoutMs: timeouts.response });
-      const other = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const ada = world.openClient();
+      const other = world.openClient();
       ada.addAuth("digest", "ada:pw");
       const path = world.createPath();
       await ada.create(path, null, { acl: [{ perms: 31, scheme: "auth", id: "" }] });

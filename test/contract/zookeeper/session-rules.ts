@@ -12,9 +12,7 @@ export const sessionRules: readonly Rule[] = [
     name: "the session time-out is clamped to 2 to 20 ticks",
     async run(world) {
       const requestedTimeouts = [1, 3000, 1_000_000];
-      const sessions = requestedTimeouts.map((sessionTimeoutMs) =>
-        world.openClient({ sessionTimeoutMs, connectionTimeoutMs: timeouts.response }).session(),
-      );
+      const sessions = requestedTimeouts.map((sessionTimeoutMs) => world.openClient({ sessionTimeoutMs }).session());
       const given = (await Promise.all(sessions)).map(({ timeoutMs }) => timeoutMs);
       assert.deepEqual(given, [2 * tickTimeMs, 3000, 20 * tickTimeMs]);
     },
@@ -133,11 +131,7 @@ export const sessionRules: readonly Rule[] = [
     name: "watches set through the client carry over to the next session",
     async run(world) {
       const link = await world.openLink();
-      const watcher = world.openClient({
-        servers: link.address,
-        sessionTimeoutMs: 1000,
-        connectionTimeoutMs: timeouts.response,
-      });
+      const watcher = world.openClient({ servers: link.address, sessionTimeoutMs: 1000 });
       const writer = world.openClient();
       const missed = await writer.create(world.createPath());
       const later = await writer.create(world.createPath());
@@ -160,11 +154,7 @@ export const sessionRules: readonly Rule[] = [
     name: "watches set through a session end with it",
     async run(world) {
       const link = await world.openLink();
-      const watcher = world.openClient({
-        servers: link.address,
-        sessionTimeoutMs: 1000,
-        connectionTimeoutMs: timeouts.response,
-      });
+      const watcher = world.openClient({ servers: link.address, sessionTimeoutMs: 1000 });
       const writer = world.openClient();
       const path = await writer.create(world.createPath());
       const session = await watcher.session();
@@ -203,11 +193,7 @@ export const sessionRules: readonly Rule[] = [
       const link = await world.openLink();
       link.stall();
       const taken = link.waitForConnection();
-      const client = world.openClient({
-        servers: link.address,
-        sessionTimeoutMs: 2000,
-        connectionTimeoutMs: timeouts.response,
-      });
+      const client = world.openClient({ servers: link.address, sessionTimeoutMs: 2000 });
       const root = client.exists("/");
       await withDeadline(taken, timeouts.response, "the connection");
       link.resume();

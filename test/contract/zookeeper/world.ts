@@ -31,7 +31,8 @@ export class World implements AsyncDisposable {
 
   openClient(options: Partial<ZooKeeperClientOptions> = {}): ZooKeeperClient {
     const servers = this.ensemble.connectString;
-    const client = openZooKeeper(runtime, { servers, sessionTimeoutMs: 10_000, ...options }, this.adapter);
+    const defaults = { servers, sessionTimeoutMs: 10_000, connectionTimeoutMs: timeouts.response };
+    const client = openZooKeeper(runtime, { ...defaults, ...options }, this.adapter);
     this.#open.push(() => client.close());
     return client;
   }
