@@ -5,7 +5,15 @@ import { appendFile, copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { eventually, findFreePort, timeouts } from "../kit/index.ts";
-import { interrupt, startWindows, stormLabCommand, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
+import {
+  interrupt,
+  startWindows,
+  stormLabCommand,
+  type Windows,
+  waitForPrintedText,
+  windowsNode,
+  windowsSkipped,
+} from "./windows.ts";
 
 const enter = "\r";
 const down = "\u001b[B";
@@ -117,7 +125,7 @@ function testWithCluster(): void {
     assert.match(await (await fetch(url)).text(), /<script/);
     assert.match(await (await fetch(`${url}api/v1/topology/summary`)).text(), /"name":"exclaim"/);
     await using dashboard = windows.openTerminal("dashboard");
-    await dashboard.waitFor(/exclaim/);
+    await waitForPrintedText(dashboard, "exclaim");
     dashboard.type("q");
     assert.equal(await dashboard.exit(), 0);
   });

@@ -3,10 +3,9 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { stripVTControlCharacters } from "node:util";
 import { parseLabText, selectLabText } from "../../src/teaching/lab-engine/index.ts";
-import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
-import { startWindows, stormLabCommand, type Windows, windowsSkipped } from "./windows.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { startWindows, stormLabCommand, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
 describe("the labs on Windows", { skip: windowsSkipped }, () => {
   let windows: Windows;
@@ -37,19 +36,11 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
   it("opens Notepad from the dashboard, and runs a command meanwhile", async () => {
     await windows.stormLab("up", "--yes", "--ports", "free");
     await using dashboard = windows.openTerminal("dashboard");
-    // Wine's console breaks lines anywhere.
-    const isPrinted = (text: string) =>
-      stripVTControlCharacters(dashboard.raw).replaceAll(/\s/g, "").includes(text.replaceAll(" ", ""));
-    const waitForText = (text: string) =>
-      eventually(() => isPrinted(text) || undefined, timeouts.cluster, text).catch((cause: unknown) => {
-        const printed = stripVTControlCharacters(dashboard.raw).replaceAll(/[\s│─]+/g, " ");
-        throw new Error(`"${text}" is missing; the dashboard printed last: ${printed.slice(-2000)}`, { cause });
-      });
-    await waitForText("overview");
+    await waitForPrintedText(dashboard, "overview");
     dashboard.type("7:lab start 15\re");
-    await waitForText("acker.ts is open in notepad");
+    await waitForPrintedText(dashboard, "acker.ts is open in notepad");
     dashboard.type(":results none --watch\r");
-    await waitForText("┌ output");
+    await waitForPrintedText(dashboard, "No topology none is running");
     dashboard.type("q");
     assert.equal(await dashboard.exit(), 0);
     await windows.stormLab("down", "--yes");

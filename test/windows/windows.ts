@@ -10,6 +10,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSyn
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { fetchStormCommandJars, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
 import {
   installWindowsJava,
@@ -145,6 +146,19 @@ export async function startWindows({
 export async function interrupt(terminal: TestTerminal): Promise<void> {
   terminal.type("\u0003");
   assert.ok([0, 130].includes(await terminal.exit()), terminal.text);
+}
+
+/**
+ * Waits until a full-screen program has printed `text`. Whitespace is ignored, because Wine's console breaks lines
+ * anywhere, even inside an escape sequence.
+ */
+export async function waitForPrintedText(terminal: TestTerminal, text: string): Promise<void> {
+  const normalize = (output: string) => stripVTControlCharacters(output.replaceAll(/\s/g, ""));
+  const isPrinted = () => normalize(terminal.raw).includes(normalize(text)) || undefined;
+  await eventually(isPrinted, timeouts.cluster, text).catch((cause: unknown) => {
+    const printed = stripVTControlCharacters(terminal.raw).replaceAll(/[\s│─]+/g, " ");
+    throw new Error(`"${text}" is missing; the program printed last: ${printed.slice(-2000)}`, { cause });
+  });
 }
 
 async function waitForClassArchives(prefix: string): Promise<void> {
