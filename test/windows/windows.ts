@@ -107,8 +107,9 @@ export async function startWindows({
     execFileSync("env", [...enter, join(programs, "wineserver"), option], { env, stdio: "ignore" });
   // Wine's server exits a minute after its last program.
   callServer("-p60");
+  // Settings for Linux must not reach Windows. For example, npm sets EDITOR to vi.
   const cleared = Object.keys(process.env).filter((name) =>
-    /^(STORM_LAB_|DOCKER_|JAVA_|MAVEN_|NODE_|LC_|npm_|TMP)/.test(name),
+    /^(STORM_LAB_|DOCKER_|JAVA_|MAVEN_|NODE_|LC_|npm_|TMP|EDITOR|VISUAL)/.test(name),
   );
   const wineEnv = { ...Object.fromEntries(cleared.map((name) => [name, undefined])), ...env };
   const unset = cleared.filter((name) => !(name in env)).flatMap((name) => ["-u", name]);
