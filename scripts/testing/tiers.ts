@@ -51,7 +51,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   // Tests of access control, lost states and the full wizard run in every `ci:full`.
   ["full", [/^(e2e|hosts|interop)\/.*(access|allow-list|lost-state|state-loss)/]],
   ["full", ["e2e/cluster-identity", "e2e/state-identity", "hosts/two-users", "hosts/ssh-login", "hosts/ssh-services"]],
-  ["full", ["hosts/own-servers", "interop/services/own-servers", "e2e/made-up-service"]],
+  ["full", ["hosts/own-servers", ...inFolder("interop/services", "own-servers users-data"), "e2e/made-up-service"]],
   ["full", [/^hosts\/wizard-to-labs-java$/, "interop/storm/java/local-mode"]],
   // One file for each other main behaviour. First migration, outages and kills.
   ["full", ["interop/engines/migrate-states", "hosts/ssh-outages", "e2e/cluster-kills", "interop/kafka/pipeline"]],

@@ -1,4 +1,4 @@
-/** The addresses of servers. This code is pure. */
+/** The addresses of servers, and the mark of storm-lab's own. This code is pure. */
 import type { Endpoint } from "./service-definition.ts";
 
 /** Services listen on loopback, so that other machines cannot reach them directly. */
@@ -6,6 +6,12 @@ export const serviceHost = "127.0.0.1";
 
 /** The ZooKeeper port that old Kafka clients connect to. */
 export const zooKeeperPort = 2181;
+
+/**
+ * Each server that storm-lab starts reports this value in a setting, so that a client can tell it from one of the
+ * user's. ServerMark.java reads it before a connection is redirected.
+ */
+export const serverMark = "storm-lab";
 
 /** Returns `host:port`, without the user and the password. */
 export function formatEndpoint({ host, port }: Endpoint): string {

@@ -160,6 +160,29 @@ export const otherKafkaError = defineError({
   }),
 });
 
+export const foreignZooKeeperError = defineError({
+  code: "SL-SERVICE-FOREIGN",
+  meaning: {
+    en: "The Kafka of a local run needs port 2181 for its ZooKeeper, but an Apache ZooKeeper runs there.",
+    zh: "本地运行的 Kafka 需要把 2181 端口用于它的 ZooKeeper，但那里运行着一个 Apache ZooKeeper。",
+  },
+  hint: suggest(
+    {
+      en: "stop that ZooKeeper, or start your own Kafka on it. If it is your cluster's, {0}   adds Kafka",
+      zh: "停止那个 ZooKeeper，或者在它上面启动你自己的 Kafka。如果它属于你的集群，用 {0}   加上 Kafka",
+    },
+    "storm-lab up --with kafka",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: (address: string) => ({
+    what: {
+      en: `Kafka was not started, because the ZooKeeper at ${address} is not storm-lab's own`,
+      zh: `没有启动 Kafka，因为 ${address} 上的 ZooKeeper 不是 storm-lab 自带的`,
+    },
+    why: { en: "the broker would create and delete znodes there", zh: "broker 会在那里创建和删除 znode" },
+  }),
+});
+
 export const sqlError = defineError({
   code: "SL-SERVICE-SQL",
   meaning: {

@@ -5,7 +5,7 @@ export type { Lines, TopicRecord } from "./kafka/records.ts";
 export { isTopicName } from "./kafka/topics.ts";
 export { PrivateMysql } from "./mysql/private-server.ts";
 export { createMysqlQuery } from "./mysql/query.ts";
-export { isOwnMysql, loadSql, readSqlFiles } from "./mysql/sql-files.ts";
+export { loadSql, readSqlFiles } from "./mysql/sql-files.ts";
 export { chooseDatabase, listLoadedDatabases, type SqlFile } from "./mysql/sql-text.ts";
 export { isListening } from "./probe.ts";
 export { installMissingServers, listMissingServers } from "./programs/missing-servers.ts";

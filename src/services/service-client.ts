@@ -20,7 +20,7 @@ import {
   type TopicRecord,
   type TopicSummary,
 } from "./kafka/records.ts";
-import { createTopics, listTopics, requireTopic } from "./kafka/topics.ts";
+import { createTopics, listTopics, provideTopics, requireTopic } from "./kafka/topics.ts";
 import { createDatabases, hasDatabase, loadSql } from "./mysql/sql-files.ts";
 import type { SqlFile } from "./mysql/sql-text.ts";
 import { withRedis } from "./redis/connection.ts";
@@ -39,6 +39,7 @@ export interface ServiceCalls {
   listTopics(): Promise<readonly string[]>;
   requireTopic(topic: string): Promise<void>;
   createTopics(topics: readonly string[]): Promise<string[]>;
+  provideTopics(topics: readonly string[]): Promise<void>;
   summarizeTopics(): Promise<TopicSummary[]>;
   createDatabases(names: readonly string[]): Promise<void>;
   hasDatabase(name: string): Promise<boolean>;
@@ -72,6 +73,7 @@ export function createServiceClient(runtime: Runtime, entries: readonly ServiceE
     listTopics: () => listTopics(runtime, kafka),
     requireTopic: (topic) => requireTopic(runtime, kafka, topic),
     createTopics: (topics) => createTopics(runtime, kafka, topics),
+    provideTopics: (topics) => provideTopics(runtime, kafka, topics),
     summarizeTopics: async () => summarizeTopics(kafka, await listTopics(runtime, kafka)),
     createDatabases: (names) => createDatabases(runtime, mysql, names),
     hasDatabase: (name) => hasDatabase(runtime, mysql, name),

@@ -80,7 +80,7 @@ export const modules: readonly Module[] = [
     job: "Kafka, Redis and MySQL, each defined in one folder; finds their programs (`programs/`), starts them (`start/`) and reads " +
       "their data (`tables/`)",
     mayImport: ["base", "runtime", "i18n", "tools", "zookeeper"],
-    entryPoints: ["index.ts", "servers.ts", "programs/index.ts", "tables/index.ts", "kafka/client/index.ts"],
+    entryPoints: ["index.ts", "servers.ts", "routes.ts", "programs/index.ts", "tables/index.ts", "kafka/client/index.ts"],
   },
   {
     path: "src/java",
@@ -129,7 +129,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/health",
     job: "the cluster diagnosis that all views share: collects facts from daemons and finds problems; `report.ts` runs in a browser too",
-    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "zookeeper", "topology", "conf", "cluster-state", "client"],
+    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "zookeeper", "services", "topology", "conf", "cluster-state", "client"],
     entryPoints: ["index.ts", "report.ts"],
   },
   {

@@ -43,7 +43,7 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
       eventually(() => line.test(run.raw) || undefined, timeouts.cluster, `${line}`).catch((error: Error) =>
         assert.fail(`${error.message} in\n${[...new Set(stripVTControlCharacters(run.raw).split("\n"))].join("\n")}`),
       );
-    for (const step of [/Starting Kafka/, /is redirected to this machine/, /The topology is ready/])
+    for (const step of [/Starting Kafka/, /is redirected to 127\.0\.0\.1/, /The topology is ready/])
       await waitFor(step);
     await windows.stormLab("kafka", "send", "opaque", "lines.txt");
     await waitFor(/got two/);

@@ -75,6 +75,13 @@ function suggestServer({ kind, host, server }: MissingServer, command: JarComman
       zh: `如果你可以使用这台服务器，请在同一条命令后加上 --allow-host ${host}`,
     };
   if (service === undefined) return kind === "refused" ? startServer : correctAddress;
+  if (kind === "serviceDown")
+    return suggest({ en: "{0}   shows its state", zh: "{0}   会显示它的状态" }, "storm-lab status");
+  if (kind === "foreignServer")
+    return {
+      en: `stop your own ${server}, so that storm-lab can start one. To let the program change yours, write its address into the program`,
+      zh: `停止你自己的 ${server}，让 storm-lab 另外启动一个。如果允许程序改动你的服务器，请把它的地址写进程序`,
+    };
   const option = `--with ${service}`;
   // A check does not start Kafka; it reads from a running broker.
   const startsIt = command === "local" || (command === "check" && service !== "kafka");

@@ -4,6 +4,7 @@
  */
 import { splitLines } from "../../platform/base/index.ts";
 import { servicePorts } from "../../services/index.ts";
+import type { Route } from "../../services/routes.ts";
 import { findOtherService } from "../needs/clients.ts";
 import { type Connection, type failureReasons, parseConnection } from "../needs/connections.ts";
 
@@ -97,15 +98,20 @@ export class NeedReader {
     const isReached = (server: string | null) =>
       server !== null &&
       server in servers &&
-      connections.some((each) => each.server === server && /mapped|direct/.test(each.outcome));
-    const failed = connections.flatMap(({ outcome: kind, ...target }) =>
-      kind === "mapped" || kind === "direct" || isReached(target.server) ? [] : { ...target, kind },
+      connections.some((each) => each.server === server && each.failure === null);
+    const failed = connections.flatMap(({ failure: kind, host, port, server }) =>
+      kind === null || isReached(server) ? [] : { host, port, server, kind },
     );
     const observed = failed.find(({ port }) => port !== null) ?? failed[0];
     const printed = addAddress(this.#found ?? parseNeed(this.#trace), connections);
     // Prefer a missing file or table to an unknown server, which may be just a library's update check.
     const isSideIssue = observed?.server === null && printed !== null && !("host" in printed);
     return isSideIssue ? printed : (observed ?? printed);
+  }
+
+  /** The latest route of each address that concerns a service. */
+  get routes(): Route[] {
+    return [...this.#connections.values()].flatMap(({ route }) => route ?? []);
   }
 
   /** Returns true if the line is the agent's report of a connection, and not the program's own output. */

@@ -1,8 +1,8 @@
 /** Reads the lines in which ConnectionHooks.java reports the addresses that a program uses. This code is pure. */
 
 import type { Text } from "../../platform/i18n/index.ts";
-import { isLoopback } from "../../runtime/index.ts";
-import { type Server, serverTitles, servicePorts } from "../../services/index.ts";
+import { type Server, serverTitles } from "../../services/index.ts";
+import { isRedirected, parseRoute, type Route } from "../../services/routes.ts";
 import { findOtherService } from "./clients.ts";
 import { describeMovedPort } from "./web-port.ts";
 
@@ -12,18 +12,25 @@ export interface Connection {
   readonly port: number | null;
   /** The kind of server, such as `Kafka` or `HBase`, or null if neither the client nor the port identifies it. */
   readonly server: string | null;
-  /** `mapped`: redirected to storm-lab's service. `direct`: not redirected. The other values are failures. */
-  readonly outcome: "mapped" | "direct" | "blocked" | "refused" | "unreachable" | "unknownHost";
+  /** Why the connection has failed, or null. */
+  readonly failure: keyof typeof failureReasons | null;
+  /** Null unless the connection concerns one of storm-lab's services, or a server in cluster.yaml. */
+  readonly route: Route | null;
 }
 
-const connectionLine = /storm-lab: connection to (.*):(\d+) \((\w+)\) by (\S+): (\w+)$/;
+const connectionLine = /storm-lab: connection to (.*):(\d+) \((\w+)\) by (\S+): (\w+(?: \S+)?)$/;
 
 /** Parses the agent's report of a connection. Returns null for other lines. */
 export function parseConnection(line: string): Connection | null {
-  const [, host, port, server = "", caller = "", outcome] = connectionLine.exec(line.trimEnd()) ?? [];
+  const [, host, port, server = "", caller = "", outcome = ""] = connectionLine.exec(line.trimEnd()) ?? [];
   if (host === undefined) return null;
-  const title = server === "other" ? findOtherService(caller, Number(port)) : serverTitles[server as Server];
-  return { host, port: Number(port) || null, server: title, outcome: outcome as Connection["outcome"] };
+  return {
+    host,
+    port: Number(port) || null,
+    server: server === "other" ? findOtherService(caller, Number(port)) : serverTitles[server as Server],
+    failure: Object.hasOwn(failureReasons, outcome) ? (outcome as Connection["failure"]) : null,
+    route: parseRoute(`${server} ${host}:${port} ${outcome}`),
+  };
 }
 
 /** Describes a server with the details that are known, such as "Kafka at node1:9092". */
@@ -51,13 +58,15 @@ export function describeAgentLine(line: string): Text | null {
 
 function describeConnection(connection: Connection): Text {
   const target = describeTarget(connection);
-  const { outcome, host, port } = connection;
+  const { failure, route } = connection;
   const start = { en: `The program connects to ${target.en}`, zh: `程序连接 ${target.zh}` };
-  const isUsual = isLoopback(host) && Object.values<number | null>(servicePorts).includes(port);
-  if (outcome === "direct" || (outcome === "mapped" && isUsual)) return { en: `${start.en}.`, zh: `${start.zh}。` };
-  if (outcome === "mapped")
-    return { en: `${start.en}, which is redirected to this machine.`, zh: `${start.zh}，已被引到本机。` };
-  const reason = failureReasons[outcome];
+  if (route !== null && isRedirected(route))
+    return {
+      en: `${start.en}, which is redirected to ${route.service}.`,
+      zh: `${start.zh}，已重定向到 ${route.service}。`,
+    };
+  if (failure === null) return { en: `${start.en}.`, zh: `${start.zh}。` };
+  const reason = failureReasons[failure];
   return { en: `${start.en}, but ${reason.en}.`, zh: `${start.zh}，但${reason.zh}。` };
 }
 
@@ -67,4 +76,12 @@ export const failureReasons = {
   refused: { en: "nothing listens there", zh: "那里没有程序在监听" },
   unreachable: { en: "that machine does not answer", zh: "那台机器没有响应" },
   unknownHost: { en: "no machine has that name", zh: "没有叫这个名字的机器" },
+  foreignServer: {
+    en: "it is not redirected, because storm-lab has not started the server on this machine",
+    zh: "本机的这种服务器不是 storm-lab 启动的，所以没有重定向",
+  },
+  serviceDown: {
+    en: "storm-lab's server, to which it is redirected, does not answer",
+    zh: "作为重定向目标的 storm-lab 服务器没有应答",
+  },
 } as const;

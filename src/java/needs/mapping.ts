@@ -3,7 +3,10 @@ import { type ExternalServer, getServiceAddress, type Service } from "../../serv
 
 /** Where a program's connections may go. */
 export interface Mapping {
-  /** The services that storm-lab provides. Without any, connections are only reported. */
+  /**
+   * The services that the user has asked for. Without any, connections are only reported. The agent verifies that
+   * storm-lab has started a server before it redirects to it.
+   */
   readonly services: readonly Service[];
   /**
    * The loopback ports of private service instances. Even connections to allowed hosts are redirected to them. Default:
@@ -12,24 +15,21 @@ export interface Mapping {
   readonly privatePorts?: Readonly<Partial<Record<Service, number>>>;
   /** The user's own servers. Only their usual ports on loopback are redirected to them. Default: none. */
   readonly external?: readonly Pick<ExternalServer, "name" | "address">[];
-  /** The `host:port` of Kafka's ZooKeeper. Default: the usual port of this machine. */
+  /** The `host:port` of the cluster's ZooKeeper, which Kafka uses. Default: the usual port of this machine. */
   readonly zooKeeper?: string | undefined;
   /** Connections to these hosts are not redirected. */
   readonly allowedHosts: readonly string[];
-  /** True means that storm-lab has started MySQL, so a missing database may be created. */
-  readonly ownsMysql: boolean;
 }
 
 export function listMappingOptions(mapping: Mapping): string[] {
-  const { services, privatePorts = {}, external = [], zooKeeper, allowedHosts, ownsMysql } = mapping;
+  const { services, privatePorts = {}, external = [], zooKeeper, allowedHosts } = mapping;
   return [
     ...services.map((service) => `service.${service}=${getServiceAddress(service)}`),
     ...Object.entries(privatePorts).map(([service, port]) => `private.${service}=${port}`),
     ...(services.includes("kafka") ? [`service.zookeeper=${zooKeeper ?? getServiceAddress("zookeeper")}`] : []),
     ...external.map(({ name, address }) => `external.${name}=${address}`),
     `allowed.hosts=${allowedHosts.join(",")}`,
-    // Create no databases if hosts are allowed, because one of them may run the user's own MySQL.
-    `mysql.create=${ownsMysql && allowedHosts.length === 0}`,
+    `cluster.zookeeper=${zooKeeper !== undefined}`,
   ].map((property) => `-Dstorm-lab.${property}`);
 }
 

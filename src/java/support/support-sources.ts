@@ -25,7 +25,7 @@ export const supportJars = {
     localCluster,
     ...launcher,
   ],
-  "services-agent": ["stormlab/services", "stormlab/bytecode"],
+  "services-agent": ["stormlab/services", "stormlab/bytecode", "stormlab/reflect"],
   "progress-agent": [
     "stormlab/progress",
     "stormlab/watermarks",

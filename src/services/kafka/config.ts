@@ -1,5 +1,5 @@
 /** Generates the configuration files of Kafka and its ZooKeeper. This code is pure. */
-import { serviceHost, zooKeeperPort } from "../endpoint.ts";
+import { serverMark, serviceHost, zooKeeperPort } from "../endpoint.ts";
 import { kafkaPort } from "./port.ts";
 
 export const kafkaConfigName = "server.properties";
@@ -8,6 +8,8 @@ export const kafkaConfigName = "server.properties";
 export function formatKafkaConfig(zooKeeper: string): string {
   return `# storm-lab wrote this file.
 broker.id=0
+# storm-lab recognizes its own broker by the rack.
+broker.rack=${serverMark}
 listeners=PLAINTEXT://${serviceHost}:${kafkaPort}
 advertised.listeners=PLAINTEXT://${serviceHost}:${kafkaPort}
 # There is no chroot, because ZkHosts of storm-kafka looks at /brokers.

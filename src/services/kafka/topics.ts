@@ -2,6 +2,7 @@
 
 import { commandValueError, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { isAddressOf, type Runtime, waitFor } from "../../runtime/index.ts";
+import { serverMark } from "../endpoint.ts";
 import { noKafkaError, unknownTopicError } from "../errors.ts";
 import { type Endpoint, formatEndpoint } from "../index.ts";
 import { isListening } from "../probe.ts";
@@ -47,6 +48,13 @@ export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: reado
     if (await waitFor(runtime, wait, () => admin.isServing(wanted))) return missing;
     throw new Error(`no broker leads ${wanted.join(", ")}`);
   });
+}
+
+/** Like `createTopics`, for the topics that a topology reads. It changes no broker that storm-lab has not started. */
+export async function provideTopics(runtime: Runtime, endpoint: Endpoint, topics: readonly string[]): Promise<void> {
+  if (topics.length === 0) return;
+  const racks = await withAdmin(runtime, endpoint, (admin) => admin.listRacks());
+  if (racks.includes(serverMark)) await createTopics(runtime, endpoint, topics);
 }
 
 /** Calls `use` with an admin client, after briefly waiting for a newly started broker, which would list no topics. */

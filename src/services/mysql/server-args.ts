@@ -1,10 +1,7 @@
 /** Builds the command-line arguments of the MariaDB and MySQL servers. This code is pure. */
 import { basename, dirname } from "../../platform/base/paths.ts";
-import { serviceHost } from "../endpoint.ts";
+import { serverMark, serviceHost } from "../endpoint.ts";
 import type { ServerOptions } from "../service-definition.ts";
-
-/** The server reports this name, so a client can tell storm-lab's server from one of the user's. */
-export const mysqlMark = "storm-lab";
 
 export const mysqlSocketName = "mysql.sock";
 
@@ -31,7 +28,7 @@ export function listMysqlArgs(program: string, { folder, port, isDurable }: Serv
     "--no-defaults",
     ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${port}`],
     // The socket's path is relative to the data folder, because socket paths are limited to 107 bytes.
-    ...[`--socket=${mysqlSocketName}`, "--pid-file=mysql.pid", "--console", `--report-host=${mysqlMark}`],
+    ...[`--socket=${mysqlSocketName}`, "--pid-file=mysql.pid", "--console", `--report-host=${serverMark}`],
     // Lets the server start on an empty folder and accept any login, but restricts file access to the data folder.
     ...["--skip-grant-tables", `--secure-file-priv=${data}`],
     // MariaDB refuses to run as root without this, and ignores it for other users.

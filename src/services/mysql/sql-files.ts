@@ -4,12 +4,12 @@
  */
 import { decodeText, verbatim } from "../../platform/base/index.ts";
 import { type Runtime, readBytesIfExists, stretchTimeout } from "../../runtime/index.ts";
+import { serverMark } from "../endpoint.ts";
 import { sqlError } from "../errors.ts";
 import { type Endpoint, formatEndpoint } from "../index.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
 import { defaultCollation } from "./collations.ts";
 import { createMysqlQuery, isMysqlRefusal } from "./query.ts";
-import { mysqlMark } from "./server-args.ts";
 import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
 
 const clientTimeoutMs = 300_000;
@@ -67,8 +67,8 @@ export async function loadSql(
 }
 
 /** True if storm-lab has started this MySQL. Throws SL-SERVICE-QUERY. */
-export function isOwnMysql(runtime: Runtime, endpoint: Endpoint): Promise<boolean> {
-  return answersWith(runtime, endpoint, "SELECT @@report_host", mysqlMark);
+function isOwnMysql(runtime: Runtime, endpoint: Endpoint): Promise<boolean> {
+  return answersWith(runtime, endpoint, "SELECT @@report_host", serverMark);
 }
 
 async function answersWith(runtime: Runtime, endpoint: Endpoint, sql: string, value: string): Promise<boolean> {

@@ -1,5 +1,5 @@
 /** Starts Redis, and checks whether it is ready. */
-import { serviceHost } from "../endpoint.ts";
+import { serverMark, serviceHost } from "../endpoint.ts";
 import { isGreeting } from "../probe.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
 import type { ServerDriver } from "../service-definition.ts";
@@ -20,6 +20,7 @@ export const redisServer: ServerDriver = {
     program: await redisServer.requireProgram(runtime),
     args: [
       ...["--bind", serviceHost, "--port", `${port}`, ...anyPasswordArgs, "--dir", "data"],
+      ...["--syslog-ident", serverMark],
       // Exactly-once states require each write to be on disk before it is acknowledged.
       ...(isDurable ? ["--appendonly", "yes", "--appendfsync", "always"] : ["--save", ""]),
     ],

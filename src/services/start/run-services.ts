@@ -5,11 +5,12 @@ import { listFolderIfExists, type Runtime, type Scope, stretchTimeout, waitFor }
 import type { StormInstallEvent } from "../../tools/index.ts";
 import { installIfMissing, resolveKafka } from "../../tools/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
-import { servicePortError } from "../errors.ts";
+import { serverMark } from "../endpoint.ts";
+import { foreignZooKeeperError, servicePortError } from "../errors.ts";
 import { getLocalEndpoint, getService, getServiceAddress, type Server, type Service, serverTitles } from "../index.ts";
 import { formatZooKeeperConfig } from "../kafka/config.ts";
 import { claimKafkaZnodes, removeKafkaZnodes } from "../kafka/znodes.ts";
-import { isListening } from "../probe.ts";
+import { isGreeting, isListening } from "../probe.ts";
 import { installMissingServers } from "../programs/missing-servers.ts";
 import type { ServerCommand } from "../service-definition.ts";
 import { finishStart, isServing, prepareServer, requireServers } from "./drivers.ts";
@@ -39,13 +40,14 @@ interface ServicesRun extends ServicesContext {
 
 /** How long a server that has just opened its port may take to respond. */
 const foundTimeoutMs = 8000;
+const ownZooKeeperGreeting = { request: "srvr", response: new RegExp(`^Zookeeper version: \\S+-${serverMark},`) };
 const pollMs = 200;
 const zooKeeperTimeoutMs = 5000;
 
 /**
  * Resolves when all services are ready. They stop with `scope`, which the caller must also close after a failure.
  * `signal` aborts only the startup. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START, SL-SERVICE-ZOOKEEPER,
- * SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
+ * SL-SERVICE-FOREIGN, SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
  */
 export async function startServices(
   context: ServicesContext,
@@ -100,6 +102,8 @@ async function provideZooKeeper(run: ServicesRun): Promise<void> {
     const command = { program: "storm-lab", args: ["zookeeper"] };
     return startServer(run, "zookeeper", command, { "zoo.cfg": formatZooKeeperConfig() });
   }
+  if (!(await isGreeting(runtime, getLocalEndpoint("zookeeper"), ownZooKeeperGreeting)))
+    throw foreignZooKeeperError(getServiceAddress("zookeeper"));
   const withClient = async (use: (client: ZooKeeperClient) => Promise<void>) => {
     const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
     await using client = openZooKeeper(runtime, { servers: getServiceAddress("zookeeper"), connectionTimeoutMs });

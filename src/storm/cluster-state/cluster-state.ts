@@ -243,6 +243,13 @@ export class ClusterState implements AsyncDisposable {
     return (await this.#hasErrorNode(id, path)) ? this.#structs.get(ErrorInfo, path, cacheOnly) : null;
   }
 
+  /** Returns the records of where the topology's Java workers have connected to services. */
+  async listRoutes(id: string): Promise<string[]> {
+    const folder = this.#paths.routes(id);
+    if (!(await this.#hasErrorNode(id, folder))) return [];
+    return [...new URLSearchParams((await this.#cache.listChildren(folder, cacheOnly)).join("&")).keys()];
+  }
+
   /** Returns the total data loss for each component and kind of loss. */
   async listLosses(id: string): Promise<LossInfo[]> {
     const folder = this.#paths.losses(id);

@@ -82,6 +82,11 @@ export class Paths {
     return this.errors(topologyId, "__losses");
   }
 
+  /** storm-lab only. RouteRecords.java creates a child for each record, with the URL-encoded record as its name. */
+  routes(topologyId: string): string {
+    return this.errors(topologyId, "__routes");
+  }
+
   loss(topologyId: string, key: string): string {
     return `${this.losses(topologyId)}/${urlEncode(key)}`;
   }

@@ -1,7 +1,7 @@
 /** Defines a health problem and formats its message. This code is pure. */
 import { escapeControls, type Hint } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextValue, type TextValues } from "../../platform/i18n/index.ts";
-import type { DescribedProblem, Severity, Subject } from "./report.ts";
+import { type DescribedProblem, needsAttention, type Severity, type Subject } from "./report.ts";
 import { daemonTexts } from "./texts/daemon-texts.ts";
 import { topologyTexts } from "./texts/topology-texts.ts";
 
@@ -42,7 +42,7 @@ export function createProblem<Code extends ProblemCode>(
 export function describeProblem(problem: Problem, clusterOption: string): DescribedProblem {
   const { code, severity, subject, values } = problem;
   const what = escapeText(fillStoredText(problemTexts[code].what, values));
-  return { code, severity, subject, what, next: severity === "resolved" ? null : toNextHint(problem, clusterOption) };
+  return { code, severity, subject, what, next: needsAttention(severity) ? toNextHint(problem, clusterOption) : null };
 }
 
 function toNextHint({ code, next }: Problem, clusterOption: string): Hint {

@@ -5,12 +5,20 @@ import type { Text } from "../../platform/i18n/index.ts";
 
 /**
  * Most severe first. `error`: something is broken, or a result may be wrong. `unknown`: the check could not run.
- * `warning`: working, but needs attention. `resolved`: the problem has ended without affecting results.
+ * `warning`: working, but needs attention. `resolved`: the problem has ended without affecting results. `info`: a
+ * fact that the user should know.
  */
-export const severities = ["error", "unknown", "warning", "resolved"] as const;
+export const severities = ["error", "unknown", "warning", "resolved", "info"] as const;
 export type Severity = (typeof severities)[number];
 
-export const severityMarks = { error: "✗", unknown: "?", warning: "⚠", resolved: "✓" } as const;
+export const severityMarks = { error: "✗", unknown: "?", warning: "⚠", resolved: "✓", info: "i" } as const;
+
+type OpenSeverity = Exclude<Severity, "resolved" | "info">;
+
+/** Returns true if a problem of this severity needs the user's attention. */
+export function needsAttention(severity: Severity): severity is OpenSeverity {
+  return severity !== "resolved" && severity !== "info";
+}
 
 /** Returns true if a problem of this severity should make a command fail. */
 export function isFailure(severity: Severity): boolean {
@@ -70,14 +78,10 @@ export function selectProblems<Problem extends Rated>(problems: readonly Problem
   return problems.filter(({ subject }) => keys.every((key) => (subject as Selector)[key] === selector[key]));
 }
 
-/** Returns the worst severity of the selected problems that are not resolved, or null if there is none. */
-export function findSeverity(
-  problems: readonly Rated[],
-  selector: Selector = {},
-): Exclude<Severity, "resolved"> | null {
+/** Returns the worst severity of the selected problems that need attention, or null if there is none. */
+export function findSeverity(problems: readonly Rated[], selector: Selector = {}): OpenSeverity | null {
   const found = selectProblems(problems, selector).map(({ severity }) => severity);
-  const worst = severities.find((severity) => found.includes(severity));
-  return worst === undefined || worst === "resolved" ? null : worst;
+  return severities.filter(needsAttention).find((severity) => found.includes(severity)) ?? null;
 }
 
 /** Considers both the daemon's own problems and those that concern all daemons of its role. */

@@ -7,6 +7,7 @@ import { type HealthFacts, isHalted } from "./facts.ts";
 import { createProblem, describeProblem, type Problem } from "./problem.ts";
 import { type HealthReport, severities } from "./report.ts";
 import { findLastingProblems } from "./result-rules.ts";
+import { findRouteProblems } from "./route-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 import { findWorkerProblems, isStarting } from "./worker-rules.ts";
 
@@ -48,6 +49,7 @@ function findTopologyProblems(facts: HealthFacts): Problem[] {
       ...findWorkerProblems(topology, facts),
       ...findLastingProblems(topology),
       ...findTupleProblems(topology),
+      ...findRouteProblems(topology),
       ...topology.missingBlobs.map((key) =>
         createProblem("warning", "SL-DOCTOR-BLOB-LOST", subject, { ...subject, key }),
       ),

@@ -2,6 +2,7 @@
  * Fetches the health facts of one topology from nimbus and ZooKeeper. A healthy, stateless topology takes two requests.
  */
 import { findBottlenecks, getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
+import { mainRoutesKey } from "../../services/routes.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
 import { type Conf, readLastingRecords, savepointKeys, stateKeys, topologyHostKey } from "../topology/states.ts";
@@ -14,6 +15,7 @@ const confKeys = [
   "topology.workers",
   "topology.message.timeout.secs",
   topologyHostKey,
+  mainRoutesKey,
   stateKeys.earlierComponents,
   savepointKeys.restoreId,
 ];

@@ -15,7 +15,7 @@ import type { DashboardTranslator } from "./view.ts";
 
 export type Mark = readonly [mark: string, style: Style];
 
-const styles = { error: "bad", unknown: "warn", warning: "warn", resolved: "good" } as const;
+const styles = { error: "bad", unknown: "warn", warning: "warn", resolved: "good", info: "dim" } as const;
 
 export function toMark(severity: Severity): Mark {
   return [severityMarks[severity], styles[severity]];

@@ -30,7 +30,7 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
   it("reaches MySQL with the right time of day, and no other machine", async () => {
     const output = await runInChina("--with", "mysql", "10.9.0.1", "shop", "far.invalid");
     assert.match(output, /^shop has 2026-03-02 10:00:00/m);
-    assert.match(output, /connects to MySQL at 10\.9\.0\.1:3310, which is redirected to this machine/);
+    assert.match(output, /connects to MySQL at 10\.9\.0\.1:3310, which is redirected to 127\.0\.0\.1/);
     assert.equal(output.match(/far\.invalid:700\d, but storm-lab has blocked it/g)?.length, 5, output);
     assert.equal(output.match(/^kept here$/gm)?.length, 5, output);
     assert.match(output, /--allow-host far\.invalid .*\n$/);

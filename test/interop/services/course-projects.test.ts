@@ -62,7 +62,7 @@ describe("a course project", { skip: interopSkipped }, () => {
     await waitFor(run, /kafka send orders$/);
     await send("orders", "tea");
     await waitFor(run, /^stored TEA 1 in shop$/);
-    const mapped = run.stdout.match(/(?<=connects to ).*(?=, which is redirected to this machine)/g);
+    const mapped = run.stdout.match(/(?<=connects to ).*(?=, which is redirected to 127\.0\.0\.1)/g);
     assert.deepEqual(mapped?.sort(), [
       "MySQL at db.invalid:3307",
       "Redis at 192.0.2.5:6380",

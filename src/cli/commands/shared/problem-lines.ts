@@ -5,8 +5,8 @@ import { rewriteCommands } from "../../../platform/base/index.ts";
 import { type DescribedProblem, type Severity, severityMarks } from "../../../storm/health/report.ts";
 import type { CommandContext } from "../../command.ts";
 
-const colours = { error: "red", unknown: "yellow", warning: "yellow", resolved: "green" } as const;
-const asciiMarks = { error: "!!", unknown: "??", warning: "!", resolved: "ok" } as const;
+const colours = { error: "red", unknown: "yellow", warning: "yellow", resolved: "green", info: "dim" } as const;
+const asciiMarks = { error: "!!", unknown: "??", warning: "!", resolved: "ok", info: "i" } as const;
 
 /** Returns the symbol for a severity. A null severity means that there is no problem. */
 export function renderSeverityMark({ globals, stdout }: CommandContext, severity: Severity | null): string {

@@ -25,8 +25,8 @@ const texts = {
     zh: "正在 {address} 启动 {title}。它随这条命令一起结束，数据不会保留。",
   },
   found: {
-    en: "{title} already runs at {address}. The topology uses its existing data, and it keeps running afterwards.",
-    zh: "{title} 已经在 {address} 运行。topology 会使用它和它已有的数据，之后它继续运行。",
+    en: "{title} already runs at {address}. A topology that connects to it uses its existing data, and it keeps running afterwards.",
+    zh: "{title} 已经在 {address} 运行。连接它的 topology 会使用它已有的数据，之后它继续运行。",
   },
   ended: { en: "{title} has ended. Its last message: {lastError}", zh: "{title} 退出了。它最后的消息：{lastError}" },
   loaded: { en: "Loaded {file} into the database {names}.", zh: "已把 {file} 载入数据库 {names}。" },

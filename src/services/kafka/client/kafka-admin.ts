@@ -5,6 +5,8 @@ export interface KafkaAdmin {
   isServing(topics: readonly string[]): Promise<boolean>;
   /** Returns the sorted topic names, excluding internal topics. */
   listTopics(): Promise<readonly string[]>;
+  /** Returns each broker's `broker.rack`, or null if it has none. */
+  listRacks(): Promise<readonly (string | null)[]>;
   /** Creates a topic with one partition, unless it exists. */
   createTopic(topic: string): Promise<void>;
   close(): Promise<void>;

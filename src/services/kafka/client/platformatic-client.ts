@@ -80,6 +80,10 @@ export function openKafkaAdmin(bootstrapServers: string): KafkaAdmin {
       return known !== null && known.brokers.size > 0 && topics.every(hasLeaders);
     },
     listTopics: () => admin.listTopics().catch((error: unknown) => explainFailure(bootstrapServers, error)),
+    listRacks: async () => {
+      const { brokers } = await admin.metadata({ topics: [], forceUpdate: true, retries: 0 });
+      return [...brokers.values()].map(({ rack }) => rack);
+    },
     createTopic: async (topic) => {
       await admin.createTopics({ topics: [topic], partitions: 1, replicas: 1 }).catch((error: unknown) => {
         if (!hasErrorCode(error, topicExistsCode)) throw error;

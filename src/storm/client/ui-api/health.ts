@@ -18,7 +18,7 @@ export const healthShape = z.strictObject({
   problems: z.array(
     z.strictObject({
       code: z.string(),
-      severity: z.enum(["error", "unknown", "warning", "resolved"]),
+      severity: z.enum(["error", "unknown", "warning", "resolved", "info"]),
       subject: z.union([
         z.strictObject({ role: z.string(), daemon: z.string().optional(), node: z.string().optional() }),
         z.strictObject({ topology: z.string(), component: z.string().optional() }),

@@ -31,6 +31,31 @@ export const topologyTexts = {
       zh: "启动那里的 supervisor，或腾出一个 slot；如果名字写错了，终止 topology，用正确的名字重新提交",
     },
   },
+  "SL-DOCTOR-REDIRECTED": {
+    what: {
+      en: "{topology} was redirected from the {title} at {address} to {service}",
+      zh: "{topology} 到 {address} 上 {title} 的连接已重定向到 {service}",
+    },
+    why: {
+      en: "the cluster has this service, and the Java program names another address for it",
+      zh: "集群有这个服务，而 Java 程序里写的是另一个地址",
+    },
+    hint: {
+      en: "if that address is a server of yours, submit again with --replace and --allow-host HOST",
+      zh: "如果那个地址是你自己的服务器，请加上 --replace 和 --allow-host HOST 重新提交",
+    },
+  },
+  "SL-DOCTOR-SERVER-ADDRESS": {
+    what: { en: "{topology} may use the wrong server: {warning}", zh: "{topology} 可能用错了服务器：{warning}" },
+    why: {
+      en: "a cluster has each service once, and a Java program is redirected to it unless another server answers at its address",
+      zh: "每种服务在集群里只有一个；除非 Java 程序写的地址上有别的服务器应答，否则连接都会重定向到它",
+    },
+    hint: {
+      en: "nodes of one Kafka or ZooKeeper cluster are fine; otherwise give the program each server's true address, with --allow-host HOST",
+      zh: "如果它们是同一个 Kafka 或 ZooKeeper 集群的节点，就没有问题；否则请在程序里写上每台服务器的真实地址，并加上 --allow-host HOST",
+    },
+  },
   "SL-DOCTOR-STATE-UNREACHABLE": {
     what: {
       en: "the state of {topology} in {file} is unreachable while no supervisor runs on {host}",

@@ -23,6 +23,7 @@ import {
   waitForAbort,
   withTimeout,
 } from "../../../runtime/index.ts";
+import { RouteWarnings } from "../../../services/routes.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { nameComponents } from "../../client/index.ts";
 import { breakpointSecsMax } from "../../conf/index.ts";
@@ -83,6 +84,7 @@ const statusMs = 1000;
 const foldedTraces = { en: "repeated stack traces are omitted", zh: "重复出现的调用栈不再显示" };
 
 export class JavaProgram {
+  readonly #routeWarnings = new RouteWarnings();
   readonly #traces = new TraceFolder();
   readonly #log: LocalLog;
   readonly #options: JavaRunOptions;
@@ -361,9 +363,13 @@ export class JavaProgram {
     if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) onOpenPort(Number(/\d+/.exec(line)?.[0]));
     const connection = describeAgentLine(line);
     if (stream === "stdout" || connection !== null) {
-      this.#log.output.needs.add(line);
+      const { needs } = this.#log.output;
+      needs.add(line);
       if (connection === null) onOutput(stream, line);
-      else this.#options.onConnection?.(connection);
+      else {
+        this.#options.onConnection?.(connection);
+        for (const text of this.#routeWarnings.listNew(needs.routes)) onWarning(text);
+      }
       return;
     }
     for (const logged of this.#log.add(line)) {

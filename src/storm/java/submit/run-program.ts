@@ -12,6 +12,7 @@ import {
 } from "../../../java/index.ts";
 import { openLocalArchive, writeStandInJar } from "../../../java/toolchain.ts";
 import { Scope } from "../../../runtime/index.ts";
+import { listRouteWarnings } from "../../../services/routes.ts";
 import {
   buildJarProcess,
   formatLoggingFile,
@@ -90,5 +91,6 @@ export async function runProgram(
   });
   signal.addEventListener("abort", () => child.signal("SIGTERM"), { signal: scope.signal });
   const { code } = await child.exited;
+  for (const text of listRouteWarnings(output.needs.routes)) onEvent({ type: "jarWarning", text });
   return output.summarize(code);
 }

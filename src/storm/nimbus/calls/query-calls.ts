@@ -123,6 +123,7 @@ async function buildTopologyInfo(
   const { base, topology, locations, heartbeats } = view;
   const heartbeatByExecutor = new Map(heartbeats.map((heartbeat) => [formatExecutor(heartbeat.executor), heartbeat]));
   const losses = choice === "NONE" ? [] : await context.state.listLosses(view.id);
+  const routes = choice === "NONE" ? [] : await context.state.listRoutes(view.id);
   return {
     id: view.id,
     name: view.name,
@@ -141,6 +142,7 @@ async function buildTopologyInfo(
     }),
     errors: await readErrors(context, view, choice),
     ...(losses.length > 0 ? { losses } : {}),
+    ...(routes.length > 0 ? { routes } : {}),
     wanted_workers: base.num_workers,
     now_secs: nowSecs(context),
     ...optionalField("rebalance_age_secs", context.actions.getRebalanceAgeSecs(view.id)),

@@ -215,8 +215,7 @@ async function createRunner(
     );
     const record = await run.run(signal);
     // Report missing resources only for the first run, because later runs have faults or hide files on purpose.
-    const need = runs === 1 && scenario.hiddenFiles === undefined ? pool.findUnmetNeed() : null;
-    if (need !== null) context.onEvent({ type: "jarWarning", text: await program.describeNeed(need) });
+    await reportWarnings(context, pool, program, runs === 1 && scenario.hiddenFiles === undefined);
     isSteady.set(key, isSteady.get(key) !== false && !(batches ?? run).hasPaused && !reachesServers);
     const isResult = (key: string) => !run.store.has(`redis/${key}`) && !(isTrident && isBookkeeping(key));
     const read = await readServers(servers, record, { code, outside, isResult });
@@ -230,6 +229,18 @@ async function createRunner(
     topology,
     run: (scenario, signal) => choice.run(signal, (kind) => runIn(kind, scenario, signal)),
   };
+}
+
+/** Warns of addresses that share a server and, if `reportsNeed`, of the first thing that the program has missed. */
+async function reportWarnings(
+  { onEvent }: JavaContext<BuildEvent>,
+  pool: WorkerPool,
+  program: Program,
+  reportsNeed: boolean,
+): Promise<void> {
+  const need = reportsNeed ? pool.findUnmetNeed() : null;
+  if (need !== null) onEvent({ type: "jarWarning", text: await program.describeNeed(need) });
+  for (const text of pool.takeRouteWarnings()) onEvent({ type: "jarWarning", text });
 }
 
 /** Returns the external systems that the program uses, as named by `listOutside`. */

@@ -136,7 +136,6 @@ function mapServers(
     services: allServices.filter((each) => each in privatePorts || (each === "kafka" && needsBroker)),
     privatePorts,
     allowedHosts,
-    ownsMysql: byName.has(mysql),
   };
 }
 

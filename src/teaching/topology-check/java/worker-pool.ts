@@ -9,7 +9,9 @@ import {
 } from "../../../java/index.ts";
 import { loadWithStandIns, openLocalArchive, type Toolchain, writeSupportJar } from "../../../java/toolchain.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
+import { RouteWarnings } from "../../../services/routes.ts";
 import { zipFiles } from "../../../storm/user-code/index.ts";
 import { listStormJars } from "../../../tools/index.ts";
 import { type JavaProcess, startJavaProcess } from "./java-process.ts";
@@ -65,6 +67,7 @@ export class WorkerPool implements AsyncDisposable {
   readonly #standbys: Record<ProcessKind, Promise<JavaProcess>[]> = { warm: [], new: [] };
   readonly #running = new Map<JavaProcess, Promise<void>>();
   readonly #needs: NeedReader[] = [];
+  readonly #routeWarnings = new RouteWarnings();
   /** True initially, and after a warm JVM had to be discarded. */
   #needsWarmStandby = true;
   #started = 0;
@@ -115,6 +118,11 @@ export class WorkerPool implements AsyncDisposable {
   /** Returns the first missing server, file or table that a JVM has reported, or null. */
   findUnmetNeed(): UnmetNeed | null {
     return this.#needs.flatMap(({ first }) => first ?? [])[0] ?? null;
+  }
+
+  /** Returns the warnings about the JVMs' routes that are new since the last call. */
+  takeRouteWarnings(): Text[] {
+    return this.#routeWarnings.listNew(this.#needs.flatMap(({ routes }) => routes));
   }
 
   /** Tells a JVM to stop its worker. The JVM is reused only if it confirms a complete clean-up. */

@@ -20,7 +20,7 @@ async function setUp(java: Java) {
       onEnding: () => {},
       onStaying: () => {},
       onConnection: () => {},
-      provide: async () => ({ services: [], allowedHosts: [], ownsMysql: false }),
+      provide: async () => ({ services: [], allowedHosts: [] }),
     },
   );
   const { program } = await machine.world.finish(prepared, { what: "the checks" });

@@ -101,6 +101,12 @@ const workerCases: readonly Case[] = [
   ["its only host has no slot", pinned, "error TOPOLOGY-HOST wc"],
   ["its state is on that host", { ...pinned, stateFiles: [file] }, "error STATE-UNREACHABLE wc", /--replace --fresh/],
   ["its state was deleted", { ...pinned, stateFiles: [{ ...file, isLost: true }] }, "error STATE-LOST wc"],
+  [
+    "its main and its worker are redirected to one server",
+    withTopology({ routes: ["redis b:2 mapped c:3"] }, { conf: { "storm-lab.main.routes": ["redis a:1 mapped c:3"] } }),
+    "warning SERVER-ADDRESS wc, info REDIRECTED wc, info REDIRECTED wc",
+    /a:1 and b:2 share one Redis/,
+  ],
   ["a blob is missing", withTopology({}, { missingBlobs: ["words"] }), "warning BLOB-LOST wc"],
   ["nimbus does not describe it", { ...healthy, topologies: [] }, "unknown UNREAD wc"],
 ];
@@ -299,7 +305,7 @@ for (const [group, list] of Object.entries(cases))
         if (text !== undefined)
           assert.match(problems.map(({ what, next }) => `${what.en}\n${next?.en}`).join("\n"), text);
         for (const { what, next, severity } of problems) {
-          assert.equal(next === null, severity === "resolved");
+          assert.equal(next === null, severity === "resolved" || severity === "info");
           assert.match(what.zh, /\p{Script=Han}/u);
           assert.doesNotMatch([what.en, what.zh, next?.en, next?.zh].join(), /\{\w+\}|undefined|null|NaN/);
         }

@@ -4,6 +4,7 @@ import { type FileVerdict, isCondition, type LocalizedFinding } from "../../../.
 import { escapeControls } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import { fillStoredText } from "../../../../platform/i18n/index.ts";
+import { needsAttention } from "../../../../storm/health/report.ts";
 import type { CommandContext } from "../../../command.ts";
 import { renderSeverityMark } from "../../shared/problem-lines.ts";
 import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
@@ -34,12 +35,12 @@ export function showFindings(
   t: DoctorTranslator,
 ): void {
   const { stdout } = context;
-  const open = localized.filter(({ severity }) => severity !== "resolved");
+  const open = localized.filter(({ severity }) => needsAttention(severity));
   if (open.length === 0) stdout.write(`${renderSeverityMark(context, null)} ${t("well")}\n`);
   let lastWhy: string | null = null;
   for (const { code, severity, what, why, where, fix } of localized) {
     stdout.write(`${renderSeverityMark(context, severity)} ${code} ${formatText(what)}\n`);
-    if (severity === "resolved") continue;
+    if (!needsAttention(severity)) continue;
     const lines = [
       [t("why"), why],
       [t("seen"), where],

@@ -1,6 +1,8 @@
 /** Finds the worst problem of a lab's cluster for the teacher's board, without delaying the lab. */
+
 import { fetchClusterStatus } from "../../../../../provision/index.ts";
 import { getErrorMessage } from "../../../../platform/base/index.ts";
+import { needsAttention } from "../../../../storm/health/report.ts";
 import type { SharedProblem } from "../../../../teaching/classroom/index.ts";
 import { getCurrentSession, type LabContext, loadLabLayout } from "./lab-context.ts";
 
@@ -27,7 +29,7 @@ export class ProblemWatch {
       const { lab } = getCurrentSession(labContext);
       const status =
         lab.needs === null ? null : await fetchClusterStatus(provisionContext, await loadLabLayout(labContext, lab));
-      this.#worst = status?.problems.find(({ severity }) => severity !== "resolved") ?? null;
+      this.#worst = status?.problems.find(({ severity }) => needsAttention(severity)) ?? null;
     } catch (error) {
       // Best effort: this fails if the student has no lab or cluster yet, which the board already shows.
       runtime.log.debug(`the class gets no diagnosis: ${getErrorMessage(error)}`);

@@ -60,13 +60,14 @@ export class ProgramServices implements AsyncDisposable {
     for (const text of warnings) screen.printNote(`! ${escapeControls(text[language])}`);
     const found = request.sqlFiles.length > 0 ? [] : report.sqlFiles.map((path) => relative(".", path));
     if (report.wanted.length > 0) {
-      const services = allServices.filter((each) => [...request.services, ...running, ...report.wanted].includes(each));
-      const loaded = services.includes("mysql") && found.length === 1 ? found : [];
+      const services = allServices.filter((each) => [...request.services, ...report.wanted].includes(each));
+      // The file is a guess, so it is offered only for a new, empty server.
+      const loaded = report.wanted.includes("mysql") && found.length === 1 ? found : [];
       const offered = { ...request, services, sqlFiles: [...request.sqlFiles, ...loaded] };
       const titles = report.wanted.map((each) => serviceTitles[each]).join(", ");
       screen.printNote(t("uses", { titles }));
       const isAccepted = this.#canAsk && (await this.#ask(t("offer", { titles }), onBusy));
-      if (this.#context.interrupted.aborted) return { ...request, ownsMysql: false };
+      if (this.#context.interrupted.aborted) return request;
       screen.printNote(isAccepted ? t("nextTime") : t("command", { titles }));
       screen.printNote(`    ${escapeControls(this.#formatCommand(offered))}`);
       if (isAccepted) request = offered;
@@ -79,11 +80,7 @@ export class ProgramServices implements AsyncDisposable {
       await this.#start(runtime, request, needs.databases);
     }
     this.isKafkaHere = [...services, ...running].includes("kafka");
-    // Best effort: the user's own MySQL may require an authentication method that the client does not support.
-    const ownsMysql =
-      services.includes("mysql") &&
-      (await (await loadServices()).isOwnMysql(runtime, getLocalEndpoint("mysql")).catch(() => false));
-    return { ...request, ownsMysql };
+    return request;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -138,7 +138,7 @@ function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
     const topics = localArgs.request.services.includes("kafka") === true ? listOwnTopics(run.kafkaSources ?? []) : [];
     try {
       if (topics.length > 0)
-        await (await import("../../../../services/servers.ts")).createServiceClient(runtime).createTopics(topics);
+        await (await import("../../../../services/servers.ts")).createServiceClient(runtime).provideTopics(topics);
     } catch (error) {
       await run.stop();
       throw error;

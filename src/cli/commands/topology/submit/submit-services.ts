@@ -34,8 +34,10 @@ const texts = {
     zh: "程序用到了 {titles}，而集群没有这些服务。如果程序有自己的服务器，这就没有问题。",
   },
   mapped: {
-    en: "The program's connections to {titles} are redirected to the cluster. Other hosts need --allow-host. Workers log each address.",
-    zh: "程序到 {titles} 的连接会被引到集群自己的服务。连接别的机器需要 --allow-host。worker 的日志会记下每个地址。",
+    en: `The program's connections to {titles} are redirected to the cluster, unless another server answers on its machines. \
+Other hosts need --allow-host. Once the workers have connected, {command} shows each redirection.`,
+    zh: `程序到 {titles} 的连接会被重定向到集群的服务，除非集群的机器上有别的服务器在那个地址应答。\
+连接别的机器需要 --allow-host。worker 连接之后，{command} 会显示每一个重定向。`,
   },
   external: {
     en: "The program's connections to {title} on localhost are redirected to your own server at {address}.",
@@ -95,7 +97,8 @@ export async function provideForJava(
   // Redirecting server addresses needs storm-lab's Java agent, which Apache's supervisors do not load.
   const canMap = layout.spec.engine === "storm-lab";
   if (canMap) {
-    if (own.length > 0) print(t("mapped", { titles: formatTitles(own) }));
+    const command = context.formatCommand(`storm-lab status --cluster ${layout.spec.name}`);
+    if (own.length > 0) print(t("mapped", { titles: formatTitles(own), command }));
     for (const { name, address } of external) print(t("external", { title: serviceTitles[name], address }));
   } else if (present.length > 0 && needs.servers.length > 0) {
     const addresses = [...own.map(getServiceAddress), ...external.map(({ address }) => address)];
@@ -107,7 +110,6 @@ export async function provideForJava(
     external: canMap ? external : [],
     zooKeeper,
     allowedHosts,
-    ownsMysql: own.includes("mysql"),
   };
 }
 
@@ -124,7 +126,7 @@ export async function provideForTypeScript(
   if (cluster === null) return;
   const { layout, site } = cluster;
   await loadFiles(context, runtime, site, sqlFiles, []);
-  if (getClusterServices(layout).services.includes("kafka")) await (await site.openServices()).createTopics(topics);
+  if (getClusterServices(layout).services.includes("kafka")) await (await site.openServices()).provideTopics(topics);
 }
 
 /** Throws SL-USAGE if SQL files are given but the cluster has no MySQL. `layout` is null unless `up` created it. */

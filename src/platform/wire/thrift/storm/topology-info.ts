@@ -64,6 +64,8 @@ export const TopologyInfo = struct("TopologyInfo", {
   rebalance_age_secs: optional(1003, i32),
   /** storm-lab only: `topology.workers`, or the number that a rebalance has set. */
   wanted_workers: optional(1004, i32),
+  /** storm-lab only: where Java workers have connected to services, as `parseRoute` reads it. Absent if nowhere. */
+  routes: optional(1005, list(string)),
 });
 export type TopologyInfo = TypeOf<typeof TopologyInfo>;
 

@@ -1,5 +1,8 @@
 package stormlab.services;
 
+import static stormlab.services.Router.HAS_SERVICES;
+import static stormlab.services.Router.HOSTS;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -8,19 +11,18 @@ import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
  * {@code ServicesAgent} makes Java's network classes call these methods. They report each address that the program
- * uses. If storm-lab provides a service, they also redirect its clients to it, and refuse connections to other
- * machines.
+ * uses, and redirect or refuse a connection as {@link Router} decides.
  */
 public final class ConnectionHooks {
-    private static final boolean HAS_SERVICES = Server.isAnyProvided();
     static final boolean IS_WORKER = System.getProperty("worker.id") != null;
-    private static final Hosts HOSTS = new Hosts(
-            System.getProperty("storm-lab.allowed.hosts", ""),
-            System.getProperty("storm-lab.cluster.hosts", "") + Server.listExternalHosts());
+
+    private static final Pattern JDBC_URL = Pattern.compile("jdbc:(?:mysql|mariadb)://(?<hosts>[^/]*)/\\w.*");
 
     /** Since Java 14, ZooKeeper's clients 3.4.13 and 3.4.14 mistake this suffix for a part of the host's name. */
     private static final String UNRESOLVED = "/<unresolved>";
@@ -44,7 +46,7 @@ public final class ConnectionHooks {
             return new InetAddress[] {HOSTS.getPlaceholder(host)};
         }
         if (!Probe.hasAddress(host)) {
-            report(host + ":0", Server.find(caller, 0), caller, "unknownHost");
+            report(host + ":0", Server.find(caller, 0), caller, Route.refuse("unknownHost"));
         }
         return null;
     }
@@ -64,32 +66,23 @@ public final class ConnectionHooks {
         }
         InetSocketAddress address = (InetSocketAddress) endpoint;
         Server server = Server.find(caller, address.getPort());
-        if (server != null) {
-            address = server.redirectToExternal(address);
-        }
-        boolean isInternal = HOSTS.isInternal(address);
-        if (isInternal && (caller.isStorm() || isOtherZooKeeper(server, address))) {
+        if (HOSTS.isInternal(address) && (caller.isStorm() || isOtherZooKeeper(server, address))) {
             return address;
         }
+        Route route = Router.route(server, address);
         String host = HOSTS.getName(address);
         String name = host + ":" + address.getPort();
-        boolean isAllowed = !HAS_SERVICES || HOSTS.isAllowed(address);
-        if (server != null && server.isProvided() && (!isAllowed || server.isPrivate())) {
-            report(name, server, caller, "mapped");
-            return server.getAddress();
-        }
-        if (!isAllowed && !isInternal) {
-            report(name, server, caller, "blocked");
-            throw new ConnectException(
-                    "storm-lab has blocked the connection to " + name + "; --allow-host " + host + " allows it");
-        }
         // Do not probe an unknown server, which may accept only one connection, as netcat does.
-        if (server == null) {
-            report(name, null, caller, "direct");
+        if (server == null || route.service != null || !route.outcome.equals("direct")) {
+            report(name, server, caller, route);
         } else if (!"direct".equals(OUTCOMES.get(name))) {
-            report(name, server, caller, Probe.connect(address));
+            String outcome = Probe.connect(address);
+            report(name, server, caller, outcome.equals("direct") ? route : Route.refuse(outcome));
         }
-        return address;
+        if (route.destination == null) {
+            throw new ConnectException(explainRefusal(route, server, host, name));
+        }
+        return route.destination;
     }
 
     /** Returns the address at which a server is to listen. */
@@ -100,12 +93,31 @@ public final class ConnectionHooks {
                 : address;
     }
 
-    /** Lets Connector/J and MariaDB's driver create a missing database, since storm-lab's server begins empty. */
-    public static String mapJdbcUrl(String url) {
-        if (url == null || !url.matches("jdbc:(mysql|mariadb)://[^/]*/\\w.*")) {
+    /** Lets Connector/J and MariaDB's driver create a missing database in storm-lab's server, which begins empty. */
+    public static String mapJdbcUrl(String url) throws UnknownHostException {
+        Matcher matcher = JDBC_URL.matcher(String.valueOf(url));
+        if (!matcher.matches()) {
             return url;
         }
+        for (String host : matcher.group("hosts").split(",")) {
+            if (!Router.reachesOwnServer(Server.MYSQL, host)) {
+                return url;
+            }
+        }
         return url.trim() + (url.contains("?") ? "&" : "?") + "createDatabaseIfNotExist=true";
+    }
+
+    private static String explainRefusal(Route route, Server server, String host, String name) {
+        if (route.outcome.equals("blocked")) {
+            return "storm-lab has blocked the connection to " + name + "; --allow-host " + host + " allows it";
+        }
+        String reason = route.outcome.equals("foreignServer") ? "was not started by storm-lab" : "does not answer";
+        return String.format(
+                "storm-lab cannot redirect %s: the %s at %s %s", name, server, format(server.getAddress()), reason);
+    }
+
+    private static String format(InetSocketAddress address) {
+        return address.getHostString() + ":" + address.getPort();
     }
 
     /** Detects a ZooKeeper other than Kafka's: Storm's, where old spouts store offsets, or the program's own. */
@@ -116,14 +128,18 @@ public final class ConnectionHooks {
     }
 
     /** Prints a connection's outcome in the format that needs/connections.ts parses. */
-    private static void report(String address, Server server, Caller caller, String outcome) {
-        boolean isConnected = outcome.equals("mapped") || outcome.equals("direct");
+    private static void report(String address, Server server, Caller caller, Route route) {
+        boolean isConnected = route.destination != null;
+        String outcome = route.service == null ? route.outcome : route.outcome + " " + format(route.service);
         if (server == Server.KAFKA || server == Server.ZOOKEEPER) {
             KafkaHooks.noteConnection(isConnected);
         }
         boolean isFull = OUTCOMES.size() >= REPORTS_MAX && !OUTCOMES.containsKey(address);
         if (isFull || outcome.equals(OUTCOMES.put(address, outcome))) {
             return;
+        }
+        if (route.service != null) {
+            RouteRecords.add(server + " " + address + " " + outcome);
         }
         String line = String.format(
                 "connection to %s (%s) by %s: %s",

@@ -1,15 +1,21 @@
 package stormlab.services;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Paths;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -23,6 +29,9 @@ final class Hosts {
 
     private final List<String> allowed;
     private final List<String> cluster;
+    /** These names are resolved, because they may stand for this machine and need no DNS query. */
+    private final Set<String> hostsFileNames = readHostsFile();
+
     private final Map<String, InetAddress> placeholders = new HashMap<>();
     private final Map<InetAddress, String> names = new HashMap<>();
 
@@ -37,7 +46,13 @@ final class Hosts {
     boolean isKnown(String name) {
         return NUMERIC.matcher(name).matches()
                 || allowed.contains(normalize(name))
-                || cluster.contains(normalize(name));
+                || cluster.contains(normalize(name))
+                || hostsFileNames.contains(normalize(name));
+    }
+
+    /** Returns the address that the program gets when it resolves {@code host}. */
+    InetSocketAddress resolve(String host, int port) throws UnknownHostException {
+        return isKnown(host) ? new InetSocketAddress(host, port) : new InetSocketAddress(getPlaceholder(host), port);
     }
 
     synchronized InetAddress getPlaceholder(String name) throws UnknownHostException {
@@ -65,8 +80,13 @@ final class Hosts {
 
     /** True for this machine, and for those of its cluster. */
     boolean isInternal(InetSocketAddress address) {
+        return isLocal(address) || isAmong(cluster, address);
+    }
+
+    /** True for this machine. */
+    boolean isLocal(InetSocketAddress address) {
         InetAddress number = address.getAddress();
-        return (number != null && !isPlaceholder(number) && isOfThisMachine(number)) || isAmong(cluster, address);
+        return number != null && !isPlaceholder(number) && isOfThisMachine(number);
     }
 
     private synchronized boolean isPlaceholder(InetAddress address) {
@@ -94,6 +114,21 @@ final class Hosts {
         } catch (UnknownHostException unknown) {
             return false;
         }
+    }
+
+    private static Set<String> readHostsFile() {
+        String windows = System.getenv("SystemRoot");
+        String path = windows == null ? "/etc/hosts" : windows + "/System32/drivers/etc/hosts";
+        Set<String> names = new HashSet<>();
+        try {
+            for (String line : Files.readAllLines(
+                    Paths.get(System.getProperty("jdk.net.hosts.file", path)), StandardCharsets.ISO_8859_1)) {
+                names.addAll(Arrays.asList(normalize(line).replaceAll("#.*", "").split("\\s+")));
+            }
+        } catch (IOException unreadable) {
+            // The system's resolver cannot read it either.
+        }
+        return names;
     }
 
     private static String findOwnName() {

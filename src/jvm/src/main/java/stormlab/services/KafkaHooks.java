@@ -2,6 +2,7 @@ package stormlab.services;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -11,9 +12,6 @@ import java.util.regex.Pattern;
 
 /** {@code ServicesAgent} makes the clients of Kafka and ZooKeeper call these methods. */
 public final class KafkaHooks {
-    /** Whether storm-lab provides the broker. storm-lab never modifies a program's own broker. */
-    private static final boolean IS_PROVIDED = Server.KAFKA.isProvided();
-
     /** The system property through which Monitor.java reads the topics. */
     private static final String TOPICS_PROPERTY = "storm-lab.kafka.topics";
 
@@ -27,6 +25,9 @@ public final class KafkaHooks {
     private static final Pattern BROKERS_PATH =
             Pattern.compile(".*?(?<path>/brokers/(?:topics/(?<topic>[^/]+)/partitions|(?:ids|topics)(?:/.*)?))");
     private static final Set<String> TOPICS = new LinkedHashSet<>();
+
+    /** True once a client has been given the ZooKeeper of storm-lab's broker. */
+    private static volatile boolean usesOwnZooKeeper;
 
     private static boolean isReading;
     private static boolean hasConnected;
@@ -49,7 +50,7 @@ public final class KafkaHooks {
             return;
         } else if (named instanceof String && TOPIC.matcher((String) named).matches()) {
             TOPICS.add((String) named);
-            if (IS_PROVIDED) {
+            if (Server.KAFKA.isProvided()) {
                 createTopic((String) named);
             }
         }
@@ -74,8 +75,16 @@ public final class KafkaHooks {
     }
 
     /** Removes the chroot from a ZooKeeper connect string, because storm-lab's broker keeps its znodes at the root. */
-    public static String mapServers(String servers) {
-        return IS_PROVIDED && servers != null ? servers.replaceAll("/.*", "") : servers;
+    public static String mapServers(String servers) throws UnknownHostException {
+        if (servers == null) {
+            return null;
+        }
+        String withoutChroot = servers.replaceAll("/.*", "");
+        if (!Router.reachesOwnServer(Server.ZOOKEEPER, withoutChroot.replaceAll(",.*", ""))) {
+            return servers;
+        }
+        usesOwnZooKeeper = true;
+        return withoutChroot;
     }
 
     /**
@@ -90,7 +99,7 @@ public final class KafkaHooks {
         if (matcher.group("topic") != null) {
             noteTopics(matcher.group("topic"));
         }
-        return IS_PROVIDED ? matcher.group("path") : path;
+        return usesOwnZooKeeper ? matcher.group("path") : path;
     }
 
     /** Waits for the executors that Storm has told to end. */
@@ -110,11 +119,14 @@ public final class KafkaHooks {
         }
     }
 
-    /** Makes the broker auto-create a topic, because the old spouts query only ZooKeeper and fail if it is missing. */
+    /** Makes storm-lab's broker auto-create a topic, because old spouts query only ZooKeeper, and fail without it. */
     private static void createTopic(String topic) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CREATE_MS);
         try (Socket socket = new Socket("127.0.0.1", Server.KAFKA.usualPort)) {
             socket.setSoTimeout(CREATE_MS);
+            if (!ServerMark.isMarked(Server.KAFKA, socket)) {
+                return;
+            }
             while (isAwaitingLeader(socket, topic) && System.nanoTime() < deadline) {
                 Thread.sleep(RETRY_MS);
             }

@@ -61,11 +61,19 @@ enum Server {
         return hosts.toString();
     }
 
-    /** Redirects to the user's own server only from the default local port, because Kafka may have several brokers. */
-    InetSocketAddress redirectToExternal(InetSocketAddress address) {
-        boolean isUsual =
-                address.getPort() == usualPort && address.getHostString().matches("localhost|127\\.0\\.0\\.1");
-        return isUsual && getExternalProperty() != null ? parseAddress(getExternalProperty()) : address;
+    /** Returns the address of the user's own server in cluster.yaml, or null. */
+    InetSocketAddress getExternalAddress() {
+        return getExternalProperty() == null ? null : parseAddress(getExternalProperty());
+    }
+
+    /** True for the default port on loopback, which in a cluster stands for the service of its cluster.yaml. */
+    boolean isUsualAddress(InetSocketAddress address) {
+        return address.getPort() == usualPort && address.getHostString().matches("localhost|127\\.0\\.0\\.1");
+    }
+
+    /** True for the ZooKeeper on which the topology's own cluster runs. It may be Apache's, which has no mark. */
+    boolean isClusterZooKeeper() {
+        return this == ZOOKEEPER && Boolean.getBoolean("storm-lab.cluster.zookeeper");
     }
 
     private Integer getPrivatePort() {

@@ -13,12 +13,9 @@ import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.ISTORE;
 import static org.objectweb.asm.Opcodes.POP;
 
-import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,14 +39,13 @@ import stormlab.bytecode.Methods;
  *   <li>{@code storm-lab.external.NAME}: the address of the user's own server for a service.
  *   <li>{@code storm-lab.allowed.hosts}: the hosts that the user allows, with commas between them.
  *   <li>{@code storm-lab.cluster.hosts}: the hosts that are treated like the local machine.
- *   <li>{@code storm-lab.mysql.create}: true lets a driver create its database.
+ *   <li>{@code storm-lab.cluster.zookeeper}: true if the provided ZooKeeper is that of the topology's cluster.
  * </ul>
  */
 public final class ServicesAgent implements ClassFileTransformer {
     private static final String KAFKA_HOOKS = "stormlab/services/KafkaHooks";
     private static final String CONNECTION_HOOKS = "stormlab/services/ConnectionHooks";
     private static final String ADDRESS = "Ljava/net/SocketAddress;";
-    private static final int REDIS_MS = 2000;
     private static final String STRING = "Ljava/lang/String;";
     private static final String STRING_TO_STRING = "(" + STRING + ")" + STRING;
 
@@ -64,11 +60,9 @@ public final class ServicesAgent implements ClassFileTransformer {
         agent.moveWebServers();
         agent.letSpringReadStorm();
         MainInWorker.install(agent);
-        if (Boolean.getBoolean("storm-lab.mysql.create")) {
+        RouteRecords.install(agent);
+        if (Server.MYSQL.isProvided()) {
             agent.createDatabases();
-        }
-        if (Server.REDIS.isProvided() && (Server.REDIS.isPrivate() || isOpenRedis())) {
-            agent.dropRedisPasswords();
         }
         instrumentation.addTransformer(agent, true);
         instrumentation.retransformClasses(Arrays.stream(instrumentation.getAllLoadedClasses())
@@ -161,27 +155,6 @@ public final class ServicesAgent implements ClassFileTransformer {
         }
     }
 
-    /** Returns whether the Redis needs no password. A local Redis may be the user's own, and have one. */
-    private static boolean isOpenRedis() {
-        try (Socket socket = new Socket("127.0.0.1", Server.REDIS.usualPort)) {
-            socket.setSoTimeout(REDIS_MS);
-            socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
-            return socket.getInputStream().read() == '+';
-        } catch (IOException away) {
-            // A worker may start while its cluster's Redis, which has no password, is down.
-            return true;
-        }
-    }
-
-    /** Drops passwords, because a Redis without a password rejects AUTH. Jedis 2 and 3 skip AUTH for null. */
-    private void dropRedisPasswords() {
-        prepend("redis/clients/jedis/BinaryClient", "setPassword\\(" + STRING, code -> {
-            code.visitInsn(ACONST_NULL);
-            code.visitVarInsn(ASTORE, 1);
-        });
-        adapt("redis/clients/jedis/BinaryJedis", "auth\\(" + STRING + "\\)", ServicesAgent::returnOk);
-    }
-
     void prepend(String owner, String method, Consumer<MethodVisitor> instructions) {
         adapt(owner, method, code -> Methods.prepend(code, instructions));
     }
@@ -199,21 +172,14 @@ public final class ServicesAgent implements ClassFileTransformer {
 
     private static byte[] adaptMethods(byte[] bytes, Map<Pattern, UnaryOperator<MethodVisitor>> methods) {
         return Methods.adapt(bytes, (access, name, descriptor, code) -> {
+            MethodVisitor adapted = code;
             for (Map.Entry<Pattern, UnaryOperator<MethodVisitor>> each : methods.entrySet()) {
-                if (each.getKey().matcher(name + descriptor).lookingAt()) {
-                    return each.getValue().apply(code);
+                if (adapted != null && each.getKey().matcher(name + descriptor).lookingAt()) {
+                    adapted = each.getValue().apply(adapted);
                 }
             }
-            return code;
+            return adapted;
         });
-    }
-
-    /** Writes a body that returns "OK", and returns null so that ASM drops the old body. */
-    private static MethodVisitor returnOk(MethodVisitor code) {
-        code.visitLdcInsn("OK");
-        code.visitInsn(ARETURN);
-        code.visitMaxs(0, 0);
-        return null;
     }
 
     private static void noteTopics(MethodVisitor code, int variable) {

@@ -14,14 +14,14 @@ class KafkaMetadataTest {
     @Test
     void encodesARequest() throws IOException {
         assertArrayEquals(
-                decodeHex("00000012 0003 0000 00000000 0000 00000001 0002 6162"), KafkaMetadata.encodeRequest("ab"));
+                decodeHex("00000012 0003 0001 00000000 0000 00000001 0002 6162"), KafkaMetadata.encodeRequest("ab"));
     }
 
     @Test
     void findsTheErrorBehindTheBrokersAndReadsTheWholeResponse() throws IOException {
-        String brokers = "00000002 00000001 0001 61 00002384 00000002 0002 6262 00002385";
-        String topics = "00000001 0005 0002 6162 00000000";
-        InputStream response = new ByteArrayInputStream(decodeHex("0000002d 00000000" + brokers + topics));
+        String brokers = "00000002 00000001 0001 61 00002384 ffff 00000002 0002 6262 00002385 0001 72 00000001";
+        String topics = "00000001 0005 0002 6162 00 00000000";
+        InputStream response = new ByteArrayInputStream(decodeHex("00000037 00000000" + brokers + topics));
         assertEquals(KafkaMetadata.LEADER_NOT_AVAILABLE, KafkaMetadata.readTopicError(response));
         assertEquals(0, response.available());
     }

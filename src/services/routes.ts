@@ -1,0 +1,78 @@
+/** Describes where Router.java has sent a Java program's connections to services. This code is pure. */
+import { must } from "../platform/base/index.ts";
+import type { Text } from "../platform/i18n/index.ts";
+import { type Server, serverTitles } from "./index.ts";
+
+export interface Route {
+  readonly server: Server;
+  /** The `host:port` that the program names. */
+  readonly address: string;
+  /**
+   * `mapped`: redirected to `service`. `direct`: the address is that of `service`. `bypassed`: not redirected to
+   * `service`, because another server answers at the address.
+   */
+  readonly outcome: "mapped" | "direct" | "bypassed";
+  /** The `host:port` of storm-lab's server, or of the one in cluster.yaml. */
+  readonly service: string;
+}
+
+/** The topology conf key for the records of the routes that `main` has used before its submission. */
+export const mainRoutesKey = "storm-lab.main.routes";
+
+/** Parses a record of RouteRecords.java, such as `redis cache:7001 mapped 127.0.0.1:6379`. Returns null if invalid. */
+export function parseRoute(record: string): Route | null {
+  const [, server = "", address, outcome, service] = /^(\w+) (.+) (mapped|direct|bypassed) (\S+)$/.exec(record) ?? [];
+  return Object.hasOwn(serverTitles, server) ? ({ server, address, outcome, service } as Route) : null;
+}
+
+/** True if the connection goes to another address than the program names. */
+export function isRedirected({ outcome, address, service }: Route): boolean {
+  return outcome === "mapped" && normalize(address) !== normalize(service);
+}
+
+/** Returns a sentence, without a full stop, for each way in which the routes may change the program's result. */
+export function listRouteWarnings(routes: readonly Route[]): Text[] {
+  const reaching = routes.filter(({ outcome }) => outcome !== "bypassed");
+  return [
+    ...[...Map.groupBy(reaching, ({ server }) => server).values()].flatMap((same) => describeSharing(same) ?? []),
+    ...routes.filter(({ outcome }) => outcome === "bypassed").map(describeBypass),
+  ];
+}
+
+/** Gives each warning of `listRouteWarnings` once, while a run finds more routes. */
+export class RouteWarnings {
+  readonly #given = new Set<string>();
+
+  listNew(routes: readonly Route[]): Text[] {
+    const warnings = listRouteWarnings(routes).filter(({ en }) => !this.#given.has(en));
+    for (const { en } of warnings) this.#given.add(en);
+    return warnings;
+  }
+}
+
+/** Returns null if only one of the program's addresses leads to this server. */
+function describeSharing(routes: readonly Route[]): Text | null {
+  const { server, service } = must(routes[0], "a route");
+  // The server's true addresses count once. A broker tells its clients its own, so the program need not have named it.
+  const named = routes.find((each) => !isRedirected(each) && !(server === "kafka" && each.address === service));
+  const distinct = [...routes.filter(isRedirected), ...(named === undefined ? [] : [named])];
+  const addresses = [...new Map(distinct.map(({ address }) => [normalize(address), address])).values()].sort();
+  if (addresses.length < 2) return null;
+  const title = serverTitles[server];
+  return {
+    en: `${addresses.join(" and ")} share one ${title} here; if the program expects separate servers, its results are wrong`,
+    zh: `${addresses.join(" 和 ")} 在这里共用一个 ${title}；如果程序需要的是各自独立的服务器，结果就会出错`,
+  };
+}
+
+function describeBypass({ server, address, service }: Route): Text {
+  const title = serverTitles[server];
+  return {
+    en: `a server answers at ${address}, so the program uses it instead of the ${title} at ${service} in cluster.yaml`,
+    zh: `${address} 上有服务器应答，所以程序用的是它，而不是 cluster.yaml 里 ${service} 上的 ${title}`,
+  };
+}
+
+function normalize(address: string): string {
+  return address.toLowerCase().replace(/^localhost:/, "127.0.0.1:");
+}

@@ -1,0 +1,123 @@
+/** Tests that no redirection reaches the user's own Redis or MySQL, or takes a connection away from them. */
+import assert from "node:assert/strict";
+import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { buildJavaSources } from "../../../src/java/build/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { getStormLabCommand, timeouts } from "../../kit/index.ts";
+import { TestTerminal } from "../../tui/terminal.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { createServicesHome, type ServicesHome } from "./services-home.ts";
+
+const path = join(import.meta.dirname, "projects", "writes");
+const authorsUrls = ["redis://cache.invalid:7001", "redis://cache.invalid:7002", "mysql://db.invalid/shop"];
+const sharingWarning = /cache\.invalid:7001 and cache\.invalid:7002 share one Redis/;
+
+describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
+  let lab: ServicesHome;
+  before(async () => {
+    lab = await createServicesHome();
+    await shareStorm(lab.home);
+    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+    await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  async function startRedis(servers: AsyncDisposableStack, port = 6379, ...args: string[]): Promise<void> {
+    const redis = servers.use(lab.startProgram(["redis-server", "--port", `${port}`, "--save", "", ...args]));
+    await redis.waitForLine(/Ready to accept/, timeouts.process);
+  }
+
+  /** The server accepts any login, and has the empty database `shop`. */
+  async function startMysql(servers: AsyncDisposableStack, port = 3306): Promise<void> {
+    const folder = await mkdtemp(lab.directory.join("mysql-"));
+    await mkdir(`${folder}/shop`);
+    const args = [`--datadir=${folder}`, `--port=${port}`, "--socket=own.sock", "--innodb-log-file-size=8M"];
+    const mysql = servers.use(
+      lab.startProgram(["mariadbd", "--no-defaults", "--user=root", "--skip-grant-tables", ...args]),
+    );
+    await mysql.waitForLine(/ready for connections/, timeouts.command);
+  }
+
+  const query = (sql: string, port = 3306) => lab.runProgram(["mariadb", "-h127.0.0.1", `-P${port}`, "-Ne", sql]);
+
+  async function assertNoRedisWrite(): Promise<void> {
+    assert.match(await lab.runProgram(["redis-cli", "INFO", "persistence"]), /rdb_changes_since_last_save:0\b/);
+  }
+
+  async function assertNoWrite(): Promise<void> {
+    await assertNoRedisWrite();
+    const counters = "Variable_name RLIKE '^Com_(create|drop|alter|insert|update|delete|replace)' AND Value > 0";
+    assert.equal(await query(`SHOW GLOBAL STATUS WHERE ${counters}`), "");
+  }
+
+  async function runProgram(command: string, ...args: string[]): Promise<string> {
+    await using run = lab.start([command, path, ...args]);
+    if (command === "dev") {
+      await run.waitForLine(/Save a file to run it again/, timeouts.largeCluster);
+      run.signal("SIGINT");
+    }
+    await run.exit(timeouts.largeCluster);
+    return run.stdout + run.stderr;
+  }
+
+  it("get no write when the user agrees to start another service", async () => {
+    await using servers = new AsyncDisposableStack();
+    await startRedis(servers);
+    const command = [...lab.enter, ...getStormLabCommand(), "local", path, ...authorsUrls];
+    const env = { STORM_LAB_HOME: lab.home, CI: "", STORM_LAB_LANG: "en" };
+    await using terminal = new TestTerminal(command, env, { columns: 200, rows: 100 });
+    await terminal.waitFor(/Start MySQL on/, timeouts.largeCluster);
+    terminal.type("\r");
+    await terminal.waitFor(/missed redis:[\s\S]*wrote mysql:/, timeouts.largeCluster);
+    await terminal.exit();
+    await assertNoRedisWrite();
+  });
+
+  it("get no write from local, dev or check", async () => {
+    await using servers = new AsyncDisposableStack();
+    await Promise.all([startRedis(servers), startMysql(servers)]);
+    for (const command of ["local", "dev"]) {
+      const output = await runProgram(command, "--with", "redis,mysql", ...authorsUrls);
+      assert.equal(output.match(/, but it is not redirected, because storm-lab has not started/g)?.length, 3, output);
+      await assertNoWrite();
+    }
+    assert.match(await runProgram("check", "--yes", "--seed", "0", ...authorsUrls), sharingWarning);
+    await assertNoWrite();
+  });
+
+  it("keep their connections and passwords at other ports, also under a name from the hosts file", async () => {
+    await using servers = new AsyncDisposableStack();
+    await Promise.all([startRedis(servers, 6380, "--requirepass", "tulip"), startMysql(servers, 3307)]);
+    await writeFile(lab.directory.join("hosts"), "127.0.0.1 localhost mine.invalid\n");
+    const urls = ["redis://:tulip@localhost:6380", "mysql://mine.invalid:3307/shop", "mysql://localhost:3307/absent"];
+    await using run = lab.startProgram([
+      ...["env", `JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=${lab.directory.join("hosts")}`, ...getStormLabCommand()],
+      ...["local", path, "--with", "redis,mysql", ...urls, ...authorsUrls],
+    ]);
+    await run.assertExit(0, timeouts.largeCluster);
+    assert.match(run.stdout + run.stderr, sharingWarning);
+    assert.equal(await lab.runProgram(["redis-cli", "-p", "6380", "-a", "tulip", "GET", "written"]), "1\n");
+    assert.equal(await query("SHOW TABLES IN shop; SHOW DATABASES LIKE 'absent'", 3307), "written\n");
+  });
+
+  it("get no write from submit or a worker after they take the ports of a cluster's services", async () => {
+    await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "redis,mysql"]);
+    const output = await runProgram("submit", "-c", "topology.tick.tuple.freq.secs=1", ...authorsUrls);
+    assert.match(output, /Redis at cache\.invalid:7001, which is redirected to 127\.0\.0\.1:6379/);
+    await lab.runUntilMatch(
+      ["status"],
+      /writes was redirected from the MySQL at db\.invalid:3306 to 127\.0\.0\.1:3306/,
+    );
+    assert.match(await lab.run(["status", "--exit-code"]), sharingWarning);
+
+    for (const service of ["redis", "mysql"]) await lab.run(["fault", "kill", service]);
+    await using servers = new AsyncDisposableStack();
+    await Promise.all([startRedis(servers), startMysql(servers)]);
+    await lab.runUntilMatch(["logs", "writes", "--lines", "1000"], /foreignServer[\s\S]*foreignServer/);
+    assert.match(await runProgram("submit", "--replace", "--no-wait", ...authorsUrls), /it is not redirected/);
+    await assertNoWrite();
+  });
+});
