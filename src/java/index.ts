@@ -33,4 +33,4 @@ export { hasServers, listMappingOptions, type Mapping } from "./needs/mapping.ts
 export { openProgram, type Program } from "./program/open-program.ts";
 export { type LocatedCall, ProgramCode } from "./program/program-code.ts";
 export { callsKafka, listRedirectOptions } from "./program/redirect.ts";
-export { sharesSpringWithMain, startsSpring } from "./program/spring.ts";
+export { startsSpring } from "./program/spring.ts";

@@ -9,7 +9,7 @@ const tags = {
   ...{ methodHandle: 15, invokeDynamic: 18 },
 } as const;
 export const accessFlags = { public: 0x1, private: 0x2, static: 0x8, interface: 0x200, abstract: 0x400 } as const;
-export const opcodes = { getStatic: 178, putStatic: 179, invokeSpecial: 183, invokeStatic: 184 } as const;
+export const opcodes = { invokeSpecial: 183, invokeStatic: 184 } as const;
 
 /** A field or a method. */
 export interface Member {

@@ -28,6 +28,12 @@ const recoveredSecs = 15;
 const restartSecs = 60;
 /** The codes and classes by which Node, Java and Python report a missing file or program. */
 const missingFilePattern = /\b(ENOENT|FileNotFound(Exception|Error)|NoSuchFileException|error=2|Errno 2)\b/;
+/**
+ * Java's message (JEP 358) for a null that `main` would have set: a static field such as `"com.shop.App.beans"`, or a
+ * Spring context.
+ */
+const unsetByMainPattern =
+  /NullPointerException: (?:.* because "(?:[a-z]\w*\.)*[A-Z][\w$]*\.\w+" is null|Cannot invoke "org\.springframework\.)/;
 
 /**
  * Returns the newest error of each component within the last ten minutes. `nowSecs` is used if nimbus does not report
@@ -75,6 +81,7 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   if (!isWorkerDown && isOver(recent, topology))
     return createProblem("resolved", "SL-DOCTOR-RECOVERED", subject, named);
   if (missingFilePattern.test(headline)) return createProblem("error", "SL-DOCTOR-FILE-MISSING", subject, named);
+  if (unsetByMainPattern.test(recent.error)) return createProblem("error", "SL-DOCTOR-STATIC-FIELD", subject, named);
   if (kind === "batch") return createProblem("error", "SL-DOCTOR-BATCH-ERROR", subject, named);
   return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, getErrors);
 }

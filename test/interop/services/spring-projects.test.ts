@@ -47,11 +47,17 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
 
     it(`${name} stores rows on a cluster`, async () => {
       await query(`DROP DATABASE IF EXISTS ${database}`);
-      await using submit = lab.start(["submit", getPath(name), ...tables]);
+      const options = name === "boot-in-main" ? ["--main-in-worker"] : [];
+      await using submit = lab.start(["submit", getPath(name), ...tables, ...options]);
       await submit.assertExit(0, timeouts.largeCluster);
       assert.equal(submit.stderr.includes("main runs again"), name === "boot-in-main");
       await eventually(hasRows, timeouts.largeCluster, "rows");
       await lab.run(["kill", name, "-w", "0"]);
     });
   }
+
+  it("main runs in no worker without its option, which the failure names", async () => {
+    await lab.run(["submit", getPath("boot-in-main"), "--replace"]);
+    await lab.runUntilMatch(["status"], /App\.beans" is null.*\n.*--main-in-worker/);
+  });
 });

@@ -173,6 +173,12 @@ export const checkCommand = defineCommand({
     "-w, --workers": {
       why: { en: "check chooses the workers of each run itself", zh: "每次运行的 worker 由 check 自己决定" },
     },
+    "--main-in-worker": {
+      why: {
+        en: "check runs workers as Apache Storm does, without main",
+        zh: "check 和 Apache Storm 一样，worker 里不运行 main",
+      },
+    },
     "--until": {
       why: {
         en: "check ends each run itself; --tuples limits its input",

@@ -3,7 +3,7 @@ import type { ArgumentSpec, OptionSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { serviceOptions, untilOption } from "../shared/service-options.ts";
 import { fileOption } from "../shared/storm-conf.ts";
-import { programOptions, workersOption } from "./program-options.ts";
+import { mainInWorkerOption, programOptions, workersOption } from "./program-options.ts";
 
 const args = [
   {
@@ -34,6 +34,7 @@ const options = [
   },
   ...serviceOptions,
   workersOption,
+  mainInWorkerOption,
   untilOption,
   ...programOptions,
 ] as const satisfies readonly OptionSpec[];

@@ -64,6 +64,14 @@ export const localCommand = defineCommand({
     },
   ],
   options: [workersOption, ...serviceOptions, untilOption, debuggerOption, ...programOptions],
+  refuses: {
+    "--main-in-worker": {
+      why: {
+        en: "in a local run, main and the workers already share one process",
+        zh: "本地运行时，main 和 worker 本来就在同一个进程里",
+      },
+    },
+  },
   takesRest: true,
   run: async (context, input) => {
     const file = await resolveProgramPath(input.args.file);

@@ -30,6 +30,14 @@ export const workersOption = {
   },
 } as const satisfies OptionSpec;
 
+export const mainInWorkerOption = {
+  flags: "--main-in-worker",
+  summary: {
+    en: "run a Java program's main again whenever its worker starts, for its Spring context and static fields; its writes are repeated",
+    zh: "每次 worker 启动时都再运行一次 Java 程序的 main，以得到它的 Spring 容器和静态字段；main 里的写入也会重做",
+  },
+} as const satisfies OptionSpec;
+
 /** The shared options, except `--with` and `--sql`, which each command declares with its own help text. */
 export const programOptions = [
   {
@@ -50,6 +58,7 @@ type ProgramValues = OptionValues<(typeof programOptions)[number]> & {
   readonly sql: readonly string[];
   readonly with?: readonly (readonly string[])[];
   readonly workers?: number | undefined;
+  readonly mainInWorker?: boolean;
 };
 
 /** The parsed values of `programOptions`. */
@@ -57,6 +66,7 @@ export interface ProgramSettings {
   /** The values of `--conf` and `--workers`, each `KEY=VALUE`. */
   readonly overrides: readonly string[];
   readonly request: ServiceRequest;
+  readonly runsMainInWorker: boolean;
   readonly libraries: ArtifactsOptions & {
     /** Absolute paths. */
     readonly jars: readonly string[];
@@ -76,18 +86,23 @@ export function readProgramSettings(
   isJava: boolean,
 ): ProgramSettings {
   const { options } = input;
-  const { conf, workers, jars = [] } = options;
+  const { conf, workers, jars = [], mainInWorker = false } = options;
   const libraryWords = listWords({
     "--jars": options.jars?.join(","),
     "--artifacts": options.artifacts,
     "--artifactRepositories": options.artifactRepositories,
     "--storm-home": options.stormHome,
   });
-  const [onlyForJava] = [...libraryWords, ...listWords({ "--allow-host": options.allowHost[0] })];
+  const [onlyForJava] = [
+    ...libraryWords,
+    ...listWords({ "--allow-host": options.allowHost[0] }),
+    ...(mainInWorker ? [mainInWorkerOption.flags] : []),
+  ];
   if (!isJava && onlyForJava !== undefined) throw onlyForJavaError(onlyForJava, file);
   return {
     overrides: [...conf, ...(workers === undefined ? [] : [`topology.workers=${workers}`])],
     request: parseServiceRequest(input),
+    runsMainInWorker: mainInWorker,
     libraries: {
       ...parseArtifactsOptions(options),
       jars: jars.map((path) => resolve(path)),

@@ -8,7 +8,7 @@ import { acceptStateLossOption } from "../cluster/provision-context.ts";
 import { clusterHasServices, runsUntilKilled, sqlOption } from "../shared/service-options.ts";
 import { clusterSelectionOptions } from "../shared/storm-conf.ts";
 import { debuggerOption } from "./debugger-option.ts";
-import { programOptions, workersOption } from "./program-options.ts";
+import { mainInWorkerOption, programOptions, workersOption } from "./program-options.ts";
 
 export const submitCommand = defineCommand({
   name: "submit",
@@ -116,6 +116,7 @@ export const submitCommand = defineCommand({
       },
     },
     workersOption,
+    mainInWorkerOption,
     ...programOptions,
   ],
   refuses: {

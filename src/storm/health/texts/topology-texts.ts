@@ -2,6 +2,11 @@
 import { failedInputHint } from "../../../platform/base/index.ts";
 import type { ProblemText } from "./problem-text.ts";
 
+const componentFailed = {
+  en: "{component} of {topology} failed on {host} {seconds} s ago: {error}",
+  zh: "{topology} 的 {component} 在 {host} 上 {seconds} 秒前出错：{error}",
+} as const;
+
 export const topologyTexts = {
   "SL-DOCTOR-SLOTS": {
     what: {
@@ -124,11 +129,20 @@ export const topologyTexts = {
       zh: "把这个文件或程序放到每个节点上；使用容器时，请看 cluster.yaml 的 containers.mounts 和 containers.image",
     },
   },
-  "SL-DOCTOR-COMPONENT-ERROR": {
-    what: {
-      en: "{component} of {topology} failed on {host} {seconds} s ago: {error}",
-      zh: "{topology} 的 {component} 在 {host} 上 {seconds} 秒前出错：{error}",
+  "SL-DOCTOR-STATIC-FIELD": {
+    what: componentFailed,
+    why: {
+      en: "a static field or a Spring context is null; workers are other processes, and lack what main has set up",
+      zh: "某个静态字段或 Spring 容器是 null；worker 是另外的进程，没有 main 准备好的东西",
     },
+    hint: {
+      en: `workers lack what main has set up, so set it up in open or prepare; \
+or submit with --replace --main-in-worker, if main may safely run again`,
+      zh: "worker 里没有 main 准备好的东西，请在 open 或 prepare 里准备；如果 main 可以安全地重复运行，也可以加上 --replace --main-in-worker 重新提交",
+    },
+  },
+  "SL-DOCTOR-COMPONENT-ERROR": {
+    what: componentFailed,
     why: {
       en: "the topology's code threw an error; its tuple fails, or its worker exits",
       zh: "topology 的代码抛出了错误；它的 tuple 会失败，或 worker 会退出",

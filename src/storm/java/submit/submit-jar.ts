@@ -11,6 +11,7 @@ import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { requireJavaOnNodes } from "./java-on-nodes.ts";
+import { listMainOptions } from "./main-in-worker.ts";
 import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { runProgram } from "./run-program.ts";
@@ -33,6 +34,8 @@ export interface SubmitJarContext extends ProxyContext {
 export interface SubmitJarOptions extends JarOptions, ProxyOptions {
   /** Set only for a cluster that `up` created. By default the program's service requirements are not analyzed. */
   readonly provide?: Provide | undefined;
+  /** Whether each worker runs the program's `main` again before its components start. Default: false. */
+  readonly runsMainInWorker?: boolean;
   /** Whether to wait until the topologies are assigned slots. Default: true. */
   readonly wait?: boolean;
   /** If true, the program inherits standard output, and only standard error is reported as events. Default: false. */
@@ -66,13 +69,14 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const describeCluster = () => (asked ??= inspectCluster(context));
   await using program = await openProgram(context, { ...options, command: "submit", describeCluster });
   const { engine, stormVersion, callBytesMax, isLocal } = await describeCluster();
+  const mainOptions = listMainOptions(context, program, {
+    isWanted: options.runsMainInWorker === true,
+    isOwnEngine: engine === "storm-lab",
+  });
   // Local nodes need no upload, because they share this machine's Storm folder.
   if (engine === "storm-lab" && !isLocal) await uploadStorm(context, client, program.home, stormVersion);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
-  const mapped = await mapServices(context, program, options.provide, {
-    isLocal,
-    hasWorkerAgent: engine === "storm-lab",
-  });
+  const mapped = await mapServices(program, options.provide, { isLocal, mainOptions });
   const run = `run-${runtime.random.uint32()}`;
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);

@@ -115,6 +115,10 @@ function report(component: string, secondsAgo: number, more: Partial<ErrorInfo> 
   const error = { error: "boom\n at x", error_time_secs: nowSecs - secondsAgo, host: "node2", port: 6700, ...more };
   return { errors: new Map([[component, [error]]]) };
 }
+function withNull(field: string) {
+  const error = `java.lang.NullPointerException: Cannot invoke "java.util.Map.get(Object)" because "${field}" is null`;
+  return withTopology(report("b-0", 2, { error }));
+}
 const restarted = { executors: [createSpout(), { ...createBolt(), uptime_secs: 2 }] };
 
 const errorCases: readonly Case[] = [
@@ -141,6 +145,8 @@ const errorCases: readonly Case[] = [
     "resolved RECOVERED wc/b-0",
   ],
   ["it was yesterday", withTopology(report("b-0", 86_400)), ""],
+  ["a static field is null", withNull("com.shop.App.prices"), "error STATIC-FIELD wc/b-0", /--main-in-worker/],
+  ["a bolt's own field is null", withNull("this.prices"), "error COMPONENT-ERROR wc/b-0"],
   [
     "a program is missing",
     withTopology(report("b-0", 2, { error: "spawn python3 ENOENT" })),
@@ -307,7 +313,7 @@ for (const [group, list] of Object.entries(cases))
         for (const { what, next, severity } of problems) {
           assert.equal(next === null, severity === "resolved" || severity === "info");
           assert.match(what.zh, /\p{Script=Han}/u);
-          assert.doesNotMatch([what.en, what.zh, next?.en, next?.zh].join(), /\{\w+\}|undefined|null|NaN/);
+          assert.doesNotMatch([what.en, what.zh, next?.en, next?.zh].join(), /\{\w+\}|undefined|(?<!" is )null|NaN/);
         }
       });
   });

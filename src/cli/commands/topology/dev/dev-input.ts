@@ -15,7 +15,7 @@ export const fileVariable = "STORM_LAB_DEV_FILE";
 
 /** Returns null for runs on this machine, without a cluster. Throws SL-USAGE. */
 export function parseCluster(input: DevInput): ConfSource | null {
-  const { cluster, config, conf, replace, until } = input.options;
+  const { cluster, config, conf, replace, until, mainInWorker } = input.options;
   if (cluster !== undefined || config !== undefined) {
     if (until !== undefined) throw refusedOptionError("--cluster", "--until", runsUntilKilled);
     const { services } = parseServiceRequest(input);
@@ -27,10 +27,11 @@ export function parseCluster(input: DevInput): ConfSource | null {
       hint: suggestCommand(command),
     });
   }
-  if (!replace) return null;
+  if (!replace && !mainInWorker) return null;
+  const flag = replace ? "--replace" : "--main-in-worker";
   throw wrongUsageError({
-    what: { en: "--replace works only on a cluster", zh: "--replace 只用于集群" },
+    what: { en: `${flag} works only on a cluster`, zh: `${flag} 只用于集群` },
     why: { en: "dev runs the topology without a cluster by default", zh: "dev 默认不使用集群" },
-    hint: { en: "add --cluster, or leave --replace out", zh: "加上 --cluster，或去掉 --replace" },
+    hint: { en: `add --cluster, or leave ${flag} out`, zh: `加上 --cluster，或去掉 ${flag}` },
   });
 }

@@ -71,6 +71,7 @@ async function submit(
       overrides,
       replace,
       ...settings.libraries,
+      runsMainInWorker: settings.runsMainInWorker,
       allowedHosts: settings.request.allowedHosts,
     });
   return submitFile(

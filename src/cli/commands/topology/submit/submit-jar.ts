@@ -49,7 +49,7 @@ export async function runSubmitJar(
   for (const option of mavensOptions) {
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
-  const { overrides, libraries } = readProgramSettings(input, path, true);
+  const { overrides, libraries, runsMainInWorker } = readProgramSettings(input, path, true);
   const program = await askForProgram(context, { command: "submit", path, argv: rest });
   const opened = await openClient(context, input, "submit");
   const { runtime, conf } = opened;
@@ -61,6 +61,7 @@ export async function runSubmitJar(
     path: program.path,
     argv: program.argv,
     overrides: [...overrides, ...(debugging?.overrides ?? [])],
+    runsMainInWorker,
     wait: options.wait,
     replace: options.replace ? () => true : undefined,
     fetchJdk: options.fetchJdk,
@@ -78,7 +79,7 @@ export async function runSubmitJar(
 /** A Java program to submit. Its `path` is a jar, a source file or a folder. */
 export interface JavaSubmission
   extends Omit<BuildOptions, "command">,
-    Pick<SubmitJarOptions, "overrides" | "replace" | "wait"> {
+    Pick<SubmitJarOptions, "overrides" | "replace" | "wait" | "runsMainInWorker"> {
   /** SQL files to load into the cluster's MySQL. Default: none. */
   readonly sqlFiles?: readonly string[];
   /** On a cluster with services, the program may connect to these other machines. Default: none. */
