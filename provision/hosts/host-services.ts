@@ -36,6 +36,7 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
     provideTopics: bind("provideTopics"),
     summarizeTopics: bind("summarizeTopics"),
     createDatabases: bind("createDatabases"),
+    hasTables: bind("hasTables"),
     hasDatabase: bind("hasDatabase"),
     loadSql: bind("loadSql"),
     readRedis: bind("readRedis"),

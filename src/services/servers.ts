@@ -1,12 +1,12 @@
 /** Runs Kafka, Redis and MySQL on this machine's loopback: for one run of a topology, or as daemons of a cluster. */
 
-export { serviceRunsError } from "./errors.ts";
+export { guessedDatabaseError, serviceRunsError } from "./errors.ts";
 export type { Lines, TopicRecord } from "./kafka/records.ts";
 export { isTopicName } from "./kafka/topics.ts";
 export { PrivateMysql } from "./mysql/private-server.ts";
 export { createMysqlQuery } from "./mysql/query.ts";
 export { loadSql, readSqlFiles } from "./mysql/sql-files.ts";
-export { chooseDatabase, listLoadedDatabases, type SqlFile } from "./mysql/sql-text.ts";
+export { chooseDatabase, findGuessedDatabase, listLoadedDatabases, type SqlFile } from "./mysql/sql-text.ts";
 export { isListening } from "./probe.ts";
 export { installMissingServers, listMissingServers } from "./programs/missing-servers.ts";
 export { listUserProgramFolders } from "./programs/programs.ts";

@@ -21,7 +21,7 @@ import {
   type TopicSummary,
 } from "./kafka/records.ts";
 import { createTopics, listTopics, provideTopics, requireTopic } from "./kafka/topics.ts";
-import { createDatabases, hasDatabase, loadSql } from "./mysql/sql-files.ts";
+import { createDatabases, hasDatabase, hasTables, loadSql } from "./mysql/sql-files.ts";
 import type { SqlFile } from "./mysql/sql-text.ts";
 import { withRedis } from "./redis/connection.ts";
 import { type RedisEntries, readRedisKey } from "./redis/read-key.ts";
@@ -43,6 +43,7 @@ export interface ServiceCalls {
   summarizeTopics(): Promise<TopicSummary[]>;
   createDatabases(names: readonly string[]): Promise<void>;
   hasDatabase(name: string): Promise<boolean>;
+  hasTables(database: string): Promise<boolean>;
   loadSql(file: SqlFile, database: string | null): Promise<readonly string[]>;
   /** Returns up to 100,000 entries, with 200 characters of each value. Throws SL-DATABASE-AWAY. */
   readRedis(key: string): Promise<RedisEntries>;
@@ -77,6 +78,7 @@ export function createServiceClient(runtime: Runtime, entries: readonly ServiceE
     summarizeTopics: async () => summarizeTopics(kafka, await listTopics(runtime, kafka)),
     createDatabases: (names) => createDatabases(runtime, mysql, names),
     hasDatabase: (name) => hasDatabase(runtime, mysql, name),
+    hasTables: (database) => hasTables(runtime, mysql, database),
     loadSql: (file, database) => loadSql(runtime, mysql, file, database),
     readRedis: (key) => withRedis(runtime, locate("redis"), (redis) => readRedisKey(redis, key)),
     sendLines: (input, options) => sendLines(runtime, kafka, input, options),

@@ -40,6 +40,16 @@ export function hasDatabase(runtime: Runtime, endpoint: Endpoint, name: string):
   return answersWith(runtime, endpoint, "SHOW DATABASES", name.toLowerCase());
 }
 
+/** Like `hasDatabase`, but false for a database without tables. */
+export function hasTables(runtime: Runtime, endpoint: Endpoint, database: string): Promise<boolean> {
+  return answersWith(
+    runtime,
+    endpoint,
+    "SELECT DISTINCT table_schema FROM information_schema.tables",
+    database.toLowerCase(),
+  );
+}
+
 /**
  * Runs the file's statements, and returns the server's message for each that has failed. Statements before the first
  * USE run in `database` or, if that is null, in a database named after the file. Throws SL-SERVICE-SQL and

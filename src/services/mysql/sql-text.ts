@@ -15,6 +15,11 @@ const otherEncoding =
 /** Navicat and mysqldump name the database in a comment. */
 const dumpHeader = /^(?: *Source (?:Database|Schema) *|-- Host: .* Database): ([\w-]+)/m;
 
+const useStatement = /(?:^|;)[ \t]*USE\s+`?([^\s`;]+)`?[ \t]*(?=;|$)/gim;
+/** Matches a statement that changes the current database. */
+const writingStatement =
+  /(?:^|;)[ \t]*(?:(?:CREATE|DROP|ALTER)\s+(?!\s|DATABASE|SCHEMA|USER)|(?:INSERT|REPLACE|UPDATE|DELETE|TRUNCATE|RENAME|LOAD|CALL)\b)/im;
+
 /** Returns the SQL to pass to the client, with line numbers preserved. */
 export function prepareSql(file: SqlFile, database: string | null): string {
   const adapted = file.text
@@ -30,19 +35,35 @@ export function prepareSql(file: SqlFile, database: string | null): string {
  * Chooses the database for statements before a file's first USE. `databases` are the program's databases, most likely
  * first. A database is preferred if the file is named after it, or is a dump of it.
  */
-export function chooseDatabase({ path, text }: SqlFile, databases: readonly string[]): string {
-  const ofPath = basename(path).replace(/\.sql$/i, "");
-  const ofDump = dumpHeader.exec(text)?.[1];
-  return databases.find((name) => name === ofDump || name === ofPath) ?? databases[0] ?? ofDump ?? ofPath;
+export function chooseDatabase(file: SqlFile, databases: readonly string[]): string {
+  const names = listFileNames(file);
+  return databases.find((name) => names.includes(name)) ?? databases[0] ?? names[0];
+}
+
+/** Returns the result of `chooseDatabase` if the file changes it but does not name it, and otherwise null. */
+export function findGuessedDatabase(file: SqlFile, databases: readonly string[]): string | null {
+  const chosen = chooseDatabase(file, databases);
+  return writesBeforeUse(file) && !listFileNames(file).includes(chosen) ? chosen : null;
 }
 
 /** Returns the databases that the file writes to. `first` is the result of `chooseDatabase`. */
-export function listLoadedDatabases({ text }: SqlFile, first: string): string[] {
-  const uses = [...text.matchAll(/(?:^|;)[ \t]*USE\s+`?([^\s`;]+)`?[ \t]*(?=;|$)/gim)];
-  const isFirstUsed = uses.length === 0 || /\b(CREATE\s+TABLE|INSERT\s+INTO)\b/i.test(text.slice(0, uses[0]?.index));
-  return [...new Set([...(isFirstUsed ? [first] : []), ...uses.map(([, name = ""]) => name)])];
+export function listLoadedDatabases(file: SqlFile, first: string): string[] {
+  const used = [...file.text.matchAll(useStatement)].map(([, name = ""]) => name);
+  return [...new Set([...(writesBeforeUse(file) ? [first] : []), ...used])];
 }
 
 export function formatCreateDatabase(name: string): string {
   return `CREATE DATABASE IF NOT EXISTS ${quoteMysqlName(name)};`;
+}
+
+/** Returns the database of a dump's header, if there is one, and the file's own name. */
+function listFileNames({ path, text }: SqlFile): [string, ...string[]] {
+  const ofPath = basename(path).replace(/\.sql$/i, "");
+  const ofDump = dumpHeader.exec(text)?.[1];
+  return ofDump === undefined ? [ofPath] : [ofDump, ofPath];
+}
+
+function writesBeforeUse({ text }: SqlFile): boolean {
+  const firstUse = text.search(useStatement);
+  return firstUse < 0 || writingStatement.test(text.slice(0, firstUse));
 }

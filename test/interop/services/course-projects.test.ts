@@ -97,7 +97,7 @@ describe("a course project", { skip: interopSkipped }, () => {
     await lab.run(["kill", "submitted", "-w", "0"]);
   });
 
-  it("gets the tables of --sql in its own database, once with `dev` and also with `submit`", async () => {
+  it("gets the tables of --sql in its own database, once with `dev`, and again only if the file names it", async () => {
     const query = (sql: string) => lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", sql]);
     const tables = "CREATE TABLE IF NOT EXISTS loads (one int); INSERT INTO loads VALUES (1);";
     await writeFile(lab.directory.join("tables.sql"), tables);
@@ -109,6 +109,8 @@ describe("a course project", { skip: interopSkipped }, () => {
       await dev.exit(timeouts.command);
       assert.equal(await query("SELECT COUNT(*) FROM shop.loads"), "1\n");
     }
+    const refusal = await lab.run(["submit", storm0, "--sql", "tables.sql", "orders"], exitCodes.conflict);
+    await writeFile(lab.directory.join("tables.sql"), `${/USE .*;/.exec(refusal)?.[0]}\n${tables}`);
     await using submit = lab.start(["submit", storm0, "--sql", "tables.sql", "--no-wait", "orders"]);
     await submit.assertExit(0, timeouts.largeCluster);
     assert.equal(await query("SELECT COUNT(*) FROM shop.loads"), "2\n");

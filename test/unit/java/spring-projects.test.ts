@@ -8,7 +8,7 @@ import { SourceTree } from "../../../src/java/build/source-tree.ts";
 import { findNeeds } from "../../../src/java/needs/find-needs.ts";
 import { resolveSettings, type SettingsFile } from "../../../src/java/needs/settings.ts";
 import { realFileSystem as fs } from "../../../src/runtime/index.ts";
-import { chooseDatabase, listLoadedDatabases } from "../../../src/services/servers.ts";
+import { chooseDatabase, findGuessedDatabase, listLoadedDatabases } from "../../../src/services/servers.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 
 function findDatabases(files: readonly SettingsFile[], ...args: string[]): readonly string[] {
@@ -51,6 +51,14 @@ describe("the database of an SQL file", () => {
     assert.equal(chooseDatabase(dump, ["logs"]), "logs");
     assert.equal(chooseDatabase(dump, []), "shop");
     assert.equal(chooseDatabase({ ...dump, text: "" }, []), "all");
+  });
+
+  it("is a guess unless the file names it before its first change", () => {
+    const guess = (text: string, path = "a.sql") => findGuessedDatabase({ path, text }, ["logs", "shop"]);
+    assert.equal(guess("DROP TABLE t;"), "logs");
+    assert.equal(guess("SET NAMES utf8; TRUNCATE t;\nUSE shop;"), "logs");
+    assert.equal(guess("DROP DATABASE shop;\nCREATE DATABASE shop;\nUSE shop;\nDROP TABLE t;"), null);
+    assert.equal(guess("DROP TABLE t;", "shop.sql"), null);
   });
 
   it("is reported as the one that the file's USE statement selects", () => {

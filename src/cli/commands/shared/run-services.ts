@@ -7,6 +7,8 @@ import { getServiceAddress, serviceTitles } from "../../../services/index.ts";
 import {
   chooseDatabase,
   createServiceClient,
+  findGuessedDatabase,
+  guessedDatabaseError,
   listLoadedDatabases,
   readSqlFiles,
   type ServiceClient,
@@ -49,13 +51,20 @@ export async function startRunServices(
   return scope;
 }
 
-/** Creates the `databases` that a program uses, and loads each SQL file into the one that `chooseDatabase` selects. */
+/**
+ * Creates the `databases` that a program uses, and loads each SQL file into the one that `chooseDatabase` selects.
+ * Throws SL-SERVICE-DATABASE, before any change, if such a database is a guess and has tables.
+ */
 export async function prepareDatabases(
   context: CommandContext,
   client: ServiceClient,
   files: readonly SqlFile[],
   databases: readonly string[],
 ): Promise<void> {
+  for (const file of files) {
+    const guessed = findGuessedDatabase(file, databases);
+    if (guessed !== null && (await client.hasTables(guessed))) throw guessedDatabaseError(file.path, guessed);
+  }
   if (databases.length > 0) await client.createDatabases(databases);
   for (const file of files) {
     const database = chooseDatabase(file, databases);
