@@ -10,6 +10,7 @@ import {
   type StreamFields,
   TopologyBuilder,
 } from "../topology/index.ts";
+import { PartialKeyGrouping } from "./classes/partial-key-grouping.ts";
 import { TestWordSpout } from "./classes/test-components.ts";
 import type { StreamDef, VertexDef } from "./definition.ts";
 
@@ -37,7 +38,15 @@ export function assemble(
   }
   for (const stream of streams) {
     const bolt = bolts.get(stream.to);
-    if (bolt !== undefined) subscribe(bolt, stream, groupings.get(stream));
+    const custom = groupings.get(stream);
+    const { type, streamId = "default" } = stream.grouping;
+    if (type === "CUSTOM" && custom instanceof PartialKeyGrouping)
+      bolt?.partialKeyGrouping(
+        stream.from,
+        streamId,
+        custom.fields ?? listFields(parts, stream.from, streamId).slice(0, 1),
+      );
+    else if (bolt !== undefined) subscribe(bolt, stream, custom);
   }
   return builder.createTopology();
 }
@@ -52,11 +61,9 @@ export function findFailingPart(
   groupings: CustomGroupings,
   fullError: Error,
 ): VertexDef | StreamDef | null {
-  const spout: Part = { def: { id: " ", className: "" }, isSpout: true, made: new TestWordSpout() };
-  const createInput = ({ def }: Part): StreamDef => ({ from: " ", to: def.id, grouping: { type: "NONE" } });
   const isRefused = (some: readonly Part[], between: readonly StreamDef[]): boolean => {
     try {
-      assemble([spout, ...some], [...between, ...some.filter(({ isSpout }) => !isSpout).map(createInput)], groupings);
+      assembleAlone(some, between, groupings);
       return false;
     } catch (error) {
       return isStormLabError(error) && error.message === fullError.message;
@@ -67,6 +74,28 @@ export function findFailingPart(
   const findEndpoints = ({ from, to }: StreamDef): Part[] =>
     parts.filter(({ def }) => def.id === from || def.id === to);
   return streams.find((stream) => isRefused(findEndpoints(stream), [stream])) ?? null;
+}
+
+/** Assembles some parts of a topology. An extra spout gives each bolt the input that it must have. */
+function assembleAlone(
+  parts: readonly Part[],
+  streams: readonly StreamDef[],
+  groupings: CustomGroupings,
+): StormTopology {
+  const spout: Part = { def: { id: " ", className: "" }, isSpout: true, made: new TestWordSpout() };
+  const createInput = ({ def }: Part): StreamDef => ({ from: " ", to: def.id, grouping: { type: "NONE" } });
+  return assemble(
+    [spout, ...parts],
+    [...streams, ...parts.filter(({ isSpout }) => !isSpout).map(createInput)],
+    groupings,
+  );
+}
+
+/** Returns the fields that a component declares for a stream, or none if it has no such stream. */
+function listFields(parts: readonly Part[], componentId: string, streamId: string): readonly string[] {
+  const source = parts.filter(({ def }) => def.id === componentId);
+  const { components } = assembleAlone(source, [], new Map()).description;
+  return components.find(({ id }) => id === componentId)?.streams[streamId]?.fields ?? [];
 }
 
 function addSpout(builder: TopologyBuilder, { def, made }: Part): void {

@@ -29,7 +29,7 @@ type Built = TopologyDefinition | Promise<TopologyDefinition>;
 export function buildTopology({ definition, locations, warnings }: FluxTopology, modules: ModulesExports): Built {
   const maker = new ObjectFactory(modules, locations);
   refuseHooks(definition, locations);
-  for (const component of definition.components ?? []) maker.makeComponent(component);
+  maker.makeComponents(definition.components ?? []);
   const { topologySource, config = {} } = definition;
   if (topologySource !== undefined) {
     refuseBoth(definition, topologySource, locations);

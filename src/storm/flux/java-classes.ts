@@ -3,6 +3,7 @@ import { isRecord, writeJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { Count, Duration, JoinBolt } from "../stateful/index.ts";
 import { LogInfoBolt } from "./classes/log-info-bolt.ts";
+import { FluxFields, PartialKeyGrouping } from "./classes/partial-key-grouping.ts";
 import { FluxShellBolt, FluxShellSpout } from "./classes/shell-components.ts";
 import { NGrouping, TestWordCounter, TestWordSpout } from "./classes/test-components.ts";
 import { isTimeUnit, WindowDuration } from "./classes/window-duration.ts";
@@ -30,6 +31,7 @@ const holds = {
   TimeUnit: isTimeUnit,
   Count: (value: unknown) => value instanceof Count,
   Duration: (value: unknown) => value instanceof Duration,
+  Fields: (value: unknown) => value instanceof FluxFields,
   Selector: (value: unknown) => typeof value === "string" && Object.hasOwn(JoinBolt.Selector, value),
 } as const;
 
@@ -78,6 +80,8 @@ const classes: readonly (readonly [name: string, JavaClass])[] = [
     { type: WindowDuration, calls: { new: [["Integer", "TimeUnit"]] } },
   ],
   ["org.apache.storm.bolt.JoinBolt", { type: JoinBolt, calls: joinCalls }],
+  ["org.apache.storm.tuple.Fields", { type: FluxFields, calls: { new: [["String[]"]] } }],
+  ["org.apache.storm.grouping.PartialKeyGrouping", { type: PartialKeyGrouping, calls: { new: [[], ["Fields"]] } }],
   ["org.apache.storm.testing.NGrouping", { type: NGrouping, calls: { new: [["Integer"]] } }],
 ];
 

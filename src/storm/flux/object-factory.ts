@@ -19,15 +19,17 @@ export class ObjectFactory {
   readonly #modules: ModulesExports;
   readonly #locations: SourceLocations;
   readonly #components = new Map<string, unknown>();
+  #declared: readonly BeanDef[] = [];
 
   constructor(modules: ModulesExports, locations: SourceLocations) {
     this.#modules = modules;
     this.#locations = locations;
   }
 
-  /** Creates a component that later definitions can refer to. */
-  makeComponent(def: BeanDef): void {
-    this.#components.set(def.id, this.make(def));
+  /** Creates the components in their order. Later definitions can refer to them. */
+  makeComponents(defs: readonly BeanDef[]): void {
+    this.#declared = defs;
+    for (const def of defs) this.#components.set(def.id, this.make(def));
   }
 
   /** Throws SL-FLUX-CLASS and SL-FLUX-FILE. Errors from user code propagate. */
@@ -106,6 +108,8 @@ export class ObjectFactory {
 
   #getComponent(id: string, part: object, key: string | number): unknown {
     if (this.#components.has(id)) return this.#components.get(id);
+    const later = this.#declared.find((def) => def.id === id);
+    if (later !== undefined) throw createdLaterError(this.#locations.get(part, key), id, this.#locations.get(later));
     const known = [...this.#components.keys()].join(", ");
     const what = {
       en: `there is no component "${id}" above this reference`,
@@ -124,6 +128,21 @@ export class ObjectFactory {
     };
     throw fluxFileError([{ location: this.#locations.get(part, key), what, why }], hint);
   }
+}
+
+function createdLaterError(location: string, id: string, declaredAt: string): Error {
+  const what = {
+    en: `the component "${id}" of ${declaredAt} is created only after this reference`,
+    zh: `${declaredAt} 的 component "${id}" 要到这个引用之后才创建`,
+  };
+  const why = {
+    en: "as in Flux, components are created from top to bottom, and those of included files last",
+    zh: "和 Flux 一样，component 从上到下创建，被包含文件里的排在最后",
+  };
+  return fluxFileError([{ location, what, why }], {
+    en: `move "${id}" above the component that refers to it, into the same file`,
+    zh: `把 "${id}" 移到引用它的 component 上面，放在同一个文件里`,
+  });
 }
 
 /** Returns the only key and value of an object such as `{ ref: ID }`. */

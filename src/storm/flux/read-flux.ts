@@ -1,9 +1,10 @@
 /** Reads a YAML topology with its variables and the files that it includes. */
 import { pushAll } from "../../platform/base/index.ts";
 import { dirname, join, relative, resolve } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { rebaseClassName } from "./class-names.ts";
-import type { BeanDef, IncludeDef, TopologyDef } from "./definition.ts";
+import type { BeanDef, IncludeDef, StreamDef, TopologyDef } from "./definition.ts";
 import { readVariableSources } from "./flux-args.ts";
 import { fluxFileError } from "./flux-errors.ts";
 import { type ReadDefinition, readDefinition } from "./read-definition.ts";
@@ -49,11 +50,7 @@ export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTo
     onRead(found);
     const included = await readOne(files, found);
     pushAll(warnings, included.warnings);
-    if (included.definition.includes !== undefined)
-      warnings.push({
-        en: `${locations.get(included.definition, "includes")} includes of an included file are not read, as in Flux`,
-        zh: `${locations.get(included.definition, "includes")} 和 Flux 一样，不读取被包含文件里的 includes`,
-      });
+    pushAll(warnings, listMergeWarnings(definition, included.definition, locations));
     definition = merge(definition, included.definition, include.override ?? false);
     locations.recordAs(definition, main.definition);
   }
@@ -121,8 +118,8 @@ function includeNotFoundError(location: string, { file, resource = false }: Incl
 }
 
 /**
- * With `override`, the included file wins where both set the same thing. Streams are added. Hooks and topology sources
- * of included files are ignored. Source: Storm's FluxParser.processIncludes and TopologyDef, 2.8.
+ * With `override`, the included file wins where both set the same thing. Its streams always win. Its hooks and topology
+ * source are ignored. Source: Storm's FluxParser.processIncludes and TopologyDef, 2.8.
  */
 function merge(into: TopologyDef, included: TopologyDef, override: boolean): TopologyDef {
   const name = override ? (included.name ?? into.name) : (into.name ?? included.name);
@@ -134,8 +131,43 @@ function merge(into: TopologyDef, included: TopologyDef, override: boolean): Top
     components: mergeById(into.components, included.components, override),
     spouts: mergeById(into.spouts, included.spouts, override),
     bolts: mergeById(into.bolts, included.bolts, override),
-    streams: [...(into.streams ?? []), ...(included.streams ?? [])],
+    streams: [
+      ...(into.streams ?? []).filter((stream) => findSameStream(included, stream) === undefined),
+      ...(included.streams ?? []),
+    ],
   };
+}
+
+/** Returns a warning for each part of the two files that `merge` drops whatever `override` says. */
+function listMergeWarnings(into: TopologyDef, included: TopologyDef, locations: SourceLocations): Text[] {
+  const ignored = (["includes", "workerHooks", "topologySource"] as const).filter((key) => included[key] !== undefined);
+  const describeReplaced = (stream: StreamDef): Text[] => {
+    const winner = findSameStream(included, stream);
+    if (winner === undefined) return [];
+    const { from, to, grouping } = stream;
+    const here = locations.get(stream);
+    const there = locations.get(winner);
+    return [
+      {
+        en: `${here} the ${grouping.type} grouping from ${from} to ${to} is replaced by the ${winner.grouping.type} grouping of ${there}; \
+as in Flux, override does not apply to streams`,
+        zh: `${here} 从 ${from} 到 ${to} 的 ${grouping.type} grouping 被 ${there} 的 ${winner.grouping.type} grouping 取代；\
+和 Flux 一样，override 对 stream 不起作用`,
+      },
+    ];
+  };
+  return [
+    ...ignored.map((key) => ({
+      en: `${locations.get(included, key)} the key ${key} of an included file is not read, as in Flux`,
+      zh: `${locations.get(included, key)} 和 Flux 一样，不读取被包含文件里的 ${key}`,
+    })),
+    ...(into.streams ?? []).flatMap(describeReplaced),
+  ];
+}
+
+function findSameStream({ streams = [] }: TopologyDef, stream: StreamDef): StreamDef | undefined {
+  const getKey = ({ from, to, grouping }: StreamDef) => JSON.stringify([from, to, grouping.streamId ?? "default"]);
+  return streams.findLast((each) => getKey(each) === getKey(stream));
 }
 
 function mergeById<T extends BeanDef>(into: readonly T[] = [], included: readonly T[] = [], override: boolean): T[] {

@@ -123,6 +123,13 @@ export const tridentDifferences: DifferenceGroup = {
       isTrap: true,
     },
     {
+      id: "trident-self-merge",
+      when: { en: "A `merge` has the same stream twice.", zh: "`merge` 的参数里同一个 stream 出现两次。" },
+      storm: { en: "It throws an IndexOutOfBoundsException.", zh: "抛出 IndexOutOfBoundsException。" },
+      stormLab: { en: "It gives each tuple twice.", zh: "每个 tuple 给出两次。" },
+      reason: { en: "A merge has all tuples of each input.", zh: "merge 的结果包含每个输入的全部 tuple。" },
+    },
+    {
       id: "trident-two-groupings",
       when: {
         en: "One stream reaches the same bolt with two different partitionings, as for an update and a query of one state.",

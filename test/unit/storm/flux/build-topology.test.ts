@@ -400,3 +400,44 @@ configMethods:
       assert.match((await catchErrorLines(build(text))).join(), expected);
     });
 });
+
+describe("Flux's rules for included files", () => {
+  const main = `${buildBoltYaml("className: ./b.ts#Bolt")}includes: [{ file: more.yaml }]`;
+  const include = async (more: string, text = main) =>
+    buildTopology(await readFiles({ "topology.yaml": text, "more.yaml": more }), modules);
+
+  it("are named for a reference to a component that is created later", async () => {
+    const built = include("components: [{ id: two, className: ./b.ts#Bolt }]", main.replace("[1]", "[{ ref: two }]"));
+    assert.match((await catchErrorLines(built)).join("\n"), /"two" of more\.yaml:1 .*\n.*included files last/);
+  });
+
+  it("give one warning for an ignored hook, and one with both places of a replaced stream", async () => {
+    const { topology } = await include(
+      "workerHooks: [{ id: h, className: ./b.ts#Bolt }]\nstreams: [{ from: s, to: b, grouping: { type: ALL } }]",
+    );
+    assert.match(
+      topology.description.warnings.map(({ en }) => en).join("\n"),
+      /^more\.yaml:1 .*workerHooks.*\ntopology\.yaml:10 the SHUFFLE .* ALL grouping of more\.yaml:2; .*to streams$/,
+    );
+  });
+});
+
+it("Storm's PartialKeyGrouping uses the given fields, or else the first one", async () => {
+  for (const [args, field] of [
+    ["", "word"],
+    ["{ ref: key }", "count"],
+  ]) {
+    const { topology } = await build(`name: a
+components: [{ id: key, className: org.apache.storm.tuple.Fields, constructorArgs: [[count]] }]
+spouts: [{ id: s, className: ${spout} }]
+bolts: [{ id: c, className: ${counter} }, { id: l, className: ${log} }]
+streams:
+  - { from: s, to: c, grouping: { type: SHUFFLE } }
+  - from: c
+    to: l
+    grouping: { type: CUSTOM, customClass: { className: org.apache.storm.grouping.PartialKeyGrouping, constructorArgs: [${args}] } }
+`);
+    const last = topology.description.components.find(({ id }) => id === "l");
+    assert.deepEqual(last?.inputs[0]?.grouping, { type: "partial-key", fields: [field] });
+  }
+});

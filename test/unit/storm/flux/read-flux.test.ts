@@ -124,7 +124,10 @@ includes: [{ file: never.yaml }]
     assert.deepEqual(streams, [{ from: "s", to: "x", grouping: { type: "ALL" } }]);
     assert.deepEqual(
       warnings.map(({ en }) => en),
-      ["parts/more.yaml:6 includes of an included file are not read, as in Flux"],
+      [
+        "parts/more.yaml:6 the key includes of an included file is not read, as in Flux",
+        "parts/more.yaml:5 the key workerHooks of an included file is not read, as in Flux",
+      ],
     );
   });
 
