@@ -46,12 +46,14 @@ interface Round {
 
 /**
  * Creates the limit, or returns null if the user has set one, timeouts are off, or a window keeps its tuples pending.
+ * With a limit, the task also waits for slow bolts, because no limit can foresee that a sink will slow down.
  */
 export function createInFlightLimit(conf: Conf, context: SystemContext): InFlightLimit | null {
   const timeoutMs = readMessageTimeoutMs(conf);
   if (conf["topology.max.spout.pending"] != null || conf[pacedByCallerKey] === true) return null;
   const confs = [conf, ...listDownstreamConfs(context)];
   if (!Number.isFinite(timeoutMs) || confs.some(isWindowed)) return null;
+  context.waitsForSlowBolts = true;
   const isPeriodic = confs.some(
     (each) => each[stateKeys.kind] === "keyed" || each["topology.tick.tuple.freq.secs"] != null,
   );

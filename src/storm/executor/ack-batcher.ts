@@ -19,6 +19,8 @@ export function findAckStreams(streams: readonly StreamInfo[]) {
   return { init: find(ackInit), ack: find(ackAck), fail: find(ackFail), resetTimeout: find(ackResetTimeout) };
 }
 
+type Anchored = Pick<TaskTuple, "root" | "more">;
+
 export class AckBatcher {
   #ackers: readonly Target[] = [];
   /** Indexes of the ackers in this worker. The list is empty unless there are also ackers elsewhere. */
@@ -98,7 +100,7 @@ export class AckBatcher {
     this.#sendForEachRoot(tuple, taskId, "fail");
   }
 
-  resetTimeout(tuple: TaskTuple, taskId: number): void {
+  resetTimeout(tuple: Anchored, taskId: number): void {
     this.#sendForEachRoot(tuple, taskId, "resetTimeout");
   }
 
@@ -137,7 +139,7 @@ export class AckBatcher {
     else this.#emit(root, spoutTask, this.#streamsOfTask[spoutTask]?.init, [hi, lo, xorHi, xorLo, spoutTask]);
   }
 
-  #sendForEachRoot(tuple: TaskTuple, taskId: number, what: "fail" | "resetTimeout"): void {
+  #sendForEachRoot(tuple: Anchored, taskId: number, what: "fail" | "resetTimeout"): void {
     if (tuple.root === null) return;
     const stream = this.#streamsOfTask[taskId]?.[what];
     this.#emit(tuple.root, taskId, stream, [tuple.root.hi, tuple.root.lo]);

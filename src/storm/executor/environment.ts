@@ -1,7 +1,9 @@
 /** Defines the environment that the tasks of a worker share: the clock, the outlets and the listener. */
+
 import type { Log, Random } from "../../runtime/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
 import type { RemoteTasks } from "./outputs.ts";
+import type { OverdueAcks } from "./overdue-acks.ts";
 
 export interface ComponentFailure {
   readonly componentId: string;
@@ -30,6 +32,7 @@ export interface TaskEnvironment {
     AckBatcher,
     "chooseLowHalf" | "start" | "ack" | "prepareRepeat" | "flush" | "fail" | "resetTimeout"
   >;
+  readonly overdueAcks: OverdueAcks;
   readonly listener: RunnerListener;
   /** A monotonic clock in milliseconds. */
   nowMs(): number;

@@ -18,6 +18,7 @@ export { Loop } from "./loop.ts";
 export { aggregateMetrics, type ComponentMetrics, summarizeTask, type TaskMetrics } from "./metrics.ts";
 export type { RemoteOutlet } from "./outputs.ts";
 export { OutStream, TaskOutputs } from "./outputs.ts";
+export { OverdueAcks } from "./overdue-acks.ts";
 export {
   ackAck,
   ackerId,

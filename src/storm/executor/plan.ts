@@ -214,7 +214,7 @@ export function sharesAnchors({ kind, conf }: Pick<PlannedComponent, "kind" | "c
 
 function listAckStreams({ kind, conf }: Draft, topologyConf: Conf): readonly SystemStream[] {
   const startsTrees = sharesAnchors({ kind, conf: { ...topologyConf, ...conf } });
-  return startsTrees ? [...boltStreams, ...ackStreams.spout] : ackStreams[kind];
+  return startsTrees ? [...boltStreams, initStream] : ackStreams[kind];
 }
 
 /** Source: StormCommon.addEventLogger of Storm 2.8. */
@@ -251,13 +251,15 @@ class StreamNumbers {
 const root = ["root_hi", "root_lo"] as const;
 type SystemStream = readonly [streamId: string, fields: readonly string[], direct: boolean];
 const eventStream: SystemStream = [eventLogStream, ["component-id", "message-id", "ts", "values"], false];
+const initStream: SystemStream = [ackInit, [...root, "xor_hi", "xor_lo", "spout_task"], false];
+const resetStream: SystemStream = [ackResetTimeout, root, false];
 const boltStreams: readonly SystemStream[] = [
   [ackAck, [...root, "xor_hi", "xor_lo"], false],
   [ackFail, root, false],
-  [ackResetTimeout, root, false],
+  resetStream,
 ];
 const ackStreams: Readonly<Record<PlannedComponent["kind"], readonly SystemStream[]>> = {
-  spout: [[ackInit, [...root, "xor_hi", "xor_lo", "spout_task"], false]],
+  spout: [initStream, resetStream],
   "rich-bolt": boltStreams,
   "basic-bolt": boltStreams,
   "event-logger": [],

@@ -2,6 +2,7 @@
  * Creates, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks
  * go to `remote`.
  */
+
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { IRichSpout, StormTopology, TaskHook } from "../topology/index.ts";
@@ -20,6 +21,7 @@ import { LoadMonitor } from "./load-monitor.ts";
 import { Loop } from "./loop.ts";
 import { summarizeTask, type TaskMetrics } from "./metrics.ts";
 import { type RemoteOutlet, TaskOutputs } from "./outputs.ts";
+import { OverdueAcks } from "./overdue-acks.ts";
 import {
   computeDepths,
   type ExecutorPlan,
@@ -126,6 +128,7 @@ export class TaskRunner {
       random: runtime.random,
       remote,
       acks,
+      overdueAcks: new OverdueAcks(),
       listener,
       nowMs: () => runtime.clock.monotonicMs(),
       wake: () => this.loop.wake(),

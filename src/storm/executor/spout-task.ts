@@ -1,6 +1,6 @@
 /** Runs one instance of a spout: its loop step, its pending tuples, and their acks and fails. */
 import { RotatingMap } from "../../platform/base/index.ts";
-import type { IRichSpout, SpoutOutputCollector } from "../topology/index.ts";
+import { type IRichSpout, readMessageTimeoutMs, type SpoutOutputCollector } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { OutStream, TaskOutputs } from "./outputs.ts";
@@ -14,6 +14,8 @@ interface Pending {
   readonly out: OutStream;
   /** 0 if the tuple is not sampled. */
   readonly startUs: number;
+  /** The period of the emit, as in `OverdueAcks`. */
+  readonly period: number;
 }
 
 type Outcome = "completed" | "given-up" | "timed-out";
@@ -47,6 +49,8 @@ export class SpoutTask {
   tracePercent = 0;
   readonly #tracked: boolean;
   #pending = new RotatingMap<Pending>(pendingBuckets);
+  /** Stays 0 unless the task waits for slow bolts. */
+  #period = 0;
   #deferred: Deferred[] = [];
   #emits = 0;
 
@@ -160,10 +164,27 @@ export class SpoutTask {
         this.#pending.renew(hi, lo);
         return;
       case tickStream:
+        if (this.context.waitsForSlowBolts) this.#renewWaiting();
         this.#pending.rotate().forEach((entry, rootHi, rootLo) => {
           this.#onEnded(entry, rootHi, rootLo, "timed-out");
         });
         return;
+    }
+  }
+
+  /** Resets the timeouts of the tuples that wait behind a slow bolt, here and at their ackers. */
+  #renewWaiting(): void {
+    const current = this.#period++;
+    const timeoutMs = readMessageTimeoutMs(this.context.conf);
+    const oldest = this.#environment.overdueAcks.findOldestPeriod(this.#environment.nowMs(), timeoutMs);
+    if (oldest === null) return;
+    const waiting: Root[] = [];
+    this.#pending.forEach(({ period }, hi, lo) => {
+      if (period >= oldest && period < current) waiting.push(new Root(hi, lo));
+    });
+    for (const root of waiting) {
+      this.#pending.renew(root.hi, root.lo);
+      this.#environment.acks.resetTimeout({ root, more: null }, this.context.thisTaskId);
     }
   }
 
@@ -192,7 +213,7 @@ export class SpoutTask {
     if (messageId === undefined) return this.outputs.emitUntracked(out, values);
     if (!this.#tracked) {
       const tasks = this.outputs.emitUntracked(out, values);
-      this.#onAcked({ messageId, out, startUs: 0 }, 0, 0);
+      this.#onAcked({ messageId, out, startUs: 0, period: 0 }, 0, 0);
       return tasks;
     }
     return this.outputs.emitRoot(out, values, this.#createRoot(out, messageId));
@@ -206,7 +227,7 @@ export class SpoutTask {
       return;
     }
     this.outputs.emitDirectUntracked(out, values, target);
-    if (messageId !== undefined) this.#onAcked({ messageId, out, startUs: 0 }, 0, 0);
+    if (messageId !== undefined) this.#onAcked({ messageId, out, startUs: 0, period: 0 }, 0, 0);
   }
 
   #begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
@@ -228,7 +249,7 @@ export class SpoutTask {
     const root = new Root(hi, acks.chooseLowHalf(hi, ids.lo));
     if (tracer !== null) tracer.traceRoot("rooted", root.hi, root.lo, thisTaskId, messageId);
     const startUs = this.sampler.shouldSample() || this.context.hooks.length > 0 ? nowUs(this.#environment) : 0;
-    this.#pending.set(root.hi, root.lo, { messageId, out, startUs });
+    this.#pending.set(root.hi, root.lo, { messageId, out, startUs, period: this.#period });
     acks.start(root, thisTaskId);
     return root;
   }
@@ -236,6 +257,8 @@ export class SpoutTask {
   /** Acks and fails are delivered only between `nextTuple` calls. As in Storm, that delay does not count as latency. */
   #onEnded(entry: Pending | undefined, hi: number, lo: number, outcome: Outcome): void {
     if (entry === undefined) return;
+    if (entry.period < this.#period && outcome === "completed")
+      this.#environment.overdueAcks.add(entry.period, this.#environment.nowMs());
     const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);
     if (this.awaiting) this.#deferred.push({ entry, hi, lo, outcome, latencyUs });
     else if (outcome === "completed") this.#onAcked(entry, hi, lo, latencyUs);

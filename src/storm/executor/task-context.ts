@@ -81,6 +81,7 @@ export class TaskContext implements SystemContext {
   readonly addFailureCleanup: (end: () => Promise<unknown>) => void;
   readonly defersTaskIds: boolean = false;
   unfinished = 0;
+  waitsForSlowBolts = false;
   holder: TupleHolder | null = null;
   readProgress: SystemContext["readProgress"] = null;
   /** A no-op in a subprocess, where the parent worker manages the tuple trees. */

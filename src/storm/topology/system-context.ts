@@ -38,6 +38,11 @@ export interface SystemContext extends TopologyContext {
    * A local run does not end before it is 0.
    */
   unfinished: number;
+  /**
+   * Set by a spout. Its tuples then do not time out while tuples of the same age or older are still being acked. It has
+   * no effect in a subprocess.
+   */
+  waitsForSlowBolts: boolean;
   /** Like `publish`, for a state whose entries are not stored in a `Map`. */
   publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void;
   /** Registers a state, so that memory warnings can identify it. */

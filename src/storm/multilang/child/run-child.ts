@@ -1,8 +1,15 @@
 /** Runs one task from the handshake until the worker exits. All messages of a turn are sent in one write. */
+
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
 import { type Runtime, stretchTimeout, type Timer } from "../../../runtime/index.ts";
-import { type ComponentFailure, Loop, type TaskEnvironment, type TaskMetrics } from "../../executor/index.ts";
+import {
+  type ComponentFailure,
+  Loop,
+  OverdueAcks,
+  type TaskEnvironment,
+  type TaskMetrics,
+} from "../../executor/index.ts";
 import {
   type AnyComponent,
   isLastingError,
@@ -238,6 +245,7 @@ export class ComponentProcess {
     let hasReportedTimeout = false;
     return {
       log: runtime.log,
+      overdueAcks: new OverdueAcks(),
       random: runtime.random,
       // Unused, because every tuple is sent as a multilang message.
       remote: { send: () => {} },

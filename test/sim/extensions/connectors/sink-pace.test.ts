@@ -104,6 +104,31 @@ describe("writing a backlog", () => {
     }
   });
 
+  it("a slow bolt with ticks writes each record once", async () => {
+    for (const { what, random, rate } of drawCases("ticks")) {
+      const pipeline = new Pipeline(700, rate ** 0.5);
+      await pipeline.startBolt(
+        (tuple, out) => (tuple.getSourceStreamId() === "__tick" ? undefined : pipeline.insertAndAck([tuple], out)),
+        1 + random.below(2),
+        { "topology.tick.tuple.freq.secs": 10 },
+      );
+      await pipeline.assertWrittenOnce(what, 10_000);
+    }
+  });
+
+  it("a bolt that suddenly slows down, and then loses a tuple, writes each record once", async () => {
+    for (const { what, random, rate } of drawCases("slowdown")) {
+      const pipeline = new Pipeline(6000, 4 * rate ** 0.5);
+      let executed = 0;
+      await pipeline.startBolt((tuple, out) => {
+        if (++executed > 3000) return executed === 3100 ? undefined : pipeline.insertAndAck([tuple], out);
+        pipeline.written.push(tuple.getStringByField("value"));
+        return out.ack(tuple);
+      }, 1 + random.below(2));
+      await pipeline.assertWrittenOnce(what, 90_000);
+    }
+  });
+
   it("a bolt that writes its queued rows together, and fails oversized batches, writes each record once", async () => {
     for (const { what, random, rate, backlog } of drawCases("bulk")) {
       const pipeline = new Pipeline(backlog, rate, 2 ** (2 + random.below(10)));
