@@ -26,6 +26,8 @@ const kafkaJavaMin = 8;
 const zooKeeperTimeoutMs = 120_000;
 /** The file in which the JVM lists its loaded classes. A fixed name is safe, as a machine runs only one broker. */
 const classListName = "classes.list";
+/** Syncs each write. By default Kafka relies on replicas, so a single broker would lose records at a power loss. */
+const syncArgs = ["--override", "log.flush.interval.messages=1"];
 
 export const kafkaServer: ServerDriver = {
   requireProgram: async (runtime) =>
@@ -35,10 +37,8 @@ export const kafkaServer: ServerDriver = {
     if (options.isDurable) await removeStaleZnodes(runtime, options);
     const home = must(options.home, "Kafka's folder");
     const archive = await openClassArchive(runtime, describeArchive(program, home));
-    return {
-      program,
-      args: [...archive.flags, ...preferGivenCollector(listKafkaArgs(home), runtime.processes.environment)],
-    };
+    const args = [...archive.flags, ...preferGivenCollector(listKafkaArgs(home), runtime.processes.environment)];
+    return { program, args: options.isDurable ? [...args, ...syncArgs] : args };
   },
   finishStart: async (runtime, home) => {
     if ((await runtime.fs.stat(`${home}/${classListName}`)) === null) return;
