@@ -53,6 +53,11 @@ export function getServiceFolder(folder: string, service: Service): string {
   return `${folder}/node1/${service}`;
 }
 
+/** Returns the service's pid file inside the cluster's `folder`. */
+export function getServicePidFile(folder: string, service: Service): string {
+  return `${folder}/run/${service}1.pid`;
+}
+
 /** `folder` is the cluster's folder, and `kafkaHome` contains Kafka's `lib`. */
 export function createServiceDaemon(
   folder: string,
@@ -70,7 +75,7 @@ export function createServiceDaemon(
     args: ["service", service, ...(isKafka ? ["--home", kafkaHome, "--zookeeper", formatServers(zooKeepers)] : [])],
     folder: own,
     outputFile: `${folder}/node1/logs/${service}.log`,
-    pidFile: `${folder}/run/${service}1.pid`,
+    pidFile: getServicePidFile(folder, service),
     configFiles: configFile === undefined ? [] : [`${own}/${configFile.name}`],
     env: {},
     ports: [planPort(serviceHost, service)],

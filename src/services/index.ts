@@ -6,7 +6,7 @@ import { formatEndpoint, serviceHost, zooKeeperPort } from "./endpoint.ts";
 import type { Endpoint, ServiceDefinition } from "./service-definition.ts";
 
 export { formatEndpoint, serviceHost } from "./endpoint.ts";
-export type { Endpoint, ResultsQuery, ServiceContents, ServiceResults } from "./service-definition.ts";
+export type { Endpoint, ResultsQuery, ServerActivity, ServiceContents, ServiceResults } from "./service-definition.ts";
 
 export {
   addressPattern,

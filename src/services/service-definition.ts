@@ -28,6 +28,20 @@ export interface ServiceDefinition {
   loadServer(): Promise<ServerDriver>;
   /** Loads the reader for the `results` command. Without it, `results` shows nothing for this service. */
   loadResults?(): Promise<ReadResults>;
+  /** Loads the reader of the server's activity. Without it, nobody notices that a client empties the server. */
+  loadActivity?(): Promise<ReadActivity>;
+}
+
+/** Changes nothing, and throws if the server does not answer. */
+export type ReadActivity = (runtime: Runtime, endpoint: Endpoint) => Promise<ServerActivity>;
+
+export interface ServerActivity {
+  /** Identifies the server's process. The counts start again with each one. */
+  readonly runId: string;
+  /** Rises with each write. The server may reset it at any time. */
+  readonly changes: number;
+  /** The number of commands that have emptied a database. */
+  readonly flushes: number;
 }
 
 /** A service's native programs. In each list of names, the first installed program is used. */

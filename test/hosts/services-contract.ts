@@ -81,5 +81,19 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     await pipe("茶\n", "kafka", "send", "words");
     assert.equal(await run("kafka", "read", "words"), "茶\nmilk\n茶\n茶\n");
     await waitForCount(3);
+    assert.doesNotMatch(await run("status"), /may be wrong/);
+  });
+
+  it("have a loss of their data reported, until it is acknowledged", async () => {
+    const [, folder] = (await pipe("config get dir\n", "ssh", "node2", "redis-cli")).split("\n");
+    assert.match(folder ?? "", /\/node1\/redis\/data$/);
+    await run("stop", "redis");
+    // Without its counter, the folder looks new. The data stay for later tests.
+    await run("ssh", "node1", `rm ${folder}/storm-lab.counter`);
+    await run("start", "redis");
+    const problem = /^✗ the results of words may be wrong: Redis has lost all data/m;
+    await eventually(async () => problem.exec(await run("status"))?.[0], timeouts.cluster, "the problem");
+    await run("get-errors", "words", "--acknowledge");
+    assert.doesNotMatch(await run("status"), problem);
   });
 }

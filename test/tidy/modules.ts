@@ -342,7 +342,9 @@ export const modules: readonly Module[] = [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
       "client", "connectors", "services", "health",
     ],
-    entryPoints: ["index.ts", "access/service-proxy.ts", "machine/managed-process.ts", "processes/probe-data.ts"],
+    entryPoints: [
+      "index.ts", "access/service-proxy.ts", "data-loss/watch-services.ts", "machine/managed-process.ts", "processes/probe-data.ts",
+    ],
   },
   {
     path: "src/teaching/simulation",

@@ -2,7 +2,7 @@
 import { retryProbe } from "../../platform/base/index.ts";
 import { type ClusterSummary, NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { listAllSqliteFiles } from "../topology/states.ts";
+import { listAllSqliteFiles, listRecordedTopologies } from "../topology/states.ts";
 import {
   type DaemonFacts,
   type ExpectedDaemon,
@@ -82,12 +82,14 @@ async function fetchTopologies(
   address: NonNullable<ExpectedDaemon["address"]>,
   summary: ClusterSummary,
 ): Promise<Pick<HealthFacts, "summary" | "topologies">> {
+  const recorded = summary.topologies.length === 0 ? [] : await queryState(listRecordedTopologies);
   const found = new Map<string, TopologyFacts | "ended">();
   const listMissing = () => summary.topologies.filter(({ id }) => !found.has(id));
   const fetchMissing = () =>
     callNimbusAt(runtime, address, async (calls) => {
       for (const topology of listMissing()) {
-        const facts = await fetchTopologyFacts(calls, queryState, topology).catch((error: unknown) => {
+        const mayHaveRecords = recorded?.includes(topology.name) ?? true;
+        const facts = await fetchTopologyFacts(calls, queryState, topology, mayHaveRecords).catch((error: unknown) => {
           if (!NotAliveException.is(error)) throw error;
           return "ended" as const;
         });

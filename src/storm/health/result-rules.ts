@@ -25,7 +25,7 @@ type Records = Pick<LastingRecords, "acknowledged"> & { readonly stored: readonl
 export function findLastingProblems(topology: TopologyFacts): Problem[] {
   const { info, lasting } = topology;
   const stored = Object.values(lasting?.errors ?? {}).filter(
-    ({ topologyId }) => topologyId === info.id || continuesState(topology),
+    ({ topologyId, service }) => topologyId === info.id || service !== undefined || continuesState(topology),
   );
   const records = { stored, acknowledged: lasting?.acknowledged?.topologyId === info.id ? lasting.acknowledged : null };
   const doubts = [

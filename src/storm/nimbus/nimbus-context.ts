@@ -1,7 +1,7 @@
 /** Defines the context that the Thrift handlers of nimbus share. */
 
 import type { MaybeAsync } from "../../platform/base/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import type { Runtime, Scope } from "../../runtime/index.ts";
 import type { ClusterState, NimbusInfo } from "../cluster-state/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import type { ClusterServices } from "../results/open-stored.ts";
@@ -15,7 +15,7 @@ import type { Scheduling } from "./scheduling/scheduling.ts";
 import type { NimbusSettings } from "./settings.ts";
 import type { Submissions } from "./submission.ts";
 import type { TopologyActions } from "./topology-actions.ts";
-import type { TopologyStore } from "./topology-store.ts";
+import type { StoredTopology, TopologyStore } from "./topology-store.ts";
 
 export interface NimbusOptions {
   readonly runtime: Runtime;
@@ -26,6 +26,11 @@ export interface NimbusOptions {
   readonly user: string;
   /** The cluster's services, from which stored results are read. Default: none. */
   readonly services?: ClusterServices;
+  /**
+   * Called once nimbus has joined the cluster, to start work that ends with `scope`. `readTopologies` returns the
+   * topologies by id, except killed ones and those whose code this nimbus lacks.
+   */
+  readonly onJoin?: (scope: Scope, readTopologies: () => Promise<ReadonlyMap<string, StoredTopology>>) => void;
   /** Stops nimbus, even during startup. */
   readonly signal?: AbortSignal;
 }

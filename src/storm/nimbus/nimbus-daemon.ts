@@ -30,6 +30,7 @@ import type { Readiness } from "./readiness.ts";
 import { AssignmentPush } from "./scheduling/assignment-push.ts";
 import type { NimbusSettings } from "./settings.ts";
 import { readTopologyBases } from "./topology-names.ts";
+import type { StoredTopology } from "./topology-store.ts";
 
 /** The minimum cleanup interval. Each cleanup reads three lists from ZooKeeper, and is never urgent. */
 const cleanupEveryMinMs = 10_000;
@@ -40,6 +41,7 @@ export class NimbusDaemon {
   readonly #servers: string;
   readonly #push: AssignmentPush;
   readonly #services: NimbusOptions["services"];
+  readonly #onJoin: NimbusOptions["onJoin"];
   readonly #context: NimbusContext;
   readonly #sync: BlobSync;
   readonly #blobService: BlobService;
@@ -50,6 +52,7 @@ export class NimbusDaemon {
   constructor(scope: Scope, options: NimbusOptions, settings: NimbusSettings, info: NimbusInfo) {
     const { runtime, conf } = options;
     this.#services = options.services;
+    this.#onJoin = options.onJoin;
     this.#scope = scope;
     this.#runtime = runtime;
     this.#servers = getConnectString(conf);
@@ -119,6 +122,16 @@ export class NimbusDaemon {
     });
     this.#context.leader.start();
     this.#startWatching();
+    this.#onJoin?.(this.#scope, () => this.#readTopologies());
+  }
+
+  async #readTopologies(): Promise<Map<string, StoredTopology>> {
+    const topologies = new Map<string, StoredTopology>();
+    for (const [id, { status }] of await readTopologyBases(this.#context.state)) {
+      const stored = status === "KILLED" ? null : await this.#context.store.read(id);
+      if (stored !== null) topologies.set(id, stored);
+    }
+    return topologies;
   }
 
   /** Waits for ZooKeeper, because the daemons of a cluster may start in any order. */

@@ -28,23 +28,26 @@ import {
   type ClusterState,
   canRunJava,
   type ErrorReport,
+  getArtifactsPath,
   javaVersionKey,
   LocalState,
   openClusterState,
   type PersistentNode,
   stormVersion,
   systemKey,
+  TransactionalZnodes,
   toProblemEntries,
   watchZnodes,
   type ZnodeWatcher,
 } from "../cluster-state/index.ts";
-import { getZooKeeperSettings, type StormConf } from "../conf/index.ts";
+import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../conf/index.ts";
 import type { NodeJava } from "../java/worker/index.ts";
 import type { WorkerResultsReader } from "../results/index.ts";
 import { deferStoredReader } from "../results/open-stored.ts";
 import { computeAssignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
 import { JavaLateTuples } from "./java-late-tuples.ts";
+import { storeOffsetReset } from "./java-offset-resets.ts";
 import { JavaRoutes } from "./java-routes.ts";
 import { NodeHealth } from "./node-health.ts";
 import { readSupervisorSettings, type SupervisorSettings } from "./settings.ts";
@@ -98,6 +101,7 @@ class SupervisorDaemon {
   readonly #settings: SupervisorSettings;
   readonly #localState: LocalState;
   readonly #state: ClusterState;
+  readonly #transactional: TransactionalZnodes;
   readonly #nimbus: NimbusClient;
   readonly #heartbeats: WorkerHeartbeats;
   readonly #code: CodeStore;
@@ -128,6 +132,7 @@ class SupervisorDaemon {
     const { localDir } = this.#settings;
     this.#localState = new LocalState(runtime, `${localDir}/supervisor/localstate`);
     this.#state = scope.use(openClusterState(runtime, getZooKeeperSettings(conf)));
+    this.#transactional = scope.use(new TransactionalZnodes(runtime, getTransactionalSettings(conf)));
     // No retries are needed, because the next heartbeat carries the same information.
     this.#nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
@@ -366,6 +371,12 @@ class SupervisorDaemon {
     for (const { workerId, assignment } of workers) {
       // Best effort: Log4j may be rotating the file, or ZooKeeper may be down. The next poll catches up.
       await this.#javaLateTuples.store(workerId, this.#state.getLossStore(assignment.topology_id)).catch(() => {});
+    }
+    for (const { port, worker, desired } of this.#slots.values()) {
+      const id = (worker?.assignment ?? desired)?.topology_id;
+      if (id === undefined) continue;
+      const folder = getArtifactsPath(this.#settings.logDir, id, port);
+      this.#spawnWrite(() => storeOffsetReset(this.#runtime.fs, this.#transactional, id, folder));
     }
   }
 

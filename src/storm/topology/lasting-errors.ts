@@ -7,12 +7,16 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { Loss, LossKind, LossStore } from "./loss-counter.ts";
 import { describeLoss, lossCodes } from "./loss-texts.ts";
+import { parseTopologyName } from "./topology-id.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 
 export interface LastingError {
   /** The id of the topology that reported the error. A later submission with the same name has a different id. */
   readonly topologyId: string;
-  readonly component: string;
+  /** Absent for an error of a service. */
+  readonly component?: string;
+  /** The service that has lost data, such as `kafka`. Every later submission inherits such an error. */
+  readonly service?: string;
   readonly code: string;
   readonly what: Text;
   /** Present if the error is a count of lost data, which nimbus adds up for as long as that topology runs. */
@@ -45,6 +49,7 @@ interface Reporter {
 /** A write keeps being retried during a ZooKeeper outage of up to this length. */
 const writeTimeoutMs = 3_600_000;
 const retryMs = 1000;
+const rootFolder = "__lasting-errors";
 
 /** The health problem code under which lasting errors are reported. */
 export const lastingProblemCode = "SL-DOCTOR-RESULTS";
@@ -73,6 +78,17 @@ export async function keepIfLasting(
   );
 }
 
+/** Stores that a service has lost a topology's data. Keeps one error per code. Rejects with ZooKeeper's errors. */
+export async function keepServiceError(
+  state: TransactionalState,
+  topologyId: string,
+  service: string,
+  { code, messages }: StormLabError,
+): Promise<void> {
+  const error: LastingError = { topologyId, service, code, what: messages.what };
+  await state.replace(getErrorPath(parseTopologyName(topologyId), `${service}-${code}`), null, JSON.stringify(error));
+}
+
 /** Returns a store that also keeps each count as a lasting error, so that the next submit does not hide it. */
 export function withLastingLosses({ transactional, topologyId, topologyName }: Reporter, store: LossStore): LossStore {
   return {
@@ -87,6 +103,11 @@ export function withLastingLosses({ transactional, topologyId, topologyName }: R
       await store.setLoss(key, loss);
     },
   };
+}
+
+/** Returns the names of the topologies that have any records. Rejects with ZooKeeper's errors. */
+export function listRecordedTopologies(state: TransactionalState): Promise<string[]> {
+  return state.list(rootFolder);
 }
 
 /** Rejects with ZooKeeper's errors. */
@@ -121,7 +142,7 @@ export async function clearLastingErrors(
 }
 
 function getFolder(topologyName: string): string {
-  return `__lasting-errors/${topologyName}`;
+  return `${rootFolder}/${topologyName}`;
 }
 
 function getErrorPath(topologyName: string, key: string): string {

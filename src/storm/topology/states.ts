@@ -1,7 +1,14 @@
 /** A lightweight entry point for commands that need only the state helpers, so that they start quickly. */
 export type { Conf } from "./config.ts";
 export { topologyHostKey } from "./data-host.ts";
-export { clearLastingErrors, type LastingRecords, lastingProblemCode, readLastingRecords } from "./lasting-errors.ts";
+export {
+  clearLastingErrors,
+  keepServiceError,
+  type LastingRecords,
+  lastingProblemCode,
+  listRecordedTopologies,
+  readLastingRecords,
+} from "./lasting-errors.ts";
 export { describeLoss, lossCodes } from "./loss-texts.ts";
 export { savepointKeys } from "./savepoint-parts.ts";
 export {

@@ -31,6 +31,18 @@ export const lateTupleMessage = "Received a late tuple ";
 /** A file in the worker's folder with one line per late tuple, containing a sequence number and the thread. */
 export const lateTuplesLog = "late-tuples.log";
 
+/** Matches what Kafka's consumers log when the broker lacks their offset. The pattern is valid in Java, too. */
+export const offsetResetPattern = /out of range.*reset|with offset out of range|Truncation detected.*resetting/;
+/** A file among the worker's logs with these messages. */
+export const offsetResetsLog = "offset-resets.log";
+/** The classes that log them: in the versions of kafka-clients, in storm-kafka, and in Kafka's old Scala consumer. */
+const offsetResetLoggers = [
+  ...["Fetcher", "AbstractFetch", "FetchCollector", "SubscriptionState"].map(
+    (name) => `org.apache.kafka.clients.consumer.internals.${name}`,
+  ),
+  ...["org.apache.storm.kafka.KafkaUtils", "storm.kafka.KafkaUtils", "kafka.consumer.ConsumerFetcherThread"],
+].map((name) => `<logger name="${name}" level="info"><appender-ref ref="RESETS"/></logger>`);
+
 /** Storm's `log4j2/worker.xml`. File names and lines stay as in Storm, so that both log viewers find them. */
 export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
 <configuration monitorInterval="60">
@@ -54,8 +66,16 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
       <Policies><SizeBasedTriggeringPolicy size="1 MB"/></Policies>
       <DefaultRolloverStrategy max="1"/>
     </RollingFile>
+    <RollingFile name="RESETS" fileName="\${folder}/${offsetResetsLog}" filePattern="\${folder}/${offsetResetsLog}.%i"
+        createOnDemand="true">
+      <RegexFilter regex="(?s).*(${offsetResetPattern.source}).*" onMatch="ACCEPT" onMismatch="DENY"/>
+      <PatternLayout alwaysWriteExceptions="false" pattern="%d %msg%n"/>
+      <Policies><SizeBasedTriggeringPolicy size="64 KB"/></Policies>
+      <DefaultRolloverStrategy max="1"/>
+    </RollingFile>
   </appenders>
   <loggers>
+    ${offsetResetLoggers.join("\n    ")}
     <logger name="org.apache.storm.metric.LoggingMetricsConsumer" additivity="false" level="info">
       <appender-ref ref="METRICS"/>
     </logger>

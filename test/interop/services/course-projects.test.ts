@@ -3,13 +3,13 @@
  * their last bolt.
  */
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { buildJavaSources, findImpliedLibraries } from "../../../src/java/build/index.ts";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { type RunningProcess, timeouts } from "../../kit/index.ts";
+import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
@@ -145,5 +145,23 @@ describe("a course project", { skip: interopSkipped }, () => {
       await lab.run(["logs", "batches", "--lines", "5000"]),
       /connection to \S+ \((kafka|zookeeper)\) by \S+: mapped/,
     );
+  });
+
+  it("has the offset resets of its old Kafka clients reported", async () => {
+    await lab.run(["kill", "batches", "-w", "0"]);
+    await lab.run(["submit", storm0, "--replace", "lost"]);
+    const topics = { plain: "own", orders: "lost" };
+    for (const [name, topic] of Object.entries(topics)) {
+      await using logs = lab.start(["logs", name, "--follow"]);
+      // Keep sending, because these spouts begin at the end of their topics.
+      const isRead = () => send(topic, "barley").then(() => /barley/i.test(logs.stdout) || undefined);
+      await eventually(isRead, timeouts.cluster, `${name} to read a record`);
+    }
+    await lab.run(["stop", "kafka"]);
+    for (const topic of Object.values(topics))
+      await rm(`${lab.getFolder()}/node1/kafka/data/${topic}-0`, { recursive: true });
+    await lab.run(["start"]);
+    for (const name of Object.keys(topics))
+      await lab.runUntilMatch(["status"], new RegExp(`${name} may be wrong: a consumer has reset its offset`));
   });
 });

@@ -31,6 +31,7 @@ export const nimbusCommand = defineCommand({
     if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus", input.options.apache);
     const { startNimbus } = await import("../../../storm/nimbus/index.ts");
     const { openNodeServices } = await import("../shared/cluster-services.ts");
+    const { watchServices } = await import("../../../../provision/data-loss/watch-services.ts");
     return runDaemon(context, input, "nimbus", (runtime, conf, signal) =>
       startNimbus({
         runtime,
@@ -39,6 +40,7 @@ export const nimbusCommand = defineCommand({
         hostName: hostname(),
         user: getUserName(),
         services: openNodeServices(runtime, conf),
+        onJoin: (scope, readTopologies) => watchServices(runtime, conf, scope, readTopologies),
       }),
     );
   },

@@ -2,7 +2,7 @@
 
 import { formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
 import { ProgramOutput } from "../../../java/index.ts";
-import { lateTupleMessage } from "../../../tools/apache/log-files.ts";
+import { lateTupleMessage, offsetResetPattern } from "../../../tools/apache/log-files.ts";
 
 /** The prefix of the log lines that this process must parse. */
 export const mark = "storm-lab: ";
@@ -148,7 +148,8 @@ export class LocalLog {
     if (this.#isOwnLogger(logger)) return lines;
     const kind = (lines[0] ?? "").replaceAll(/\d+/g, "");
     const isNew = !this.#warnings.has(kind) && this.#warnings.size < warningsMax;
-    if (level !== "WARN" || this.isClosing || isCluster || !isNew) return [];
+    const isWarning = level === "WARN" || offsetResetPattern.test(text);
+    if (!isWarning || this.isClosing || isCluster || !isNew) return [];
     this.#warnings.add(kind);
     return lines.filter((each) => !each.startsWith("\t"));
   }
