@@ -3,7 +3,14 @@
  * removing any bundled Storm.
  */
 import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
-import { listAdapters, listBridgeRedirects, listOldStormRedirects, misreadMethods } from "./bridge.ts";
+import {
+  listAdapters,
+  listBridgeRedirects,
+  listOldStormRedirects,
+  listShellSpouts,
+  misreadMethods,
+  shellSpoutReplacement,
+} from "./bridge.ts";
 import { type ClassFile, parseClass } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import type { JarFile } from "./jar-file.ts";
@@ -94,6 +101,8 @@ export async function adaptJars(
   const needsUnshading = (file: ClassFile) =>
     unshading.some(({ pattern }) => file.listTexts().some((text) => pattern.test(text)));
   const replacements = [...listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null)), ...unshading];
+  const shellSpouts = isOld ? listShellSpouts(programs.flatMap(({ classes }) => classes)) : [];
+  if (shellSpouts.length > 0) replacements.push(shellSpoutReplacement);
   const interfaces = listAdapters(
     new ClassPath(
       storm,
@@ -104,7 +113,11 @@ export async function adaptJars(
   );
   const jobs = programs.map(({ classes }) => ({
     classes: classes.filter(
-      (file) => needsRewrite(file, redirects) || needsUnshading(file) || interfaces.has(file.name),
+      (file) =>
+        needsRewrite(file, redirects) ||
+        needsUnshading(file) ||
+        interfaces.has(file.name) ||
+        shellSpouts.includes(file),
     ),
     replacements,
     redirects,

@@ -29,6 +29,23 @@ export const misreadMethods = [
   "org/apache/storm/kafka/trident/TridentKafkaEmitter$1.getPartitionsForTask:(IILjava/util/List;)Ljava/util/List;",
 ];
 
+/** Makes old shell spouts extend OldShellSpout.java. It must follow the renaming of Storm 0.x's packages. */
+export const shellSpoutReplacement = {
+  pattern: /^org\/apache\/storm\/spout\/ShellSpout$/,
+  to: "stormlab/bridge/OldShellSpout",
+};
+
+/**
+ * Returns the classes that need `shellSpoutReplacement`. Returns none if the program also uses ShellSpout as the type
+ * of a field or parameter, which would then no longer match.
+ */
+export function listShellSpouts(classes: readonly ClassFile[]): ClassFile[] {
+  const spouts = classes.filter(({ superclass }) => superclass?.endsWith("/storm/spout/ShellSpout"));
+  const usesType = ({ members }: ClassFile) =>
+    [...members.values()].some(({ descriptor }) => descriptor.includes("/storm/spout/ShellSpout;"));
+  return spouts.length > 0 && classes.some(usesType) ? [] : spouts;
+}
+
 /** Returns redirects for the methods that RemovedMethods.java provides and the Storm on `classPath` lacks. */
 export function listBridgeRedirects(classPath: ClassPath, bridge: readonly ClassFile[]): CallRedirects {
   const missing = listRedirects("stormlab/bridge/RemovedMethods", classPath, bridge).filter(

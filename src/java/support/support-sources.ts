@@ -14,7 +14,7 @@ export const supportJars = {
   launcher: [...local, ...launcher],
   waits: ["stormlab/waits"],
   compiler: ["stormlab/compiler", "stormlab/channel", "stormlab/reflect"],
-  bridge: ["stormlab/bridge"],
+  bridge: ["stormlab/bridge", "stormlab/reflect"],
   rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
   extension: ["stormlab/listening"],
   "local-mode": ["stormlab/localcluster", ...local, "stormlab/standins", localCluster, ...launcher],

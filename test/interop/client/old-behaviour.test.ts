@@ -1,16 +1,15 @@
 /** Runs one jar on the old Storm that it was built for, with Java 8, and with storm-lab. Both must print the same. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
-import { installJdk8 } from "../../../scripts/windows/install.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
-import { startProcess, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
+import { startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
-import { buildOldJar, fetchStorm1 } from "./old-storm/old-jars.ts";
+import { buildOldJar, fetchStorm1, runOnJdk8 } from "./old-storm/old-jars.ts";
 
 const getSource = (name: string) => join(import.meta.dirname, "old-storm", name);
 const listSeen = (output: string) => output.match(/^seen .*$/gm) ?? [];
@@ -41,21 +40,21 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
       const source = lab.directory.join(`${version}.java`);
       await writeFile(source, (await readFile(getSource("behaviour.java"), "utf8")).replaceAll("STORM", root));
       const jar = await buildOldJar(lab.directory.join(version), storm, [source]);
-      const args = [
-        `-Djava.io.tmpdir=${lab.directory.path}`,
-        "-cp",
-        [join(storm, "*"), jar].join(delimiter),
-        "Behaviour",
-      ];
-      // Clear the JVM options that the other tests use, because Java 8 does not support them.
-      const options = { cwd: lab.directory.path, env: { JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1" } };
-      const java = startProcess(join(installJdk8(), "bin", "java"), args, options);
-      const expected = listSeen(await waitForOutput(java, timeouts.largeCluster));
+      const expected = listSeen(await runOnJdk8(storm, jar, "Behaviour"));
       assert.equal(expected.length, 7, "a conf, a changed list, an undeclared stream, and four tasks");
       const output = await runLocal(jar, "Behaviour");
       assert.deepEqual(listSeen(output), expected);
       assert.match(output, /keeps the old behaviour/);
     });
+
+  it("bounds the tuples and acks of a spout that never returns, and ends its wait at a kill", async () => {
+    const jar = await buildOldJar(lab.directory.join("full"), await fetchStorm1(), [getSource("full-queue.java")]);
+    const output = await runLocal(jar, "FullQueue");
+    const [, lead, firstAck] = /^ahead by (\d+), first ack after (\d+)$/m.exec(output) ?? [];
+    // The bolt's queue holds 32,768 tuples, and the outbox 1,024. The inbox defers 131,072 acks.
+    assert.ok(Number(lead) < 35_000, output);
+    assert.ok(Number(firstAck) > 131_072 && Number(firstAck) < 300_000, output);
+  });
 
   it("is not emulated for a Storm 2 jar, whose stateful bolt commits with two workers", async () => {
     const jar = await buildOldJar(lab.directory.join("state"), await fetchStormJars(), [getSource("stateful.java")]);

@@ -28,6 +28,7 @@ const plainCalls = [
   /^org\/apache\/storm\/topology\/base\/Base(Rich|Basic|Component)/,
 ];
 const exceptions = [
+  /^stormlab\/bridge\/OldShellSpout\./,
   /^java\/lang\/(System\.(currentTimeMillis|nanoTime)|Thread\.(<init>|start|of)|Process|Runtime\.|Class\w*\.(forName|newInst|loadClass))/,
   /^java\/util\/(Date|\w*Calendar|Timer\w*|ServiceLoader|concurrent\/DelayQueue)\./,
   /^java\/io\/(RandomAccessFile\.|File\.(list|length|lastModified|exists|isFile)|\w+\.(available|ready):)/,

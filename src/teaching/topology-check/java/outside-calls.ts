@@ -79,7 +79,7 @@ const ownSigns: Readonly<Record<string, RegExp>> = {
   MongoDB: /^(com\/mongodb|org\/apache\/storm\/mongodb)\//,
   ZooKeeper: /^org\/apache\/(storm\/shade\/org\/apache\/)?(zookeeper|curator)\//,
   [childProcesses]:
-    /^(java\/lang\/(ProcessBuilder\.start|Runtime\.exec)|org\/apache\/storm\/\w+\/\w*Shell(Bolt|Spout)\.<init>)/,
+    /^(java\/lang\/(ProcessBuilder\.start|Runtime\.exec)|(org\/apache\/storm|stormlab)\/\w+\/\w*Shell(Bolt|Spout)\.<init>)/,
   [fileWrites]: new RegExp(
     [
       "^java/io/File(Writer|OutputStream)\\.<init>",

@@ -10,7 +10,7 @@ import type { ProcessKind } from "./worker-pool.ts";
  */
 const processWideCalls = [
   /^java\/lang\/(System\.(set|clearProperty|getProperties|load)|Runtime\.(load|exec)|ProcessBuilder|ClassLoader\.getSystem)/,
-  /^org\/apache\/storm\/.*ShellSpout\./,
+  /^(org\/apache\/storm|stormlab)\/.*ShellSpout\./,
   /^javax?\/.*\.(setDefault\w*|addProvider|addHandler|registerMBean):/,
   /^java\/nio\/channels\/\w*FileChannel\.(lock|tryLock|map):/,
   /^org\/apache\/(logging\/log4j\/core|storm\/utils\/(RegisteredGlobalState|ServiceRegistry))/,

@@ -1,10 +1,11 @@
 /** Builds jars against the real jars of older Storms, with class files for Java 8. */
 import { execFile } from "node:child_process";
 import { copyFile, mkdir, readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { fetchBareMavenJars, fetchMavenJars } from "../../../../scripts/interop/maven-jars.ts";
-import { timeouts } from "../../../kit/index.ts";
+import { installJdk8 } from "../../../../scripts/windows/install.ts";
+import { startProcess, timeouts, waitForOutput } from "../../../kit/index.ts";
 import { buildJar } from "../../word-count-jar.ts";
 
 const group = "org.apache.storm";
@@ -27,7 +28,21 @@ export async function buildOldJar(folder: string, storm: string, sources: readon
   await mkdir(folder, { recursive: true });
   await run(
     "javac",
-    ["-nowarn", "-proc:none", "-sourcepath", "", "--release", "8", "-d", folder, "-cp", join(storm, "*"), ...sources],
+    [
+      "-nowarn",
+      "-encoding",
+      "UTF-8",
+      "-proc:none",
+      "-sourcepath",
+      "",
+      "--release",
+      "8",
+      "-d",
+      folder,
+      "-cp",
+      join(storm, "*"),
+      ...sources,
+    ],
     folder,
   );
   return buildJar(`${folder}.jar`, folder, ["."]);
@@ -42,6 +57,15 @@ export async function buildFatJar(jar: string, folder: string): Promise<void> {
     if (/^(log4j|slf4j|kryo)/.test(name)) await run("jar", ["xf", join(storm, name)], folder);
   await copyFile(join(storm, "storm-core-1.1.1.jar"), jar);
   await run("jar", ["-u", "-M", "-0", "-f", jar, "."], folder);
+}
+
+/** Runs a jar on the old Storm in the folder `storm`, and returns its output. Temporary files go beside the jar. */
+export function runOnJdk8(storm: string, jar: string, mainClass: string): Promise<string> {
+  const cwd = dirname(jar);
+  const args = [`-Djava.io.tmpdir=${cwd}`, "-cp", [join(storm, "*"), jar].join(delimiter), mainClass];
+  // Replace the JVM options that the other tests use, because Java 8 does not support them.
+  const env = { JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8" };
+  return waitForOutput(startProcess(join(installJdk8(), "bin", "java"), args, { cwd, env }), timeouts.job);
 }
 
 async function run(program: string, args: readonly string[], cwd: string): Promise<void> {

@@ -18,6 +18,7 @@ import org.apache.storm.spout.SpoutOutputCollector;
 import org.apache.storm.task.OutputCollector;
 import org.apache.storm.thrift.TException;
 import org.apache.storm.topology.BasicOutputCollector;
+import org.apache.storm.trident.operation.TridentCollector;
 import org.apache.storm.trident.tuple.TridentTuple;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.TupleImpl;
@@ -26,8 +27,8 @@ import org.apache.storm.tuple.TupleImpl;
  * Emulates the behaviour of Storm 0.x and 1.x for code written for them.
  *
  * <p>The classes ForX follow the rules of {@code RemovedMethods}. But Storm 2 still has these calls, so only old code
- * is redirected to them. Source: the same program on Storm 0.10.2, 1.1.1 and 2.8.3; see
- * test/interop/client/old-behaviour.test.ts.
+ * is redirected to them. Each emit first waits for room in an {@link Outbox}. Source: the same program on Storm 0.10.2,
+ * 1.1.1 and 2.8.3; see test/interop/client/old-behaviour.test.ts.
  */
 public final class OldBehavior {
     /** Storm 2 reads a longer number in the conf as a BigDecimal, and then refuses the conf because it has changed. */
@@ -149,7 +150,7 @@ public final class OldBehavior {
     public static final class ForOutputCollector {
         public static List<Integer> emit(OutputCollector collector, List<Object> values) {
             try {
-                return collector.emit(values);
+                return OldEmits.prepare(collector).emit(values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -157,7 +158,7 @@ public final class OldBehavior {
 
         public static List<Integer> emit(OutputCollector collector, Tuple anchor, List<Object> values) {
             try {
-                return collector.emit(anchor, values);
+                return OldEmits.prepare(collector).emit(anchor, values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -165,7 +166,7 @@ public final class OldBehavior {
 
         public static List<Integer> emit(OutputCollector collector, Collection<Tuple> anchors, List<Object> values) {
             try {
-                return collector.emit(anchors, values);
+                return OldEmits.prepare(collector).emit(anchors, values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -173,7 +174,7 @@ public final class OldBehavior {
 
         public static List<Integer> emit(OutputCollector collector, String stream, List<Object> values) {
             try {
-                return collector.emit(stream, values);
+                return OldEmits.prepare(collector).emit(stream, values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -181,7 +182,7 @@ public final class OldBehavior {
 
         public static List<Integer> emit(OutputCollector collector, String stream, Tuple anchor, List<Object> values) {
             try {
-                return collector.emit(stream, anchor, values);
+                return OldEmits.prepare(collector).emit(stream, anchor, values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -190,17 +191,44 @@ public final class OldBehavior {
         public static List<Integer> emit(
                 OutputCollector collector, String stream, Collection<Tuple> anchors, List<Object> values) {
             try {
-                return collector.emit(stream, anchors, values);
+                return OldEmits.prepare(collector).emit(stream, anchors, values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
+        }
+
+        public static void emitDirect(OutputCollector collector, int task, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, values);
+        }
+
+        public static void emitDirect(OutputCollector collector, int task, Tuple anchor, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, anchor, values);
+        }
+
+        public static void emitDirect(
+                OutputCollector collector, int task, Collection<Tuple> anchors, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, anchors, values);
+        }
+
+        public static void emitDirect(OutputCollector collector, int task, String stream, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, stream, values);
+        }
+
+        public static void emitDirect(
+                OutputCollector collector, int task, String stream, Tuple anchor, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, stream, anchor, values);
+        }
+
+        public static void emitDirect(
+                OutputCollector collector, int task, String stream, Collection<Tuple> anchors, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, stream, anchors, values);
         }
     }
 
     public static final class ForBasicOutputCollector {
         public static List<Integer> emit(BasicOutputCollector collector, List<Object> values) {
             try {
-                return collector.emit(values);
+                return OldEmits.prepare(collector).emit(values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -208,17 +236,25 @@ public final class OldBehavior {
 
         public static List<Integer> emit(BasicOutputCollector collector, String stream, List<Object> values) {
             try {
-                return collector.emit(stream, values);
+                return OldEmits.prepare(collector).emit(stream, values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
+        }
+
+        public static void emitDirect(BasicOutputCollector collector, int task, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, values);
+        }
+
+        public static void emitDirect(BasicOutputCollector collector, int task, String stream, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, stream, values);
         }
     }
 
     public static final class ForSpoutOutputCollector {
         public static List<Integer> emit(SpoutOutputCollector collector, List<Object> values) {
             try {
-                return collector.emit(values);
+                return OldEmits.prepare(collector).emit(values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -226,7 +262,7 @@ public final class OldBehavior {
 
         public static List<Integer> emit(SpoutOutputCollector collector, List<Object> values, Object id) {
             try {
-                return collector.emit(values, id);
+                return OldEmits.prepare(collector).emit(values, id);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -234,7 +270,7 @@ public final class OldBehavior {
 
         public static List<Integer> emit(SpoutOutputCollector collector, String stream, List<Object> values) {
             try {
-                return collector.emit(stream, values);
+                return OldEmits.prepare(collector).emit(stream, values);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
@@ -243,10 +279,33 @@ public final class OldBehavior {
         public static List<Integer> emit(
                 SpoutOutputCollector collector, String stream, List<Object> values, Object id) {
             try {
-                return collector.emit(stream, values, id);
+                return OldEmits.prepare(collector).emit(stream, values, id);
             } catch (IllegalArgumentException refusal) {
                 return dropIfUndeclared(refusal);
             }
+        }
+
+        public static void emitDirect(SpoutOutputCollector collector, int task, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, values);
+        }
+
+        public static void emitDirect(SpoutOutputCollector collector, int task, List<Object> values, Object id) {
+            OldEmits.prepare(collector).emitDirect(task, values, id);
+        }
+
+        public static void emitDirect(SpoutOutputCollector collector, int task, String stream, List<Object> values) {
+            OldEmits.prepare(collector).emitDirect(task, stream, values);
+        }
+
+        public static void emitDirect(
+                SpoutOutputCollector collector, int task, String stream, List<Object> values, Object id) {
+            OldEmits.prepare(collector).emitDirect(task, stream, values, id);
+        }
+    }
+
+    public static final class ForTridentCollector {
+        public static void emit(TridentCollector collector, List<Object> values) {
+            OldEmits.prepare(collector).emit(values);
         }
     }
 }
