@@ -3,11 +3,18 @@
 import { defineError, exitCodes } from "../platform/base/index.ts";
 import { basename } from "../platform/base/paths.ts";
 import type { Runtime } from "../runtime/index.ts";
-import { type ApacheSoftware, getSoftwareKind, javaMin, readLocalJavaFacts, requireJava } from "../tools/index.ts";
+import {
+  type ApacheSoftware,
+  getSoftwareKind,
+  type Java,
+  javaMin,
+  readLocalJavaFacts,
+  requireJava,
+} from "../tools/index.ts";
 import type { JarClasses } from "./jar-classes.ts";
 
 /**
- * Returns the path of `java`. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a
+ * Returns this machine's Java. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a
  * worker; null if unknown or if no nodes are involved. Throws SL-JAR-JAVA and SL-APACHE-JAVA.
  */
 export async function findCompatibleJava(
@@ -16,7 +23,7 @@ export async function findCompatibleJava(
   mainClass: string,
   onNodes: number | null,
   storm: ApacheSoftware,
-): Promise<string> {
+): Promise<Java> {
   const facts = await readLocalJavaFacts(runtime, [storm]);
   if (typeof facts.java === "string") requireBytecode(jars, mainClass, onNodes ?? Infinity, true);
   // An older Storm that the user selected can run on an older Java.
@@ -24,7 +31,7 @@ export async function findCompatibleJava(
   const java = await requireJava(runtime, facts, facts.javaNeeded ?? (isOlderStorm ? 0 : javaMin));
   const oldest = Math.min(onNodes ?? Infinity, java.version);
   requireBytecode(jars, mainClass, oldest, oldest === onNodes);
-  return `${java.home}/bin/java`;
+  return java;
 }
 
 /** Throws SL-JAR-JAVA if the Java `oldest` cannot run a class. */

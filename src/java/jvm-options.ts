@@ -77,17 +77,6 @@ export async function listJvmOptions(
   ];
 }
 
-/** These calls take the format of a date from the locale, as Gson does. */
-const localDateCall = /^java\/(text\/DateFormat\.get\w*Instance|util\/Date\.toLocaleString)/;
-
-/**
- * Returns the options that restore Java 8's date formats if the `calls` of the program or its libraries need them. Java
- * 9 changed the formats (JEP 252); the old formats are available up to Java 22.
- */
-export function listJava8Options(calls: readonly string[]): string[] {
-  return calls.some((call) => localDateCall.test(call)) ? ["-Djava.locale.providers=COMPAT,CLDR"] : [];
-}
-
 /** Raises the JIT thresholds so that only hot code is compiled, because compiling takes half of a worker's startup. */
 const laterCompilers = [
   ...laterQuickCompiler,

@@ -1,4 +1,5 @@
 /** Exports the parts that need no user program: Apache Storm, storm-lab's own classes, and class archives. */
+export { java8LocaleOption, listJava8Options } from "./java-8/locale-data.ts";
 export { parseJavaOptions } from "./jvm.ts";
 export { listJvmOptions, listWorkerTuning } from "./jvm-options.ts";
 export { openLocalArchive } from "./local-archive.ts";

@@ -1,5 +1,6 @@
-/** Reads which Storm a jar was built for, from the files that Maven or storm-lab put into it. */
+/** Reads which Storm and Java a jar was built for, from the files that Maven or storm-lab put into it. */
 import { findXml, isXmlProblem, parseXml, readXmlText } from "../../tools/index.ts";
+import { isBuiltForJava8 } from "../java-8/locale-data.ts";
 import type { JarFile } from "./jar-file.ts";
 
 /** A jar that storm-lab has compiled has this file, with the version of the Storm that its sources were written for. */
@@ -7,6 +8,9 @@ export const builtForFile = "META-INF/storm-lab/storm-version";
 
 /** Each jar that storm-lab has compiled has this empty file. Such a jar contains no library. */
 export const compiledMark = "META-INF/storm-lab/compiled";
+
+/** A jar that storm-lab has compiled has this empty file if its build file is for Java 8. Its classes may be newer. */
+export const java8Mark = "META-INF/storm-lab/java-8";
 
 const stormArtifact = /^storm-(core|client|server)$/;
 
@@ -23,6 +27,11 @@ export async function readBuiltFor(jar: JarFile): Promise<string | null> {
   const named = await Promise.all(poms.map((name) => parseStormVersion(jar.read(name))));
   const versions = new Set(named.filter((version) => version !== null));
   return versions.size === 1 ? ([...versions][0] ?? null) : null;
+}
+
+/** `release`: the target Java of the main class. `builtFor`: the result of `readBuiltFor`. Null means unknown. */
+export function isJarForJava8(jar: JarFile, release: number | null, builtFor: string | null): boolean {
+  return jar.has(compiledMark) ? jar.has(java8Mark) : isBuiltForJava8(release, builtFor);
 }
 
 /** Returns the Storm version in a pom, or null if the pom is invalid or does not mention Storm. */

@@ -13,7 +13,7 @@ import { findRewriter, type Rewriter, rewriteClasses } from "../rewriter/rewrite
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
 import { loadSupportClasses } from "../support/support-classes.ts";
 import { type AdaptedJar, adaptJars, hasStorm, isForOldStorm, type ProgramJar, readProgramJar } from "./adapt-jars.ts";
-import { readBuiltFor } from "./built-for.ts";
+import { isJarForJava8, readBuiltFor } from "./built-for.ts";
 import { ClassFile } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import { findFluxJars } from "./flux.ts";
@@ -31,6 +31,8 @@ export interface LinkOptions {
   /** Jars that the program uses as they are. Default: none. */
   readonly artifacts?: readonly string[];
   readonly mainClass: string;
+  /** The major Java version that the main class was compiled for. Default: unknown. */
+  readonly release?: number | undefined;
   /** The path of the `java` executable. */
   readonly java: string;
   /** The folder that contains Storm's `lib`. */
@@ -44,8 +46,8 @@ export interface LinkedJars extends AsyncDisposable {
   readonly paths: readonly string[];
   /** These jars must come before `paths` on the class path. Workers do not need them. */
   readonly front: readonly string[];
-  /** True means that the program was written for Storm 0.x or 1.x, and so for Java 8 or older. */
-  readonly isOld: boolean;
+  /** True if the program was built for Java 8 or older, as all code for Storm 0.x and 1.x was. */
+  readonly isForJava8: boolean;
 }
 
 /**
@@ -72,7 +74,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const [first] = jars;
   // Skip linking if the Storm installation is broken; the JVM will report the problem.
   if (first === undefined || !storm.some(hasStorm))
-    return { paths: options.jars, front: flux, isOld: false, [Symbol.asyncDispose]: async () => {} };
+    return { paths: options.jars, front: flux, isForJava8: false, [Symbol.asyncDispose]: async () => {} };
   const addShaded = async () => storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
   if (jars.some(hasStorm)) await addShaded();
   const programs = jars.map((jar) => readProgramJar(jar, storm));
@@ -101,7 +103,8 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const count = options.jars.length;
   const own = await keepOwnLibraries(context, options, adapted.slice(0, count));
   const copies = await writeCopies(context, [...own, ...adapted.slice(count)]);
-  return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count), isOld };
+  const isForJava8 = isOld || isJarForJava8(first, options.release ?? null, builtFor);
+  return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count), isForJava8 };
 }
 
 /** Lets the program use its own version of a library, if Storm's version is incompatible. */
@@ -159,7 +162,7 @@ export function isLibrary(className: string, mainClass: string): boolean {
 async function writeCopies(
   { runtime: { fs, random } }: LinkContext,
   adapted: readonly AdaptedJar[],
-): Promise<Omit<LinkedJars, "front" | "isOld">> {
+): Promise<Omit<LinkedJars, "front" | "isForJava8">> {
   const folder = `${fs.temporaryDirectory}/storm-lab-jars-${random.uint32().toString(16)}`;
   const paths: string[] = [];
   try {

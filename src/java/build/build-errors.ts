@@ -13,6 +13,7 @@ import { basename, relative } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { describeMavenFailure, type ToolRun } from "../../tools/index.ts";
 import { jarClassError } from "../jar-errors.ts";
+import { describeRemovedApi } from "../java-8/removed-apis.ts";
 import type { CompileError } from "./javac.ts";
 import type { ProgramName } from "./program.ts";
 import { describeTypingMistake } from "./typing-mistakes.ts";
@@ -139,6 +140,8 @@ export function compileFailedError(folder: string, errors: readonly CompileError
 }
 
 function advise(errors: readonly CompileError[]): Text {
+  const ofJdk8 = errors[0] && adviseJdk8(errors[0]);
+  if (ofJdk8 !== undefined) return ofJdk8;
   const missing = errors.flatMap(({ message }) => /^package (\S+) does not exist/.exec(message)?.[1] ?? []);
   const [name] = missing;
   if (name !== undefined && errors[0]?.message.includes(name) === true)
@@ -152,6 +155,18 @@ function advise(errors: readonly CompileError[]): Text {
       zh: "import 这个类；或把它的源文件放进同一个文件夹，并写上相同的 package 行",
     };
   return { en: "correct that line, and run the command again", zh: "改正这一行，再运行一次" };
+}
+
+/** Returns undefined unless the error concerns a package or class that code for Java 8 could use. */
+function adviseJdk8({ message, details }: CompileError): Text | undefined {
+  const [, missing] = /^package (\S+) (?:does not exist|is not visible)/.exec(message) ?? [];
+  const [, type, owner] = /symbol: +class (\w+)\s+location: package (\S+)/.exec(details.join("\n")) ?? [];
+  const name = missing ?? (owner === undefined ? "" : `${owner}.${type}`);
+  const internal = {
+    en: `${name} was an internal API of Java 8; delete the import if it is unused, or use a public class instead`,
+    zh: `${name} 是 Java 8 的内部 API；如果这个 import 没有用到就删掉它，否则请改用公开的类`,
+  };
+  return describeRemovedApi(name) ?? (/^(sun\.|com\.sun\.(corba|.*\binternal)\b)/.test(name) ? internal : undefined);
 }
 
 /** The error for a failed Maven build. `firstError` is Maven's first `[ERROR]` line that names a cause. */

@@ -12,8 +12,9 @@ import {
   readLocalJavaFacts,
   requireJava,
 } from "../../tools/index.ts";
-import { builtForFile, compiledMark } from "../bridge/built-for.ts";
+import { builtForFile, compiledMark, java8Mark } from "../bridge/built-for.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
+import { isBuiltForJava8 } from "../java-8/locale-data.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
 import { compileFailedError, formatCompileErrors, isMissingCode, mainClassError } from "./build-errors.ts";
 import { compileForAnyStorm, type Tools } from "./compile-for-storm.ts";
@@ -102,6 +103,7 @@ async function buildJar(
   const { sources, resources, projects } = program;
   const [{ folder, build }] = projects;
   const files = new Map<string, Uint8Array>([[compiledMark, new Uint8Array()]]);
+  if (isBuiltForJava8(build.release, build.stormVersion)) files.set(java8Mark, new Uint8Array());
   for (const [name, path] of resources) files.set(name, await readResource(fs, projects, path));
   const libraryStats = await Promise.all(tools.libraries.map((path) => fs.stat(path)));
   const texts = sources.map(({ name, text }) => [name, text]);

@@ -4,6 +4,6 @@ export type { ResidentCompile } from "../run-javac.ts";
 export { type BuildOptions, buildJavaSources } from "./build.ts";
 export { installCompilerLibraries } from "./compile-for-storm.ts";
 export { findImpliedLibraries } from "./libraries.ts";
-export { findWorkingFolder, isJavaSource, listJavaSources, listProgramChoices, type ProgramName } from "./program.ts";
+export { isJavaSource, listJavaSources, listProgramChoices, type ProgramName, predictLaunch } from "./program.ts";
 export { openResidentCompiler } from "./resident-compiler.ts";
 export { findStaleJar } from "./stale-jar.ts";

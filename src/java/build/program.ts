@@ -3,13 +3,14 @@
 import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
+import { isBuiltForJava8 } from "../java-8/locale-data.ts";
 import { noSourceError, otherLanguageError } from "./build-errors.ts";
 import { findFluxProgram } from "./flux-project.ts";
 import { chooseMainClass, listChoices, type MainClass, type ProgramChoice, type Programs } from "./main-class.ts";
 import { collectNeeded } from "./needed-sources.ts";
 import { readPomProperty } from "./pom.ts";
 import { findProject, listOwnJars, listResources, type Project } from "./project.ts";
-import type { SourceFile } from "./source-file.ts";
+import { hasStorm1Signatures, looksLikeStorm1, type SourceFile } from "./source-file.ts";
 import { isSourcePath, SourceTree } from "./source-tree.ts";
 
 /** A program as the user specified it on the command line. */
@@ -76,13 +77,27 @@ export async function listProgramChoices(fs: FileSystem, name: ProgramName): Pro
 }
 
 /**
- * Returns the program's working directory. Returns null for the current directory, or on an error that the build will
- * report.
+ * Predicts what a JVM that starts before the build must know. `workingFolder` is null for the current directory.
+ * Returns null on an error that the build will report.
  */
-export async function findWorkingFolder(fs: FileSystem, name: ProgramName): Promise<string | null> {
+export async function predictLaunch(
+  fs: FileSystem,
+  name: ProgramName,
+): Promise<{ readonly workingFolder: string | null; readonly isForJava8: boolean } | null> {
   const tree = new SourceTree(fs);
   const found = await findProgram(tree, name).catch(() => null);
-  return found && getWorkingFolder(await findProject(tree, found.source.path, found.given));
+  if (found === null) return null;
+  const project = await findProject(tree, found.source.path, found.given);
+  const { release, stormVersion } = project.build;
+  // Best effort: the build reads these files again.
+  const files =
+    stormVersion === null ? await readProgramFiles(tree, found.source, found.given).catch(() => null) : null;
+  const looksOld = (source: SourceFile) =>
+    looksLikeStorm1(source) || hasStorm1Signatures(source) || source.code.includes("backtype.storm");
+  return {
+    workingFolder: getWorkingFolder(project),
+    isForJava8: isBuiltForJava8(release, stormVersion) || files?.sources.some(looksOld) === true,
+  };
 }
 
 /** Returns the project's folder, so that relative paths resolve as in an IDE, or null for a standalone file. */

@@ -1,5 +1,6 @@
 /** Explains the exceptions caused by a library rather than by the program. This code is pure. */
 
+import { adviseRemovedApi } from "../java-8/removed-apis.ts";
 import { findOtherService } from "../needs/clients.ts";
 import type { JavaException } from "./java-exception.ts";
 import { type Advice, adviseOtherService } from "./need-advice.ts";
@@ -28,6 +29,8 @@ export function adviseLibraryConflict(
   isOwn: (frame: string) => boolean,
   findLibrary: (className: string) => string | null = () => null,
 ): Advice | undefined {
+  const removed = missingClass.test(type) ? adviseRemovedApi(message.replaceAll("/", ".")) : undefined;
+  if (removed !== undefined) return removed;
   const frame = frames.find((each) => !isOfJava(each));
   if (frame === undefined) return undefined;
   const caller = getClassName(frame);

@@ -14,7 +14,8 @@ import { addSameNameFile } from "../diagnose/same-name-file.ts";
 import type { UnmetNeed } from "../diagnose/unmet-need.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { type JarCommand, requireClass, wrongClassError } from "../jar-errors.ts";
-import { listJava8Options } from "../jvm-options.ts";
+import { supplyJdkLibraries } from "../java-8/jdk-libraries.ts";
+import { findLocaleWarning, listJava8Options } from "../java-8/locale-data.ts";
 import { listNeedWarnings } from "../needs/check-needs.ts";
 import type { Needs } from "../needs/find-needs.ts";
 import { installStorm, resolveStorm } from "../storm-home.ts";
@@ -40,6 +41,8 @@ export interface TargetCluster {
   readonly oldestJava: number | null;
   /** Whether the cluster's nodes share this machine's file system. */
   readonly isLocal: boolean;
+  /** True if the workers will not get the JVM option for Java 8's locale data. Default: false. */
+  readonly lacksLocaleOption?: boolean;
 }
 
 /** A program that is ready to run. Disposing of it removes its temporary files. */
@@ -83,7 +86,9 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
   const mainClass = requireClass(command, jar, argv, classes);
   const cluster = await request.describeCluster?.();
   const software = resolveStorm(labHome, request.stormHome || (cluster?.stormSource ?? apacheStormVersion));
-  const java = await findCompatibleJava(runtime, found, mainClass, cluster?.oldestJava ?? null, software);
+  const jdk = await findCompatibleJava(runtime, found, mainClass, cluster?.oldestJava ?? null, software);
+  const java = `${jdk.home}/bin/java`;
+  const workerJava = cluster?.oldestJava ?? jdk.version;
   const { home, version } = await installStorm(context, software);
   const stormVersion = version ?? cluster?.stormVersion ?? apacheStormVersion;
   const artifacts = await downloadArtifacts(context, request);
@@ -91,8 +96,15 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
   const paths = cluster === undefined ? { jars: [jar, ...jars, ...files] } : { jars: [jar, ...jars], artifacts: files };
   const scope = new Scope(runtime);
   return scope.start(async () => {
-    const linked = scope.use(await linkJars(context, { ...paths, mainClass, java, stormHome: home, stormVersion }));
+    const release = found.get(jar)?.get(mainClass);
+    const linked = scope.use(
+      await linkJars(context, { ...paths, mainClass, release, java, stormHome: home, stormVersion }),
+    );
     const code = await ProgramCode.read(fs, { home, linked, run: { mainClass } }, request.skippedClasses);
+    const supplied = await supplyJdkLibraries(context, code, workerJava);
+    const calls = linked.isForJava8 ? [...code.calls.own, ...code.calls.libraries] : [];
+    const text = findLocaleWarning(calls, Math.max(jdk.version, workerJava), cluster?.lacksLocaleOption === true);
+    if (text !== null) context.onEvent({ type: "jarWarning", text });
     const args = argv.slice(1);
     const needs = await code.findNeeds(fs, args, workingFolder ?? ".");
     const visible = cluster?.isLocal === false ? { ...needs, files: [] } : needs;
@@ -104,8 +116,9 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
       findLibrary: (name) => code.findLibrary(name),
     };
     return {
-      ...{ java, home, linked, code, needs, run },
-      jvmOptions: linked.isOld ? listJava8Options([...code.calls.own, ...code.calls.libraries]) : [],
+      ...{ java, home, code, needs, run },
+      linked: { ...linked, paths: [...linked.paths, ...supplied] },
+      jvmOptions: linked.isForJava8 ? listJava8Options(jdk.version) : [],
       toolchain: { ...context, java, stormHome: home },
       workingFolder: workingFolder ?? ".",
       artifacts: cluster === undefined ? {} : artifacts,

@@ -133,6 +133,11 @@ export class ProgramCode {
     });
   }
 
+  /** Returns true if one of the program's jars has this class, whose name has slashes. */
+  hasClass(name: string): boolean {
+    return this.#jars.some((jar) => jar.has(`${name}.class`));
+  }
+
   /** Returns the jar, such as `jedis-2.9.0.jar`, that contains this class or else its package, or null. */
   findLibrary(className: string): string | null {
     const file = `${className.replaceAll(".", "/")}.class`;

@@ -13,6 +13,9 @@ export const pinnedLibraries = {
   storm09: "org.apache.storm:storm-core:0.9.7",
   storm010: "org.apache.storm:storm-core:0.10.2",
   jstorm: "com.alibaba.jstorm:jstorm-core:2.2.1",
+  asmCommons: "org.ow2.asm:asm-commons:9.7.1",
+  asmTree: "org.ow2.asm:asm-tree:9.7.1",
+  asmUtil: "org.ow2.asm:asm-util:9.7.1",
   clojure: "org.clojure:clojure:1.5.1",
   commonsCollections: "commons-collections:commons-collections:3.2.2",
   commonsIo: "commons-io:commons-io:2.5",
@@ -24,6 +27,7 @@ export const pinnedLibraries = {
   jsonSimple: "com.googlecode.json-simple:json-simple:1.1.1",
   kryo: "com.esotericsoftware:kryo:3.0.3",
   lombok: "org.projectlombok:lombok:1.18.42",
+  nashorn: "org.openjdk.nashorn:nashorn-core:15.6",
 } as const;
 
 export type PinnedLibrary = keyof typeof pinnedLibraries;

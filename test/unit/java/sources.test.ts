@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir, utimes, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { findStaleJar, findWorkingFolder, isJavaSource, listJavaSources } from "../../../src/java/build/index.ts";
+import { findStaleJar, isJavaSource, listJavaSources, predictLaunch } from "../../../src/java/build/index.ts";
 import { findProgram, readProgramFiles } from "../../../src/java/build/program.ts";
 import { parseSourceFile } from "../../../src/java/build/source-file.ts";
 import { SourceTree } from "../../../src/java/build/source-tree.ts";
@@ -102,10 +102,21 @@ describe("a Java source file", () => {
     assert.deepEqual(await listFor(".", files), [...inputs, others[0]].sort());
   });
 
+  it("is recognized as code for Java 8 before its build, also by a class other than the main class", async () => {
+    await using directory = await createFolder({
+      "A.java": `class A { Old bolt; ${main} }`,
+      "B.java": `class B { ${main} }`,
+      "Old.java": "import backtype.storm.Config; class Old {}",
+    });
+    const predict = (path: string) => predictLaunch(fs, { command: "local", path: directory.join(path), argv: [] });
+    assert.deepEqual([(await predict("A.java"))?.isForJava8, (await predict("B.java"))?.isForJava8], [true, false]);
+  });
+
   it("runs in its project's folder, or else in the user's", async () => {
     const code = `class A { ${main} }`;
     await using directory = await createFolder({ "app/src/main/java/A.java": code, "src/A.java": code });
-    const find = (path: string) => findWorkingFolder(fs, { command: "local", path: directory.join(path), argv: [] });
+    const find = async (path: string) =>
+      (await predictLaunch(fs, { command: "local", path: directory.join(path), argv: [] }))?.workingFolder;
     assert.deepEqual([await find("app/src/main/java/A.java"), await find("src/A.java")], [directory.join("app"), null]);
   });
 });

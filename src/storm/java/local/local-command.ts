@@ -2,12 +2,14 @@
 
 import {
   findRewriter,
+  findStormJars,
   localAddress,
   openLocalArchive,
   type Toolchain,
   writeRewrittenStorm,
   writeStandInJar,
 } from "../../../java/toolchain.ts";
+import type { FileSystem } from "../../../runtime/index.ts";
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";
@@ -37,7 +39,10 @@ export interface LocalCommand {
 
 /** Storm samples its counts by default. Detecting the end of a run needs exact counts, so this cannot be overridden. */
 const exactCounts = { "topology.stats.sample.rate": 1 };
-/** Updates the counts that a program can query from nimbus every second, instead of once a minute. */
+/**
+ * Updates the counts that a program can query from nimbus every second, instead of once a minute. Only the default
+ * Storm gets it, because Storm 2.4 parses the value as a Long, and then casts it to Integer.
+ */
 const promptCounts = "executor.metrics.frequency.secs=1";
 /** Only daemons read these keys. */
 const daemonKey = /^(nimbus|supervisor|storm\.(scheduler|local\.mode))\b/;
@@ -72,9 +77,9 @@ export async function prepareLocalCommand(
   const forced = { ...conf, ...exactCounts };
   const given = Object.entries(forced).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
   const overrides = [
-    ...(hasDaemons ? [promptCounts] : []),
+    ...(hasDaemons && rewritten !== null ? [promptCounts] : []),
     ownName,
-    ...(rewritten === null ? [] : [noMetricStore]),
+    ...(rewritten !== null || (await hasNoOpStore(runtime.fs, home)) ? [noMetricStore] : []),
     ...given,
   ];
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
@@ -98,4 +103,9 @@ export async function prepareLocalCommand(
       }).args,
     finish: archive.finish,
   };
+}
+
+/** Storm 2.4 and later have the class that `noMetricStore` names. Without it, a second LocalCluster logs an error. */
+async function hasNoOpStore(fs: FileSystem, home: string): Promise<boolean> {
+  return (await findStormJars(fs, home)).some((path) => /\/storm-server-(?!2\.[0-3]\.)[^/]*$/.test(path));
 }

@@ -72,8 +72,8 @@ async function prepareRun(scope: Scope, opened: Program, options: LocalJarOption
   // Use the boot class path so that the folder is searched first, because `getResource("/")` returns the first entry.
   const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
   const ownFlags = [...opened.jvmOptions, ...resourceFlags, ...flags];
-  const standby = ownFlags.length === 0 ? options.standby : null;
-  if (ownFlags.length > 0) await options.standby?.[Symbol.asyncDispose]();
+  const standby = ownFlags.join() === options.standby?.programOptions.join() ? options.standby : null;
+  if (standby === null) await options.standby?.[Symbol.asyncDispose]();
   const program = { jars: linked.paths, front: linked.front, argv };
   const runOptions: JavaRunOptions = {
     runtime,

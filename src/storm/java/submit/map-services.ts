@@ -31,13 +31,12 @@ export async function mapServices(
   const { needs, code } = program;
   const mapping = (await provide?.(needs)) ?? { services: [], allowedHosts: [] };
   const jvmOptions = isLocal ? await listRedirectOptions(program, mapping) : [];
-  const ownOptions = [...program.jvmOptions, ...mainOptions];
-  if (!hasServers(mapping) && ownOptions.length === 0 && !code.ownClasses.some(startsSpring))
+  if (!hasServers(mapping) && mainOptions.length === 0 && !code.ownClasses.some(startsSpring))
     return { jvmOptions, overrides: [] };
   return {
     jvmOptions,
     overrides: [
-      `${agentOptionsKey}=${JSON.stringify([...ownOptions, ...listMappingOptions(mapping)])}`,
+      `${agentOptionsKey}=${JSON.stringify([...mainOptions, ...listMappingOptions(mapping)])}`,
       ...(mainOptions.length > 0 ? ["topology.workers=1"] : []),
       `${addressesKey}=${JSON.stringify(listAddresses(needs))}`,
     ],

@@ -4,12 +4,14 @@
  */
 
 import { type JarOptions, type JavaSource, openProgram, submissionBrokenError } from "../../../java/index.ts";
+import { java8LocaleOption } from "../../../java/toolchain.ts";
 import { type ApacheSoftware, apacheStormVersion } from "../../../tools/index.ts";
 import { ComponentNameCache, type NimbusClient } from "../../client/index.ts";
 import { ComponentNames } from "../../client/ui-snapshot.ts";
 import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
+import { localeOptionKey } from "../worker/launch-command.ts";
 import { requireJavaOnNodes } from "./java-on-nodes.ts";
 import { listMainOptions } from "./main-in-worker.ts";
 import { mapServices, type Provide } from "./map-services.ts";
@@ -66,7 +68,7 @@ const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Clien
 export async function submitJar(context: SubmitJarContext, options: SubmitJarOptions): Promise<SubmitJarResult> {
   const { runtime, client, labHome, onEvent } = context;
   let asked: ReturnType<typeof inspectCluster> | undefined;
-  const describeCluster = () => (asked ??= inspectCluster(context));
+  const describeCluster = () => (asked ??= inspectCluster(context, options));
   await using program = await openProgram(context, { ...options, command: "submit", describeCluster });
   const { engine, stormVersion, callBytesMax, isLocal } = await describeCluster();
   const mainOptions = listMainOptions(context, program, {
@@ -82,7 +84,12 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   await using proxy = await openNimbusProxy(context, options);
   const end = await runProgram(context, program, {
     config: proxy.config,
-    overrides: [...mapped.overrides, ...proxy.overrides, `${runKey}=${run}`],
+    overrides: [
+      ...(program.linked.isForJava8 ? [`${localeOptionKey}=${JSON.stringify(java8LocaleOption)}`] : []),
+      ...mapped.overrides,
+      ...proxy.overrides,
+      `${runKey}=${run}`,
+    ],
     inheritStdout: options.inheritStdout === true,
     jvmOptions: [...mapped.jvmOptions, ...(options.jvmOptions ?? [])],
   });
@@ -107,7 +114,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
 }
 
 /** Throws SL-APACHE-JAVA if no node can run Java. */
-async function inspectCluster(context: SubmitJarContext) {
+async function inspectCluster(context: SubmitJarContext, { overrides = [] }: SubmitJarOptions) {
   const { client, site } = context;
   const nodes = await requireJavaOnNodes(context, client, site?.javaSource, context.nodesWithJdk);
   const stormVersion =
@@ -117,7 +124,10 @@ async function inspectCluster(context: SubmitJarContext) {
   // Apache's nimbus needs a client of the same version. Prefer the distribution that the cluster was installed from,
   // because Maven Central may not have that version.
   const stormSource = site?.software.find(({ program }) => program === "apache-storm")?.source ?? stormVersion;
-  return { ...nodes, stormVersion, stormSource, isLocal: site?.sharesDownloads === true };
+  // Apache's supervisors ignore `localeOptionKey`.
+  const lacksLocaleOption =
+    nodes.engine !== "storm-lab" && !overrides.some((each) => each.includes("java.locale.providers"));
+  return { ...nodes, lacksLocaleOption, stormVersion, stormSource, isLocal: site?.sharesDownloads === true };
 }
 
 /**

@@ -34,6 +34,8 @@ export const dependenciesFolder = "dependencies";
 
 /** The topology conf key for the agent options that redirect connections to the cluster's services. */
 export const agentOptionsKey = "storm-lab.worker.agent.options";
+/** The topology conf key with the JVM option that selects the workers' locale data. */
+export const localeOptionKey = "storm-lab.worker.locale.option";
 /** The agent option that names the `main` which MainInWorker.java runs again in the worker. */
 export const workerMainOption = "-Dstorm-lab.worker.main=";
 
@@ -203,6 +205,7 @@ export function buildJavaCommand(
     ...(opensDebugger ? [formatJdwpOption(getDebuggerPort(port))] : []),
     ...listListenOptions(listenHost(String(conf.get("storm.local.hostname")))),
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
+    ...splitArgs(merged[localeOptionKey]),
     ...agentOptions,
     ...childOptions,
     ...["-cp", classPath.join(delimiter)],

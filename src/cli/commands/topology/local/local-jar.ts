@@ -1,6 +1,6 @@
 /** Runs `storm-lab local APP.jar CLASS`, and displays the program's progress. */
 
-import { findWorkingFolder } from "../../../../java/build/index.ts";
+import { predictLaunch } from "../../../../java/build/index.ts";
 import { TraceFilter } from "../../../../java/index.ts";
 import { escapeControls, exitCodes } from "../../../../platform/base/index.ts";
 import { relative } from "../../../../platform/base/paths.ts";
@@ -45,7 +45,7 @@ export async function startStandby(
     stormHome: libraries.stormHome,
     jvmOptions: readJvmOptions(),
     conf: parseOverrides(overrides),
-    workingFolder: path.endsWith(".jar") ? null : await findWorkingFolder(runtime.fs, { command: "local", path, argv }),
+    ...(path.endsWith(".jar") ? null : await predictLaunch(runtime.fs, { command: "local", path, argv })),
   };
   if (opensDebugger || planDebugging(options, null) !== null) return null;
   return startLocalStandby({ runtime, labHome: getLabHome() }, options).catch(() => null);
