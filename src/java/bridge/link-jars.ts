@@ -17,6 +17,7 @@ import { isJarForJava8, readBuiltFor } from "./built-for.ts";
 import { ClassFile } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import { findFluxJars } from "./flux.ts";
+import { addFluxModules } from "./flux-modules.ts";
 import { JarFile } from "./jar-file.ts";
 import { formatBundledStormWarning, formatLinkWarning, linkCheckVariable, linkError } from "./link-errors.ts";
 import { findLinkProblems, type LinkProblem } from "./link-problems.ts";
@@ -101,7 +102,10 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
     onEvent({ type: "jarWarning", text: formatBundledStormWarning({ ...facts, jar: path }) });
   if (isOld) onEvent({ type: "oldStormDetected", builtFor });
   const count = options.jars.length;
-  const own = await keepOwnLibraries(context, options, adapted.slice(0, count));
+  const fluxJar = jars[count];
+  const own = (await keepOwnLibraries(context, options, adapted.slice(0, count))).map((each) =>
+    each.jar === first && fluxJar !== undefined ? addFluxModules(each, jars.slice(1, count), fluxJar) : each,
+  );
   const copies = await writeCopies(context, [...own, ...adapted.slice(count)]);
   const isForJava8 = isOld || isJarForJava8(first, options.release ?? null, builtFor);
   return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count), isForJava8 };

@@ -163,8 +163,8 @@ function adviseJdk8({ message, details }: CompileError): Text | undefined {
   const [, type, owner] = /symbol: +class (\w+)\s+location: package (\S+)/.exec(details.join("\n")) ?? [];
   const name = missing ?? (owner === undefined ? "" : `${owner}.${type}`);
   const internal = {
-    en: `${name} was an internal API of Java 8; delete the import if it is unused, or use a public class instead`,
-    zh: `${name} 是 Java 8 的内部 API；如果这个 import 没有用到就删掉它，否则请改用公开的类`,
+    en: `${name} was an internal API of Java 8; use a public class instead`,
+    zh: `${name} 是 Java 8 的内部 API；请改用公开的类`,
   };
   return describeRemovedApi(name) ?? (/^(sun\.|com\.sun\.(corba|.*\binternal)\b)/.test(name) ? internal : undefined);
 }

@@ -3,7 +3,7 @@ import { join, relative, resolve } from "../../platform/base/paths.ts";
 import { readTextIfExists } from "../../runtime/index.ts";
 import { fluxMainClass } from "../bridge/flux.ts";
 import { formatCommand } from "../jar-errors.ts";
-import { mainClassError } from "./build-errors.ts";
+import { commandsInHintMax, mainClassError } from "./build-errors.ts";
 import { hasTopology, type MainClass, type Programs } from "./main-class.ts";
 import type { ProgramName } from "./program.ts";
 import { listClassNames, parseSourceFile } from "./source-file.ts";
@@ -15,12 +15,14 @@ const topologyKeys = [/^name\s*:/m, /^(spouts|topologySource|includes)\s*:/m];
 
 /**
  * Returns Flux as the program if the first argument names a Flux file of the folder, or if a Flux file is the folder's
- * only topology. Returns null otherwise. Throws SL-JAR-CLASS if there are several Flux files.
+ * only topology. Returns null otherwise. Throws SL-JAR-CLASS if there are several Flux files, after passing their
+ * commands to `onLongList` if they do not fit in the error.
  */
 export async function findFluxProgram(
   tree: SourceTree,
   name: ProgramName,
   { sources, given }: Programs,
+  onLongList: (commands: readonly string[]) => void,
 ): Promise<MainClass | null> {
   if (given === null || name.command === "run") return null;
   const [first = "", ...rest] = name.argv;
@@ -38,6 +40,7 @@ export async function findFluxProgram(
   if (named === undefined && files.length > 1) {
     const getWords = (file: string) => [name.path, join(name.path, relative(given, file))];
     const commands = files.map((file) => formatCommand(name.command, getWords(file), name.argv));
+    if (commands.length > commandsInHintMax) onLongList(commands);
     throw mainClassError(name.path, true, commands);
   }
   // The build starts from a synthetic source that references the classes in the Flux file and its includes.

@@ -113,7 +113,7 @@ export async function findProgram(
 ): Promise<MainClass & { readonly given: string | null }> {
   const programs = await readPrograms(tree, name.path);
   const { sources, given } = programs;
-  const flux = await findFluxProgram(tree, name, programs);
+  const flux = await findFluxProgram(tree, name, programs, onLongList);
   if (flux !== null) return { ...flux, given };
   if (given !== null && sources.every(({ mainClasses }) => mainClasses.length === 0)) {
     const language = await findOtherLanguage(tree, given);

@@ -106,7 +106,7 @@ describe("a Java source file", () => {
     await using directory = await createFolder({
       "A.java": `class A { Old bolt; ${main} }`,
       "B.java": `class B { ${main} }`,
-      "Old.java": "import backtype.storm.Config; class Old {}",
+      "Old.java": "import backtype.storm.Config; class Old { Config conf; }",
     });
     const predict = (path: string) => predictLaunch(fs, { command: "local", path: directory.join(path), argv: [] });
     assert.deepEqual([(await predict("A.java"))?.isForJava8, (await predict("B.java"))?.isForJava8], [true, false]);
@@ -163,21 +163,29 @@ describe("a folder", () => {
     await assert.rejects(choose(directory.path), { hint: / B\n.* A$/ });
   });
 
-  it("prints the commands of many programs above the error", async () => {
-    const names = ["A", "B", "C", "D"];
-    await using directory = await createFolder(
-      Object.fromEntries(names.map((name) => [`${name}.java`, `class ${name} { ${main} }`])),
-    );
-    let printed: readonly string[] = [];
-    const found = findProgram(new SourceTree(fs), { command: "local", path: directory.path, argv: [] }, (commands) => {
-      printed = commands;
+  for (const [extension, write] of [
+    ["java", (name: string) => `class ${name} { ${main} }`],
+    ["yaml", (name: string) => `name: ${name}\nspouts: []`],
+  ] as const)
+    it(`prints the commands of many .${extension} programs above the error`, async () => {
+      const names = ["A", "B", "C", "D"];
+      await using directory = await createFolder(
+        Object.fromEntries(names.map((name) => [`${name}.${extension}`, write(name)])),
+      );
+      let printed: readonly string[] = [];
+      const found = findProgram(
+        new SourceTree(fs),
+        { command: "local", path: directory.path, argv: [] },
+        (commands) => {
+          printed = commands;
+        },
+      );
+      await assert.rejects(found, { hint: "type one of the commands above" });
+      assert.deepEqual(
+        printed.map((command) => /(\w)(\.yaml)?\W?$/.exec(command)?.[1]),
+        names,
+      );
     });
-    await assert.rejects(found, { hint: "type one of the commands above" });
-    assert.deepEqual(
-      printed.map((command) => command.at(-1)),
-      names,
-    );
-  });
 
   it("lists programs by file path if several subprojects have the same main class", async () => {
     const code = `package p; class A { ${main} }`;
@@ -327,7 +335,10 @@ describe("a folder with Flux files", () => {
 });
 
 it("a program with Spring needs its beans, although no code names them", async () => {
-  const others = { "a/b/Store.java": "package a.b; @Service class Store {}", "a/Old.java": "package a; class Old {}" };
+  const others = {
+    "a/b/Store.java": "package a.b; @Service class Store {}",
+    "a/Old.java": "package a; class Old { Config conf; }",
+  };
   const list = async (field: string) =>
     (await listNeeded({ ...others, "a/App.java": `package a; class App { ${field} ${main} }` })).sources;
   assert.deepEqual(await list("SpringApplication application;"), ["a/App.java", "a/b/Store.java"]);

@@ -168,7 +168,8 @@ async function createRunner(
   const shortenedJar = `${folder}/short-sleeps.jar`;
   if (shortened !== null) await runtime.fs.writeFile(shortenedJar, shortened);
   const jars = allJars.map((path) => (shortened !== null && path === program.linked.paths[0] ? shortenedJar : path));
-  if (hasChildren) await unpackCode(runtime.fs, await runtime.fs.readFile(program.run.jar), folder);
+  if (hasChildren)
+    await unpackCode(runtime.fs, await runtime.fs.readFile(program.linked.paths[0] ?? program.run.jar), folder);
   const jvmOptions = listWorkerOptions(conf);
   const topology = { name, outside, ...describeComponents(components, code, servers.notes) };
   const isTrident = topology.isTransactional;
