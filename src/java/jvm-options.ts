@@ -9,6 +9,7 @@ import {
   listGivenOptions,
   listUtf8Options,
   preferGivenCollector,
+  readHeapMb,
   serialCollector,
 } from "../tools/index.ts";
 
@@ -85,9 +86,10 @@ const laterCompilers = [
 ];
 /**
  * The collector options for a small heap. An even smaller young generation would cost throughput, because each
- * collection copies the tuples in flight (docs/design/java.md).
+ * collection copies the tuples in flight (docs/design/java.md). Without its maximum, a third of the heap would be
+ * reserved for it, which a large array cannot use.
  */
-const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m"];
+const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m", "-XX:MaxNewSize=64m"];
 /** The heap sizes that use `smallHeap`. In a larger heap, a GC pause could reach the classroom timeout of 5 s. */
 const smallHeapRangeMb = { min: 256, max: 1024 };
 
@@ -97,7 +99,7 @@ const smallHeapRangeMb = { min: 256, max: 1024 };
  */
 export function listWorkerTuning(childOptions: readonly string[], env: Environment): string[] {
   const given = listGivenOptions(env, childOptions);
-  const heapMb = parseHeapMb(given.findLast((option) => option.startsWith("-Xmx")) ?? "");
+  const heapMb = readHeapMb(given);
   const isSmall = heapMb >= smallHeapRangeMb.min && heapMb <= smallHeapRangeMb.max;
   return [
     ...(isSmall && !hasCollectorOption(env, childOptions) ? smallHeap : []),
@@ -108,10 +110,4 @@ export function listWorkerTuning(childOptions: readonly string[], env: Environme
 /** The options of javac and the rewriter. */
 export function listShortLivedOptions(env: Environment): string[] {
   return preferGivenCollector(shortLivedOptions, env);
-}
-
-/** Returns the heap size in an option such as `-Xmx1g`, or NaN for any other option. */
-function parseHeapMb(option: string): number {
-  const [, size, unit = ""] = /^-xmx(\d+)([kmgt]?)$/.exec(option.toLowerCase()) ?? [];
-  return Number(size) * 1024 ** (["", "k", "m", "g", "t"].indexOf(unit) - 2);
 }

@@ -17,6 +17,7 @@ export {
   hasCollectorOption,
   listGivenOptions,
   preferGivenCollector,
+  readHeapMb,
   serialCollector,
 } from "./apache/given-options.ts";
 export { installIfMissing, type StormInstallEvent } from "./apache/install-if-missing.ts";

@@ -67,7 +67,7 @@ export const modules: readonly Module[] = [
     job: "third-party programs on this machine: runs tools, finds Java, downloads from Maven, installs Apache's software (`apache/`) " +
       "and pinned packages (`conda/`)",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts"],
+    entryPoints: ["index.ts", "apache/given-options.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts"],
   },
   {
     path: "src/zookeeper",

@@ -26,3 +26,10 @@ export function preferGivenCollector(
 ): string[] {
   return ours.filter((option) => option !== serialCollector || !hasCollectorOption(env, ofCommand));
 }
+
+/** Returns the heap limit of the last option such as `-Xmx1g`, in MB, or NaN if there is none. */
+export function readHeapMb(options: readonly string[]): number {
+  const limits = options.map((option) => /^(?:-xmx|-xx:maxheapsize=)(\d+)([kmgt]?)$/.exec(option.toLowerCase()));
+  const [, size, unit = ""] = limits.findLast((limit) => limit !== null) ?? [];
+  return Number(size) * 1024 ** (["", "k", "m", "g", "t"].indexOf(unit) - 2);
+}

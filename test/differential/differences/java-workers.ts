@@ -51,10 +51,25 @@ export const javaWorkerDifferences: DifferenceGroup = {
       when: { en: "A worker's heap limit is from 256 MB to 1 GB.", zh: "worker 的堆上限在 256 MB 到 1 GB 之间。" },
       storm: { en: "Java chooses the collector and the initial heap.", zh: "由 Java 选择垃圾收集器和初始堆大小。" },
       stormLab: {
-        en: "It has the serial collector and a small initial heap, unless your options name a collector or such a size.",
-        zh: "使用串行收集器和较小的初始堆，除非你的选项指定了收集器或这类大小。",
+        en:
+          "It has the serial collector, a small initial heap and a young generation of 64 MB, " +
+          "unless your options name a collector or such a size.",
+        zh: "使用串行收集器、较小的初始堆和 64 MB 的新生代，除非你的选项指定了收集器或这类大小。",
       },
       reason: { en: "A student's virtual machine has little memory.", zh: "学生的虚拟机内存很少。" },
+    },
+    {
+      id: "java-heap-key",
+      when: { en: "You set `worker.heap.memory.mb`.", zh: "你设置了 `worker.heap.memory.mb`。" },
+      storm: {
+        en: "The memory that nimbus has planned wins: by default 128 MB for each executor.",
+        zh: "以 nimbus 规划的内存为准：默认每个 executor 128 MB。",
+      },
+      stormLab: {
+        en: "Your value wins, with or without tuning. A topology's value also replaces a smaller `-Xmx`, and `local -c` takes it.",
+        zh: "以你的值为准，与是否调优无关。topology 的值还会取代更小的 `-Xmx`，`local -c` 也接受它。",
+      },
+      reason: { en: "One setting cures a full heap in every language.", zh: "无论哪种语言，堆不够时都只需改这一项。" },
     },
     {
       id: "java-compilers",

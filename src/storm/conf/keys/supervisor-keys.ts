@@ -143,8 +143,8 @@ export const supervisorKeys: Keys = {
     zh: "仅 storm-lab：集群的 Java worker 阻塞等待而不是轮询，并以较小的堆启动；false：与 Apache Storm 相同",
   }),
   "worker.heap.memory.mb": supported(768, positive, {
-    en: "memory of a worker in MB; the default is only for workers of Java topologies",
-    zh: "一个 worker 的内存，单位 MB；默认值只用于 Java topology 的 worker",
+    en: "memory of a worker in MB; applies only if you set it; otherwise a Java worker gets what nimbus has planned",
+    zh: "一个 worker 的内存，单位 MB；设置了才生效，否则 Java worker 使用 nimbus 规划的内存",
   }),
   "worker.profiler.enabled": unsupported(
     false,

@@ -11,6 +11,7 @@ import {
 } from "../../../java/toolchain.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
+import { readMemoryLimitMb } from "../../conf/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
@@ -82,6 +83,7 @@ export async function prepareLocalCommand(
     ...(rewritten !== null || (await hasNoOpStore(runtime.fs, home)) ? [noMetricStore] : []),
     ...given,
   ];
+  const heapMb = readMemoryLimitMb(conf);
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
   return {
     hasDaemons,
@@ -97,6 +99,7 @@ export async function prepareLocalCommand(
           ...listListenOptions(localAddress),
           ...archive.flags,
           ...flags,
+          ...(heapMb === null ? [] : [`-Xmx${Math.ceil(heapMb)}m`]),
         ],
         mainClass: hasDaemons ? "org.apache.storm.LocalCluster" : "stormlab.localcluster.LocalNimbus",
         args: hasDaemons ? ["stormlab.local.LocalLauncher", ...argv] : argv,

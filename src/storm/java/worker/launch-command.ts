@@ -13,7 +13,7 @@ import {
   StormTopology,
 } from "../../../platform/wire/thrift/index.ts";
 import { listenHost, type Runtime, type SpawnOptions } from "../../../runtime/index.ts";
-import type { Environment } from "../../../tools/index.ts";
+import { type Environment, readHeapMb } from "../../../tools/apache/given-options.ts";
 import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
 import {
   blockingWaitStrategies,
@@ -23,6 +23,7 @@ import {
   getConnectString,
   getDebuggerPort,
   knownKeys,
+  readMemoryLimitMb,
   type StormConf,
 } from "../../conf/index.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
@@ -159,7 +160,7 @@ export function buildJavaCommand(
   const expandOptions = (value: unknown) =>
     splitArgs(value)
       .filter(isKept)
-      .map((arg) => substitute(arg, worker, merged));
+      .map((arg) => substitute(arg, worker));
   const properties = {
     "logging.sensitivity": "S3",
     "logfile.name": "worker.log",
@@ -198,6 +199,9 @@ export function buildJavaCommand(
     ...expandOptions(merged["topology.worker.childopts"]),
     ...expandOptions(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),
   ];
+  // The advice for a full heap names worker.heap.memory.mb, so a smaller -Xmx must not override a topology's value.
+  const ownMb = readMemoryLimitMb(worker.topologyConf);
+  if (ownMb !== null && (readHeapMb(childOptions) || 0) < ownMb) childOptions.push(`-Xmx${Math.ceil(ownMb)}m`);
   const args = [
     "-server",
     ...(worker.tuning?.listOptions(childOptions, env) ?? []),
@@ -222,17 +226,23 @@ function splitArgs(value: unknown): string[] {
 }
 
 /** Substitutes the worker's values into a JVM option. `artifacts/` refers to the worker's log folder. */
-function substitute(option: string, { port, workerId, assignment, artifacts }: JavaWorker, merged: Conf): string {
-  const { mem_on_heap: onHeap = 0, mem_off_heap: offHeap = 0 } = assignment.resources ?? {};
+function substitute(option: string, worker: JavaWorker): string {
+  const { port, workerId, assignment, artifacts } = worker;
   const values: Readonly<Record<string, string | number>> = {
     ID: port,
     "WORKER-ID": workerId,
     "TOPOLOGY-ID": assignment.topology_id,
     "WORKER-PORT": port,
-    "HEAP-MEM": Math.ceil(onHeap > 0 ? onHeap : Number(merged["worker.heap.memory.mb"])),
-    "OFF-HEAP-MEM": Math.ceil(offHeap),
+    "HEAP-MEM": Math.ceil(chooseHeapMb(worker)),
+    "OFF-HEAP-MEM": Math.ceil(assignment.resources?.mem_off_heap ?? 0),
   };
   return option
     .replace(/%([A-Z-]+)%/g, (variable, name: string) => String(values[name] ?? variable))
     .replace(/([:=])artifacts\//, (_, before: string) => `${before}${artifacts}/`);
+}
+
+/** Storm uses worker.heap.memory.mb only if nimbus has planned no memory. Here a value that the user has set wins. */
+function chooseHeapMb({ assignment, topologyConf, conf }: JavaWorker): number {
+  const plannedMb = assignment.resources?.mem_on_heap || conf.getNumber("worker.heap.memory.mb");
+  return readMemoryLimitMb(topologyConf, conf.values) ?? plannedMb;
 }

@@ -52,12 +52,17 @@ describe("a Java worker", () => {
     assert.equal(numbers?.join(" "), "0 1 2 3 4 5 6 7 8 9 10");
   });
 
-  it("has the heap that nimbus has planned, or else that of the topology", () => {
+  it("has the heap that the user has set, or else the one that nimbus has planned", () => {
     const getHeapArg = (overrides: Partial<JavaWorker>) =>
-      buildJavaCommand({ ...worker, ...overrides }).args.find((arg) => /^-Xmx/.test(arg));
+      buildJavaCommand({ ...worker, ...overrides }).args.findLast((arg) => /^-Xmx/.test(arg));
     const resources = { mem_on_heap: 255.5 };
     assert.equal(getHeapArg({ topologyConf: { "worker.heap.memory.mb": 512 } }), "-Xmx512m");
     assert.equal(getHeapArg({ assignment: { ...worker.assignment, resources } }), "-Xmx256m");
+    const withOptions = (options: string) => ({
+      assignment: { ...worker.assignment, resources },
+      topologyConf: { "worker.heap.memory.mb": 768, "topology.worker.childopts": options },
+    });
+    assert.deepEqual(["", "-Xmx300m", "-Xmx2g"].map(withOptions).map(getHeapArg), ["-Xmx768m", "-Xmx768m", "-Xmx2g"]);
   });
 
   it("listens on its node's address only if that is a loopback address", () => {
