@@ -24,7 +24,7 @@ export { TraceFilter } from "./diagnose/trace-filter.ts";
 export { TraceFolder } from "./diagnose/trace-folder.ts";
 export { NeedReader, type UnmetNeed } from "./diagnose/unmet-need.ts";
 export { listJarClasses } from "./jar-classes.ts";
-export { type JavaSource, noJavaOnNodesError, submissionBrokenError } from "./jar-errors.ts";
+export { type JavaSource, jarFailedError, noJavaOnNodesError, submissionBrokenError } from "./jar-errors.ts";
 export { launchJvm, prepareRunFolder, type RunFolder } from "./launch.ts";
 export { checkNeeds, listSqlFiles } from "./needs/check-needs.ts";
 export { describeAgentLine } from "./needs/connections.ts";

@@ -41,3 +41,12 @@ export function readJavaException(text: string): JavaException[] {
 export function formatJavaException({ type, message }: JavaException): string {
   return message === "" ? type : `${type}: ${message}`;
 }
+
+/**
+ * Returns the component whose executor thread or subprocess `text` names, or null. Source: Executor.execute and
+ * ShellBolt.die of Storm 2.8.
+ */
+export function findComponentInLog(text: string): string | null {
+  const found = /Thread-\d+-(.+?)-executor\[\d+, \d+\]|ProcessInfo pid:\S+ name:(.*?) exitCode:/.exec(text);
+  return found?.[1] ?? found?.[2] ?? null;
+}

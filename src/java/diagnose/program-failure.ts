@@ -210,6 +210,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   }
   if (type === "NoSuchMethodException" && message.startsWith(`${run.mainClass}.main(`)) return noMain;
   if (message.startsWith("No DRPC servers configured") && run.command === "local") return noDrpcServer;
+  if (type === "OutOfMemoryError" && message.startsWith("Java heap space")) return fullHeap;
   if (type === "InvalidTopologyException") return invalidTopology;
   // An exception here means that a tuple was sent to a spout's task, which expects tuples only from ackers.
   if (frames.find((frame) => !/^(java|jdk)\./.test(frame))?.includes(".SpoutExecutor.tupleActionFn(")) return wrongTask;
@@ -347,6 +348,14 @@ const badName: Advice = {
   hint: {
     en: "give it another name in submitTopology; then build and run it again",
     zh: "在 submitTopology 里换一个名字，再重新构建并运行",
+  },
+};
+
+const fullHeap: Advice = {
+  why: { en: "the program needs more memory than Java's heap has", zh: "程序需要的内存超过了 Java 堆的大小" },
+  hint: {
+    en: "keep less data, or name a larger heap in the environment variable STORM_JAR_JVM_OPTS, such as -Xmx4g",
+    zh: "少保存一些数据，或者在环境变量 STORM_JAR_JVM_OPTS 里指定更大的堆，例如 -Xmx4g",
   },
 };
 

@@ -5,7 +5,7 @@ import { type FileSystem, getPackageFolder } from "../../runtime/index.ts";
 const supportSourceFolder = "src/jvm/src/main/java";
 
 const launcher = ["stormlab/reflect", "stormlab/channel", "stormlab/launcher"];
-const local = ["stormlab/local", "stormlab/watermarks", "stormlab/waits"];
+const local = ["stormlab/local", "stormlab/stalls", "stormlab/watermarks", "stormlab/waits"];
 const localCluster = "org/apache/storm/LocalCluster.java";
 const transactionalState = "org/apache/storm/trident/topology/state/TransactionalState.java";
 
@@ -16,7 +16,7 @@ export const supportJars = {
   compiler: ["stormlab/compiler", "stormlab/channel", "stormlab/reflect"],
   bridge: ["stormlab/bridge", "stormlab/reflect"],
   rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
-  extension: ["stormlab/listening"],
+  extension: ["stormlab/listening", "stormlab/stalls", "stormlab/reflect"],
   "local-mode": ["stormlab/localcluster", ...local, "stormlab/standins", localCluster, ...launcher],
   submitter: [
     "stormlab/submit",

@@ -28,8 +28,9 @@ export { formatCsv, parseCsv } from "./csv.ts";
 export { decodeText } from "./decode-text.ts";
 export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";
 export type { ErrorCode } from "./error-code.ts";
-export { getErrorHeadline } from "./error-headline.ts";
+export { findSubprocessError, formatSubprocessEnd, getErrorHeadline, isSubprocessEnd } from "./error-headline.ts";
 export { type ErrorJson, findErrorJson } from "./error-json.ts";
+export { ErrorLineFinder } from "./error-line-finder.ts";
 export { padLatinStart, pluralize, verbatim } from "./error-texts.ts";
 export {
   type ErrorData,

@@ -51,6 +51,8 @@ export {
   formatRaiseArgs,
   heapFullError,
   isHeapFullLine,
+  isJavaHeapFull,
+  javaHeapError,
   type LargestState,
   type MemoryProblem,
   type MemoryReport,

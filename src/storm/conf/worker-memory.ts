@@ -1,5 +1,5 @@
 /**
- * The memory limit of a Node worker, and the errors of a worker that approaches or exceeds a limit. This code is pure.
+ * The memory limit of a worker, and the errors of a worker that approaches or exceeds a limit. This code is pure.
  */
 import {
   confValueError,
@@ -8,6 +8,7 @@ import {
   quoteTypedArg,
   type StormLabError,
 } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
@@ -41,6 +42,8 @@ export interface MemoryReport {
   readonly isFatal: boolean;
   /** The limit that the report suggests. Null means that a higher one would not help. */
   readonly suggestedMb: number | null;
+  /** The component that the report names, if any. */
+  readonly component: string | undefined;
 }
 
 /**
@@ -138,6 +141,32 @@ export function isHeapFullLine(line: string): boolean {
   return /^FATAL ERROR: .*out of memory/.test(line);
 }
 
+/**
+ * True if the text has Java's error for a full heap, or the line that Java or Storm prints when there is no memory left
+ * even for its stack trace.
+ */
+export function isJavaHeapFull(text: string): boolean {
+  return /java\.lang\.OutOfMemoryError(: Java heap space|: GC overhead| thrown from)|^Halting due to Out Of Memory/m.test(
+    text,
+  );
+}
+
+/** `component` is the one whose thread got the error, or null if unknown. `topologyName` is null in a local run. */
+export function javaHeapError(heapMb: number, component: string | null, topologyName: string | null): StormLabError {
+  return outOfMemoryError({
+    what: {
+      en: `Java's heap of ${heapMb} MB is full${component === null ? "" : ` in component "${component}"`}`,
+      zh: `${component === null ? "" : `运行组件“${component}”时，`}Java 的 ${heapMb} MB 堆内存用完了`,
+    },
+    why: {
+      en: "all components of a process share its heap; look for a large array, or a list or map that only grows",
+      zh: "同一个进程里的组件共用一个堆；请找一找很大的数组，或者只增不减的列表或 map",
+    },
+    hint: suggestLimit({ en: "keep less data", zh: "少保存一些数据" }, 2 * heapMb, topologyName),
+    exitCode: exitCodes.refused,
+  });
+}
+
 /** Formats a memory error for the topology's error list. The text begins with the error code. */
 export function formatMemoryError({ code, message, why, hint }: StormLabError): string {
   return `${code} ${message}; ${why}\n${hint}`;
@@ -148,7 +177,12 @@ export function parseMemoryError(text: string): MemoryReport | null {
   const [, code] = /^(SL-MEMORY-(?:LOW|FULL)) /.exec(text) ?? [];
   if (code === undefined) return null;
   const [, suggested] = /worker\.heap\.memory\.mb=(\d+)/.exec(text) ?? [];
-  return { isFatal: code === "SL-MEMORY-FULL", suggestedMb: suggested === undefined ? null : Number(suggested) };
+  const [, component] = /component "(.*?)"/.exec(text) ?? [];
+  return {
+    component,
+    isFatal: code === "SL-MEMORY-FULL",
+    suggestedMb: suggested === undefined ? null : Number(suggested),
+  };
 }
 
 /** Returns the arguments for a rebalance that restarts the workers with the new limit. */
@@ -189,11 +223,18 @@ function chooseHint({ limit, limitMb }: Omit<MemoryProblem, "usedMb">, topologyN
     };
   const raisedMb = Math.ceil(2 * limitMb);
   // The heap limit of a running process cannot be raised, so a local run needs worker processes.
-  const options = `${raisedMb > v8HeapMb || limit === "heap" ? "--workers 2 " : ""}--conf ${key}=${raisedMb}`;
+  const workers = raisedMb > v8HeapMb || limit === "heap" ? "--workers 2 " : "";
+  const saving = { en: "keep fewer keys, use more workers", zh: "少保存一些 key，使用更多 worker" };
+  return suggestLimit(saving, raisedMb, topologyName, workers);
+}
+
+/** `saving` says how to need less memory. `localOptions` are further options for a local run. */
+function suggestLimit(saving: Text, raisedMb: number, topologyName: string | null, localOptions = "") {
+  const options = `${localOptions}--conf ${key}=${raisedMb}`;
   const command = topologyName === null ? null : `storm-lab ${formatRaiseArgs(topologyName, raisedMb)}`;
   return {
-    en: `keep fewer keys, use more workers, or allow more memory: ${command ?? `run it with ${options}`}`,
-    zh: `少保存一些 key，使用更多 worker，或允许使用更多内存：${command ?? `运行时加上 ${options}`}`,
+    en: `${saving.en}, or allow more memory: ${command ?? `run it with ${options}`}`,
+    zh: `${saving.zh}，或允许使用更多内存：${command ?? `运行时加上 ${options}`}`,
     commands: command === null ? [] : [command],
   };
 }

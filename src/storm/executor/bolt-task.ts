@@ -23,6 +23,8 @@ export class BoltTask {
   readonly inputs: InputStats[] = [];
   /** The number of executions that have returned a promise which has not settled. */
   inFlight = 0;
+  /** The number of such promises that have settled. */
+  settled = 0;
   protected readonly environment: TaskEnvironment;
   readonly #component: BoltComponent;
   readonly #collector: BoltCollector;
@@ -204,6 +206,7 @@ export class BoltTask {
   }
 
   #onFinished(): void {
+    this.settled++;
     if (this.inFlight-- === this.#inFlightMax) this.fullChanged(false);
     this.environment.wake();
   }

@@ -14,6 +14,8 @@ export interface LoadMonitorOptions {
   readonly held: ReadonlySet<number>;
   readonly remote: RemoteOutlet;
   readonly findExecutor: (taskId: number) => Executor | undefined;
+  /** Called before each measurement, so that other checks need no timer of their own. */
+  readonly onSecond: () => void;
 }
 
 const refreshMs = 1000;
@@ -53,6 +55,7 @@ export class LoadMonitor {
 
   #refresh(executors: readonly (SpoutExecutor | BoltExecutor)[]): void {
     const { remote, held, calls, findExecutor } = this.#options;
+    this.#options.onSecond();
     const busy = this.#takeBusyShare();
     const getLoad: LoadLookup = (taskId) => {
       const executor = findExecutor(taskId);

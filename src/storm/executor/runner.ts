@@ -34,6 +34,7 @@ import {
 import type { PublishedPart } from "./published-values.ts";
 import { SharedAnchors } from "./shared-anchors.ts";
 import { SpoutTask } from "./spout-task.ts";
+import { StallWatch } from "./stall-watch.ts";
 import { TaskCalls } from "./task-calls.ts";
 import { TaskContext, type WorkerIdentity } from "./task-context.ts";
 import { getUserCodeScope, type TaskScope } from "./task-scope.ts";
@@ -91,7 +92,8 @@ export class TaskRunner {
   readonly #cleanups: FailureCleanups;
 
   constructor(options: RunnerOptions) {
-    const { runtime, plan, topology, remote, listener } = options;
+    const { runtime, plan, topology, remote } = options;
+    const stalls = new StallWatch(options.listener);
     this.#options = options;
     this.#cleanups = new FailureCleanups(runtime.log);
     this.loop = new Loop(runtime.timers, () => this.#turns.take());
@@ -120,7 +122,8 @@ export class TaskRunner {
       calls: this.#calls,
       held: this.#held,
       remote,
-      findExecutor: findExecutor,
+      findExecutor,
+      onSecond: () => stalls.sample(bolts),
     });
     this.idleCheck = new IdleCheck({ plan, acks, spouts, bolts, systemBolts });
     this.#environment = {
@@ -129,7 +132,7 @@ export class TaskRunner {
       remote,
       acks,
       overdueAcks: new OverdueAcks(),
-      listener,
+      listener: stalls.listener,
       nowMs: () => runtime.clock.monotonicMs(),
       wake: () => this.loop.wake(),
       resume: (executor) => {
@@ -362,7 +365,8 @@ export class TaskRunner {
       runtime: this.#options.runtime,
       wakeUp: () => this.#executorOfTask.get(taskId)?.wakeUp(),
       fail: (thrown) => this.#fail({ componentId: component.id, taskId, thrown }),
-      reportError: (thrown) => this.#options.listener.onReportedError({ componentId: component.id, taskId, thrown }),
+      reportError: (thrown) =>
+        this.#environment.listener.onReportedError({ componentId: component.id, taskId, thrown }),
       isBlocked: () => (this.#executorOfTask.get(taskId)?.blocked ?? 0) > 0,
       addFailureCleanup: (cleanup) => this.#cleanups.add(cleanup),
     });

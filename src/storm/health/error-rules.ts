@@ -1,8 +1,15 @@
 /** Classifies a topology's reported errors as ongoing or resolved. This code is pure. */
-import { escapeControls, getErrorHeadline, quoteTypedArg } from "../../platform/base/index.ts";
+import {
+  escapeControls,
+  findSubprocessError,
+  getErrorHeadline,
+  isSubprocessEnd,
+  quoteTypedArg,
+} from "../../platform/base/index.ts";
 import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { ErrorInfo, TopologyInfo } from "../../platform/wire/thrift/index.ts";
-import { formatRaiseArgs, parseMemoryError } from "../conf/index.ts";
+import { formatRaiseArgs, isJavaHeapFull, parseMemoryError } from "../conf/index.ts";
+import { adviseStall, describeStall, parseStall } from "../topology/states.ts";
 import type { HealthFacts, TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import { isLasting } from "./result-rules.ts";
@@ -34,6 +41,12 @@ const missingFilePattern = /\b(ENOENT|FileNotFound(Exception|Error)|NoSuchFileEx
  */
 const unsetByMainPattern =
   /NullPointerException: (?:.* because "(?:[a-z]\w*\.)*[A-Z][\w$]*\.\w+" is null|Cannot invoke "org\.springframework\.)/;
+const unknownError = { en: "its output is in the worker's log", zh: "它的输出在 worker 的日志里" };
+/** The advice without a supervisor's report, as on Apache Storm. */
+const largerHeap = {
+  en: "keep less data, or submit with a larger heap, such as -c topology.worker.childopts=-Xmx2g",
+  zh: "少保存一些数据，或者提交时指定更大的堆，例如 -c topology.worker.childopts=-Xmx2g",
+};
 
 /**
  * Returns the newest error of each component within the last ten minutes. `nowSecs` is used if nimbus does not report
@@ -52,8 +65,11 @@ export function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentErr
 
 /** Returns the problems for recoverable errors. */
 export function findErrorProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {
-  return listRecentErrors(topology.info, facts.nowSecs)
-    .filter((error) => !isLasting(error))
+  const errors = listRecentErrors(topology.info, facts.nowSecs).filter((error) => !isLasting(error));
+  // Any thread may get Java's error for a full heap. The supervisor's report of it also has the heap's size.
+  const hasMemoryReport = errors.some(({ error }) => parseMemoryError(error) !== null);
+  return errors
+    .filter(({ error }) => !hasMemoryReport || !isJavaHeapFull(error))
     .flatMap((error) => judgeError(error, topology, facts) ?? []);
 }
 
@@ -64,10 +80,13 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   const values = { topology: name, host: worker, error: headline, seconds: secondsAgo };
   const getErrors = `get-errors ${quoteTypedArg(name)}`;
   const memory = parseMemoryError(recent.error);
-  // A memory error will recur once the state has grown again.
+  // A memory error will recur once the state has grown again, unless the limit has been raised since.
   if (memory !== null) {
+    if (memory.suggestedMb !== null && Number(topology.conf["worker.heap.memory.mb"]) >= memory.suggestedMb)
+      return null;
+    const owner = memory.component === undefined ? subject : { ...subject, component: memory.component };
     const next = memory.suggestedMb === null ? undefined : formatRaiseArgs(name, memory.suggestedMb);
-    return createProblem(memory.isFatal ? "error" : "warning", "SL-DOCTOR-WORKER-MEMORY", subject, values, next);
+    return createProblem(memory.isFatal ? "error" : "warning", "SL-DOCTOR-WORKER-MEMORY", owner, values, next);
   }
   const isWorkerDown = listSilentSlots(topology, facts).includes(worker) && !isStarting(topology, facts);
   if (component === null) {
@@ -80,10 +99,55 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   const named = { ...values, component: topology.names.get(component) ?? component };
   if (!isWorkerDown && isOver(recent, topology))
     return createProblem("resolved", "SL-DOCTOR-RECOVERED", subject, named);
+  const stall = parseStall(recent.error);
+  if (stall !== null) {
+    const next = { text: adviseStall(stall).hint, commands: [] };
+    return createProblem("error", "SL-DOCTOR-TUPLES-STUCK", subject, { ...named, call: describeStall(stall) }, next);
+  }
+  if (isJavaHeapFull(recent.error))
+    return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, { text: largerHeap, commands: [] });
   if (missingFilePattern.test(headline)) return createProblem("error", "SL-DOCTOR-FILE-MISSING", subject, named);
   if (unsetByMainPattern.test(recent.error)) return createProblem("error", "SL-DOCTOR-STATIC-FIELD", subject, named);
+  const last = findLastError(topology.info.errors.get(component) ?? []);
+  // A worker that dies of another error ends its subprocesses, and Storm reports that as their error.
+  if (last === "" && hasOtherCause(recent, topology, facts)) return null;
+  if (last !== null)
+    return createProblem(
+      "error",
+      "SL-DOCTOR-SUBPROCESS",
+      subject,
+      { ...named, error: last || unknownError },
+      `logs ${quoteTypedArg(name)}`,
+    );
   if (kind === "batch") return createProblem("error", "SL-DOCTOR-BATCH-ERROR", subject, named);
   return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, getErrors);
+}
+
+function hasOtherCause({ component, worker, secondsAgo }: RecentError, { info }: TopologyFacts, facts: HealthFacts) {
+  return listRecentErrors(info, facts.nowSecs).some(
+    (other) =>
+      other.component !== component &&
+      other.worker === worker &&
+      Math.abs(other.secondsAgo - secondsAgo) < recoveredSecs &&
+      findLastError(info.errors.get(other.component ?? "") ?? []) !== "",
+  );
+}
+
+/**
+ * Returns the own error of a subprocess that has ended, or an empty string if it is not known. Returns null if none has
+ * ended. `errors` are those of its component, newest first.
+ */
+function findLastError(errors: readonly ErrorInfo[]): string | null {
+  const newestSecs = errors[0]?.error_time_secs ?? 0;
+  const listWithin = (seconds: number) =>
+    errors.filter(({ error_time_secs }) => newestSecs - error_time_secs <= seconds).map(({ error }) => error);
+  // Errors of the same second come in any order.
+  if (!listWithin(0).some(isSubprocessEnd)) return null;
+  return (
+    listWithin(restartSecs)
+      .map(findSubprocessError)
+      .find((line) => line !== "") ?? ""
+  );
 }
 
 /**
@@ -95,8 +159,10 @@ function isFreshWithoutWorker({ secondsAgo }: RecentError, { info }: TopologyFac
   return secondsAgo < restartSecs && isSinceRebalance && info.executors.every(({ stats }) => stats === undefined);
 }
 
-function isOver({ secondsAgo }: RecentError, { info: { executors } }: TopologyFacts): boolean {
+function isOver({ secondsAgo, headline }: RecentError, { info: { executors } }: TopologyFacts): boolean {
   if (executors.length === 0 || executors.some(hasOnlyFailures)) return false;
   const hasJustStarted = executors.some(({ uptime_secs }) => uptime_secs < recoveredSecs);
-  return secondsAgo >= (hasJustStarted ? restartSecs : recoveredSecs);
+  // A call that blocks a Node worker is reported again when its time has doubled, or after a minute.
+  const hangSecs = Number(/ has been in .* for (\d+) s$/.exec(headline)?.[1] ?? 0);
+  return secondsAgo - Math.min(hangSecs, 60) >= (hasJustStarted ? restartSecs : recoveredSecs);
 }

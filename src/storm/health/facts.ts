@@ -47,7 +47,7 @@ export interface DaemonFacts extends ExpectedDaemon {
 
 export interface TopologyFacts {
   readonly summary: TopologySummary;
-  /** Includes the newest error of each component. */
+  /** Includes the newest error of each component, followed by its earlier ones if a subprocess has ended. */
   readonly info: TopologyInfo;
   /** Only the keys that the rules read, because a conf may hold passwords. */
   readonly conf: Conf;

@@ -1,6 +1,7 @@
 /**
  * Fetches the health facts of one topology from nimbus and ZooKeeper. A healthy topology takes two requests.
  */
+import { isSubprocessEnd } from "../../platform/base/index.ts";
 import { findBottlenecks, getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
 import { mainRoutesKey } from "../../services/routes.ts";
 import type { NimbusCalls } from "../client/index.ts";
@@ -14,6 +15,7 @@ import { findTupleProblems } from "./tuple-rules.ts";
 const confKeys = [
   "topology.workers",
   "topology.message.timeout.secs",
+  "worker.heap.memory.mb",
   topologyHostKey,
   mainRoutesKey,
   stateKeys.earlierComponents,
@@ -31,7 +33,7 @@ export async function fetchTopologyFacts(
   mayHaveRecords = true,
 ): Promise<TopologyFacts> {
   const { id, name } = summary;
-  const info = await calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
+  const info = await fetchInfo(calls, id);
   const wholeConf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   const conf = Object.fromEntries(confKeys.map((key) => [key, wholeConf[key]]));
   const missingBlobs: string[] = [];
@@ -46,6 +48,13 @@ export async function fetchTopologyFacts(
   const needsNames =
     hasErrors || [findLastingProblems(facts), findTupleProblems(facts), findBottlenecks(info)].flat().length > 0;
   return needsNames ? { ...facts, ...(await fetchComponents(calls, id)) } : facts;
+}
+
+/** Storm reports the end of a subprocess after the subprocess's own error, so the newest error is not enough then. */
+async function fetchInfo(calls: NimbusCalls, id: string): Promise<TopologyFacts["info"]> {
+  const info = await calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
+  const needsAll = [...info.errors.values()].flat().some(({ error }) => isSubprocessEnd(error));
+  return needsAll ? calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ALL" } }) : info;
 }
 
 async function fetchComponents(

@@ -3,7 +3,7 @@
  * messages are flushed once per turn (responses sooner), and a slow reader causes backpressure. Source: ShellProcess,
  * ShellBolt and ShellSpout of Storm 2.8.
  */
-import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { ErrorLineFinder, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import {
   type ChildMessage,
   type Handshake,
@@ -14,7 +14,6 @@ import {
 } from "../../platform/wire/multilang/index.ts";
 import type { Child, Pipe } from "../../runtime/index.ts";
 import type { SystemContext } from "../topology/index.ts";
-import { ErrorLineFinder } from "./error-line-finder.ts";
 import {
   cannotStartError,
   formatArgs,

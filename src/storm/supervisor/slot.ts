@@ -304,8 +304,7 @@ export class Slot {
       void ended.then((error) =>
         this.#context.scope.spawn(() => {
           launched.ended = true;
-          if (error !== null)
-            this.#context.reportError(assignment.topology_id, this.port, { componentId: "__system", error });
+          if (error !== null) this.#context.reportError(assignment.topology_id, this.port, error);
           return this.step();
         }),
       );

@@ -8,29 +8,16 @@ import { getErrorMessage, isStormLabError, splitLines } from "../../platform/bas
 import type { FileSystem } from "../../runtime/index.ts";
 
 /** Enough to include the first error, which follows the configuration that the worker logs at startup. */
-const readBytesMax = 512 * 1024;
+export const readBytesMax = 512 * 1024;
 const framesMax = 10;
 /** After these log lines, Storm's worker reports errors itself. Source: BoltExecutor and SpoutExecutor of Storm 2.8. */
 const componentsStarted = /\[INFO\] (Preparing bolt|Opening spout) /;
 
 /**
- * Call it before the worker starts: earlier workers of the slot have written to the same files in the
- * folder `artifacts`. Returns a function that reads the new worker's first error.
- */
-export async function watchStart(fs: FileSystem, artifacts: string): Promise<() => Promise<string | null>> {
-  const paths = ["worker.log", "worker.log.err", "worker.log.out"].map((name) => `${artifacts}/${name}`);
-  const sizes = await Promise.all(paths.map(async (path) => (await fs.stat(path))?.size ?? 0));
-  return async () => {
-    const [log = "", ...printed] = await Promise.all(paths.map((path, index) => readFrom(fs, path, sizes[index] ?? 0)));
-    return findStartError(log, printed.join(""));
-  };
-}
-
-/**
  * Returns the root cause of the first error, with its stack. `printed` is the JVM's own output, used if nothing was
  * logged. Returns null if the components have started or there is no error.
  */
-function findStartError(log: string, printed: string): string | null {
+export function findStartError(log: string, printed: string): string | null {
   if (componentsStarted.test(log)) return null;
   const [, message, details = ""] = /\[ERROR\] (.*)\n((?:(?!\d{4}-\d\d-\d\d ).*\n)*)/.exec(log) ?? [];
   const cause = readJavaException(message === undefined ? printed : details).at(-1);

@@ -15,7 +15,14 @@ import {
   systemFeatures,
   tryListen,
 } from "../../runtime/index.ts";
-import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
+import { readHeapMb } from "../../tools/apache/given-options.ts";
+import {
+  type ClusterState,
+  createUuid,
+  type ErrorReport,
+  getArtifactsPath,
+  type LocalState,
+} from "../cluster-state/index.ts";
 import {
   debuggerKey,
   debuggerPortError,
@@ -41,9 +48,9 @@ import {
 } from "../java/worker/index.ts";
 import { isWindowed } from "../topology/index.ts";
 import type { CodeStore } from "./code-store.ts";
+import { toWorkerReport, watchJavaExit } from "./java-exit.ts";
 import { readMemoryError } from "./memory-error.ts";
 import { type StandbyProcess, StandbyWorkers } from "./standby-workers.ts";
-import { watchStart } from "./start-error.ts";
 import { readTopologyConf } from "./topology-conf.ts";
 import { javaShutdownSecs, type WorkerFiles, type WorkerPid } from "./worker-files.ts";
 
@@ -64,15 +71,13 @@ export interface LauncherOptions {
 export interface LaunchedWorker {
   readonly workerId: string;
   /** Resolves when the worker exits, with any error that it could not report itself, or null. */
-  readonly ended: Promise<string | null>;
+  readonly ended: Promise<ErrorReport | null>;
 }
 
 /** Storm's key for the ids and ports of the workers that this supervisor has launched. */
 const approvedKey = "approved-workers";
 /** The key for the timeout after which Storm's worker halts itself during shutdown. */
 const shutdownKey = "supervisor.worker.shutdown.sleep.secs";
-/** Java's exit code after SIGTERM. */
-const terminatedJavaCode = 143;
 
 export class WorkerLauncher {
   readonly #runtime: Runtime;
@@ -140,13 +145,17 @@ export class WorkerLauncher {
     log.info(
       `Launching worker with assignment ${topologyId} for this supervisor ${supervisorId} on port ${port} with id ${workerId}`,
     );
-    const readStartError = java === undefined ? null : await watchStart(fs, artifacts);
+    const command =
+      java === undefined
+        ? buildNodeCommand(worker)
+        : buildJavaCommand({ ...worker, ...java }, { ...this.#runtime.processes.environment, ...env });
+    const topologyName = String(topologyConf["topology.name"] ?? topologyId);
+    const explainJavaExit =
+      java && (await watchJavaExit(fs, { artifacts, topologyName, heapMb: readHeapMb(command.args) }));
     const child: Child =
       standby?.child ??
       (await this.#runtime.processes.spawn({
-        ...(java === undefined
-          ? buildNodeCommand(worker)
-          : buildJavaCommand({ ...worker, ...java }, { ...this.#runtime.processes.environment, ...env })),
+        ...command,
         ...toHeapOption(limitMb),
         ...(inspectorPort === null ? {} : { inspectorPort }),
         env,
@@ -160,12 +169,11 @@ export class WorkerLauncher {
     undo.move();
     const ended = child.exited.then(({ code, signal }) => {
       this.#onExit(workerId, port, code, signal);
-      const topologyName = String(topologyConf["topology.name"] ?? topologyId);
-      if (java === undefined)
-        // Best effort: the exit is reported even if its cause cannot be read.
-        return readMemoryError(fs, { artifacts, home, topologyName, limitMb }, { code, signal }).catch(() => null);
-      const hasFailed = code !== null && code !== 0 && code !== terminatedJavaCode;
-      return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;
+      const error =
+        explainJavaExit?.(code) ??
+        readMemoryError(fs, { artifacts, home, topologyName, limitMb }, { code, signal }).then(toWorkerReport);
+      // Best effort: the exit is reported even if its cause cannot be read.
+      return error.catch(() => null);
     });
     return { workerId, ended };
   }

@@ -88,6 +88,7 @@ export type {
 } from "./savepoint-parts.ts";
 export { savepointKeys } from "./savepoint-parts.ts";
 export { getSqliteFilePath, listSqliteFiles, type SqliteFile } from "./sqlite-files.ts";
+export { adviseStall, describeStall, getStallSecs, parseStall, stallRepeatSecs, stuckTuplesError } from "./stalls.ts";
 export {
   type GenerationRecord,
   getFileOffsetsPath,

@@ -22,5 +22,6 @@ export {
   markSqliteFileLost,
   type SqliteFileRecord,
 } from "./sqlite-files.ts";
+export { adviseStall, describeStall, parseStall } from "./stalls.ts";
 export { getStateKind, isInMemory, stateKeys } from "./state-generation.ts";
 export type { TransactionalState } from "./transactional-state.ts";

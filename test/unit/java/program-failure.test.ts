@@ -46,6 +46,7 @@ describe("the error of a program that has failed", () => {
       "org.postgresql.util.PSQLException: syntax error\n\tat org.postgresql.jdbc.PgStatement.execute(PgStatement.java:1)",
       /inside a library, at org\.postgresql.* called it at a\.Main\.main.*\nif the message names/,
     ],
+    ["a full heap", "java.lang.OutOfMemoryError: Java heap space", /STORM_JAR_JVM_OPTS/],
     ["an invalid class", "java.lang.VerifyError: Bad type on operand stack", /own message is above\n(?!correct)/],
     [
       "a driver that fails by itself",

@@ -152,6 +152,28 @@ or submit with --replace --main-in-worker, if main may safely run again`,
       zh: "storm-lab get-errors TOPOLOGY 或 storm-lab logs TOPOLOGY 会显示完整的错误",
     },
   },
+  "SL-DOCTOR-TUPLES-STUCK": {
+    what: {
+      en: "tuples of {topology} are stuck at {component} on {host}: {call}",
+      zh: "{topology} 的 tuple 卡在了 {host} 上的 {component}：{call}",
+    },
+    why: {
+      en: "an executor takes new tuples, and sends those that met a full queue, only between two calls of its component",
+      zh: "executor 只在组件的两次调用之间接收新的 tuple，并发送因队列已满而积压的 tuple",
+    },
+    hint: { en: "let nextTuple and execute return soon", zh: "让 nextTuple 和 execute 尽快返回" },
+  },
+  "SL-DOCTOR-SUBPROCESS": {
+    what: {
+      en: "the subprocess of {component} in {topology} ended on {host} {seconds} s ago: {error}",
+      zh: "{topology} 中 {component} 的子进程 {seconds} 秒前在 {host} 上退出了：{error}",
+    },
+    why: {
+      en: "the component's script has failed; its worker restarts each time",
+      zh: "组件的脚本出错了；每次出错，它的 worker 都会重启",
+    },
+    hint: { en: "correct the script, and submit the topology again", zh: "改正脚本，再重新提交 topology" },
+  },
   "SL-DOCTOR-BATCH-ERROR": {
     what: {
       en: "{component} of {topology} failed a batch on {host} {seconds} s ago: {error}",

@@ -10,5 +10,8 @@ const serviceFile = "META-INF/services/org.apache.storm.shade.io.netty.bootstrap
 /** Returns the content of each file by its relative path. */
 export async function loadExtensionFiles(toolchain: Toolchain): Promise<Map<string, Buffer>> {
   const classes = await loadSupportClasses(toolchain, "extension");
-  return classes.set(serviceFile, Buffer.from("stormlab.listening.ListenerExtension\n"));
+  return classes.set(
+    serviceFile,
+    Buffer.from("stormlab.listening.ListenerExtension\nstormlab.listening.StallExtension\n"),
+  );
 }

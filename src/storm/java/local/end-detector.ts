@@ -17,6 +17,8 @@ export interface Ending {
   readonly isComplete: boolean;
   /** True if the run ends because of a timeout. */
   readonly isTimeLimit?: boolean;
+  /** True if tuples were emitted and have not been executed, or their batch is not committed. */
+  readonly leavesTuples?: boolean;
   readonly reason: Text;
 }
 
@@ -68,7 +70,9 @@ export class EndDetector {
       return { kind: "ticks" };
     }
     const unfinished = this.#findUnfinished(activity, isTicking);
-    if (unfinished !== null) return restMs > unfinishedMs ? giveUp(unfinishedMs, unfinished) : wait;
+    const leavesTuples = activity.batches.length === 0 ? activity.inFlight > 0 : this.#hasOpenBatch(activity);
+    if (unfinished !== null)
+      return restMs > unfinishedMs ? { ...giveUp(unfinishedMs, unfinished), leavesTuples } : wait;
     if (this.#isAfterTicks(nowMs)) return wait;
     const calls = activity.emptyCalls.map((count, index) => count - (this.#emptyCalls[index] ?? 0));
     if (this.#isSelfContained && !hasTicks && !this.#isHurried) {

@@ -1,8 +1,10 @@
 /** Decides which lines of Java's log a local run shows. This code is pure. */
 
-import { formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
+import { findComponentInLog, formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
 import { ProgramOutput } from "../../../java/index.ts";
 import { lateTupleMessage, offsetResetPattern } from "../../../tools/apache/log-files.ts";
+import { isJavaHeapFull } from "../../conf/index.ts";
+import { SubprocessLog } from "./subprocess-log.ts";
 
 /** The prefix of the log lines that this process must parse. */
 export const mark = "storm-lab: ";
@@ -14,7 +16,12 @@ const warningsMax = 20;
 const lineBreak = "\u2424";
 const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
 /** Storm stops its threads by interrupting them. A thread that is busy at that moment logs a harmless error. */
-const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
+const interruptedEvent = /InterruptedException|ClosedByInterruptException|InterruptedIOException/;
+/** These lines enclose an error of an `org.apache` logger. The first ends with the name of the thread. */
+const errorStart = `${mark}error in `;
+const errorEnd = `${mark}end of error`;
+/** Java keeps 1,024 frames of an exception, and of each of its causes. */
+const errorLinesMax = 10_000;
 /**
  * Matches emitted and received tuples, except on the acker, tick, metrics, checkpoint and Trident coordinator streams.
  */
@@ -30,10 +37,11 @@ const oldKafkaLoggers = ["kafka", "storm.kafka", "org.I0Itec"].map(
   (name) => `<logger name="${name}" level="info" additivity="false">${apacheAppenders}</logger>`,
 );
 
-/** Formats a logger that uses `appender` in addition to the appenders of all `org.apache` loggers. */
-function formatLogger(name: string, appender: string, level = "info"): string {
+/** Formats a logger that uses `appenders` in addition to the appenders of all `org.apache` loggers. */
+function formatLogger(name: string, appenders: readonly string[], level = "info"): string {
+  const own = appenders.map((appender) => `<appender-ref ref="${appender}"/>`).join("");
   return `<logger name="org.apache.${name}" level="${level}" additivity="false">
-      <appender-ref ref="${appender}"/><appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS" level="warn"/>
+      ${own}<appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS" level="warn"/>
     </logger>`;
 }
 
@@ -42,7 +50,7 @@ export const logging = `<configuration>
   <appenders>
     <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="${linePattern}"/></Console>
     <Console name="ERRORS" target="SYSTEM_ERR">
-      <PatternLayout alwaysWriteExceptions="false" pattern="%replace{${linePattern}%ex}{${interruptedEvent}}{}"/>
+      <PatternLayout alwaysWriteExceptions="false" pattern="${errorStart}%t%n${linePattern}%ex${errorEnd}%n"/>
     </Console>
     <Console name="EVENTS" target="SYSTEM_ERR">
       <ThresholdFilter level="error" onMatch="DENY" onMismatch="ACCEPT"/>
@@ -62,6 +70,10 @@ export const logging = `<configuration>
       </Filters>
       <PatternLayout pattern="${linePattern}"/>
     </Console>
+    <Console name="LOADS" target="SYSTEM_ERR">
+      <RegexFilter regex="Loading executor tasks .*" useRawMsg="true" onMatch="ACCEPT" onMismatch="DENY"/>
+      ${eventLayout}
+    </Console>
     <Console name="TOLD" target="SYSTEM_ERR"><PatternLayout pattern="${mark}%replace{%msg}{\\s+}{ }%n"/></Console>
   </appenders>
   <loggers>
@@ -70,7 +82,8 @@ export const logging = `<configuration>
     <logger name="org.apache.storm.shade" level="error"/>
     <logger name="org.apache.storm.daemon" level="warn"/>
     <logger name="org.apache.storm.executor" level="warn"/>
-    <logger name="org.apache.storm.executor.error" level="error" additivity="false"><appender-ref ref="SHOWN"/></logger>
+    <logger name="org.apache.storm.executor.error" level="error" additivity="false"><appender-ref ref="ERRORS"/></logger>
+    <logger name="org.apache.storm.executor.ExecutorShutdown" level="info"/>
     <logger name="org.apache.storm.metricstore" level="off"/>
     <!-- A worker measures itself through cgroups, and warns if the machine has none. -->
     <logger name="org.apache.storm.metrics2.cgroup" level="off"/>
@@ -79,10 +92,10 @@ export const logging = `<configuration>
     <logger name="org.apache.storm.shade.org.apache.curator.framework.imps" level="off"/>
     <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
-    ${formatLogger("storm.executor.Executor", "TUPLES")}
-    ${formatLogger("storm.daemon.Task", "TUPLES")}
-    ${formatLogger("kafka.common.network.Selector", "CONNECTS", "debug")}
-    ${formatLogger("kafka.clients.NetworkClient", "CONNECTS", "debug")}
+    ${formatLogger("storm.executor.Executor", ["TUPLES", "LOADS"])}
+    ${formatLogger("storm.daemon.Task", ["TUPLES"])}
+    ${formatLogger("kafka.common.network.Selector", ["CONNECTS"], "debug")}
+    ${formatLogger("kafka.clients.NetworkClient", ["CONNECTS"], "debug")}
     <root level="info"><appender-ref ref="SHOWN"/></root>
   </loggers>
 </configuration>
@@ -101,6 +114,7 @@ const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
  * code.
  */
 const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
+const executorLine = /^\S+ Executor\w* \[INFO\] (Loading executor tasks|Shutting down executor) (.*):\[/;
 const lateLine = new RegExp(String.raw`^\S+ WindowedBoltExecutor \[INFO\] ${lateTupleMessage}`);
 
 export class LocalLog {
@@ -114,6 +128,14 @@ export class LocalLog {
   isClosing = false;
   /** Analyzes the output for missing servers and files, including library events that are not shown. */
   readonly output = new ProgramOutput();
+  readonly subprocesses = new SubprocessLog();
+  /** Set once Java has run out of heap, with the first component in whose thread that has happened. */
+  fullHeap: { readonly component: string | null } | null = null;
+  /** The components that Storm has begun to close, also if the program itself has ended their topology. */
+  readonly #closed = new Set<string>();
+  /** The error that is being read. */
+  #error: { readonly thread: string; readonly lines: string[] } | null = null;
+  #isInInterruption = false;
   readonly #warnings = new Set<string>();
   readonly #isOwnLogger: (name: string) => boolean;
 
@@ -121,8 +143,47 @@ export class LocalLog {
     this.#isOwnLogger = isOwnLogger;
   }
 
+  /** True after a full heap or a dead subprocess. The run cannot succeed then, although the JVM may continue. */
+  get hasFatalCause(): boolean {
+    return this.fullHeap !== null || this.subprocesses.hasDeath;
+  }
+
   /** Takes a line of Java's standard error, and returns the lines to show for it. */
   add(line: string): string[] {
+    if (isJavaHeapFull(line))
+      this.fullHeap = { component: this.fullHeap?.component ?? findComponentInLog(this.#error?.thread ?? line) };
+    // The program may have left its last line unfinished.
+    const [unfinished = "", thread] = line.split(errorStart);
+    if (thread !== undefined) {
+      const shown = [...this.#endError(), ...(unfinished === "" ? [] : this.#show(unfinished))];
+      this.#error = { thread, lines: [] };
+      return shown;
+    }
+    if (line === errorEnd) return this.#endError();
+    if (line.startsWith(mark)) return this.#show(line);
+    if (this.#error !== null) return this.#error.lines.push(line) < errorLinesMax ? [] : this.#endError();
+    this.subprocesses.addLine(line);
+    // Many programs print the exception with which Storm ends the sleep of a component that it closes.
+    this.#isInInterruption = line.startsWith("\tat ")
+      ? this.#isInInterruption
+      : this.#closed.size > 0 && line.startsWith("java.lang.InterruptedException");
+    return this.#isInInterruption ? [] : this.#show(line);
+  }
+
+  /** Shows the error that has been read, unless it only follows from closing a component or from an earlier error. */
+  #endError(): string[] {
+    if (this.#error === null) return [];
+    const { thread, lines } = this.#error;
+    this.#error = null;
+    const text = lines.join("\n");
+    const component = findComponentInLog(`${thread} ${lines[0]}`);
+    const isClosed = component !== null && this.#closed.has(component);
+    if (!this.subprocesses.addError({ thread, component, text }, isClosed)) return [];
+    if (interruptedEvent.test(text) && !/^\S+ ReportError /.test(text)) return [];
+    return isClosed && !haltLine.test(text) ? [] : lines.flatMap((line) => this.#show(line));
+  }
+
+  #show(line: string): string[] {
     const lines = line.startsWith(mark) ? this.#filterEvent(line) : [line];
     const [first = ""] = lines;
     if (!line.startsWith(mark)) this.#read(lines);
@@ -138,6 +199,9 @@ export class LocalLog {
   #filterEvent(line: string): string[] {
     const [, level, logger, text = ""] = eventLine.exec(line) ?? [];
     if (logger === undefined) return [];
+    const [, step, component = ""] = executorLine.exec(text) ?? [];
+    if (step === "Shutting down executor") this.#closed.add(component);
+    else if (step !== undefined) this.#closed.delete(component);
     if (lateLine.test(text)) {
       this.lateTuples++;
       return [];

@@ -20,13 +20,14 @@ import {
   type Runtime,
   Scope,
   stretchTimeout,
+  waitFor,
   waitForAbort,
   withTimeout,
 } from "../../../runtime/index.ts";
 import { RouteWarnings } from "../../../services/routes.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { nameComponents } from "../../client/index.ts";
-import { breakpointSecsMax } from "../../conf/index.ts";
+import { breakpointSecsMax, javaHeapError } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { countActivity } from "./activity.ts";
@@ -44,6 +45,7 @@ import {
   type TopologyCode,
 } from "./run-status.ts";
 import type { Staying } from "./staying.ts";
+import { findStuckError, listStalledCalls, type StalledCall } from "./stuck-tuples.ts";
 
 export interface JavaRunOptions {
   readonly runtime: Runtime;
@@ -100,6 +102,8 @@ export class JavaProgram {
   #status: RunStatus | null = null;
   #orderedTickRounds = 0;
   #hasWarnedOfNeed = false;
+  /** The components whose stalled call the user has been warned of. */
+  readonly #stalled = new Set<string>();
   #closeError: StormLabError | null = null;
 
   constructor(options: JavaRunOptions) {
@@ -249,12 +253,13 @@ export class JavaProgram {
   }
 
   /**
-   * Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if
-   * no spout has emitted.
+   * Rejects with SL-JAR-FAILED if the program or a worker has failed, with SL-JAR-NO-TUPLES if no spout has emitted,
+   * and with SL-MEMORY-FULL or SL-TUPLES-STUCK.
    */
   async #waitForCompletion(): Promise<void> {
     let endings = null as Ending[] | null;
     await this.#watch((status) => {
+      this.#warnOfStalls(listStalledCalls(status).filter(({ isOverdue }) => isOverdue));
       const stays = this.#options.staying?.observe(status) === true;
       endings = status.hasReturned && !stays ? this.#advance(status) : null;
       return endings !== null;
@@ -264,6 +269,17 @@ export class JavaProgram {
     for (const ending of new Set(endings)) if (hasTuples || !ending.isComplete) this.#options.onEnding(ending);
     if (!hasTuples)
       throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed(), this.#program.run.foreseen);
+    const calls = listStalledCalls(must(this.#status, "the last status"));
+    const stuck = findStuckError(calls, endings ?? []);
+    if (stuck !== null) throw stuck;
+    this.#warnOfStalls(calls);
+  }
+
+  #warnOfStalls(calls: readonly StalledCall[]): void {
+    for (const { componentId, error } of calls) {
+      if (!this.#stalled.has(componentId)) this.#options.onWarning(error.messages.what);
+      this.#stalled.add(componentId);
+    }
   }
 
   /** Advances the end detection of each topology. Returns null while any topology is still running. */
@@ -304,8 +320,25 @@ export class JavaProgram {
       await withTimeout(runtime.timers, stretchTimeout(runtime.timers, haltMs), ended, () => {});
     }
     if (signal.aborted) return;
+    if (this.#log.hasFatalCause) throw await this.#endForCause();
     const code = this.#exitCode === 0 ? undefined : this.#exitCode;
     if (code !== undefined || this.#log.isHalting) throw await this.#explain(code === undefined ? 1 : code);
+  }
+
+  /** Ends the JVM first, because the details of a full heap or a dead subprocess may come later in its output. */
+  async #endForCause(): Promise<StormLabError> {
+    const wait = {
+      what: "the component with a full heap",
+      intervalMs: 100,
+      timeoutMs: closeMs,
+      signal: this.#scope.signal,
+    };
+    await waitFor(this.#options.runtime, wait, () => this.hasEnded || this.#log.fullHeap?.component !== null);
+    await this.#endJava();
+    const { fullHeap, subprocesses } = this.#log;
+    if (fullHeap === null) return must(subprocesses.explain(), "the error of a subprocess");
+    if (this.#status === null) return this.#explain(1);
+    return javaHeapError(this.#status.heapMb, fullHeap.component, null);
   }
 
   get #program(): Program {
@@ -317,7 +350,7 @@ export class JavaProgram {
   }
 
   get #isOver(): boolean {
-    return this.hasEnded || this.#log.isHalting;
+    return this.hasEnded || this.#log.isHalting || this.#log.hasFatalCause;
   }
 
   async #findUnmetNeed(): Promise<UnmetNeed | null> {
@@ -343,7 +376,7 @@ export class JavaProgram {
     const { runtime } = this.#options;
     const { child, channel } = must(this.#java, "the JVM of a run");
     try {
-      if (this.hasEnded || this.#topologies.length === 0) return;
+      if (this.hasEnded || this.#topologies.length === 0 || this.#log.fullHeap !== null) return;
       this.#log.isClosing = true;
       // The call rejects if the JVM exits. The reason is then in its output.
       const settled = Promise.allSettled([channel.call.closeWorkers()]).then(() => true);
@@ -378,7 +411,7 @@ export class JavaProgram {
       if (this.#traces.hasFolded && !hadFolded) onWarning(foldedTraces);
       for (const each of shown) onOutput(stream, each);
     }
-    if (this.#log.isHalting) this.#changed.resolve();
+    if (this.#isOver) this.#changed.resolve();
   }
 
   /** Starts ZooKeeper if components such as Trident's store their offsets there. Returns its port, or null. */

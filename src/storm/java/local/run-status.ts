@@ -47,6 +47,8 @@ export interface RunStatus<Stats = ExecutorStats> {
   readonly isHeld: boolean;
   /** The Kafka topics that the program reads, separated by commas. Empty if unknown, and null if it reads none. */
   readonly kafkaTopics: string | null;
+  /** The limit of Java's heap. */
+  readonly heapMb: number;
   /** How many times the launcher has finished sending last ticks. */
   readonly tickRounds: number;
   /** Every topology that has had a worker, in the order in which they started. */
@@ -68,6 +70,10 @@ export interface TopologyStatus<Stats = ExecutorStats> {
     readonly stats: Stats;
     /** A spout's calls of `nextTuple` since its last emit. */
     readonly emptyCalls?: number;
+    /** A call that has held up tuples for at least 5 s, as the text that `parseStall` reads. */
+    readonly stall?: string;
+    /** True if that call has lasted longer than `getStallSecs`. */
+    readonly isOverdue?: boolean;
     /**
      * The `TaskProgress` of the executor's event-time tasks, as a JSON string because the channel limits nesting depth.
      */

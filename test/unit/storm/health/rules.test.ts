@@ -121,7 +121,36 @@ function withNull(field: string) {
 }
 const restarted = { executors: [createSpout(), { ...createBolt(), uptime_secs: 2 }] };
 
+const stuck = { error: "execute has not returned for 30 s, and holds up 7 tuples\n\tat app//Sum.execute(Sum.java:9)" };
+const hang = { error: 'component "b-0" (task 2) has been in execute for 40 s' };
+const brokenPipe = report("b-0", 2, { error: "org.apache.storm.multilang.NoOutputException: Serializer Exception:" });
+const traceback = report("b-0", 3, { error: "Shell Process Exception: Traceback\n  File x\nKeyError: 1\n\tat a.b(C)" });
+const outOfMemory = report("b-0", 3, { error: "java.lang.OutOfMemoryError: Java heap space" });
+const fullHeap = report("__system", 2, { error: 'SL-MEMORY-FULL in component "b-0"\nworker.heap.memory.mb=768' });
+
+function merge(...reports: readonly ReturnType<typeof report>[]) {
+  const groups = Map.groupBy(
+    reports.flatMap(({ errors }) => [...errors]),
+    ([component]) => component,
+  );
+  return { errors: new Map([...groups].map(([component, same]) => [component, same.flatMap(([, errors]) => errors)])) };
+}
+
 const errorCases: readonly Case[] = [
+  [
+    "a call holds up tuples",
+    withTopology(report("b-0", 4, stuck)),
+    "error TUPLES-STUCK wc/b-0",
+    /7 tuples; it is at Sum\.execute/,
+  ],
+  ["that call has returned", withTopology(report("b-0", 20, stuck)), "resolved RECOVERED wc/b-0"],
+  ["the next report of a hang is not due yet", withTopology(report("b-0", 35, hang)), "error COMPONENT-ERROR wc/b-0"],
+  ["a subprocess dies", withTopology(merge(brokenPipe, traceback)), "error SUBPROCESS wc/b-0", /ago: KeyError: 1$/m],
+  ["it dies in silence", withTopology(brokenPipe), "error SUBPROCESS wc/b-0", /storm-lab logs wc/],
+  ["it ends with its worker", withTopology(merge(brokenPipe, report("lines", 3))), "error COMPONENT-ERROR wc/lines"],
+  ["Java's heap is full", withTopology(merge(outOfMemory, fullHeap)), "error WORKER-MEMORY wc/b-0", /rebalance .*=768/],
+  ["no supervisor reports that", withTopology(outOfMemory), "error COMPONENT-ERROR wc/b-0", /childopts=-Xmx/],
+  ["the heap was raised", withTopology(merge(outOfMemory, fullHeap), { conf: { "worker.heap.memory.mb": 768 } }), ""],
   [
     "an error recurs",
     withTopology(report("b-0", 8)),

@@ -53,3 +53,19 @@ it("a logger under org.apache belongs to the program if its jar has the class, u
   );
   assert.deepEqual(own, ["org.apache.shop.Bolt", "org.apache.storm.Bolt"]);
 });
+
+it("the end of a subprocess is a failure only while its component runs", () => {
+  const log = new LocalLog(() => false);
+  const logStep = (text: string) => log.add(event("INFO", "org.apache.storm.X", text).replace(" X [", " Executor ["));
+  const died = [
+    "storm-lab: error in Thread-9",
+    "10:00:00 ShellBolt [ERROR] Halting process: ShellBolt died. Command: [sh], ProcessInfo pid:7, name:a exitCode:-1",
+    "java.lang.RuntimeException: subprocess heartbeat timeout",
+    "storm-lab: end of error",
+  ];
+  logStep("Shutting down executor a:[1, 1]");
+  assert.deepEqual([died.flatMap((line) => log.add(line)), log.hasFatalCause], [[], false]);
+  logStep("Loading executor tasks a:[1, 1]");
+  for (const line of died) log.add(line);
+  assert.match(log.subprocesses.explain()?.why ?? "", /heartbeat timeout$/);
+});

@@ -56,9 +56,12 @@ export class Screen {
 
   printError(error: StormLabError): void {
     const { globals, stderr } = this.#context;
-    const count = (this.#seen.get(error.message) ?? 0) + 1;
-    this.#seen.set(error.message, count);
-    if (count > sameErrorMax) return;
+    // A stuck task is reported again and again, with growing numbers.
+    const isStall = error.code === "SL-TUPLES-STUCK";
+    const key = isStall ? `${error.code} ${error.details.taskId}` : error.message;
+    const count = (this.#seen.get(key) ?? 0) + 1;
+    this.#seen.set(key, count);
+    if (count > (isStall ? 1 : sameErrorMax)) return;
     const text = renderError(error, globals, stderr);
     if (this.live !== null) this.live.print(text);
     else stderr.write(text);

@@ -7,6 +7,7 @@ import org.apache.storm.daemon.worker.Worker;
 import org.apache.storm.daemon.worker.WorkerState;
 import org.apache.storm.executor.Executor;
 import stormlab.reflect.Reflection;
+import stormlab.stalls.ExecutorThreads;
 
 /** Finds the workers that run in this process. */
 public final class LocalWorkers {
@@ -37,8 +38,21 @@ public final class LocalWorkers {
         return executors;
     }
 
+    /**
+     * Call it before the worker closes. Storm closes a spout even if its nextTuple still waits for a socket or a
+     * subprocess, and would halt the JVM when that call then throws.
+     */
+    public static void prepareClose(WorkerState state) {
+        ExecutorThreads.list().forEach((thread, executor) -> {
+            if (executor.getWorkerData() == state) {
+                thread.setUncaughtExceptionHandler((ended, thrown) -> {});
+            }
+        });
+    }
+
     /** Calls {@code close} of all spouts and {@code cleanup} of all bolts. */
-    static void closeAll() {
+    public static void closeAll() {
+        list().forEach(worker -> prepareClose(getState(worker)));
         callProcessSimulator("killAllProcesses");
     }
 

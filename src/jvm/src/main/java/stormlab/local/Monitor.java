@@ -7,9 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.storm.Config;
+import org.apache.storm.cluster.ClusterUtils;
 import org.apache.storm.daemon.worker.Worker;
 import org.apache.storm.daemon.worker.WorkerState;
 import org.apache.storm.executor.Executor;
@@ -22,6 +24,8 @@ import stormlab.channel.Json;
 import stormlab.channel.TopologyText;
 import stormlab.launcher.Launcher;
 import stormlab.reflect.Reflection;
+import stormlab.stalls.Stall;
+import stormlab.stalls.StallWatch;
 import stormlab.watermarks.Watermarks;
 
 /** Sends the counts of all workers of this process to the {@code LocalListener} of run-status.ts. */
@@ -47,6 +51,9 @@ public final class Monitor {
 
     private static final Map<String, Topology> TOPOLOGIES = new LinkedHashMap<>();
 
+    /** An executor that was stopped during a stall keeps its entry. */
+    private static final Map<Executor, Stall> STALLS = new ConcurrentHashMap<>();
+
     /** The number of rounds of final ticks that have been sent. */
     private static final AtomicInteger TICK_ROUNDS = new AtomicInteger();
 
@@ -67,6 +74,7 @@ public final class Monitor {
 
     static void start() {
         Launcher.startDaemon("storm-lab-monitor", Monitor::sendPeriodically);
+        StallWatch.start((executor, stall) -> STALLS.compute(executor, (key, earlier) -> stall));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             isExiting = true;
             sendStatus();
@@ -190,6 +198,7 @@ public final class Monitor {
         }
         status.put("topologies", topologies);
         status.put("isExiting", isExiting);
+        status.put("heapMb", Runtime.getRuntime().maxMemory() >> 20);
         status.put("isHeld", isHeld);
         status.put("kafkaTopics", System.getProperty(TOPICS));
         Channel.send("onStatus", status);
@@ -220,6 +229,11 @@ public final class Monitor {
         status.put("uptimeSecs", executor.getWorkerData().getUptime().upTime());
         status.put("stats", encode(executor.getStats().renderStats()));
         status.put("progress", Json.format(Watermarks.read(executor)));
+        Stall stall = STALLS.get(executor);
+        if (stall != null) {
+            status.put("stall", ClusterUtils.stringifyError(stall));
+            status.put("isOverdue", stall.isOverdue);
+        }
         // Storm counts each empty nextTuple call twice: after the call, and before its pause.
         if (executor instanceof SpoutExecutor) {
             status.put(

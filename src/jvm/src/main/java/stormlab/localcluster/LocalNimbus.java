@@ -167,6 +167,7 @@ public final class LocalNimbus extends NimbusStandIn {
     private void removeAfter(int waitSecs, String name, Map<String, WorkerState> workers) {
         Utils.sleep(TimeUnit.SECONDS.toMillis(waitSecs));
         topologies.remove(name, workers);
+        workers.values().forEach(LocalWorkers::prepareClose);
         try {
             workers.keySet().forEach(ProcessSimulator::killProcess);
         } catch (RuntimeException thrown) {
@@ -178,7 +179,7 @@ public final class LocalNimbus extends NimbusStandIn {
     public void closeCluster() {
         Monitor.prepareKill(null);
         topologies.clear();
-        ProcessSimulator.killAllProcesses();
+        LocalWorkers.closeAll();
     }
 
     static Map<String, Object> completeConf(String id, Map<String, Object> own, StormTopology topology)

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
-import { watchStart } from "../../../../src/storm/supervisor/start-error.ts";
+import { watchJavaExit } from "../../../../src/storm/supervisor/java-exit.ts";
 
 const logLine = (level: string, message: string) =>
   `2026-01-02 03:04:05.678 o.a.s.u.Utils main [${level}] ${message}\n`;
@@ -14,10 +14,10 @@ function readAfter(log: string, printed = ""): Promise<string | null> {
   const read = async () => {
     await fs.makeDirectory("/logs");
     await fs.writeFile("/logs/worker.log", Buffer.from(earlier));
-    const readError = await watchStart(fs, "/logs");
+    const explain = await watchJavaExit(fs, { artifacts: "/logs", topologyName: "wc", heapMb: 384 });
     await fs.writeFile("/logs/worker.log", Buffer.from(earlier + log));
     await fs.writeFile("/logs/worker.log.err", Buffer.from(printed));
-    return readError();
+    return (await explain(1))?.error ?? null;
   };
   return world.finish(read(), { what: "the error is read" });
 }
@@ -43,4 +43,17 @@ ${logLine("ERROR", "Halting process: Worker died")}java.lang.RuntimeException: H
   it("is not reported by the supervisor once a component has started", async () => {
     assert.equal(await readAfter(logLine("INFO", "Preparing bolt count:[2]") + failure), null);
   });
+});
+
+it("a heap that was too full for logging is found in what Java has printed", async () => {
+  const printed = "Halting due to Out Of Memory Error...Thread-14-word-count-executor[2, 2]\n";
+  assert.match((await readAfter("", printed)) ?? "", /384 MB is full in component "word-count".*\.mb=768$/s);
+});
+
+it("the error of a dead subprocess is found in the log, unless the worker itself has ended that process", async () => {
+  const before = `${logLine("INFO", "Preparing bolt split:[2]")}2026-01-02 03:04:05.678 split Thread-20 [INFO] KeyError: 1\n`;
+  const died = `${logLine("ERROR", "ShellBolt died. ProcessInfo pid:7, name:split exitCode:1, errorString: ")}\
+java.lang.RuntimeException: org.apache.storm.multilang.NoOutputException: Pipe to subprocess seems to be broken!\n`;
+  assert.equal(await readAfter(before + died), "The subprocess has ended: KeyError: 1");
+  assert.equal(await readAfter(before + logLine("INFO", "Shutting down executor split:[2, 2]") + died), null);
 });

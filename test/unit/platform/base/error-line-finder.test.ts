@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { ErrorLineFinder } from "../../../../src/storm/multilang/error-line-finder.ts";
+import { ErrorLineFinder } from "../../../../src/platform/base/index.ts";
 
 function getLastOutput(...texts: readonly string[]): string {
   const tail = new ErrorLineFinder();

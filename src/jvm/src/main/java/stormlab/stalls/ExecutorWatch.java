@@ -1,0 +1,99 @@
+package stormlab.stalls;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import org.apache.storm.Config;
+import org.apache.storm.executor.Executor;
+import org.apache.storm.executor.spout.SpoutExecutor;
+import org.apache.storm.shade.org.jctools.queues.QueueProgressIndicators;
+import org.apache.storm.utils.JCQueue;
+import org.apache.storm.utils.ObjectReader;
+import stormlab.reflect.Reflection;
+
+/**
+ * Watches one executor from another thread, at no cost for a tuple. Storm 2 reads an executor's queues only between two
+ * calls: its input, and the emitted tuples that did not fit into their target's queue.
+ */
+final class ExecutorWatch {
+    /** The thread's stack is read only after this time without progress. */
+    private static final int STILL_SECS_MIN = 5;
+
+    /** The same as {@code stallSecsMin} of stalls.ts. */
+    private static final int OVERDUE_SECS_MIN = 20;
+
+    private static final List<String> METHODS =
+            Arrays.asList("execute", "prepare", "nextTuple", "open", "activate", "ack", "fail");
+
+    /** Code for Storm 1 emits through this class, which keeps sending during a call. */
+    private static final String OUTBOX = "stormlab.bridge.Outbox";
+
+    private final Thread thread;
+    private final Executor executor;
+    private final List<Queue<?>> queues;
+    private final int overdueSecs;
+    private long taken = -1;
+    private int stillSecs;
+
+    ExecutorWatch(Thread thread, Executor executor) {
+        this.thread = thread;
+        this.executor = executor;
+        queues = Arrays.<Queue<?>>asList(
+                executor.getPendingEmits(),
+                Reflection.get(JCQueue.class, executor.getReceiveQueue(), "recvQueue"),
+                Reflection.get(JCQueue.class, executor.getReceiveQueue(), "overflowQ"));
+        Object timeoutSecs = executor.getTopoConf().get(Config.TOPOLOGY_MESSAGE_TIMEOUT_SECS);
+        overdueSecs = Math.max(OVERDUE_SECS_MIN, ObjectReader.getInt(timeoutSecs, 0));
+    }
+
+    /**
+     * Returns the current stall, or null. Call it once a second. It counts these calls and reads no clock, so a pause
+     * of the whole process is no stall.
+     */
+    Stall sample() {
+        long before = taken;
+        taken = countTaken();
+        boolean isSpout = executor instanceof SpoutExecutor;
+        int tuples = countUnsent() + (isSpout ? 0 : executor.getReceiveQueue().size());
+        // A spout may wait for its source as long as it likes.
+        stillSecs = taken != before || (isSpout && tuples == 0) ? 0 : stillSecs + 1;
+        if (stillSecs < STILL_SECS_MIN) {
+            return null;
+        }
+        StackTraceElement[] frames = cutAtCall(thread.getStackTrace());
+        if (frames.length == 0 || countTaken() != taken || isWaitingForRoom(frames)) {
+            stillSecs = 0;
+            return null;
+        }
+        String method = frames[frames.length - 1].getMethodName();
+        tuples += method.equals("execute") ? 1 : 0;
+        return tuples == 0 ? null : new Stall(method, stillSecs, tuples, stillSecs >= overdueSecs, frames);
+    }
+
+    private int countUnsent() {
+        boolean hasOutbox = executor.getExecutorTransfer().getClass().getName().equals(OUTBOX);
+        return hasOutbox ? 0 : executor.getPendingEmits().size();
+    }
+
+    private long countTaken() {
+        long count = 0;
+        for (Queue<?> queue : queues) {
+            count += ((QueueProgressIndicators) queue).currentConsumerIndex();
+        }
+        return count;
+    }
+
+    /** Returns the frames down to the component's method that Storm has called, or none outside such a call. */
+    private static StackTraceElement[] cutAtCall(StackTraceElement[] frames) {
+        int length = frames.length;
+        while (length > 0 && !METHODS.contains(frames[length - 1].getMethodName())) {
+            length--;
+        }
+        return Arrays.copyOf(frames, length);
+    }
+
+    /** The emit of code for Storm 1 waits at a full queue. The bolt behind that queue is then the one to name. */
+    private static boolean isWaitingForRoom(StackTraceElement[] frames) {
+        return Arrays.stream(frames).anyMatch(frame -> frame.getClassName().equals(OUTBOX));
+    }
+}

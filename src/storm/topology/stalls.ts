@@ -1,0 +1,80 @@
+/** Describes a call of a spout or bolt that keeps tuples from being executed, in any language. This code is pure. */
+import { defineError, exitCodes, pluralize } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { Conf } from "./config.ts";
+
+export interface Stall {
+  /** The component's method, such as `execute`. */
+  readonly method: string;
+  readonly seconds: number;
+  /** The tuples that wait for the call: a bolt's inputs, and emitted tuples that are not sent yet. */
+  readonly tuples: number;
+  /** The innermost stack frame outside Java and Storm. Absent for a promise, which has no stack. */
+  readonly frame?: string | undefined;
+}
+
+/** A shorter call may only be slow because the machine is busy. */
+const stallSecsMin = 20;
+/** A worker repeats its report this often, so that the diagnosis can tell when the stall is over. */
+export const stallRepeatSecs = 5;
+
+/** Returns the time after which a call counts as stuck: the message timeout, but at least 20 s. */
+export function getStallSecs(conf: Conf): number {
+  return Math.max(stallSecsMin, Number(conf["topology.message.timeout.secs"] ?? 0));
+}
+
+/** Reads the English text of `describeStall`, or the stack trace of Stall.java. Returns null for any other error. */
+export function parseStall(error: string): Stall | null {
+  const [, method, seconds, tuples] = /^(\w+) has not returned for (\d+) s, and holds up (\d+) /.exec(error) ?? [];
+  if (method === undefined) return null;
+  const frame = [...error.matchAll(/^\tat (?:\S*\/)?(\S+\(.*\))/gm)]
+    .map(([, each = ""]) => each)
+    .find((each) => !/^(java|javax|jdk|sun|stormlab|org\.apache\.storm)\./.test(each));
+  return { method, seconds: Number(seconds), tuples: Number(tuples), frame };
+}
+
+export function describeStall({ method, seconds, tuples, frame }: Stall): Text {
+  const place = frame === undefined ? { en: "", zh: "" } : { en: `; it is at ${frame}`, zh: `；它停在 ${frame}` };
+  return {
+    en: `${method} has not returned for ${seconds} s, and holds up ${pluralize(tuples, "tuple")}${place.en}`,
+    zh: `${method} 已有 ${seconds} 秒没有返回，${tuples} 个 tuple 因此得不到处理${place.zh}`,
+  };
+}
+
+/** Returns why the call holds up tuples, and what to change. */
+export function adviseStall({ method }: Pick<Stall, "method">): { readonly why: Text; readonly hint: Text } {
+  if (method === "execute" || method === "prepare")
+    return {
+      why: {
+        en: "a bolt's next tuples wait until the call returns",
+        zh: "这次调用返回之前，bolt 后面的 tuple 都要等待",
+      },
+      hint: {
+        en: `look in ${method} for an endless loop, or for a wait without a timeout`,
+        zh: `在 ${method} 里查找死循环，或者没有设置超时的等待`,
+      },
+    };
+  return {
+    why: {
+      en: "once a bolt's queue has been full, Storm 2 sends a spout's further tuples only after the call returns",
+      zh: "bolt 的队列满过之后，Storm 2 要等这次调用返回，才会发送 spout 后面的 tuple",
+    },
+    hint: {
+      en: `take the loop out of ${method}: Storm calls nextTuple again and again, so emit a few tuples there and return`,
+      zh: `去掉 ${method} 里的循环：Storm 会反复调用 nextTuple，每次发出少量 tuple 就返回即可`,
+    },
+  };
+}
+
+export const stuckTuplesError = defineError({
+  code: "SL-TUPLES-STUCK",
+  meaning: {
+    en: "Tuples were emitted and are not being executed, usually because a call of a spout or bolt does not return.",
+    zh: "tuple 已经发出，却没有得到处理，通常是因为 spout 或 bolt 的某次调用一直不返回。",
+  },
+  hint: {
+    en: "Let nextTuple and execute return soon. In a topology with a cycle, limit topology.max.spout.pending.",
+    zh: "让 nextTuple 和 execute 尽快返回。如果 topology 里有环，请限制 topology.max.spout.pending。",
+  },
+  exitCode: exitCodes.refused,
+});

@@ -1,0 +1,81 @@
+/** Tests that stuck tuples, a dead subprocess and a full heap are named with their component, for a Java topology. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { exitCodes } from "../../../../src/platform/base/index.ts";
+import { timeouts } from "../../../kit/index.ts";
+import { Engine } from "../../engines/engine.ts";
+import { interopSkipped } from "../../interop.ts";
+import { buildJar, compileJava } from "../../word-count-jar.ts";
+
+const script = join(import.meta.dirname, "faults.py");
+const smallHeap = ["--conf", "worker.heap.memory.mb=128"];
+
+describe("a Java topology", { skip: interopSkipped }, () => {
+  let engine: Engine;
+  let program: readonly string[];
+  before(async () => {
+    // The worker's own collector options must leave room for the array of 180 MB in a heap of 256 MB.
+    process.env.JAVA_TOOL_OPTIONS = process.env.JAVA_TOOL_OPTIONS?.replaceAll("-XX:+UseSerialGC", "");
+    engine = await Engine.start("zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\nui: { count: 0 }\n");
+    const classes = await compileJava(engine.getPath("classes"), [join(import.meta.dirname, "faults.java")]);
+    program = [await buildJar(engine.getPath("app.jar"), classes, ["."]), "Faults"];
+  });
+  after(() => engine?.lab[Symbol.asyncDispose]());
+
+  const deadScript = /subprocess of component "script" has failed.*\n.*its last error: KeyError: 'price'$/m;
+  for (const [args, pattern] of [
+    [
+      ["stuck"],
+      /"polling": nextTuple has not returned.*SL-TUPLES-STUCK component "waiting": execute .* at Faults\$Sink/s,
+    ],
+    [["raising", script], deadScript],
+    [["reporting", script], deadScript],
+    [["heap", ...smallHeap], /SL-MEMORY-FULL .* in component "array".*--conf worker\.heap\.memory\.mb=2\d\d$/ms],
+  ] as const)
+    it(`fails its local run with one error: ${args[0]}`, async () => {
+      await using local = engine.lab.start(["local", ...program, ...args]);
+      await local.assertExit(exitCodes.refused, timeouts.largeCluster);
+      const output = local.stdout + local.stderr;
+      assert.match(output, pattern);
+      assert.doesNotMatch(output, /done in|(ShellBolt died.*){2}/s);
+    });
+
+  it("prints no error when a correct local run closes a subprocess, and spouts that wait", async () => {
+    await using local = engine.lab.start(["local", ...program, "correct", script]);
+    await local.assertExit(0, timeouts.largeCluster);
+    assert.doesNotMatch(local.stdout + local.stderr, /error|exception/i);
+  });
+
+  const submit = (...args: readonly string[]) => engine.run(["submit", "--no-wait", ...program, ...args]);
+
+  it("has the calls that hold up tuples in the status of its cluster", async () => {
+    await submit("stuck");
+    await engine.lab.runUntilMatch(["status"], /stuck at waiting .* execute has not returned/);
+    const status = await engine.lab.runUntilMatch(["status"], /stuck at polling .* at Faults\$Polling\.nextTuple/);
+    assert.equal(status.match(/are stuck at/g)?.length, 2, status);
+    await engine.killTopologies("stuck");
+  });
+
+  for (const name of ["raising", "reporting"])
+    it(`has the own error of a ${name} subprocess in the status of its cluster`, async () => {
+      await submit(name, script);
+      const status = await engine.lab.runUntilMatch(["status"], /the subprocess of script .* ago: KeyError: 'price'/);
+      assert.equal(status.match(/KeyError/g)?.length, 1, status);
+      await engine.killTopologies(name);
+    });
+
+  it("has a heap that small objects have filled in the status of its cluster", async () => {
+    await submit("growing", "--conf", "worker.heap.memory.mb=256");
+    await engine.lab.runUntilMatch(["status"], /heap of 256 MB is full/);
+    await engine.killTopologies("growing");
+  });
+
+  it("gets enough heap from the command in the status of its cluster", async () => {
+    await submit("heap", ...smallHeap);
+    const status = await engine.lab.runUntilMatch(["status"], /heap of 128 MB is full in component "array"/);
+    await engine.lab.runCommandsIn(/storm-lab rebalance .*/.exec(status)?.[0] ?? assert.fail(status));
+    await engine.lab.runUntilMatch(["logs", "heap", "--grep", "allocated"], /allocated$/m);
+    assert.doesNotMatch(await engine.run(["status"]), /memory/i);
+  });
+});
