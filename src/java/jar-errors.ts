@@ -18,6 +18,9 @@ import { fluxMainClass } from "./bridge/flux.ts";
 
 export type JarCommand = "submit" | "local" | "check" | "run";
 
+/** Spring Boot and web archives keep their classes in a folder, where only their own class loader finds them. */
+const nestedClass = /^(BOOT|WEB)-INF\.classes\./;
+
 /**
  * Returns the class that the user names. `rest`: the command's arguments after the jar.
  * Throws SL-JAR-CLASS if there is none.
@@ -29,6 +32,8 @@ export function requireClass(
   classes: ReadonlySet<string>,
 ): string {
   const [mainClass] = rest;
+  const isLoadable = mainClass !== undefined && classes.has(mainClass) && !nestedClass.test(mainClass);
+  if (!isLoadable && [...classes].some((name) => nestedClass.test(name))) throw nestedClassesError(jar);
   if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
   if (classes.has(mainClass) || mainClass === fluxMainClass) return mainClass;
   const hasPackage = mainClass.includes(".");
@@ -54,6 +59,24 @@ export const jarClassError = defineError({
   },
   exitCode: exitCodes.usage,
 });
+
+function nestedClassesError(jar: string): StormLabError {
+  const file = basename(jar);
+  return jarClassError({
+    what: {
+      en: `${file} is packed for Spring Boot or a web server, and not for Storm`,
+      zh: `${file} 是为 Spring Boot 或 Web 服务器打包的，Storm 无法使用`,
+    },
+    why: {
+      en: "its classes and libraries are below BOOT-INF or WEB-INF, where Storm does not look for them",
+      zh: "它的类和库放在 BOOT-INF 或 WEB-INF 下面，而 Storm 不会到那里查找",
+    },
+    hint: {
+      en: "name the project's folder instead of the jar; or pack it with maven-shade-plugin instead of spring-boot-maven-plugin",
+      zh: "把 jar 换成项目的文件夹；或者不用 spring-boot-maven-plugin，改用 maven-shade-plugin 打包",
+    },
+  });
+}
 
 function classNotFoundError(
   command: JarCommand,

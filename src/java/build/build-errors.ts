@@ -15,7 +15,6 @@ import { describeMavenFailure, type ToolRun } from "../../tools/index.ts";
 import { jarClassError } from "../jar-errors.ts";
 import { describeRemovedApi } from "../java-8/removed-apis.ts";
 import type { CompileError } from "./javac.ts";
-import type { ProgramName } from "./program.ts";
 import { describeTypingMistake } from "./typing-mistakes.ts";
 
 export function noSourceError(path: string): StormLabError {
@@ -59,27 +58,6 @@ function adviseCommands(commands: readonly string[]): Text {
     en: "name the file with public static void main(String[] args)",
     zh: "请指定含有 public static void main(String[] args) 的文件",
   };
-}
-
-/** The error for a project in a language that storm-lab does not compile. */
-export function otherLanguageError({ command, path }: ProgramName, language: "Scala" | "Clojure"): StormLabError {
-  const build = language === "Scala" ? "sbt assembly" : "lein uberjar";
-  const run = `storm-lab ${command} JAR CLASS`;
-  return jarClassError({
-    what: { en: `${path} is a project in ${language}`, zh: `${path} 是一个 ${language} 项目` },
-    why: {
-      en: `storm-lab compiles only Java, but it runs a jar in any language`,
-      zh: "storm-lab 只编译 Java，但可以运行任何语言的 jar",
-    },
-    hint: suggest(
-      {
-        en: `{0}   in that folder builds a jar with the library of ${language}, below target\n{1}   runs it`,
-        zh: `{0}   在那个文件夹里运行，会在 target 下生成带有 ${language} 库的 jar\n{1}   运行这个 jar`,
-      },
-      build,
-      run,
-    ),
-  });
 }
 
 /** True if a library or a generated source may fix the error. */

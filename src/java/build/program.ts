@@ -1,13 +1,14 @@
 /** Finds the programs in a Java source file or folder, and the files that one of them needs. */
 
-import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
+import { dirname, join, relative, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
 import { isBuiltForJava8 } from "../java-8/locale-data.ts";
-import { noSourceError, otherLanguageError } from "./build-errors.ts";
+import { noSourceError } from "./build-errors.ts";
 import { findFluxProgram } from "./flux-project.ts";
 import { chooseMainClass, listChoices, type MainClass, type ProgramChoice, type Programs } from "./main-class.ts";
 import { collectNeeded } from "./needed-sources.ts";
+import { explainOtherProject, jvmBuildFiles } from "./other-projects.ts";
 import { readPomProperty } from "./pom.ts";
 import { findProject, listOwnJars, listResources, type Project } from "./project.ts";
 import { hasStorm1Signatures, looksLikeStorm1, type SourceFile } from "./source-file.ts";
@@ -37,8 +38,6 @@ export interface ProgramFiles {
   readonly jars: readonly string[];
 }
 
-/** The languages that storm-lab does not compile, by the file of their build tool. */
-const otherLanguages = { "build.sbt": "Scala", "project.clj": "Clojure" } as const;
 /** Configuration files from which frameworks read class names. */
 const settingsFile = /\.(properties|ya?ml|xml|factories)$|^META-INF\/services\//;
 
@@ -46,8 +45,7 @@ const settingsFile = /\.(properties|ya?ml|xml|factories)$|^META-INF\/services\//
 export async function isJavaSource(fs: FileSystem, path: string): Promise<boolean> {
   if (path.endsWith(".java")) return true;
   if ((await fs.stat(path))?.kind !== "directory") return false;
-  for (const name of ["pom.xml", ...Object.keys(otherLanguages)])
-    if ((await fs.stat(join(path, name))) !== null) return true;
+  for (const name of jvmBuildFiles) if ((await fs.stat(join(path, name))) !== null) return true;
   return (await new SourceTree(fs).listBelow(resolve(path))).some(isSourcePath);
 }
 
@@ -116,8 +114,9 @@ export async function findProgram(
   const flux = await findFluxProgram(tree, name, programs, onLongList);
   if (flux !== null) return { ...flux, given };
   if (given !== null && sources.every(({ mainClasses }) => mainClasses.length === 0)) {
-    const language = await findOtherLanguage(tree, given);
-    if (language !== undefined) throw otherLanguageError(name, language);
+    const files = (await tree.listBelow(given)).map((path) => relative(given, path));
+    const error = explainOtherProject(name.command, name.path, files);
+    if (error !== null) throw error;
   }
   if (sources.length === 0) throw noSourceError(name.path);
   return { ...chooseMainClass(name, programs, onLongList), given };
@@ -205,9 +204,4 @@ async function readSettings(fs: FileSystem, resources: ReadonlyMap<string, strin
   for (const [name, path] of resources)
     if (settingsFile.test(name)) texts.push(Buffer.from(await fs.readFile(path)).toString());
   return texts;
-}
-
-async function findOtherLanguage(tree: SourceTree, folder: string): Promise<"Scala" | "Clojure" | undefined> {
-  const names = (await tree.list(folder)).files.map((path) => basename(path));
-  return Object.entries(otherLanguages).find(([name]) => names.includes(name))?.[1];
 }

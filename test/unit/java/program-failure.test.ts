@@ -268,3 +268,9 @@ it("names an earlier exception, but not the same one twice", () => {
   );
   assert.doesNotMatch(programFailedError(run, 1, errors, null, "NullPointerException").why, /first/);
 });
+
+it("advises the shade plugin for a jar in Spring Boot's layout, however its class is named", () => {
+  const classes = new Set(["BOOT-INF.classes.a.Main", "org.springframework.boot.loader.JarLauncher"]);
+  for (const argv of [[], ["Main"], ["a.Main"], ["BOOT-INF.classes.a.Main"]])
+    assert.throws(() => requireClass("submit", "app.jar", argv, classes), { hint: /maven-shade-plugin/ });
+});

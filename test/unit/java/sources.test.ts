@@ -278,11 +278,19 @@ describe("a folder", () => {
     assert.deepEqual(resources, ["words.txt"]);
   });
 
-  it("gets a hint on how to build a jar if it has Scala sources", async () => {
-    await using directory = await createFolder({ "build.sbt": "", "src/main/scala/A.scala": "" });
-    assert.equal(await isJavaSource(fs, directory.path), true);
-    await assert.rejects(choose(directory.path), { code: "SL-JAR-CLASS", hint: /^sbt assembly/ });
-  });
+  for (const [files, message, hint] of [
+    [["build.sbt", "src/main/scala/A.scala"], /in Scala$/, /^sbt assembly/],
+    [["pom.xml", "core/src/main/scala/A.scala"], /in Scala$/, /^mvn package/],
+    [["pom.xml", "src/main/kotlin/A.kt"], /in Kotlin$/, /^mvn package/],
+    [["build.gradle.kts", "src/main/kotlin/A.kt"], /in Kotlin$/, /^gradle shadowJar/],
+    [["project.clj", "src/a.clj", "multilang/resources/split.py"], /in Clojure$/, /^lein uberjar/],
+    [["project.clj", "config.json", "topologies/wordcount.py"], /of streamparse$/, /^sparse submit/],
+  ] as const)
+    it(`gets a hint on how to run it if it has ${files.join(" and ")}`, async () => {
+      await using directory = await createFolder(Object.fromEntries(files.map((file) => [file, "<project/>"])));
+      assert.equal(await isJavaSource(fs, directory.path), true);
+      await assert.rejects(choose(directory.path), { code: "SL-JAR-CLASS", message, hint });
+    });
 
   it("has a stale jar only while a source is newer", async () => {
     await using directory = await createFolder({
