@@ -20,6 +20,7 @@ import org.apache.storm.thrift.TException;
 import org.apache.storm.topology.BasicOutputCollector;
 import org.apache.storm.trident.operation.TridentCollector;
 import org.apache.storm.trident.tuple.TridentTuple;
+import org.apache.storm.tuple.ITuple;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.TupleImpl;
 
@@ -134,6 +135,16 @@ public final class OldBehavior {
             field.setAccessible(true);
             field.set(tuple, new ArrayList<>(values));
             return tuple.getValues();
+        }
+    }
+
+    public static final class ForITuple {
+        public static Long getLong(ITuple tuple, int index) {
+            return toLong(tuple.getValue(index));
+        }
+
+        public static Long getLongByField(ITuple tuple, String field) {
+            return toLong(tuple.getValueByField(field));
         }
     }
 
