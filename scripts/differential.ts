@@ -8,6 +8,7 @@
  *   npm run differential -- acks --file small.json    prints both outcomes of one description
  *   npm run differential -- bridge --seeds 1-50       compares with TypeScript on Apache Storm;
  *                                                     --shrink and --file work, too
+ *   npm run differential -- storm-1 --record          records the answers of Storm 1.1.1 on JDK 8; needs micromamba
  */
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -17,6 +18,7 @@ import { compareOutcomes, formatMismatches, runOnStormLab } from "../test/differ
 import { Oracle } from "../test/differential/oracle.ts";
 import { writeRecording } from "../test/differential/recording.ts";
 import { formatSearchResult, searchDifferences, shrinkDifference } from "../test/differential/search.ts";
+import { recordStorm1Answers } from "../test/differential/storm-1/reference.ts";
 import type { AnySuite } from "../test/differential/suite.ts";
 import { suites } from "../test/differential/suites.ts";
 
@@ -30,6 +32,10 @@ const { values, positionals } = parseArgs({
     file: { type: "string", multiple: true, default: [] },
   },
 });
+if (positionals[0] === "storm-1" && values.record) {
+  await recordStorm1Answers();
+  process.exit();
+}
 const choices = values.record ? suites : [...suites, bridgeSuite];
 const chosen = choices.find(({ name }) => name === positionals[0]);
 if (chosen === undefined) throw new Error(`name a suite: ${choices.map(({ name }) => name).join(", ")}`);

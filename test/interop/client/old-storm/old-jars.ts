@@ -59,12 +59,12 @@ export async function buildFatJar(jar: string, folder: string): Promise<void> {
   await run("jar", ["-u", "-M", "-0", "-f", jar, "."], folder);
 }
 
-/** Runs a jar on the old Storm in the folder `storm`, and returns its output. Temporary files go beside the jar. */
-export function runOnJdk8(storm: string, jar: string, mainClass: string): Promise<string> {
+/** Runs a class with its arguments on the old Storm in the folder `storm`, beside the jar. Returns the output. */
+export function runOnJdk8(storm: string, jar: string, ...argv: string[]): Promise<string> {
   const cwd = dirname(jar);
-  const args = [`-Djava.io.tmpdir=${cwd}`, "-cp", [join(storm, "*"), jar].join(delimiter), mainClass];
+  const args = [`-Djava.io.tmpdir=${cwd}`, "-cp", [join(storm, "*"), jar].join(delimiter), ...argv];
   // Replace the JVM options that the other tests use, because Java 8 does not support them.
-  const env = { JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8" };
+  const env = { JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xverify:none -Dfile.encoding=UTF-8" };
   return waitForOutput(startProcess(join(installJdk8(), "bin", "java"), args, { cwd, env }), timeouts.job);
 }
 
