@@ -1,4 +1,5 @@
 /** Describes each component of a topology in the user's terms, and locates its Kafka offsets. */
+
 import {
   type LagSource,
   type OffsetReader,
@@ -6,6 +7,8 @@ import {
   sinkAddressKey,
 } from "../../../extensions/connectors/index.ts";
 import { getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { isLoopback } from "../../../runtime/index.ts";
+import { parseRoute } from "../../../services/routes.ts";
 import { nameComponents, type UiPipeline } from "../../../storm/client/index.ts";
 import { isCoordinationId, isSystemId } from "../../../storm/client/ui-snapshot.ts";
 import {
@@ -27,11 +30,12 @@ export interface ComponentOutline extends Omit<UiPipeline["components"][number],
   readonly hasProgress: boolean;
 }
 
-/** `store` is not accessed until one of the returned `readOffsets` functions is called. */
+/** `store` is not accessed until one of the returned `readOffsets` functions is called. `routes` come from nimbus. */
 export function outlineTopology(
   { spouts, bolts }: StormTopology,
   topologyConf: Conf,
   store: OffsetStore,
+  routes: readonly string[] = [],
 ): ComponentOutline[] {
   const components = [...spouts, ...bolts].map(([id, spec]) => {
     const object = "bolt_object" in spec ? spec.bolt_object : spec.spout_object;
@@ -63,7 +67,7 @@ export function outlineTopology(
         isCombining: java?.isCombining ?? false,
         sources: sources.map((each) => ({
           ...each,
-          bootstrapServers: mapBrokers(each.bootstrapServers, topologyConf),
+          bootstrapServers: mapBrokers(each.bootstrapServers, topologyConf, routes),
         })),
         hasProgress: trident !== undefined || isWindowed(conf) || isWindowed(topologyConf),
       };
@@ -88,14 +92,18 @@ function listServices(conf: Conf): string[] {
 
 /**
  * Returns the brokers that a Java worker really uses. storm-lab's agent redirects Kafka clients to the cluster's own
- * Kafka, unless the configured host is explicitly allowed.
+ * Kafka, unless the configured host is explicitly allowed. A broker may answer at a loopback address, so that counts as
+ * redirected only once it is among the topology's recorded `routes`.
  */
-function mapBrokers(bootstrapServers: string, topologyConf: Conf): string {
+function mapBrokers(bootstrapServers: string, topologyConf: Conf, routes: readonly string[]): string {
   const options = JSON.stringify(topologyConf);
   const own = /-Dstorm-lab\.service\.kafka=([\w.:]+)/.exec(options)?.[1];
   const allowed = /-Dstorm-lab\.allowed\.hosts=([\w.,-]*)/.exec(options)?.[1]?.split(",") ?? [];
-  const isAllowed = bootstrapServers
-    .split(",")
-    .some((address) => allowed.includes(address.trim().replace(/:\d+$/, "")));
-  return own === undefined || isAllowed ? bootstrapServers : own;
+  const isKept = (address: string) => {
+    const host = address.replace(/:\d+$/, "");
+    return (
+      allowed.includes(host) || (isLoopback(host) && !routes.some((each) => parseRoute(each)?.address === address))
+    );
+  };
+  return own === undefined || bootstrapServers.split(",").some((each) => isKept(each.trim())) ? bootstrapServers : own;
 }

@@ -1,6 +1,7 @@
 /** Collects the component names, lags and watermarks of topologies, and shares the results among all clients. */
 import { fetchKafkaLag, type KafkaLag } from "../../../extensions/connectors/index.ts";
 import { readJson } from "../../../platform/base/index.ts";
+import type { TopologyInfo } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { NimbusCalls, UiPipeline } from "../../../storm/client/index.ts";
 import { type ResultsClient, throttle } from "../../../storm/results/index.ts";
@@ -16,6 +17,8 @@ interface PipelineReaderOptions {
 }
 
 interface KnownTopology {
+  /** The number of recorded routes from which the outlines were made. */
+  readonly routeCount: number;
   readonly outlines: readonly ComponentOutline[];
   readonly fetchLags: () => Promise<ReadonlyMap<string, KafkaLag>>;
 }
@@ -34,14 +37,14 @@ export class PipelineReader {
 
   /** Returns the current lags by component id. Rejects with NotAliveException. */
   async fetchLags(id: string): Promise<ReadonlyMap<string, KafkaLag>> {
-    return fetchLags(this.#options.runtime, await this.#fetchOutlines(id));
+    return fetchLags(this.#options.runtime, await this.#fetchOutlines(await this.#fetchInfo(id)));
   }
 
   /** Returns a topology's component names, lags and watermarks. Rejects with NotAliveException. */
   async fetchPipeline(id: string): Promise<UiPipeline> {
-    const { nimbus, results } = this.#options;
-    const info = await nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
-    const known = this.#known.get(id) ?? (await this.#load(id));
+    const { results } = this.#options;
+    const info = await this.#fetchInfo(id);
+    const known = await this.#load(info);
     const [lags, progress] = await Promise.all([
       known.fetchLags(),
       known.outlines.some(({ hasProgress }) => hasProgress) ? results.fetchProgress(info) : null,
@@ -64,19 +67,30 @@ export class PipelineReader {
     };
   }
 
-  async #load(id: string): Promise<KnownTopology> {
+  #fetchInfo(id: string): Promise<TopologyInfo> {
+    return this.#options.nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
+  }
+
+  async #load(info: TopologyInfo): Promise<KnownTopology> {
+    const { id, routes = [] } = info;
+    const cached = this.#known.get(id);
+    if (cached?.routeCount === routes.length) return cached;
     const { runtime } = this.#options;
-    const outlines = await this.#fetchOutlines(id);
-    const known = { outlines, fetchLags: throttle(runtime, timeShareMax, () => fetchLags(runtime, outlines)) };
+    const outlines = await this.#fetchOutlines(info);
+    const known = {
+      routeCount: routes.length,
+      outlines,
+      fetchLags: throttle(runtime, timeShareMax, () => fetchLags(runtime, outlines)),
+    };
     if (this.#known.size >= topologiesMax) this.#known.clear();
     this.#known.set(id, known);
     return known;
   }
 
-  async #fetchOutlines(id: string): Promise<ComponentOutline[]> {
+  async #fetchOutlines({ id, routes }: TopologyInfo): Promise<ComponentOutline[]> {
     const { nimbus, store } = this.#options;
     const [topology, conf] = await Promise.all([nimbus.getTopology({ id }), nimbus.getTopologyConf({ id })]);
-    return outlineTopology(topology, readJson(conf) as Conf, store);
+    return outlineTopology(topology, readJson(conf) as Conf, store, routes);
   }
 }
 

@@ -72,6 +72,19 @@ it("a Java Trident topology's committed offsets are found, as is the broker that
   assert.deepEqual(await findSource()?.readOffsets?.([partition]), new Map([["cups-0", 60]]));
 });
 
+it("the lag of a broker on loopback is read there, unless a worker was redirected", () => {
+  const trident = new TridentTopology();
+  trident
+    .newStream("orders", new KafkaTridentSpoutOpaque({ bootstrapServers: "localhost:9093", topics: ["cups"] }))
+    .aggregate([], new Count(), ["n"]);
+  const topology = topologyToThrift(trident.build().description, "topology.ts");
+  const conf = { options: ["-Dstorm-lab.service.kafka=127.0.0.1:9092"] };
+  const findBroker = (...routes: string[]) =>
+    outlineTopology(topology, conf, createStore({}), routes)[0]?.sources[0]?.bootstrapServers;
+  assert.equal(findBroker(), "localhost:9093");
+  assert.equal(findBroker("kafka localhost:9093 mapped 127.0.0.1:9092"), "127.0.0.1:9092");
+});
+
 it("a TypeScript Trident topology is drawn, and its committed offsets are found", async () => {
   const trident = new TridentTopology();
   trident
