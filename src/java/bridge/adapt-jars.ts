@@ -4,6 +4,7 @@
  */
 import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
 import {
+  aggregatorReplacement,
   listAdapters,
   listBridgeRedirects,
   listOldStormRedirects,
@@ -97,10 +98,13 @@ export async function adaptJars(
     ...(isOld ? listOldStormRedirects(classPath, bridge) : []),
   ]);
   const ownNames = programs.flatMap(({ classes }) => classes.map(({ name }) => name));
-  const unshading = listUnshadingReplacements(programs.map(({ jar }) => jar));
-  const needsUnshading = (file: ClassFile) =>
-    unshading.some(({ pattern }) => file.listTexts().some((text) => pattern.test(text)));
-  const replacements = [...listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null)), ...unshading];
+  const moves = [
+    ...listUnshadingReplacements(programs.map(({ jar }) => jar)),
+    ...(isOld ? [aggregatorReplacement] : []),
+  ];
+  const usesMovedClass = (file: ClassFile) =>
+    moves.some(({ pattern }) => file.listTexts().some((text) => pattern.test(text)));
+  const replacements = [...listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null)), ...moves];
   const shellSpouts = isOld ? listShellSpouts(programs.flatMap(({ classes }) => classes)) : [];
   if (shellSpouts.length > 0) replacements.push(shellSpoutReplacement);
   const interfaces = listAdapters(
@@ -115,7 +119,7 @@ export async function adaptJars(
     classes: classes.filter(
       (file) =>
         needsRewrite(file, redirects) ||
-        needsUnshading(file) ||
+        usesMovedClass(file) ||
         interfaces.has(file.name) ||
         shellSpouts.includes(file),
     ),

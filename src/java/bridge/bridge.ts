@@ -29,6 +29,12 @@ export const misreadMethods = [
   "org/apache/storm/kafka/trident/TridentKafkaEmitter$1.getPartitionsForTask:(IILjava/util/List;)Ljava/util/List;",
 ];
 
+/** Gives old code Count.java and Sum.java. It must follow the renaming of Storm 0.x's packages. */
+export const aggregatorReplacement = {
+  pattern: /org\/apache\/storm\/trident\/operation\/builtin\/(Count|Sum)\b/,
+  to: "stormlab/bridge/$1",
+};
+
 /** Makes old shell spouts extend OldShellSpout.java. It must follow the renaming of Storm 0.x's packages. */
 export const shellSpoutReplacement = {
   pattern: /^org\/apache\/storm\/spout\/ShellSpout$/,

@@ -38,10 +38,12 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
     it(`is preserved for a jar that was built against Storm ${version}`, async () => {
       const storm = await fetch();
       const source = lab.directory.join(`${version}.java`);
-      await writeFile(source, (await readFile(getSource("behaviour.java"), "utf8")).replaceAll("STORM", root));
+      const template = await readFile(getSource("behaviour.java"), "utf8");
+      const trident = `${root.replace("backtype.", "")}.trident`;
+      await writeFile(source, template.replaceAll("STORM", root).replaceAll("TRIDENT", trident));
       const jar = await buildOldJar(lab.directory.join(version), storm, [source]);
       const expected = listSeen(await runOnJdk8(storm, jar, "Behaviour"));
-      assert.equal(expected.length, 7, "a conf, a changed list, an undeclared stream, and four tasks");
+      assert.equal(expected.length, 8, "aggregates, a conf, a changed list, an undeclared stream, and four tasks");
       const output = await runLocal(jar, "Behaviour");
       assert.deepEqual(listSeen(output), expected);
       assert.match(output, /keeps the old behaviour/);

@@ -7,6 +7,9 @@ import STORM.task.TopologyContext;
 import STORM.topology.*;
 import STORM.topology.base.*;
 import STORM.tuple.*;
+import TRIDENT.operation.CombinerAggregator;
+import TRIDENT.operation.builtin.*;
+import TRIDENT.state.*;
 
 class Behaviour {
     /** Storm 1.1.1 avoids a worker that has only just started, so the spout goes on until each task has had a tuple. */
@@ -60,7 +63,14 @@ class Behaviour {
         public void declareOutputFields(OutputFieldsDeclarer declarer) {}
     }
 
+    /** Combines two values as a Trident state does after a restart, with the first one read from JSON. */
+    static Object combineStored(CombinerAggregator aggregator, Object stored, Object added) {
+        Serializer json = new JSONNonTransactionalSerializer();
+        return aggregator.combine(json.deserialize(json.serialize(stored)), added);
+    }
+
     public static void main(String[] args) throws Exception {
+        SEEN.add("aggregates " + new Sum().combine(1.5f, 2.25f) + " " + combineStored(new Sum(), 0.1 + 0.2, 0.1) + " " + combineStored(new Count(), 5L, 1L));
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("orders", new Orders());
         builder.setBolt("last", new Last(), TASKS).shuffleGrouping("orders");

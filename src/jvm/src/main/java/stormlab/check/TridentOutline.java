@@ -61,7 +61,7 @@ final class TridentOutline {
         if (object == null || depth > DEPTH_MAX || !Reflection.isFromJar(object.getClass())) {
             return null;
         }
-        if (!object.getClass().getName().matches("org\\.apache\\.storm\\.(?!starter).*")) {
+        if (!object.getClass().getName().matches("(org\\.apache\\.storm|stormlab)\\.(?!starter).*")) {
             return object;
         }
         for (Field field : Reflection.listFields(object)) {
