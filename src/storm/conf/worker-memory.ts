@@ -141,14 +141,19 @@ export function isHeapFullLine(line: string): boolean {
   return /^FATAL ERROR: .*out of memory/.test(line);
 }
 
+/** The error must begin its line or follow an exception, because a program's data may mention it, too. */
+const javaErrorPrefix = String.raw`^(?:(?:Caused by|[\w.$]*(?:Exception|Error)): |Exception in thread "[^"]*" )*`;
+const javaHeapLine = new RegExp(
+  String.raw`${javaErrorPrefix}java\.lang\.OutOfMemoryError(?:: Java heap space|: GC overhead| thrown from)|^Halting due to Out Of Memory`,
+  "m",
+);
+
 /**
  * True if the text has Java's error for a full heap, or the line that Java or Storm prints when there is no memory left
  * even for its stack trace.
  */
 export function isJavaHeapFull(text: string): boolean {
-  return /java\.lang\.OutOfMemoryError(: Java heap space|: GC overhead| thrown from)|^Halting due to Out Of Memory/m.test(
-    text,
-  );
+  return javaHeapLine.test(text);
 }
 
 /** `component` is the one whose thread got the error, or null if unknown. `topologyName` is null in a local run. */

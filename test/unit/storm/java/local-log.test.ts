@@ -69,3 +69,11 @@ it("the end of a subprocess is a failure only while its component runs", () => {
   for (const line of died) log.add(line);
   assert.match(log.subprocesses.explain()?.why ?? "", /heartbeat timeout$/);
 });
+
+it("a record that mentions a full heap is not one", () => {
+  const log = new LocalLog(() => false);
+  log.add("10:00:00 Logs [INFO] app7 java.lang.OutOfMemoryError: Java heap space");
+  assert.equal(log.hasFatalCause, false);
+  log.add("Caused by: java.lang.RuntimeException: java.lang.OutOfMemoryError: Java heap space");
+  assert.equal(log.hasFatalCause, true);
+});
