@@ -114,7 +114,7 @@ const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
  * code.
  */
 const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
-const executorLine = /^\S+ Executor\w* \[INFO\] (Loading executor tasks|Shutting down executor) (.*):\[/;
+const executorLine = /^\S+ Executor\w* \[INFO\] (Loading executor tasks|Shutting down executor) (.*):(\[.*\])/;
 const lateLine = new RegExp(String.raw`^\S+ WindowedBoltExecutor \[INFO\] ${lateTupleMessage}`);
 
 export class LocalLog {
@@ -133,6 +133,8 @@ export class LocalLog {
   fullHeap: { readonly component: string | null } | null = null;
   /** The components that Storm has begun to close, also if the program itself has ended their topology. */
   readonly #closed = new Set<string>();
+  /** The number of running executors by their name in a thread, such as `count-executor[2, 2]`, in all topologies. */
+  readonly #running = new Map<string, number>();
   /** The error that is being read. */
   #error: { readonly thread: string; readonly lines: string[] } | null = null;
   #isInInterruption = false;
@@ -177,7 +179,8 @@ export class LocalLog {
     this.#error = null;
     const text = lines.join("\n");
     const component = findComponentInLog(`${thread} ${lines[0]}`);
-    const isClosed = component !== null && this.#closed.has(component);
+    const isRunning = (this.#running.get(thread.replace(/^Thread-\d+-/, "")) ?? 0) > 0;
+    const isClosed = component !== null && this.#closed.has(component) && !isRunning;
     if (!this.subprocesses.addError({ thread, component, text }, isClosed)) return [];
     if (interruptedEvent.test(text) && !/^\S+ ReportError /.test(text)) return [];
     return isClosed && !haltLine.test(text) ? [] : lines.flatMap((line) => this.#show(line));
@@ -199,9 +202,8 @@ export class LocalLog {
   #filterEvent(line: string): string[] {
     const [, level, logger, text = ""] = eventLine.exec(line) ?? [];
     if (logger === undefined) return [];
-    const [, step, component = ""] = executorLine.exec(text) ?? [];
-    if (step === "Shutting down executor") this.#closed.add(component);
-    else if (step !== undefined) this.#closed.delete(component);
+    const [, step, component = "", tasks = ""] = executorLine.exec(text) ?? [];
+    if (step !== undefined) this.#trackExecutor(component, tasks, step === "Shutting down executor");
     if (lateLine.test(text)) {
       this.lateTuples++;
       return [];
@@ -216,6 +218,13 @@ export class LocalLog {
     if (!isWarning || this.isClosing || isCluster || !isNew) return [];
     this.#warnings.add(kind);
     return lines.filter((each) => !each.startsWith("\t"));
+  }
+
+  #trackExecutor(component: string, tasks: string, isClosing: boolean): void {
+    if (isClosing) this.#closed.add(component);
+    else this.#closed.delete(component);
+    const name = `${component}-executor${tasks}`;
+    this.#running.set(name, Math.max(0, (this.#running.get(name) ?? 0) + (isClosing ? -1 : 1)));
   }
 
   /** Errors during Storm's halt are ignored, because they are not the cause. */

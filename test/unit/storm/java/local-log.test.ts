@@ -54,18 +54,35 @@ it("a logger under org.apache belongs to the program if its jar has the class, u
   assert.deepEqual(own, ["org.apache.shop.Bolt", "org.apache.storm.Bolt"]);
 });
 
+function logStep(log: LocalLog, text: string): void {
+  log.add(event("INFO", "org.apache.storm.X", text).replace(" X [", " Executor ["));
+}
+
+it("a component's errors are shown until it is closed in each topology that has one with its id", () => {
+  const log = new LocalLog(() => false);
+  const error = "10:00:00 ReportError [ERROR] Error";
+  const report = () =>
+    ["storm-lab: error in Thread-9-b-executor[2, 2]", error, "storm-lab: end of error"].flatMap((line) =>
+      log.add(line),
+    );
+  for (const step of ["Loading executor tasks", "Loading executor tasks", "Shutting down executor"])
+    logStep(log, `${step} b:[2, 2]`);
+  assert.deepEqual(report(), [error]);
+  logStep(log, "Shutting down executor b:[2, 2]");
+  assert.deepEqual(report(), []);
+});
+
 it("the end of a subprocess is a failure only while its component runs", () => {
   const log = new LocalLog(() => false);
-  const logStep = (text: string) => log.add(event("INFO", "org.apache.storm.X", text).replace(" X [", " Executor ["));
   const died = [
     "storm-lab: error in Thread-9",
     "10:00:00 ShellBolt [ERROR] Halting process: ShellBolt died. Command: [sh], ProcessInfo pid:7, name:a exitCode:-1",
     "java.lang.RuntimeException: subprocess heartbeat timeout",
     "storm-lab: end of error",
   ];
-  logStep("Shutting down executor a:[1, 1]");
+  logStep(log, "Shutting down executor a:[1, 1]");
   assert.deepEqual([died.flatMap((line) => log.add(line)), log.hasFatalCause], [[], false]);
-  logStep("Loading executor tasks a:[1, 1]");
+  logStep(log, "Loading executor tasks a:[1, 1]");
   for (const line of died) log.add(line);
   assert.match(log.subprocesses.explain()?.why ?? "", /heartbeat timeout$/);
 });
