@@ -40,6 +40,7 @@ const wait = { kind: "wait" } as const;
 export class EndDetector {
   readonly #bolts: readonly BoltOutline[];
   readonly #isSelfContained: boolean;
+  readonly #callMsMax: number;
   readonly #tickEmits = new TickEmits(idleMs);
   #last: Activity | null = null;
   #counts = "";
@@ -52,7 +53,9 @@ export class EndDetector {
   /** When the final ticks were last seen in progress. Null if the bolts have received more input since. */
   #tickedMs: number | null = null;
 
-  constructor(bolts: readonly BoltOutline[], isSelfContained: boolean) {
+  /** `callMsMax` is how long one call of a component may take before it counts as stuck. */
+  constructor(bolts: readonly BoltOutline[], isSelfContained: boolean, callMsMax = 0) {
+    this.#callMsMax = callMsMax;
     this.#bolts = bolts;
     this.#isSelfContained = isSelfContained;
   }
@@ -71,8 +74,8 @@ export class EndDetector {
     }
     const unfinished = this.#findUnfinished(activity, isTicking);
     const leavesTuples = activity.batches.length === 0 ? activity.inFlight > 0 : this.#hasOpenBatch(activity);
-    if (unfinished !== null)
-      return restMs > unfinishedMs ? { ...giveUp(unfinishedMs, unfinished), leavesTuples } : wait;
+    const limitMs = leavesTuples ? Math.max(unfinishedMs, this.#callMsMax) : unfinishedMs;
+    if (unfinished !== null) return restMs > limitMs ? { ...giveUp(limitMs, unfinished), leavesTuples } : wait;
     if (this.#isAfterTicks(nowMs)) return wait;
     const calls = activity.emptyCalls.map((count, index) => count - (this.#emptyCalls[index] ?? 0));
     if (this.#isSelfContained && !hasTicks && !this.#isHurried) {

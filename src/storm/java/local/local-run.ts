@@ -29,7 +29,7 @@ import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { nameComponents } from "../../client/index.ts";
 import { breakpointSecsMax, javaHeapError } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
-import { parseTopologyName } from "../../topology/index.ts";
+import { getStallSecs, parseTopologyName } from "../../topology/index.ts";
 import { countActivity } from "./activity.ts";
 import { EndDetector, type Ending, emptyCallsMin, idleMs, sourceMs } from "./end-detector.ts";
 import { outlineBolts, planLastTicks } from "./last-ticks.ts";
@@ -368,7 +368,11 @@ export class JavaProgram {
   }
 
   #addTopology(topology: StormTopology, conf: TopologyCode["conf"]): void {
-    const detector = new EndDetector(outlineBolts(topology, conf), this.#options.describeProgram().isSelfContained);
+    const detector = new EndDetector(
+      outlineBolts(topology, conf),
+      this.#options.describeProgram().isSelfContained,
+      1000 * getStallSecs(conf),
+    );
     this.#topologies.push({ topology, conf, detector });
   }
 
