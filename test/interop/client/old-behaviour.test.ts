@@ -29,7 +29,9 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
 
   /** Runs the jar locally, and returns stdout and stderr. */
   async function runLocal(jar: string, mainClass: string): Promise<string> {
-    await using local = startStormLab(["local", jar, mainClass], { env: { STORM_LAB_HOME: lab.home } });
+    await using local = startStormLab(["local", jar, mainClass], {
+      env: { STORM_LAB_HOME: lab.home, STORM_JAR_JVM_OPTS: "-Xmx288m" },
+    });
     await local.assertExit(0, timeouts.largeCluster);
     return local.stdout + local.stderr;
   }
@@ -53,9 +55,10 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
     const jar = await buildOldJar(lab.directory.join("full"), await fetchStorm1(), [getSource("full-queue.java")]);
     const output = await runLocal(jar, "FullQueue");
     const [, lead, firstAck] = /^ahead by (\d+), first ack after (\d+)$/m.exec(output) ?? [];
-    // The bolt's queue holds 32,768 tuples, and the outbox 1,024. The inbox defers 131,072 acks.
+    // The bolt's queue holds 32,768 tuples, and the outbox 1,024. With this heap, the inbox defers about 145,000 acks.
     assert.ok(Number(lead) < 35_000, output);
     assert.ok(Number(firstAck) > 131_072 && Number(firstAck) < 300_000, output);
+    assert.match(output, /endless has not returned .* ack and fail are now called within emit/);
   });
 
   it("is not emulated for a Storm 2 jar, whose stateful bolt commits with two workers", async () => {

@@ -13,6 +13,7 @@ import org.apache.storm.executor.spout.SpoutExecutor;
 import org.apache.storm.tuple.AddressedTuple;
 import org.apache.storm.utils.JCQueue;
 import org.objenesis.ObjenesisStd;
+import org.slf4j.LoggerFactory;
 import stormlab.reflect.Reflection;
 
 /**
@@ -22,12 +23,13 @@ import stormlab.reflect.Reflection;
  * <p>As in Storm 1, the spout gets them after its call, which may be iterating over a map that {@code ack} changes.
  */
 final class Inbox extends JCQueue {
-    /** Beyond this many deferred acks and fails, an emit delivers the oldest ones. */
-    private static final int DEFERRED_MAX = 1 << 17;
+    /** Beyond this many deferred acks and fails, an emit delivers the oldest ones: one for each 2 KB of heap. */
+    private static final int DEFERRED_MAX = (int) Math.min(Runtime.getRuntime().maxMemory() / 2048, 1 << 22);
 
     private Executor executor;
     private Deferred deferred;
     private volatile boolean isClosed;
+    private volatile boolean hasWarned;
 
     /** What has been taken from a spout's queue, but not yet delivered. */
     private static final class Deferred implements Consumer {
@@ -97,7 +99,17 @@ final class Inbox extends JCQueue {
 
     /** Bounds the memory of a spout that never returns. */
     void deliverExcess() {
-        deliver(deferred.messages.size() - DEFERRED_MAX, false);
+        int excess = deferred.messages.size() - DEFERRED_MAX;
+        if (excess > 0 && !hasWarned) {
+            hasWarned = true;
+            LoggerFactory.getLogger(Inbox.class)
+                    .warn(
+                            "{} has not returned for {} tuples. Unlike in Storm 1, its ack and fail are now called within"
+                                    + " emit, to save memory. If they change what it iterates over, let nextTuple return.",
+                            executor.getComponentId(),
+                            DEFERRED_MAX);
+        }
+        deliver(excess, false);
     }
 
     private synchronized int deferAll() {

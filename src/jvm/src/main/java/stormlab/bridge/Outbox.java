@@ -21,6 +21,7 @@ final class Outbox extends ExecutorTransfer {
     private static final long EMIT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long RETRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long IDLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long DEADLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Stands for all held tuples among the executor's pending emits, so that Storm's own back pressure applies. */
     private static final AddressedTuple MARKER = new AddressedTuple(AddressedTuple.BROADCAST_DEST, null);
@@ -29,8 +30,10 @@ final class Outbox extends ExecutorTransfer {
     private final ExecutorTransfer storm;
     private final Inbox inbox;
 
-    /** A bolt on a cycle would wait for itself. So its outbox has no limit, as in Storm 1. */
+    /** A bolt on a cycle may be waiting for itself. So its capacity doubles whenever a wait looks like a deadlock. */
     private final boolean isOnCycle;
+
+    private volatile long capacity = CAPACITY;
 
     private final Queue<AddressedTuple> held = new ArrayDeque<>();
 
@@ -83,8 +86,15 @@ final class Outbox extends ExecutorTransfer {
      */
     void awaitRoom() {
         inbox.deliverExcess();
+        if (heldCount < capacity) {
+            return;
+        }
         boolean isInterrupted = false;
-        while (heldCount >= CAPACITY && !isOnCycle) {
+        long start = System.nanoTime();
+        while (heldCount >= capacity) {
+            if (isOnCycle && System.nanoTime() - start > DEADLOCK_NANOS) {
+                capacity = 2L * heldCount;
+            }
             LockSupport.parkNanos(EMIT_PAUSE_NANOS);
             isInterrupted |= Thread.interrupted();
             if (inbox.isClosed()) {
@@ -103,7 +113,7 @@ final class Outbox extends ExecutorTransfer {
 
     private synchronized void hold(AddressedTuple tuple) {
         // After the shutdown the outbox still fills up, so that an endless loop reaches the wait, and ends there.
-        if (heldCount < CAPACITY || !inbox.isClosed()) {
+        if (heldCount < capacity || !inbox.isClosed()) {
             held.add(tuple);
             heldCount = held.size();
             startSender();
