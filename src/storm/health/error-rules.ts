@@ -10,7 +10,7 @@ import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { ErrorInfo, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { formatRaiseArgs, isJavaHeapFull, parseMemoryError } from "../conf/index.ts";
 import { adviseStall, describeStall, parseStall } from "../topology/states.ts";
-import type { HealthFacts, TopologyFacts } from "./facts.ts";
+import { type HealthFacts, isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import { isLasting } from "./result-rules.ts";
 import { hasOnlyFailures } from "./tuple-rules.ts";
@@ -107,7 +107,8 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   if (isJavaHeapFull(recent.error))
     return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, { text: largerHeap, commands: [] });
   if (missingFilePattern.test(headline)) return createProblem("error", "SL-DOCTOR-FILE-MISSING", subject, named);
-  if (unsetByMainPattern.test(recent.error)) return createProblem("error", "SL-DOCTOR-STATIC-FIELD", subject, named);
+  if (unsetByMainPattern.test(recent.error) && !isFromApacheNimbus(topology.info))
+    return createProblem("error", "SL-DOCTOR-STATIC-FIELD", subject, named);
   const last = findLastError(topology.info.errors.get(component) ?? []);
   // A worker that dies of another error ends its subprocesses, and Storm reports that as their error.
   if (last === "" && hasOtherCause(recent, topology, facts)) return null;
