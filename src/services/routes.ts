@@ -1,7 +1,7 @@
 /** Describes where Router.java has sent a Java program's connections to services. This code is pure. */
 import { must } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
-import { type Server, serverTitles } from "./index.ts";
+import { type Server, serverTitles, servicePorts } from "./index.ts";
 
 export interface Route {
   readonly server: Server;
@@ -36,6 +36,7 @@ export function listRouteWarnings(routes: readonly Route[]): Text[] {
   return [
     ...[...Map.groupBy(reaching, ({ server }) => server).values()].flatMap((same) => describeSharing(same) ?? []),
     ...routes.filter(({ outcome }) => outcome === "bypassed").map(describeBypass),
+    ...routes.filter(mayReplaceLocalServer).map(describeReplacement),
   ];
 }
 
@@ -62,6 +63,22 @@ function describeSharing(routes: readonly Route[]): Text | null {
   return {
     en: `${addresses.join(" and ")} share one ${title} here; if the program expects separate servers, its results are wrong`,
     zh: `${addresses.join(" 和 ")} 在这里共用一个 ${title}；如果程序需要的是各自独立的服务器，结果就会出错`,
+  };
+}
+
+/** Another port of this machine may belong to a server of the user's that has not started yet, as after a reboot. */
+function mayReplaceLocalServer({ server, address, outcome, service }: Route): boolean {
+  const port = /^127\.0\.0\.1:(\d+)$/.exec(normalize(address))?.[1];
+  const usualPort = `${servicePorts[server]}`;
+  // A check's private server, which has another port, replaces each address on purpose.
+  return outcome === "mapped" && port !== undefined && port !== usualPort && service.endsWith(`:${usualPort}`);
+}
+
+function describeReplacement({ server, address }: Route): Text {
+  const title = serverTitles[server];
+  return {
+    en: `nothing answered at ${address}, so storm-lab's ${title} took its place; if that server is yours, add --allow-host localhost`,
+    zh: `${address} 没有应答，所以改用了 storm-lab 的 ${title}；如果那是你自己的服务器，请加上 --allow-host localhost`,
   };
 }
 

@@ -31,7 +31,8 @@ final class Router {
         if (server != null && server.isPrivate()) {
             return Route.redirect(server.getAddress());
         }
-        if (server != null && server.getExternalAddress() != null && server.isUsualAddress(address)) {
+        boolean hasExternal = server != null && server.getExternalAddress() != null;
+        if (hasExternal && server.isUsualAddress(address) && !HOSTS.isAllowed(address)) {
             return routeToExternal(address, server.getExternalAddress());
         }
         boolean isAllowed = !HAS_SERVICES || HOSTS.isAllowed(address);
