@@ -236,8 +236,8 @@ export const unknownTopicError = defineError({
 export const guessedDatabaseError = defineError({
   code: "SL-SERVICE-DATABASE",
   meaning: {
-    en: "A .sql file does not name its database, and the one that the program seems to use already has tables.",
-    zh: "一个 .sql 文件没有写明它的数据库，而程序可能使用的那个数据库里已经有表了。",
+    en: "A .sql file does not name its database, and the most likely one already has tables.",
+    zh: "一个 .sql 文件没有写明它的数据库，而最有可能的那个数据库里已经有表了。",
   },
   hint: {
     en: "leave --sql out to keep the tables, or begin the file with a USE statement",
@@ -247,8 +247,8 @@ export const guessedDatabaseError = defineError({
   describe: (path: string, database: string) => ({
     what: { en: `${path} was not loaded, because it names no database`, zh: `没有载入 ${path}，因为它没有写明数据库` },
     why: {
-      en: `the program seems to use ${database}, but the file could change the tables that are already there`,
-      zh: `程序用的可能是 ${database}，但这个文件可能会改动那里已有的表`,
+      en: `it seems to be for ${database}, but it could change the tables that are already there`,
+      zh: `它看起来是给 ${database} 用的，但可能会改动那里已有的表`,
     },
     hint: {
       en: `leave --sql out to keep the tables. To load the file there, begin it with: USE \`${database}\`;`,

@@ -35,15 +35,16 @@ export function prepareSql(file: SqlFile, database: string | null): string {
  * Chooses the database for statements before a file's first USE. `databases` are the program's databases, most likely
  * first. A database is preferred if the file is named after it, or is a dump of it.
  */
-export function chooseDatabase(file: SqlFile, databases: readonly string[]): string {
-  const names = listFileNames(file);
-  return databases.find((name) => names.includes(name)) ?? databases[0] ?? names[0];
+export function chooseDatabase({ path, text }: SqlFile, databases: readonly string[]): string {
+  const ofPath = basename(path).replace(/\.sql$/i, "");
+  const ofDump = dumpHeader.exec(text)?.[1];
+  return databases.find((name) => name === ofDump || name === ofPath) ?? databases[0] ?? ofDump ?? ofPath;
 }
 
-/** Returns the result of `chooseDatabase` if the file changes it but does not name it, and otherwise null. */
+/** Returns the result of `chooseDatabase` if the file changes it but its text does not name it, and otherwise null. */
 export function findGuessedDatabase(file: SqlFile, databases: readonly string[]): string | null {
   const chosen = chooseDatabase(file, databases);
-  return writesBeforeUse(file) && !listFileNames(file).includes(chosen) ? chosen : null;
+  return writesBeforeUse(file) && dumpHeader.exec(file.text)?.[1] !== chosen ? chosen : null;
 }
 
 /** Returns the databases that the file writes to. `first` is the result of `chooseDatabase`. */
@@ -54,13 +55,6 @@ export function listLoadedDatabases(file: SqlFile, first: string): string[] {
 
 export function formatCreateDatabase(name: string): string {
   return `CREATE DATABASE IF NOT EXISTS ${quoteMysqlName(name)};`;
-}
-
-/** Returns the database of a dump's header, if there is one, and the file's own name. */
-function listFileNames({ path, text }: SqlFile): [string, ...string[]] {
-  const ofPath = basename(path).replace(/\.sql$/i, "");
-  const ofDump = dumpHeader.exec(text)?.[1];
-  return ofDump === undefined ? [ofPath] : [ofDump, ofPath];
 }
 
 function writesBeforeUse({ text }: SqlFile): boolean {

@@ -58,7 +58,8 @@ describe("the database of an SQL file", () => {
     assert.equal(guess("DROP TABLE t;"), "logs");
     assert.equal(guess("SET NAMES utf8; TRUNCATE t;\nUSE shop;"), "logs");
     assert.equal(guess("DROP DATABASE shop;\nCREATE DATABASE shop;\nUSE shop;\nDROP TABLE t;"), null);
-    assert.equal(guess("DROP TABLE t;", "shop.sql"), null);
+    assert.equal(guess("DROP TABLE t;", "shop.sql"), "shop");
+    assert.equal(guess("/*\n Source Schema : shop\n*/\nDROP TABLE t;"), null);
   });
 
   it("is reported as the one that the file's USE statement selects", () => {
