@@ -4,6 +4,7 @@ import { basename, dirname } from "../../src/platform/base/paths.ts";
 import { getComponentConf, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import type { Runtime, Scope } from "../../src/runtime/index.ts";
 import { allServices, getLocalEndpoint, getService, type Service, serviceTitles } from "../../src/services/index.ts";
+import { parseRoute } from "../../src/services/routes.ts";
 import { TransactionalZnodes } from "../../src/storm/cluster-state/index.ts";
 import { getTransactionalSettings, type StormConf } from "../../src/storm/conf/index.ts";
 import type { Conf } from "../../src/storm/topology/states.ts";
@@ -15,6 +16,8 @@ import { checkService } from "./check-service.ts";
 interface SubmittedTopology {
   readonly conf: Conf;
   readonly topology: StormTopology;
+  /** Where its Java workers have connected. */
+  readonly routes: readonly string[];
 }
 
 /** A copy of the data that is younger than this cannot be told from the original. */
@@ -55,9 +58,12 @@ export function watchServices(
   for (const service of allServices) void repeat(service, null);
 }
 
-function usesService({ conf, topology: { spouts, bolts } }: SubmittedTopology, service: Service): boolean {
+function usesService({ conf, topology: { spouts, bolts }, routes }: SubmittedTopology, service: Service): boolean {
+  if (routes.some((record) => parseRoute(record)?.server === service)) return true;
+  // The agent's options name all services of the cluster, whether the program connects to them or not.
+  const { "storm-lab.worker.agent.options": _agentOptions, ...ownConf } = conf;
   const components = [...spouts.values(), ...bolts.values()];
-  return listUsedServices(components.map((each) => ({ ...conf, ...getComponentConf(each) }))).includes(service);
+  return listUsedServices(components.map((each) => ({ ...ownConf, ...getComponentConf(each) }))).includes(service);
 }
 
 /** Returns null if the server does not respond, which `status` reports. Its counts are compared once it does. */

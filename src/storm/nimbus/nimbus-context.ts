@@ -30,7 +30,7 @@ export interface NimbusOptions {
    * Called once nimbus has joined the cluster, to start work that ends with `scope`. `readTopologies` returns the
    * topologies by id, except killed ones and those whose code this nimbus lacks.
    */
-  readonly onJoin?: (scope: Scope, readTopologies: () => Promise<ReadonlyMap<string, StoredTopology>>) => void;
+  readonly onJoin?: (scope: Scope, readTopologies: () => Promise<ReadonlyMap<string, RunningTopology>>) => void;
   /** Stops nimbus, even during startup. */
   readonly signal?: AbortSignal;
 }
@@ -55,4 +55,9 @@ export interface NimbusContext {
 
 export function nowSecs({ runtime }: Pick<NimbusContext, "runtime">): number {
   return Math.floor(runtime.clock.nowMs() / 1000);
+}
+
+export interface RunningTopology extends StoredTopology {
+  /** See `TopologyInfo.routes`. */
+  readonly routes: readonly string[];
 }

@@ -25,12 +25,12 @@ import { Cleanup } from "./cleanup.ts";
 import { createNimbusContext } from "./create-context.ts";
 import { LeaderRole, type Term } from "./leader-role.ts";
 import { ClusterCollector } from "./metrics/cluster-collector.ts";
+import type { RunningTopology } from "./nimbus-context.ts";
 import { type NimbusContext, type NimbusOptions, nowSecs } from "./nimbus-context.ts";
 import type { Readiness } from "./readiness.ts";
 import { AssignmentPush } from "./scheduling/assignment-push.ts";
 import type { NimbusSettings } from "./settings.ts";
 import { readTopologyBases } from "./topology-names.ts";
-import type { StoredTopology } from "./topology-store.ts";
 
 /** The minimum cleanup interval. Each cleanup reads three lists from ZooKeeper, and is never urgent. */
 const cleanupEveryMinMs = 10_000;
@@ -125,11 +125,11 @@ export class NimbusDaemon {
     this.#onJoin?.(this.#scope, () => this.#readTopologies());
   }
 
-  async #readTopologies(): Promise<Map<string, StoredTopology>> {
-    const topologies = new Map<string, StoredTopology>();
+  async #readTopologies(): Promise<Map<string, RunningTopology>> {
+    const topologies = new Map<string, RunningTopology>();
     for (const [id, { status }] of await readTopologyBases(this.#context.state)) {
       const stored = status === "KILLED" ? null : await this.#context.store.read(id);
-      if (stored !== null) topologies.set(id, stored);
+      if (stored !== null) topologies.set(id, { ...stored, routes: await this.#context.state.listRoutes(id) });
     }
     return topologies;
   }

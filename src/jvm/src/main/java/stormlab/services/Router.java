@@ -36,7 +36,7 @@ final class Router {
             return routeToExternal(address, server.getExternalAddress());
         }
         boolean isAllowed = !HAS_SERVICES || HOSTS.isAllowed(address);
-        if (!isAllowed && server != null && server.isProvided()) {
+        if (server != null && server.isProvided() && (!isAllowed || address.equals(server.getAddress()))) {
             return routeToProvided(server, address);
         }
         return isAllowed || HOSTS.isInternal(address) ? new Route("direct", address, null) : Route.refuse("blocked");
