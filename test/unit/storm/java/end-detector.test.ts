@@ -14,9 +14,9 @@ const toCounts = (emitted: number, executed: number) => ({
  */
 function watch(
   change: (second: number) => Partial<Activity>,
-  { isSelfContained = false, hasTicks = false } = {},
+  { isSelfContained = false, hasTicks = false, callMsMax = 0 } = {},
 ): string {
-  const detector = new EndDetector([{ id: "sum", hasTicks, sources: ["words"] }], isSelfContained);
+  const detector = new EndDetector([{ id: "sum", hasTicks, sources: ["words"] }], isSelfContained, callMsMax);
   const rest = { ...toCounts(0, 3), spoutEmits: 3, inFlight: 0, pending: 0, startingTasks: 0, batches: [] };
   const steps: string[] = [];
   for (let second = 0; second < 100; second++) {
@@ -53,6 +53,13 @@ describe("the local run of a Java topology", () => {
     assert.equal(
       watch(() => ({ spoutEmits: 0 })),
       "end 16",
+    );
+  });
+
+  it("waits for a slow call as long as the message timeout allows", () => {
+    assert.match(
+      watch(() => ({ inFlight: 1 }), { callMsMax: 90_000 }),
+      /^the run ends after 90 s/,
     );
   });
 
