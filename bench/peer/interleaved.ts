@@ -1,6 +1,6 @@
 /**
  * Runs one topology on several sides in short turns, while the other sides are suspended. All sides thus see the same
- * background load, and a JVM gets the 30 seconds of work that its JIT compiler needs.
+ * background load, and a JVM gets the time that its JIT compiler needs.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
@@ -34,7 +34,7 @@ export interface MeasureOptions {
 }
 
 /** Warm-up is split into turns, so that no worker is suspended for longer than its supervisor's timeout. */
-const warmUpTurns = 7;
+const warmUpTurnMsMax = 4500;
 /** The time after resuming for queues to drain and meters to write new files. */
 const settleMs = 1200;
 
@@ -81,6 +81,7 @@ async function startMissing(runners: Set<Runner>, contestants: readonly Contesta
     started.push(runner);
     runner.pause();
   }
+  const warmUpTurns = Math.ceil(Math.max(...contestants.map(({ warmUpMs }) => warmUpMs)) / warmUpTurnMsMax);
   for (let turn = 0; turn < warmUpTurns; turn++)
     for (const runner of started) await runner.runResumed(() => sleep(runner.contestant.warmUpMs / warmUpTurns));
 }

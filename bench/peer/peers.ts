@@ -56,8 +56,8 @@ export const peers: Readonly<Record<string, Peer>> = {
         ],
       },
     ],
-    // On two idle cores, the JVM took half a minute to compile Storm's hot code.
-    warmUpMs: 30_000,
+    // On two 2.0 GHz cores, two workers took 70 s to compile Storm's hot code. After 30 s they had half their rate.
+    warmUpMs: 90_000,
     measureMs: 4000,
     topologySeconds: 40,
     prepare: () => ApacheStorm.prepare(),
