@@ -6,9 +6,10 @@ import { createHmac } from "node:crypto";
 import { isStormLabError, must } from "../../platform/base/index.ts";
 import { type Acl, permission } from "../../platform/wire/zookeeper/index.ts";
 import { computeDigestId, type ZooKeeperClient } from "../../zookeeper/index.ts";
-import { parseTopologyName } from "../topology/index.ts";
+import { isBatchCoordinatorId, parseTopologyName } from "../topology/index.ts";
 import { ownersAcl } from "./ownership.ts";
 import type { Paths } from "./paths.ts";
+import { Znodes } from "./znodes.ts";
 
 export interface Admission {
   readonly topologyId: string;
@@ -61,6 +62,8 @@ export async function admit(
       }
     }
   };
+  // Otherwise a daemon could create the root while the worker starts, without this login in its ACL.
+  if ([...components].some(isBatchCoordinatorId)) await new Znodes(client).makePath(transactionalRoot);
   const states = ((await client.getChildren(transactionalRoot))?.children ?? [])
     .filter((name) => components.has(`spout-${name}`))
     .map((name) => `${transactionalRoot}/${name}`);

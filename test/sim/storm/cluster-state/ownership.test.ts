@@ -7,6 +7,7 @@ import { describe, it } from "node:test";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { deriveTopologyLogin, type Leadership, openClusterState } from "../../../../src/storm/cluster-state/index.ts";
+import { Znodes } from "../../../../src/storm/cluster-state/znodes.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../../src/zookeeper/index.ts";
 
@@ -47,6 +48,14 @@ const base = { name: "wc", status: "ACTIVE", num_workers: 1 } as const;
 const everybody = [{ perms: 31, scheme: "world", id: "anyone" }];
 const creds = { creds: new Map([["key", "secret"]]) };
 
+function connectAs(fixture: OwnershipFixture, login: string) {
+  return openZooKeeper(fixture.world.start({ host: "worker" }).runtime, {
+    servers: fixture.zk.servers,
+    auth: [{ scheme: "digest", auth: Buffer.from(login) }],
+    acl: [{ perms: 31, scheme: "auth", id: "" }],
+  });
+}
+
 describe("cluster state with ACLs", () => {
   it("is readable by all except for credentials, and writable only by the daemons", async () => {
     const fixture = new OwnershipFixture(1);
@@ -73,13 +82,7 @@ describe("cluster state with ACLs", () => {
   it("lets a Java topology write only its own znodes and the Trident state of its spouts", async () => {
     const fixture = new OwnershipFixture(3);
     const { state, writes } = await fixture.startNimbus("n1", true);
-    const connectAs = (login: string) =>
-      openZooKeeper(fixture.world.start({ host: "worker" }).runtime, {
-        servers: fixture.zk.servers,
-        auth: [{ scheme: "digest", auth: Buffer.from(login) }],
-        acl: [{ perms: 31, scheme: "auth", id: "" }],
-      });
-    const daemon = connectAs("storm:word");
+    const daemon = connectAs(fixture, "storm:word");
     for (const path of ["", "/lines", "/lines/user", "/other"])
       await fixture.finish(daemon.create(`/transactional${path}`));
     await fixture.finish(daemon.setAcl("/storm", [{ perms: 31, scheme: "auth", id: "" }]));
@@ -91,7 +94,7 @@ describe("cluster state with ACLs", () => {
       const admission = { topologyId, login, transactionalRoot: "/transactional", components: new Set([spout]) };
       // Two supervisors call `admit` concurrently.
       await fixture.finish(Promise.all([state.admit(admission), state.admit(admission)]));
-      return connectAs(login);
+      return connectAs(fixture, login);
     };
     const first = await start("a-1-9", "spout-lines");
     const second = await start("b-2-9", "spout-new");
@@ -115,6 +118,16 @@ describe("cluster state with ACLs", () => {
     const third = await start("c-3-9", "spout-lines");
     await fixture.finish(third.setData("/transactional/lines/user", null));
     await fixture.assertRefused(first.setData("/transactional/lines/user", null), "a topology that has ended");
+  });
+
+  it("lets a Java Trident topology create its state, if a daemon writes below the root after its admission", async () => {
+    const fixture = new OwnershipFixture(4);
+    const { state } = await fixture.startNimbus("n1", true);
+    const login = deriveTopologyLogin("storm:word", "a-1-9");
+    const components = new Set(["$mastercoord-bg0"]);
+    await fixture.finish(state.admit({ topologyId: "a-1-9", login, transactionalRoot: "/transactional", components }));
+    await fixture.finish(new Znodes(connectAs(fixture, "storm:word")).makePath("/transactional/__services"));
+    await fixture.finish(connectAs(fixture, login).create("/transactional/lines"));
   });
 
   it("is migrated from a state without ACLs, and older workers can still report errors", async () => {
