@@ -11,6 +11,8 @@ interface JdkLibrary {
   /** The first Java without it. */
   readonly removedIn: number;
   readonly call: RegExp;
+  /** The package of its API, if that was removed, too. */
+  readonly removedPackage?: string;
   /** A program with one of these classes brings its own implementation. */
   readonly ownClasses: readonly string[];
   readonly jars: readonly PinnedLibrary[];
@@ -21,6 +23,7 @@ const jdkLibraries: readonly JdkLibrary[] = [
     name: "JAXB",
     removedIn: 11,
     call: /^javax\/xml\/bind\//,
+    removedPackage: "javax/xml/bind/",
     ownClasses: ["com/sun/xml/bind/v2/ContextFactory"],
     jars: ["jaxbApi", "jaxbRuntime"],
   },
@@ -49,9 +52,10 @@ export async function supplyJdkLibraries(
   const own = [...code.calls.own];
   const all = [...own, ...code.calls.libraries];
   const paths: string[] = [];
-  for (const { name, removedIn, call, ownClasses, jars } of jdkLibraries) {
+  for (const { name, removedIn, call, removedPackage, ownClasses, jars } of jdkLibraries) {
     const isCall = (each: string) => call.test(each);
-    if (javaVersion < removedIn || !all.some(isCall) || ownClasses.some((each) => code.hasClass(each))) continue;
+    const isNeeded = all.some(isCall) || (removedPackage !== undefined && code.namesClass(removedPackage));
+    if (javaVersion < removedIn || !isNeeded || ownClasses.some((each) => code.hasClass(each))) continue;
     try {
       paths.push(...(await installLibraries(context, jars)));
     } catch (error) {

@@ -36,6 +36,7 @@ const mysqlDrivers = ["com/mysql/jdbc/Driver.class", "com/mysql/cj/jdbc/Driver.c
 export class ProgramCode {
   /** The calls of the program's own classes, and those of its libraries, in the form of the keys of `CallRedirects`. */
   readonly calls = { own: new Set<string>(), libraries: new Set<string>() };
+  readonly #loadedClasses: ClassFile[] = [];
   readonly #ownClasses: ClassFile[] = [];
   readonly #jars: readonly JarFile[];
   readonly #jar: JarFile | undefined;
@@ -64,6 +65,7 @@ export class ProgramCode {
     for (const name of loaded) {
       const file = classPath.isInStorm(name) || skipped?.test(name) === true ? null : classPath.load(name);
       if (file === null) continue;
+      this.#loadedClasses.push(file);
       const isOwn =
         (isCompiled ? !name.startsWith("stormlab/") : !isLibrary(name, mainClass)) &&
         this.#jar?.has(`${name}.class`) === true;
@@ -83,6 +85,18 @@ export class ProgramCode {
   /** The names of the program's own classes, as Java prints them: `org.example.Count$1`. */
   get ownClassNames(): string[] {
     return this.#ownClasses.map(({ name }) => name.replaceAll("/", "."));
+  }
+
+  /**
+   * True if a loaded class, also of a library, names a class whose name begins with `prefix`. Java may need that class
+   * although no call reaches it, such as the exception of a `catch`.
+   */
+  namesClass(prefix: string): boolean {
+    return this.#loadedClasses.some(
+      (file) =>
+        file.bytes.includes(prefix) &&
+        file.constants.some((_, index) => file.listReferences(index).some(({ owner }) => owner.startsWith(prefix))),
+    );
   }
 
   /** Returns the calls of the program's own classes, in the order of their code. */

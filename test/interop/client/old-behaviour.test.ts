@@ -61,6 +61,11 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
     assert.match(output, /endless has not returned .* ack and fail are now called within emit/);
   });
 
+  it("includes JAXB for a class that only catches its exception", async () => {
+    const jar = await buildOldJar(lab.directory.join("jaxb"), await fetchStorm1(), [getSource("catches-jaxb.java")]);
+    await runLocal(jar, "CatchesJaxb");
+  });
+
   it("is not emulated for a Storm 2 jar, whose stateful bolt commits with two workers", async () => {
     const jar = await buildOldJar(lab.directory.join("state"), await fetchStormJars(), [getSource("stateful.java")]);
     const output = await runLocal(jar, "Checkpoints");
