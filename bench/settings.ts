@@ -35,6 +35,7 @@ const settings: Readonly<Record<string, readonly string[]>> = {
   ],
   "--peer apache-storm": [
     ...[workers, acked, unacked, trident, ...comparedCluster],
+    `in "the same jar, 2 workers", the default pace, with Storm's timeouts for sessions and workers`,
     "for Storm tuned for throughput, topology.producer.batch.size 100 and topology.transfer.batch.size 100",
     "there also topology.batch.flush.interval.millis 1 and topology.stats.sample.rate 0.001",
     "for Storm tuned for a fixed rate, WaitStrategyPark as topology.bolt.wait.strategy and topology.spout.wait.strategy",
