@@ -2,7 +2,8 @@
 import { retryProbe } from "../../platform/base/index.ts";
 import { type ClusterSummary, NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { listAllSqliteFiles, listRecordedTopologies } from "../topology/states.ts";
+import { isService } from "../../services/index.ts";
+import { listAllSqliteFiles } from "../topology/states.ts";
 import {
   type DaemonFacts,
   type ExpectedDaemon,
@@ -78,18 +79,17 @@ async function probeDaemons(
 /** A topology that has ended meanwhile is removed from the summary. */
 async function fetchTopologies(
   runtime: Runtime,
-  { queryState }: HealthSource,
+  { queryState, daemons }: HealthSource,
   address: NonNullable<ExpectedDaemon["address"]>,
   summary: ClusterSummary,
 ): Promise<Pick<HealthFacts, "summary" | "topologies">> {
-  const recorded = summary.topologies.length === 0 ? [] : await queryState(listRecordedTopologies);
+  const hasServices = daemons.some(({ role }) => isService(role));
   const found = new Map<string, TopologyFacts | "ended">();
   const listMissing = () => summary.topologies.filter(({ id }) => !found.has(id));
   const fetchMissing = () =>
     callNimbusAt(runtime, address, async (calls) => {
       for (const topology of listMissing()) {
-        const mayHaveRecords = recorded?.includes(topology.name) ?? true;
-        const facts = await fetchTopologyFacts(calls, queryState, topology, mayHaveRecords).catch((error: unknown) => {
+        const facts = await fetchTopologyFacts(calls, queryState, topology, hasServices).catch((error: unknown) => {
           if (!NotAliveException.is(error)) throw error;
           return "ended" as const;
         });

@@ -1,5 +1,5 @@
 /**
- * Fetches the health facts of one topology from nimbus and ZooKeeper. A healthy topology takes two requests.
+ * Fetches the health facts of one topology from nimbus and ZooKeeper. A healthy, stateless topology takes two requests.
  */
 import { isSubprocessEnd } from "../../platform/base/index.ts";
 import { findBottlenecks, getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
@@ -7,7 +7,7 @@ import { mainRoutesKey } from "../../services/routes.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
 import { type Conf, readLastingRecords, savepointKeys, stateKeys, topologyHostKey } from "../topology/states.ts";
-import type { TopologyFacts } from "./facts.ts";
+import { isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
 import { findLastingProblems } from "./result-rules.ts";
 import type { StateQuery } from "./source.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
@@ -23,14 +23,14 @@ const confKeys = [
 ];
 
 /**
- * `mayHaveRecords` is false if ZooKeeper is known to have no lasting errors for the topology. Rejects with the errors
- * of nimbus, such as NotAliveException.
+ * `mayUseServices` is false if the cluster has no service, whose loss of data would be a lasting error. Rejects with
+ * the errors of nimbus, such as NotAliveException.
  */
 export async function fetchTopologyFacts(
   calls: NimbusCalls,
   queryState: StateQuery,
   summary: TopologySummary,
-  mayHaveRecords = true,
+  mayUseServices = true,
 ): Promise<TopologyFacts> {
   const { id, name } = summary;
   const info = await fetchInfo(calls, id);
@@ -40,8 +40,10 @@ export async function fetchTopologyFacts(
   for (const { key } of listMappedBlobs(wholeConf))
     if (!(await calls.isRemoteBlobExists({ blobKey: key }))) missingBlobs.push(key);
   const hasErrors = info.losses !== undefined || [...info.errors.values()].some(({ length }) => length > 0);
+  // storm-lab's nimbus assigns a generation to every stateful topology in TypeScript. Apache's does not.
+  const mayKeepState = stateKeys.generation in wholeConf || isFromApacheNimbus(info) || info.is_java === true;
   const lasting =
-    hasErrors || mayHaveRecords
+    hasErrors || mayKeepState || mayUseServices
       ? await queryState((state) => readLastingRecords(state, name))
       : { errors: {}, acknowledged: null };
   const facts = { summary, info, conf, missingBlobs, lasting, names: new Map(), windowedBolts: [] };

@@ -105,11 +105,6 @@ export function withLastingLosses({ transactional, topologyId, topologyName }: R
   };
 }
 
-/** Returns the names of the topologies that have any records. Rejects with ZooKeeper's errors. */
-export function listRecordedTopologies(state: TransactionalState): Promise<string[]> {
-  return state.list(rootFolder);
-}
-
 /** Rejects with ZooKeeper's errors. */
 export async function readLastingRecords(state: TransactionalState, topologyName: string): Promise<LastingRecords> {
   const folder = getFolder(topologyName);

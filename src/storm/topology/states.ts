@@ -6,7 +6,6 @@ export {
   keepServiceError,
   type LastingRecords,
   lastingProblemCode,
-  listRecordedTopologies,
   readLastingRecords,
 } from "./lasting-errors.ts";
 export { describeLoss, lossCodes } from "./loss-texts.ts";

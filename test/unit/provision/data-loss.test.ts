@@ -5,7 +5,6 @@ import { checkService } from "../../../provision/data-loss/check-service.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import type { ServerActivity } from "../../../src/services/index.ts";
 import { MemoryTransactionalState } from "../../../src/storm/topology/index.ts";
-import { listRecordedTopologies } from "../../../src/storm/topology/states.ts";
 
 const file = "/data/storm-lab.counter";
 
@@ -21,7 +20,7 @@ async function createService() {
     check: async (names: readonly string[], activity: ServerActivity | null = null) => {
       const topologyIds = names.map((name) => `${name}-1-1`);
       await finish(checkService(runtime, state, { service: "redis", dataFolder: "/data", topologyIds, activity }));
-      return (await listRecordedTopologies(state)).join();
+      return (await state.list("__lasting-errors")).join();
     },
     /** Returns the function that reverts the folder. */
     takeSnapshot: async () => {

@@ -143,6 +143,7 @@ async function buildTopologyInfo(
     errors: await readErrors(context, view, choice),
     ...(losses.length > 0 ? { losses } : {}),
     ...(routes.length > 0 ? { routes } : {}),
+    ...(view.isJava ? { is_java: true } : {}),
     wanted_workers: base.num_workers,
     now_secs: nowSecs(context),
     ...optionalField("rebalance_age_secs", context.actions.getRebalanceAgeSecs(view.id)),

@@ -66,6 +66,8 @@ export const TopologyInfo = struct("TopologyInfo", {
   wanted_workers: optional(1004, i32),
   /** storm-lab only: where Java workers have connected to services, as `parseRoute` reads it. Absent if nowhere. */
   routes: optional(1005, list(string)),
+  /** storm-lab only: true if the topology runs in Java workers, and otherwise absent. */
+  is_java: optional(1006, bool),
 });
 export type TopologyInfo = TypeOf<typeof TopologyInfo>;
 
