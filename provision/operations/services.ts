@@ -39,13 +39,16 @@ export async function fetchSilentServices(context: ProvisionContext, layout: Clu
 }
 
 /**
- * Opens the services for a Kafka command. Prefers the `named` cluster, then a Kafka running on this machine, then the
- * only cluster with Kafka. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ * Opens the services for a Kafka command. Prefers the `named` cluster, then a Kafka that storm-lab runs on this
+ * machine, then the only cluster with Kafka, then any Kafka on this machine. Throws
+ * SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
 export async function openKafkaServices(context: ProvisionContext, named: string | null): Promise<ServiceClient> {
   if (named !== null) return createSite(context, await loadCluster(context, named)).openServices();
-  const { createServiceClient, isListening } = await import("../../src/services/servers.ts");
-  const names = (await isListening(context.runtime, getLocalEndpoint("kafka"))) ? [] : await listClusterNames(context);
+  const { createServiceClient, isListening, isOwnKafka } = await import("../../src/services/servers.ts");
+  const local = getLocalEndpoint("kafka");
+  const isOwnHere = (await isListening(context.runtime, local)) && (await isOwnKafka(context.runtime, local));
+  const names = isOwnHere ? [] : await listClusterNames(context);
   const layouts = await Promise.all(names.map((name) => loadCluster(context, name)));
   const [first, ...others] = layouts.filter(({ spec }) => hasService(spec.services, "kafka"));
   if (others.length > 0) await requireOnlyCluster(context);

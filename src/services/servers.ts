@@ -2,7 +2,7 @@
 
 export { guessedDatabaseError, serviceRunsError } from "./errors.ts";
 export type { Lines, TopicRecord } from "./kafka/records.ts";
-export { isTopicName } from "./kafka/topics.ts";
+export { isOwnKafka, isTopicName } from "./kafka/topics.ts";
 export { PrivateMysql } from "./mysql/private-server.ts";
 export { createMysqlQuery } from "./mysql/query.ts";
 export { loadSql, readSqlFiles } from "./mysql/sql-files.ts";

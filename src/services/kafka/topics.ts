@@ -52,9 +52,12 @@ export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: reado
 
 /** Like `createTopics`, for the topics that a topology reads. It changes no broker that storm-lab has not started. */
 export async function provideTopics(runtime: Runtime, endpoint: Endpoint, topics: readonly string[]): Promise<void> {
-  if (topics.length === 0) return;
-  const racks = await withAdmin(runtime, endpoint, (admin) => admin.listRacks());
-  if (racks.includes(serverMark)) await createTopics(runtime, endpoint, topics);
+  if (topics.length > 0 && (await isOwnKafka(runtime, endpoint))) await createTopics(runtime, endpoint, topics);
+}
+
+/** True if storm-lab has started this broker. Throws the errors of `listTopics`. */
+export async function isOwnKafka(runtime: Runtime, endpoint: Endpoint): Promise<boolean> {
+  return (await withAdmin(runtime, endpoint, (admin) => admin.listRacks())).includes(serverMark);
 }
 
 /** Calls `use` with an admin client, after briefly waiting for a newly started broker, which would list no topics. */

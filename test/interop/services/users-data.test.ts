@@ -1,6 +1,6 @@
-/** Tests that no redirection reaches the user's own Redis or MySQL, or takes a connection away from them. */
+/** Tests that no redirection reaches the user's own servers, or takes a connection away from them. */
 import assert from "node:assert/strict";
-import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { buildJavaSources } from "../../../src/java/build/index.ts";
@@ -120,4 +120,25 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
     assert.match(await runProgram("submit", "--replace", "--no-wait", ...authorsUrls), /it is not redirected/);
     await assertNoWrite();
   });
+});
+
+it("`kafka send` prefers a Kafka on this machine only if it has storm-lab's mark", {
+  skip: interopSkipped,
+}, async () => {
+  await using lab = await createServicesHome();
+  const send = () => lab.run(["kafka", "send", "lines", "lines.txt"]);
+  await writeFile(lab.directory.join("lines.txt"), "rain\n");
+  await lab.run(["up", "--zookeeper", "1", "--supervisors", "0", "--with", "kafka"]);
+  const services = 'services: [{ name: kafka, address: "127.0.0.1:9092" }]';
+  await writeFile(
+    lab.directory.join("other.yaml"),
+    `name: other\nports: 21000\nzookeeper: { servers: 1 }\n${services}\n`,
+  );
+  await lab.run(["up", "--file", "other.yaml"]);
+  await send();
+  const config = `${lab.getFolder()}/node1/kafka/server.properties`;
+  await lab.run(["stop", "kafka", "--cluster", "classroom"]);
+  await writeFile(config, (await readFile(config, "utf8")).replace(/^broker\.rack=.*/m, ""));
+  await lab.run(["start", "kafka", "--cluster", "classroom"]);
+  await assert.rejects(send(), /SL-CLUSTER-WHICH/);
 });

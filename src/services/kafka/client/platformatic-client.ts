@@ -81,7 +81,9 @@ export function openKafkaAdmin(bootstrapServers: string): KafkaAdmin {
     },
     listTopics: () => admin.listTopics().catch((error: unknown) => explainFailure(bootstrapServers, error)),
     listRacks: async () => {
-      const { brokers } = await admin.metadata({ topics: [], forceUpdate: true, retries: 0 });
+      const { brokers } = await admin
+        .metadata({ topics: [], forceUpdate: true })
+        .catch((error: unknown) => explainFailure(bootstrapServers, error));
       return [...brokers.values()].map(({ rack }) => rack);
     },
     createTopic: async (topic) => {
