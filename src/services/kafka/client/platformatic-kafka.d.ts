@@ -84,7 +84,7 @@ declare module "@platformatic/kafka" {
 
   export class Admin {
     constructor(options: { clientId: string; bootstrapBrokers: readonly string[] });
-    metadata(options: { topics: readonly string[]; forceUpdate: boolean; retries: number }): Promise<{
+    metadata(options: { topics: readonly string[]; forceUpdate: boolean; retries?: number }): Promise<{
       readonly brokers: ReadonlyMap<number, { readonly rack: string | null }>;
       readonly topics: ReadonlyMap<string, TopicMetadata>;
     }>;
