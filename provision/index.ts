@@ -10,6 +10,7 @@ import type { Host } from "./site/host.ts";
 export type { NetworkFault } from "../src/runtime/index.ts";
 export { applyFirewall, checkFirewall } from "./access/firewall.ts";
 export { forwardPort } from "./access/forward-port.ts";
+export { forwardToLogin, type LoginForwardOptions } from "./access/forward-to-login.ts";
 export { allowSourceRule, isAllowSource, toAllowValue } from "./cluster/allow-list.ts";
 export {
   type ClusterSpec,

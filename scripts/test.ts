@@ -77,6 +77,8 @@ if (detectLanguage(undefined, process.env) !== "en") {
   for (const name of ["STORM_LAB_LANG", "LC_ALL", "LC_MESSAGES"]) delete process.env[name];
   process.env.LANG = "C.UTF-8";
 }
+// In an SSH login, commands print other addresses and hints.
+delete process.env.SSH_CONNECTION;
 if (values.seed !== undefined) process.env.STORM_LAB_SEED = values.seed;
 if (values.rewrite) process.env.STORM_LAB_REWRITE = "1";
 if (values.minutes !== undefined) process.env.STORM_LAB_MINUTES = values.minutes;

@@ -105,6 +105,7 @@ export {
 export { type RunningDaemon, Scope } from "./scope.ts";
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
 export { describeFullDisk, toShortageError } from "./shortage.ts";
+export { findSshLogin, type SshLogin } from "./ssh-login.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";
 export type { MemoryUsage, ThreadEnd, Threads } from "./threads.ts";
 export { stretchTimeout, waitFor } from "./wait-for.ts";

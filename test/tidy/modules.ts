@@ -340,7 +340,7 @@ export const modules: readonly Module[] = [
     job: "sets up clusters on machines: plans and applies changes to their folders and processes",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
-      "client", "connectors", "services", "health",
+      "client", "connectors", "services", "health", "http",
     ],
     entryPoints: [
       "index.ts", "access/service-proxy.ts", "data-loss/watch-services.ts", "machine/managed-process.ts", "processes/probe-data.ts",

@@ -3,3 +3,4 @@ export { errorResponse, type HttpBytes, type HttpHandler, type HttpResponse, typ
 export { forbiddenResponse } from "./guard.ts";
 export { createPagesHandler, servePages } from "./pages.ts";
 export { type HttpServer, serveHttp } from "./server.ts";
+export { TokenSocket } from "./token-socket.ts";

@@ -319,6 +319,7 @@ export type ErrorCode =
   | "SL-LAB-VERIFY"
   | "SL-LAB-VERIFY-TIMEOUT"
   | "SL-LINKS-ABSENT"
+  | "SL-LOGIN-ADDRESS"
   | "SL-MAP-FULL"
   | "SL-MAVEN-FILE"
   | "SL-MEMORY-FULL"

@@ -1,5 +1,7 @@
 /** Messages about who can connect to a cluster, and how. */
+import type { ClusterLayout } from "../../../../provision/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import { findSshLogin } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 
 const texts = {
@@ -45,6 +47,10 @@ const texts = {
     en: "Only machines on the allow list can open this address. Without --print, storm-lab forwards the page through SSH.",
     zh: "只有允许列表里的机器能打开这个网址。不加 --print，storm-lab 就会通过 SSH 转发网页。",
   },
+  inLogin: {
+    en: "To see the UI on the computer that you logged in from: {command}",
+    zh: "要在你登录所用的电脑上查看 UI：{command}",
+  },
   connectsDirectly: {
     en: "{reason}. storm-lab now connects without SSH.",
     zh: "{reason}。storm-lab 改为不通过 SSH 直接连接。",
@@ -53,4 +59,10 @@ const texts = {
 
 export function getAccessTranslator({ globals }: CommandContext) {
   return createTranslator(texts, globals.language);
+}
+
+/** Returns the line that follows the UI's address in an SSH login. It is empty elsewhere, and without a UI. */
+export function formatLoginHint(context: CommandContext, { spec }: ClusterLayout): string {
+  if (findSshLogin(process.env) === null || spec.ui.count === 0) return "";
+  return `${getAccessTranslator(context)("inLogin", { command: context.formatCommand("storm-lab open", spec.name) })}\n`;
 }

@@ -1,18 +1,14 @@
 /** `storm-lab open` shows the cluster's page in a browser, or prints its address where there is no browser. */
 
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import {
-  clusterTargetError,
-  getErrorMessage,
-  type StormLabError,
-  suggestCommand,
-} from "../../../platform/base/index.ts";
-import { loopbackAddress, waitForAbort } from "../../../runtime/index.ts";
+import { clusterTargetError, must, type StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import { findSshLogin, loopbackAddress, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
+import { createForwardWarner, showPageToLogin } from "../shared/login-page.ts";
 import { openBrowser } from "../shared/open-browser.ts";
-import { getCommandTranslator, printResult, warn } from "../shared/texts.ts";
-import { getAccessTranslator } from "./access-texts.ts";
+import { getCommandTranslator, printResult } from "../shared/texts.ts";
+import { formatLoginHint, getAccessTranslator } from "./access-texts.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const openCommand = defineCommand({
@@ -23,12 +19,17 @@ export const openCommand = defineCommand({
   ],
   summary: { en: "open the cluster's web page in a browser", zh: "在浏览器里打开集群的网页" },
   description: {
-    en: "For a cluster on hosts, it forwards the page through SSH until Ctrl-C.",
-    zh: "如果集群在其他主机上，它会通过 SSH 转发网页，直到你按 Ctrl-C。",
+    en:
+      "For a cluster on hosts, it forwards the page through SSH until Ctrl-C. " +
+      "In an SSH login, it prints an address that only your own computer can open.",
+    zh: "如果集群在其他主机上，它会通过 SSH 转发网页，直到你按 Ctrl-C。通过 SSH 登录时，它会打印一个只有你自己的电脑能打开的网址。",
   },
   options: [clusterOption, { flags: "--print", summary: { en: "only print its address", zh: "只打印网址" } }],
   run: (context, input): Promise<void> => run(context, input),
 });
+
+/** The page's port in an SSH login. It is fixed, so that a tunnel or a firewall rule also works the next time. */
+const loginPort = 7880;
 
 async function run(context: CommandContext, input: CommandInput<typeof openCommand>): Promise<void> {
   const provisionContext = openProvisionContext(context, "open", { isReadOnly: true });
@@ -41,18 +42,20 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
     const failure = print ? null : await openBrowser(provisionContext.runtime, address);
     if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
   };
-  const { forwardPort, getTraits } = await import("../../../../provision/index.ts");
-  if (print && getTraits(layout.spec).usesHostList) context.stderr.write(`${t("onlyAllowed")}\n`);
-  if (print || !(await provisionContext.hosts.enter(layout.spec))) return show(url);
-  // Warn only once, because a page that keeps reloading repeats the same failure.
-  const warned = new Set<string>();
-  const onError = (error: unknown): void => {
-    const message = getErrorMessage(error);
-    if (!warned.has(message)) warn(context, message);
-    warned.add(message);
-  };
-  const host = layout.nodes[0]?.address ?? "";
-  await using forward = await forwardPort(provisionContext.runtime.net, host, layout.ports.ui, onError);
+  const { forwardPort, getTraits, listEndpoints } = await import("../../../../provision/index.ts");
+  const login = findSshLogin(process.env);
+  if (print) {
+    if (login !== null) context.stderr.write(formatLoginHint(context, layout));
+    else if (getTraits(layout.spec).usesHostList) context.stderr.write(`${t("onlyAllowed")}\n`);
+    return show(url);
+  }
+  const { runtime, hosts } = provisionContext;
+  const usesSsh = await hosts.enter(layout.spec);
+  const target = must(listEndpoints(layout, "ui")[0], "the address of the UI");
+  if (login !== null)
+    return showPageToLogin(context, runtime, { type: "open", path: "/", login, target, preferredPort: loginPort });
+  if (!usesSsh) return show(url);
+  await using forward = await forwardPort(runtime.net, target.host, target.port, createForwardWarner(context));
   context.stderr.write(`${t("forwarding", { url })}\n`);
   // Do not wait, because some browsers exit only when their window is closed.
   void show(`http://${loopbackAddress}:${forward.port}/`);

@@ -1,12 +1,13 @@
 /** `storm-lab status` reports whether a cluster is healthy, and what runs on it. */
 
-import type { ClusterStatus } from "../../../../provision/index.ts";
+import type { ClusterLayout, ClusterStatus } from "../../../../provision/index.ts";
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
 import { describeScheduling } from "../../../platform/i18n/storm-texts.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { formatTextTable, getCommandTranslator } from "../shared/texts.ts";
+import { formatLoginHint } from "./access-texts.ts";
 import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const statusCommand = defineCommand({
@@ -39,7 +40,7 @@ async function run(context: CommandContext, input: CommandInput<typeof statusCom
   const layout = await resolveLayout(provisionContext, input, input.options.file);
   const status = await fetchClusterStatus(provisionContext, layout);
   if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify(toJson(status))}\n`);
-  else await show(context, status);
+  else await show(context, layout, status);
   return input.options.exitCode && !status.well ? exitCodes.noCluster : exitCodes.done;
 }
 
@@ -55,12 +56,13 @@ function toJson(status: ClusterStatus): object {
   };
 }
 
-async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
+async function show(context: CommandContext, layout: ClusterLayout, status: ClusterStatus): Promise<void> {
   const { formatHealth } = await import("../shared/problem-lines.ts");
   const { stdout, globals } = context;
   const t = getCommandTranslator(context);
   stdout.write(`${t("cluster", { name: status.name })}\n`);
   stdout.write(formatHealth(context, status));
+  if (status.well) stdout.write(formatLoginHint(context, layout));
   if (status.topologies.length === 0) return;
   const cells = status.topologies.map(
     ({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling, schedulingDetail }) => [

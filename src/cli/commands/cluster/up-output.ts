@@ -24,7 +24,7 @@ import { formatLeftTable, localize, type Text } from "../../../platform/i18n/ind
 import { getServiceAddress, listExternalServers, serviceTitles } from "../../../services/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
-import { getAccessTranslator } from "./access-texts.ts";
+import { formatLoginHint, getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
 import { formatLosses } from "./loss-output.ts";
 import { formatClusterCommand } from "./provision-context.ts";
@@ -163,6 +163,7 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     event,
     `\n${t("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`,
   );
+  printText(context, formatLoginHint(context, layout));
   if (services.includes("mysql"))
     printText(context, `${t(getTraits(spec).sharesMachine ? "anyPassword" : "anyPasswordOnNodes")}\n`);
 }

@@ -155,6 +155,10 @@ const texts = {
   someRun: { en: "{running} of {all} run", zh: "{running}/{all} 在运行" },
   seconds: { en: "{seconds} s", zh: "{seconds} 秒" },
   noClusters: { en: "no clusters; storm-lab up creates one", zh: "没有集群；storm-lab up 会创建一个" },
+  copyFromLogin: {
+    en: "You are logged in by SSH, so first copy the file to your own computer, with Xftp, WinSCP or scp.",
+    zh: "你是通过 SSH 登录的，所以请先用 Xftp、WinSCP 或 scp 把文件复制到你自己的电脑上。",
+  },
   noBrowser: {
     en: "no browser could be opened here ({failure}): open the address yourself",
     zh: "这里无法打开浏览器（{failure}）：请自己打开这个网址",

@@ -1,6 +1,7 @@
 /** `storm-lab docs` shows the book and all other documents in a browser. It needs no network. */
 
 import {
+  findSshLogin,
   getPackageFolder,
   isSingleFile,
   loopbackAddress,
@@ -9,6 +10,7 @@ import {
 } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
+import { showPageToLogin } from "../shared/login-page.ts";
 import { openBrowser } from "../shared/open-browser.ts";
 import { integer } from "../shared/option-values.ts";
 import { getCommandTranslator, printResult } from "../shared/texts.ts";
@@ -26,8 +28,10 @@ export const docsCommand = defineCommand({
   ],
   summary: { en: "read the book and all documents in a browser", zh: "在浏览器里阅读书和全部文档" },
   description: {
-    en: "It serves the documents to this machine until Ctrl-C. It needs neither a network nor a cluster.",
-    zh: "它向本机提供文档，直到你按 Ctrl-C。不需要网络，也不需要集群。",
+    en:
+      "It serves the documents until Ctrl-C: to this machine, or in an SSH login to your own computer. " +
+      "It needs neither a network nor a cluster.",
+    zh: "它向本机提供文档（通过 SSH 登录时，则向你自己的电脑提供），直到你按 Ctrl-C。不需要网络，也不需要集群。",
   },
   args: [
     {
@@ -50,6 +54,9 @@ export const docsCommand = defineCommand({
   run: (context, input): Promise<void> => run(context, input),
 });
 
+/** The default port in an SSH login, next to that of `storm-lab open`. */
+const loginPort = 7881;
+
 const servingText = {
   en: "The documents are at this address until you press Ctrl-C. Open another terminal for other commands.",
   zh: "在你按 Ctrl-C 之前，文档一直在这个网址上。其他命令请另开一个终端输入。",
@@ -62,7 +69,13 @@ async function run(context: CommandContext, { args, options }: CommandInput<type
   const files = isSingleFile() ? readEmbeddedFiles("docs") : await collectDocumentFiles(runtime.fs, getPackageFolder());
   const documents = new Documents(files);
   const page = findPageUrl(documents, args.page.join(" "), language);
-  await using server = await serveDocuments(runtime, documents, { port: options.port, language });
+  const login = findSshLogin(process.env);
+  await using server = await serveDocuments(runtime, documents, { port: login === null ? options.port : 0, language });
+  if (login !== null) {
+    const target = { host: loopbackAddress, port: server.port };
+    const preferredPort = options.port === 0 ? loginPort : options.port;
+    return await showPageToLogin(context, runtime, { type: "docs", path: page, login, target, preferredPort });
+  }
   const url = `http://${loopbackAddress}:${server.port}${page}`;
   printResult(context, { v: 1, type: "docs", url }, `${url}\n`);
   context.stderr.write(`${servingText[language]}\n`);

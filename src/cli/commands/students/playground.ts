@@ -2,10 +2,10 @@
 
 import { pathToFileURL } from "node:url";
 import { join, resolve } from "../../../platform/base/paths.ts";
-import { getPackageFolder } from "../../../runtime/index.ts";
+import { findSshLogin, getPackageFolder } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { printResult } from "../shared/texts.ts";
+import { getCommandTranslator, printResult, printText } from "../shared/texts.ts";
 import { requireNewFile } from "../topology/new-file.ts";
 
 export const playgroundCommand = defineCommand({
@@ -36,4 +36,5 @@ async function run(context: CommandContext, { options }: CommandInput<typeof pla
   const url = pathToFileURL(file).href;
   const text = { en: `Open this in a browser: ${url}\n`, zh: `请在浏览器里打开：${url}\n` };
   printResult(context, { v: 1, type: "playground", file, url }, text[context.globals.language]);
+  if (findSshLogin(process.env) !== null) printText(context, `${getCommandTranslator(context)("copyFromLogin")}\n`);
 }

@@ -3,10 +3,11 @@
 import { type StormLabError, suggestCommand } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
+import { findSshLogin } from "../../../../runtime/index.ts";
 import { reportPaths } from "../../../../teaching/lab-engine/index.ts";
 import { collectLabReport, listGaps, writeLabReport } from "../../../../web/lab-report/index.ts";
 import { version } from "../../administrators/version.ts";
-import { warn } from "../../shared/texts.ts";
+import { getCommandTranslator, warn } from "../../shared/texts.ts";
 import {
   createSession,
   getCurrentSession,
@@ -55,6 +56,7 @@ export async function runReport(labContext: LabContext, { args, options }: Repor
     ...(kept.length === 0 ? [] : [labContext.t("kept", { files: kept.join(", ") })]),
     labContext.t("wrote", { file }),
     t("print"),
+    ...(findSshLogin(process.env) === null ? [] : [getCommandTranslator(context)("copyFromLogin")]),
     ...(student.name === "" || student.number === "" ? [t("addName")] : []),
     ...(hasFolder && report.summary === ""
       ? [t("addSummary", { file: `${progress.folder}/${reportPaths.summary}` })]

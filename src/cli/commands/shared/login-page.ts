@@ -1,0 +1,96 @@
+/** Shows a web page to a user who has logged in by SSH, and whose browser is therefore on another computer. */
+import type { LoginForwardOptions } from "../../../../provision/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import { findProgram, formatAddress, loopbackAddress, type Runtime, waitForAbort } from "../../../runtime/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { printResult, warn } from "./texts.ts";
+
+interface LoginPage extends Pick<LoginForwardOptions, "login" | "target" | "preferredPort"> {
+  /** The `type` of the result in JSON. */
+  readonly type: string;
+  /** The path of the URL, with its query and fragment. */
+  readonly path: string;
+}
+
+const texts = {
+  direct: {
+    en: "Open this address in the browser of your computer ({client}). Other machines are refused.",
+    zh: "请在你的电脑（{client}）的浏览器里打开这个网址。别的机器会被拒绝。",
+  },
+  keepRunning: {
+    en: "It works until you press Ctrl-C. Open another terminal for other commands.",
+    zh: "在你按 Ctrl-C 之前，它一直有效。其他命令请另开一个终端输入。",
+  },
+  firewall: {
+    en: "If firewalld blocks it, type this on this machine:\n  {command}",
+    zh: "如果 firewalld 拦住了它，请在这台机器上输入：\n  {command}",
+  },
+  mayNeedTunnel: {
+    en: "If your browser cannot connect, add a tunnel to your SSH login, and open {url}",
+    zh: "如果浏览器连不上，请给 SSH 登录添加一条隧道，再打开 {url}",
+  },
+  needsTunnel: {
+    en: "To open this address on your computer, first add a tunnel to your SSH login.",
+    zh: "要在你的电脑上打开这个网址，请先给 SSH 登录添加一条隧道。",
+  },
+  tunnel: {
+    en: "  Xshell or PuTTY: local port {port}, destination {destination}\n  ssh: -L {port}:{destination}",
+    zh: "  Xshell 或 PuTTY：本地端口 {port}，目标 {destination}\n  ssh：-L {port}:{destination}",
+  },
+  refused: {
+    en: "refused {address}, because your login comes from {client}. If that was your browser, use the tunnel",
+    zh: "已拒绝 {address}，因为你是从 {client} 登录的。如果那是你的浏览器，请使用隧道",
+  },
+} as const satisfies Catalogue;
+
+/** Prints the page's address, and forwards the page until Ctrl-C. Rejects with SL-LOGIN-ADDRESS. */
+export async function showPageToLogin(context: CommandContext, runtime: Runtime, page: LoginPage): Promise<void> {
+  const { forwardToLogin } = await import("../../../../provision/index.ts");
+  const t = createTranslator(texts, context.globals.language);
+  const { clientAddress: client, needsTunnel } = page.login;
+  const hasFirewalld = (await findProgram(runtime.fs, process.env, "firewall-cmd")) !== null;
+  await using forward = await forwardToLogin(runtime, {
+    ...page,
+    onError: createForwardWarner(context),
+    onRefused: (address) => warn(context, t("refused", { address, client })),
+  });
+  const { host, port, token } = forward;
+  const formatUrl = (address: string): string => {
+    const url = new URL(page.path, `http://${formatAddress(address, port)}`);
+    url.searchParams.set("token", token);
+    return url.href;
+  };
+  const url = formatUrl(host);
+  printResult(context, { v: 1, type: page.type, url }, `${url}\n`);
+  const tunnel = t("tunnel", { port, destination: formatAddress(host, port) });
+  const lines = needsTunnel
+    ? [t("needsTunnel"), tunnel, t("keepRunning")]
+    : [
+        t("direct", { client }),
+        t("keepRunning"),
+        "",
+        ...(hasFirewalld ? [t("firewall", { command: formatFirewallCommand(client, port) })] : []),
+        t("mayNeedTunnel", { url: formatUrl(loopbackAddress) }),
+        tunnel,
+      ];
+  context.stderr.write(`${lines.join("\n")}\n`);
+  await waitForAbort(context.interrupted);
+}
+
+/** Returns a callback that prints each error once, because a page that keeps reloading repeats the same failure. */
+export function createForwardWarner(context: CommandContext): (error: unknown) => void {
+  const warned = new Set<string>();
+  return (error) => {
+    const message = getErrorMessage(error);
+    if (!warned.has(message)) warn(context, message);
+    warned.add(message);
+  };
+}
+
+/** The rule is temporary, since the client's address may later be somebody else's. See firewalld.richlanguage(5). */
+function formatFirewallCommand(client: string, port: number): string {
+  const family = client.includes(":") ? "ipv6" : "ipv4";
+  const rule = `rule family=${family} source address=${client} port port=${port} protocol=tcp accept`;
+  return `sudo firewall-cmd --add-rich-rule='${rule}'`;
+}
