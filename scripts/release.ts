@@ -14,6 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { architectures } from "./binary/native-files.ts";
 import { runTool, withFolder } from "./binary/tools.ts";
 import { describeCommit } from "./commit.ts";
@@ -27,7 +28,8 @@ const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
 const target = join(root, "release", version);
 const commit = describeCommit();
 const changelog = readFileSync(join(root, "CHANGELOG.md"), "utf8");
-const problems = findReleaseProblems({ version, commit, changelog, isBuilt: existsSync(target) });
+const { tag } = parseArgs({ options: { tag: { type: "string" } } }).values;
+const problems = findReleaseProblems({ version, commit, changelog, isBuilt: existsSync(target), tag });
 if (problems.length > 0) {
   process.stderr.write(problems.map((problem) => `✗ ${problem}\n`).join(""));
   process.exit(1);

@@ -9,15 +9,24 @@ export interface ReleaseSources {
   readonly changelog: string;
   /** True means that the folder of this version already exists. */
   readonly isBuilt: boolean;
+  /** The tag to be published, such as `v0.1.0`. Without one, the changelog may still say "Unreleased". */
+  readonly tag?: string | undefined;
 }
 
 /** Returns one sentence for each reason against a release, with what to do. */
-export function findReleaseProblems({ version, commit, changelog, isBuilt }: ReleaseSources): string[] {
+export function findReleaseProblems({ version, commit, changelog, isBuilt, tag }: ReleaseSources): string[] {
   const problems: string[] = [];
   if (!/^[0-9a-f]+$/.test(commit))
     problems.push(`A release is built from a commit, but the sources are ${commit}. Commit your changes.`);
-  if (/^## (\S+)$/m.exec(/^## .*$/m.exec(changelog)?.[0] ?? "")?.[1] !== version)
-    problems.push(`The first section of CHANGELOG.md is not "## ${version}". Write it, or change package.json.`);
+  if (tag !== undefined && tag !== `v${version}`)
+    problems.push(`The tag ${tag} is not v${version}. Change the tag, or the version in package.json.`);
+  const heading = /^## (.*)$/m.exec(changelog)?.[1] ?? "";
+  const isDated = /^(\S+) - \d{4}-\d\d-\d\d$/.exec(heading)?.[1] === version;
+  const isTrial = tag === undefined && heading === "Unreleased";
+  if (!isDated && !isTrial)
+    problems.push(
+      `The first section of CHANGELOG.md is not "## ${version} - YYYY-MM-DD". Write it, or change package.json.`,
+    );
   if (isBuilt) problems.push(`release/${version} already exists. Remove it, or change the version in package.json.`);
   return problems;
 }

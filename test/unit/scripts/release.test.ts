@@ -7,7 +7,7 @@ describe("a release", () => {
   const sources = {
     version: "0.2.0",
     commit: "0123abcd",
-    changelog: "# Log\n\n## 0.2.0\n\n## 0.1.0\n",
+    changelog: "# Log\n\n## 0.2.0 - 2027-03-01\n\n## 0.1.0 - 2027-02-01\n",
     isBuilt: false,
   };
 
@@ -17,9 +17,21 @@ describe("a release", () => {
 
   it("is refused with uncommitted changes, with a newer section in the changelog, and when it is built already", () => {
     assert.match(findReleaseProblems({ ...sources, commit: "0123abcd+changes" }).join(), /Commit your changes/);
-    assert.match(findReleaseProblems({ ...sources, version: "0.1.0" }).join(), /not "## 0\.1\.0"/);
-    assert.match(findReleaseProblems({ ...sources, changelog: "## Next version\n## 0.2.0\n" }).join(), /CHANGELOG/);
+    assert.match(findReleaseProblems({ ...sources, version: "0.1.0" }).join(), /not "## 0\.1\.0 - /);
+    assert.match(
+      findReleaseProblems({ ...sources, changelog: "## Next version\n## 0.2.0 - 2027-03-01\n" }).join(),
+      /CHANGELOG/,
+    );
     assert.match(findReleaseProblems({ ...sources, isBuilt: true }).join(), /already exists/);
+  });
+
+  it("can be tried while it is unreleased, but a tag needs its own version and a date", () => {
+    const tagged = { ...sources, tag: "v0.2.0" };
+    assert.deepEqual(findReleaseProblems({ ...sources, changelog: "## Unreleased\n" }), []);
+    assert.deepEqual(findReleaseProblems(tagged), []);
+    assert.match(findReleaseProblems({ ...tagged, tag: "v0.3.0" }).join(), /is not v0\.2\.0/);
+    for (const changelog of ["## Unreleased\n", "## 0.2.0\n"])
+      assert.match(findReleaseProblems({ ...tagged, changelog }).join(), /YYYY-MM-DD/);
   });
 
   it("lists checksums as sha256sum prints them", () => {
