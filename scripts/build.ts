@@ -4,6 +4,7 @@
  */
 import {
   chmodSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -80,7 +81,7 @@ written.add("java");
 const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs, ...playground.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");
-// `bundle export` leaves out the chunks that this list does not name.
+// An executable leaves out the chunks that this list does not name.
 replace(join(dist, ".chunks"), Buffer.from([...written].filter((name) => name.startsWith("chunk-")).join("\n")));
 written.add(".chunks");
 for (const name of readdirSync(dist)) {
@@ -101,6 +102,8 @@ function getRank(path: string): number {
 }
 
 function replace(path: string, bytes: Uint8Array): void {
+  // Windows cannot replace an addon that a running cluster has loaded.
+  if (path.endsWith(".node") && existsSync(path) && readFileSync(path).equals(bytes)) return;
   const aside = `${path}.${process.pid}`;
   writeFileSync(aside, bytes);
   renameSync(aside, path);

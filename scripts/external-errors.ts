@@ -38,14 +38,6 @@ export const externalErrors = [
     hint: { en: "Repair the named source, then npm run build.", zh: "改正出错的源文件，再运行 npm run build。" },
   },
   {
-    code: "SL-EXECUTABLE-DAMAGED",
-    meaning: {
-      en: "The single executable was cut off or changed, usually by an interrupted copy.",
-      zh: "单文件版的 storm-lab 被截断或改动了，通常是因为复制中断。",
-    },
-    hint: { en: "Download or copy the file again, in binary mode.", zh: "以二进制方式重新下载或复制这个文件。" },
-  },
-  {
     code: "SL-EXECUTABLE-SYSTEM",
     meaning: {
       en:
@@ -56,19 +48,6 @@ export const externalErrors = [
     hint: {
       en: "Use CentOS 7 or a newer system, and a file that was built with its libraries.",
       zh: "使用 CentOS 7 或更新的系统，以及构建时带上了库的文件。",
-    },
-  },
-  {
-    code: "SL-EXECUTABLE-UNPACK",
-    meaning: {
-      en:
-        "At its first start, the single executable unpacks itself beside the file, or into ~/.cache/storm-lab. " +
-        "Both places are full, read-only or mounted with noexec, or gzip is missing.",
-      zh: "单文件版的 storm-lab 第一次启动时会解压到文件旁边或 ~/.cache/storm-lab。这两处都已满、只读或以 noexec 挂载，或者没有 gzip。",
-    },
-    hint: {
-      en: "Free some space, or set XDG_CACHE_HOME to a folder of your own.",
-      zh: "腾出一些空间，或用 XDG_CACHE_HOME 指定一个你自己的文件夹。",
     },
   },
   {

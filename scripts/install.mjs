@@ -9,32 +9,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { localize } from "../bin/language.mjs";
 import { sleep } from "./lock.mjs";
-
-/** The devDependencies that the build runs, reads or bundles. */
-export const buildPackages = [
-  "@conda-org/rattler",
-  "@dagrejs/dagre",
-  "@platformatic/kafka",
-  "@types/node",
-  "@types/ssh2",
-  "@types/unbzip2-stream",
-  "buffer",
-  "cross-spawn",
-  "es-module-lexer",
-  "esbuild",
-  "get-east-asian-width",
-  "github-slugger",
-  "marked",
-  "minisearch",
-  "mvn-artifact-url",
-  "mysql2",
-  "path-browserify",
-  "preact",
-  "sugar-high",
-  "tar",
-  "typescript-7",
-  "unbzip2-stream",
-];
+import { packageRoles } from "./packages.mjs";
 
 /**
  * The first line of the stamp is the digest of the lockfile.
@@ -50,10 +25,10 @@ const sameWriteMs = 2000;
 const busyRetries = 100;
 const busyRetryMs = 100;
 
-/** Returns the devDependencies that a script needs. `script` is its path from the root. */
+/** Returns the packages that a script needs. `script` is its path from the root. */
 export function listNeededPackages(root, script) {
-  if (script === "bin/storm-lab.mjs" || script === "scripts/build.ts") return buildPackages;
-  if (script === "scripts/binary.ts") return [...buildPackages, "postject"];
+  if (["bin/storm-lab.mjs", "scripts/build.ts", "scripts/binary.ts"].includes(script))
+    return Object.values(packageRoles).flat();
   return Object.keys(readManifest(root).devDependencies);
 }
 

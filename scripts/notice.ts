@@ -1,7 +1,6 @@
-/** Makes NOTICE from package.json and the lockfile. `npm run docs` writes it. */
+/** Makes NOTICE from the table of packages and the lockfile. `npm run docs` writes it. */
 import { readFileSync } from "node:fs";
-import packageFile from "../package.json" with { type: "json" };
-import { carriedPackages, pagePackages, replacedPackages } from "./bundled-packages.ts";
+import { packageRoles } from "./packages.mjs";
 
 /** Notes on packages, beyond what the lockfile records. */
 const remarks: Readonly<Record<string, string>> = {
@@ -11,28 +10,26 @@ const remarks: Readonly<Record<string, string>> = {
 const unlistedLicences: Readonly<Record<string, string>> = { "node-zookeeper-client": "MIT", ssh2: "MIT" };
 
 export function renderNotice(): string {
-  const { dependencies, optionalDependencies } = packageFile;
-  // Node itself comes as one package for each system.
-  const optional = Object.keys(optionalDependencies).filter((name) => !name.startsWith("node-"));
   return `storm-lab
 
 Apache Storm, Storm, Apache ZooKeeper and ZooKeeper are trademarks of The Apache Software Foundation. This project is
 not affiliated with it; it speaks the protocols and file formats of both, and contains no code of either.
 
-npm installs these packages beside the program, with the packages that they need. Each has its licence in its folder.
+npm installs these packages beside the program, and the executables carry them, with their licences.
 
-${listPackages([...Object.keys(dependencies), ...optional])}
+${listPackages(packageRoles.system)}
 - Node.js (MIT, and the licences of what it carries)
 
 Only the build runs these packages. None of their code is in the program.
 
-${listPackages(replacedPackages)}
+${listPackages(packageRoles.replaced)}
 
 These packages are inside of dist/, with the packages that they need. dist/LICENSES has their licences.
 
-${listPackages([...carriedPackages, ...pagePackages])}
+${listPackages(packageRoles.bundled)}
 
-The single executable also carries glibc (LGPL-2.1-or-later), and libstdc++ and libgcc (GPL-3.0 with the GCC Runtime
+The executable for Linux is part of the files for Windows and macOS.
+It also carries glibc (LGPL-2.1-or-later), and libstdc++ and libgcc (GPL-3.0 with the GCC Runtime
 Library Exception), as separate, unchanged files. Whoever distributes that executable must also offer their sources.
 `;
 }

@@ -73,15 +73,15 @@ export function buildInputsDigest(root) {
   const hash = createHash("sha256");
   const ofScripts = [
     "api-reference.ts",
+    "binary",
     "build.ts",
-    "bundled-packages.ts",
     "declaration-files.ts",
     "playground",
     "prepare.mjs",
     "program",
     "project-types.ts",
   ].map((name) => `scripts/${name}`);
-  for (const top of ["src", "provision", "labs", ...ofScripts, "package.json"]) addToDigest(hash, root, top);
+  for (const top of ["bin", "src", "provision", "labs", ...ofScripts, "package.json"]) addToDigest(hash, root, top);
   return hash.digest("hex");
 }
 

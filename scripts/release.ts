@@ -1,7 +1,7 @@
 /**
  * `npm run release` builds everything that a release consists of into `release/VERSION`, and checks each file as a user
  * would use it. It builds in a fresh clone, so that no old chunk and no file that git ignores gets in. It publishes
- * nothing. It needs Linux, git, tar, unzip, a JDK, Maven, and the package registry for the Node of other systems.
+ * nothing. It needs Linux, git, tar, a JDK, Maven, and the package registry for the Node of other systems.
  */
 import {
   copyFileSync,
@@ -15,13 +15,11 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { architectures } from "./binary/native-files.ts";
+import { executableNames } from "../src/runtime/index.ts";
 import { runTool, withFolder } from "./binary/tools.ts";
 import { describeCommit } from "./commit.ts";
-import { checkBundle, checkExecutable, checkPlayground, checkTarball } from "./release/checks.ts";
+import { checkExecutable, checkPlayground, checkTarball } from "./release/checks.ts";
 import { findReleaseProblems, formatChecksums } from "./release/manifest.ts";
-
-const bundleSystems = ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64", "win32-x64"];
 
 const root = join(import.meta.dirname, "..");
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
@@ -57,21 +55,15 @@ try {
 }
 
 async function buildAll(clone: string): Promise<void> {
-  const runNode = (...args: string[]) => runTool(process.execPath, args, clone);
   await addFile(`storm-lab-${version}.tgz`, (file, folder) => {
     runTool("npm", ["pack", "--silent", "--pack-destination", unfinished], clone);
     return checkTarball(file, folder, version);
   });
-  for (const arch of architectures) {
-    await addFile(`storm-lab-${version}-linux-${arch}`, (file, folder) => {
-      runNode("scripts/binary.ts", "--arch", arch, "--output", file);
-      return checkExecutable(file, folder, version, arch);
-    });
-  }
-  for (const system of bundleSystems) {
-    await addFile(`storm-lab-${version}-${system}.${system.startsWith("win32") ? "zip" : "tar.gz"}`, (file, folder) => {
-      runNode("bin/storm-lab.mjs", "bundle", "export", file, "--for", system);
-      return checkBundle(file, folder, version, system);
+  // These names have no version, because they are the command that a student types.
+  for (const [system, name] of Object.entries(executableNames)) {
+    await addFile(name, (file, folder) => {
+      runTool(process.execPath, ["scripts/binary.ts", "--for", system, "--output", file], clone);
+      return checkExecutable(file, folder, version, system);
     });
   }
   await addFile(`storm-lab-${version}-playground.html`, (file) => {
@@ -81,10 +73,10 @@ async function buildAll(clone: string): Promise<void> {
 }
 
 /** `build` writes the file, checks it in an empty folder, and returns what the check has shown. */
-async function addFile(name: string, build: (file: string, folder: string) => string | Promise<string>): Promise<void> {
+async function addFile(name: string, build: (file: string, folder: string) => string): Promise<void> {
   const file = join(unfinished, name);
   await withFolder(async (folder) => {
-    const result = await build(file, folder);
+    const result = build(file, folder);
     process.stdout.write(`✓ ${name}  ${Math.ceil(statSync(file).size / 1_000_000)} MB: ${result}\n`);
   });
   built.push(name);

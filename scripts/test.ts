@@ -114,7 +114,8 @@ for (const kind of plan.enabledKinds) process.env[`STORM_LAB_${kind.toUpperCase(
 // Tests on hosts and on Apache Storm also need the single executable.
 if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop", "windows"].includes(kind))) {
   const env = { ...process.env, STORM_LAB_HOME: (await import("../test/kit/conda.ts")).sharedLabHome };
-  execFileSync(process.execPath, [join(root, "scripts", "binary.ts")], { stdio: "inherit", env });
+  for (const args of plan.enabledKinds.includes("windows") ? [[], ["--for", "win32-x64"]] : [[]])
+    execFileSync(process.execPath, [join(root, "scripts", "binary.ts"), ...args], { stdio: "inherit", env });
 }
 
 startReaper();

@@ -4,12 +4,11 @@
  */
 import { execFileSync } from "node:child_process";
 import { statSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { createTemporaryDirectory } from "../../test/kit/temporary.ts";
 import { checkout, describeMachine, median, print } from "../kit.ts";
 import { readChildrenCpuSeconds } from "../processes.ts";
-import { buildCommit, buildExecutable } from "../regression/baseline.ts";
+import { buildExecutable, exportCommit } from "../regression/baseline.ts";
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -18,7 +17,7 @@ const { values } = parseArgs({
 /** The runs per round. One run is too short to measure, because Linux counts CPU time in steps of 10 ms. */
 const runs = 5;
 
-const before = { program: buildExecutable(fileURLToPath(buildCommit(values.baseline))), timesMs: [] as number[] };
+const before = { program: buildExecutable(exportCommit(values.baseline)), timesMs: [] as number[] };
 const now = { program: buildExecutable(checkout), timesMs: [] as number[] };
 await using home = await createTemporaryDirectory();
 try {

@@ -7,13 +7,12 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { hostsHome, startKnownHosts } from "../../test/hosts/control-machine.ts";
 import { hostUser, type SshHostMachine } from "../../test/hosts/ssh-hosts.ts";
 import { readSnapshot } from "../cluster/lab.ts";
 import { checkout, describeMachine, median, print } from "../kit.ts";
-import { buildCommit, buildExecutable } from "../regression/baseline.ts";
+import { buildExecutable, exportCommit } from "../regression/baseline.ts";
 import { countSentences } from "../word-count/cases.ts";
 
 const { values } = parseArgs({
@@ -30,7 +29,7 @@ interface Case {
   readonly hosts: readonly number[];
 }
 
-const [before, now] = [fileURLToPath(buildCommit(values.baseline)), checkout].map(buildExecutable) as [string, string];
+const [before, now] = [exportCommit(values.baseline), checkout].map(buildExecutable) as [string, string];
 const cases: readonly Case[] = [
   { name: "two-hosts-before", program: before, hosts: [0, 1, 2] },
   { name: "two-hosts", program: now, hosts: [0, 1, 2] },

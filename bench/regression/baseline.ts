@@ -18,9 +18,9 @@ export function buildCommit(commit: string): URL {
   return pathToFileURL(`${folder}/`);
 }
 
-/** Builds the single executable of a built checkout, and returns its path. */
+/** Builds the executable in a checkout or an exported commit, with the packages of its lockfile. Returns its path. */
 export function buildExecutable(folder: string): string {
-  execFileSync(process.execPath, [join(folder, "scripts", "binary.ts")], { cwd: folder });
+  execFileSync(process.execPath, ["scripts/run.mjs", "scripts/binary.ts"], { cwd: folder, stdio: "pipe" });
   return join(folder, "dist", "storm-lab");
 }
 

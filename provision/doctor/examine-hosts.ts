@@ -1,7 +1,7 @@
 /** Inspects a cluster's hosts over SSH, and checks the results. */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
-import { computeGateState } from "../../src/runtime/index.ts";
+import { computeGateState, requirePackagePart } from "../../src/runtime/index.ts";
 import { type ProgramTarget, readProgramTarget } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
@@ -48,6 +48,7 @@ export async function findUnusableHosts(
 }
 
 async function findProgramTarget({ runtime, executable }: ProvisionContext): Promise<ProgramTarget | null> {
+  await requirePackagePart("nodes");
   const isThere = executable !== null && (await runtime.fs.stat(executable)) !== null;
   return isThere ? readProgramTarget(runtime, executable) : null;
 }

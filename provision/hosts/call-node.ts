@@ -61,15 +61,15 @@ export async function hasProgram(host: Host, layout: Pick<ClusterLayout, "folder
  * running daemon uses is taken, so that `down` still works. Source: proc(5), `/proc/pid/exe`.
  */
 function withProgram(host: Host, { folder }: Pick<ClusterLayout, "folder">, script: string): string[] {
-  const { program, loader, loaderOptions } = executableFormat;
+  const { program, startScript, loader, loaderOptions } = executableFormat;
   const find = `folder=$2
 set -- "$1"
 [ -x "$1" ] || for file in "$folder"/run/*.pid; do
   exe=/proc/$(cat "$file" 2>/dev/null)/exe
   path=$(readlink "$exe")
   case $path in
-    "$1".d/*/${loader}*) set -- "$path" ${loaderOptions} "\${path%/lib/*}/${program}"; break ;;
-    "$1".d/* | "$1 (deleted)") set -- "$exe"; break ;;
+    "$1".d/*/${loader}*) set -- "$path" ${loaderOptions} "\${path%/lib/*}/${program}" "\${path%/lib/*}/${startScript}"; break ;;
+    "$1".d/*) set -- "$exe" "\${path%/*}/${startScript}"; break ;;
   esac
 done`;
   return ["sh", "-c", `${find}\n${script}`, "sh", getProgramPath(host), folder];

@@ -39,16 +39,16 @@ export interface PortHolder {
   readonly command: string;
 }
 
-export function getClusterFolder({ home }: ProvisionContext, name: string): string {
+export function getClusterFolder({ home }: Pick<ProvisionContext, "home">, name: string): string {
   return `${home}/clusters/${name}`;
 }
 
-export function getClusterFilePath(context: ProvisionContext, name: string): string {
+export function getClusterFilePath(context: Pick<ProvisionContext, "home">, name: string): string {
   return `${getClusterFolder(context, name)}/cluster.yaml`;
 }
 
 /** Returns the names, sorted. */
-export async function listClusterNames(context: ProvisionContext): Promise<string[]> {
+export async function listClusterNames(context: Pick<ProvisionContext, "runtime" | "home">): Promise<string[]> {
   const { fs } = context.runtime;
   const root = `${context.home}/clusters`;
   if ((await fs.stat(root))?.kind !== "directory") return [];

@@ -1,32 +1,41 @@
 /**
- * The shell script at the start of the single executable. The first start unpacks the program; later starts only
- * replace the shell with it. It needs a POSIX shell, coreutils or BusyBox, and gzip.
+ * The shell script at the start of the executable for Linux. The first start unpacks Node and start.ts; later
+ * starts only replace the shell with them. It needs a POSIX shell, coreutils or BusyBox, and gzip.
  */
 import { exitCodes } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type ExecutableHeader, executableFormat } from "../../src/tools/index.ts";
 
-const { prefix, program, loader, loaderOptions, cacheFolder } = executableFormat;
+const { prefix, program, startScript, loader, loaderOptions, cacheFolder } = executableFormat;
+/** An empty file which records that the system's own libraries work. */
+const marker = "system-libraries";
+/** Node, its libraries, all parts of the payload and the code cache, rounded up. */
+const unpackedMb = 250;
 
 /**
- * Returns the launcher script. To leave the user's environment intact, the script sets only two variables outside
- * subshells, and start.ts removes both. It forks only to unpack or to resolve a symbolic link.
+ * Returns the launcher script. To leave the user's environment intact, the script exports only one variable,
+ * which start.ts removes. It forks only to unpack or to resolve a symbolic link.
  *
  * The program is normally unpacked into `FILE.d` next to the executable. In a sticky folder such as /tmp, another user
  * could have created `FILE.d`, so the user's cache folder is used instead.
  */
-export function formatLauncher(header: ExecutableHeader, unpackedBytes: number): string {
-  const { digest } = header;
+export function formatLauncher(header: ExecutableHeader): string {
+  const { digest, files } = header;
+  const test = (paths: string[]) => paths.map((path) => `[ -x "$1/${path}" ]`).join(" && ");
+  const libraries = new Set([loader, ...files.map(({ path }) => path).filter(isLibrary)]);
   const run = (folder: string) => `STORM_LAB_UNPACKED=${folder}/${digest}; run "$@"`;
   const cache = `\${XDG_CACHE_HOME:-$HOME/.cache}/${cacheFolder}`;
   return `${prefix}${JSON.stringify(header)}
 case $0 in /*) STORM_LAB_SELF=$0 ;; *) STORM_LAB_SELF=$PWD/\${0#./} ;; esac
 [ ! -L "$0" ] || STORM_LAB_SELF=$(PATH=$PATH:/usr/bin:/bin; readlink -f "$STORM_LAB_SELF")
-export STORM_LAB_SELF STORM_LAB_UNPACKED
+export STORM_LAB_SELF
+case $1 in --node-options=*) STORM_LAB_FLAGS=\${1#*=}; shift ;; *) STORM_LAB_FLAGS= ;; esac
+is_complete() { ${test([program, startScript])} && { [ -e "$1/${marker}" ] || { ${test([...libraries])}; }; }; }
 run() {
-  [ -x "$STORM_LAB_UNPACKED/${program}" ] || return
-  [ -e "$STORM_LAB_UNPACKED/${loader}" ] || exec "$STORM_LAB_UNPACKED/${program}" "$@"
-  exec "$STORM_LAB_UNPACKED/${loader}" ${loaderOptions} "$STORM_LAB_UNPACKED/${program}" "$@"
+  is_complete "$STORM_LAB_UNPACKED" || return
+  set -- "$STORM_LAB_UNPACKED/${program}" $STORM_LAB_FLAGS "$STORM_LAB_UNPACKED/${startScript}" "$@"
+  [ ! -e "$STORM_LAB_UNPACKED/${marker}" ] || exec "$@"
+  exec "$STORM_LAB_UNPACKED/${loader}" ${loaderOptions} "$@"
 }
 [ -k "\${STORM_LAB_SELF%/*}/" ] || { ${run("$STORM_LAB_SELF.d")}; }
 ${run(cache)}
@@ -40,7 +49,7 @@ choose() (
   status=$? problem=$(printf '%s\\n' "$problem" | grep -m 1 .)
   rmdir "$cache" 2>/dev/null
   exec >&2
-${formatErrors(header, unpackedBytes)}
+${formatErrors(header)}
 )
 STORM_LAB_UNPACKED=$(choose </dev/null) || exit
 ${run("$STORM_LAB_UNPACKED")}
@@ -48,27 +57,31 @@ exit ${exitCodes.preflight}
 `;
 }
 
+function isLibrary(path: string): boolean {
+  return path.startsWith("lib/");
+}
+
 /** Exit codes of `unpack`. Any other means that the folder is unusable. */
 const failures = { damaged: 20, system: 21 };
 
 /**
- * Returns the shell function `unpack FOLDER`, which creates `FOLDER/DIGEST` with an atomic rename. Its lock only avoids
+ * Returns the shell function `unpack FOLDER`, which moves whole files into `FOLDER/DIGEST`. Its lock only avoids
  * duplicate work and helps to detect abandoned folders. The bundled libraries are unpacked only if the system's
  * libraries are incompatible.
  */
 function formatUnpack({ digest, processor, files }: ExecutableHeader): string {
-  const extract = (isProgram: boolean) =>
+  const extract = (areLibraries: boolean) =>
     files
-      .filter(({ path }) => (path === program) === isProgram)
+      .filter(({ path }) => isLibrary(path) === areLibraries)
       .map(({ path, offset, length }) => `extract ${path} ${offset + 1} ${length}`);
-  const libraries = extract(false);
+  const libraries = extract(true);
   const retry =
     libraries.length === 0
-      ? [`"$new/${program}" --version || exit ${failures.system}`]
+      ? [`"$new/${program}" -e 0 || exit ${failures.system}`]
       : [
           'mkdir "$new/lib" || exit',
           ...libraries,
-          `"$new/${loader}" ${loaderOptions} "$new/${program}" --version || exit ${failures.system}`,
+          `"$new/${loader}" ${loaderOptions} "$new/${program}" -e 0 || exit ${failures.system}`,
         ];
   return `slice() { tail -c +"$1" "$self" 2>/dev/null | head -c "$2" 2>/dev/null; }
 extract() {
@@ -82,20 +95,21 @@ unpack() (
   folder=$1
   mkdir -p "$folder" && exec 9<"$folder" || exit
   flock -w 120 9 2>/dev/null && locked=true || locked=false
-  [ ! -x "$folder/${digest}/${program}" ] || exit 0
-  if $locked; then rm -rf "$folder"/unfinished.* "$folder/${digest}"; fi
-  work=$(mktemp -d "$folder/unfinished.XXXXXX") || exit
-  trap 'rm -rf "$work"; rmdir "$folder" 2>/dev/null' EXIT
+  ! is_complete "$folder/${digest}" || exit 0
+  if $locked; then rm -rf "$folder"/unfinished.*; fi
+  new=$(mktemp -d "$folder/unfinished.XXXXXX") || exit
+  trap 'rm -rf "$new"; rmdir "$folder" 2>/dev/null' EXIT
   trap 'exit 1' HUP INT TERM
-  new=$work/${digest}
-  mkdir "$new" || exit
-  ${extract(true).join("")}
+  ${extract(false).join("; ")}
   [ -x "$new/${program}" ] || { echo "$folder: noexec"; exit 1; }
-  if ! "$new/${program}" --version >/dev/null 2>&1; then
+  if "$new/${program}" -e 0 >/dev/null 2>&1; then : >"$new/${marker}"; else
     ${retry.join("\n    ")}
   fi
-  sync "$new/${program}" "$new"/lib/* 2>/dev/null
-  mv "$new" "$folder/" || [ -x "$folder/${digest}/${program}" ]
+  sync "$new"/* "$new"/lib/* 2>/dev/null
+  for file in "$new"/lib/* "$new"/*; do
+    target=$folder/${digest}\${file#"$new"}
+    [ ! -f "$file" ] || { mkdir -p "\${target%/*}" && mv -f "$file" "$target"; } || exit
+  done
 )`;
 }
 
@@ -111,9 +125,8 @@ function formatRemoveUnused(digest: string): string {
 }`;
 }
 
-/** Returns the shell code that prints the launcher's errors. scripts/external-errors.ts explains their codes. */
-function formatErrors({ processor, files }: ExecutableHeader, unpackedBytes: number): string {
-  const megabytes = Math.ceil(unpackedBytes / 1_000_000);
+/** Returns the shell code that prints the launcher's errors. docs/errors.md explains their codes. */
+function formatErrors({ processor, files }: ExecutableHeader): string {
   const damaged = formatError(
     "SL-EXECUTABLE-DAMAGED",
     { en: "$self is incomplete or damaged", zh: "$self 不完整或已损坏" },
@@ -139,8 +152,8 @@ function formatErrors({ processor, files }: ExecutableHeader, unpackedBytes: num
     "SL-EXECUTABLE-UNPACK",
     { en: "storm-lab cannot unpack itself into $self.d or $cache", zh: "storm-lab 无法解压到 $self.d 或 $cache" },
     {
-      en: `it needs gzip, and ${megabytes} MB in a writable folder without noexec: free some space, or name a folder in XDG_CACHE_HOME`,
-      zh: `需要 gzip，以及一个可写、没有 noexec、有 ${megabytes} MB 空间的文件夹：请腾出空间，或用 XDG_CACHE_HOME 指定文件夹`,
+      en: `it needs gzip, and ${unpackedMb} MB in a writable folder without noexec: free some space, or name a folder in XDG_CACHE_HOME`,
+      zh: `需要 gzip，以及一个可写、没有 noexec、有 ${unpackedMb} MB 空间的文件夹：请腾出空间，或用 XDG_CACHE_HOME 指定文件夹`,
     },
   );
   return `  say() { case \${STORM_LAB_LANG:-\${LC_ALL:-\${LC_MESSAGES:-$LANG}}} in zh*) shift ;; esac; printf '%s\\n' "$1"; }

@@ -9,7 +9,8 @@ import { createRealRuntime, getLabHome } from "../../src/runtime/index.ts";
 import { findPackageSet, listMissingPackages, type PackageSet, readPackageSet } from "../../src/tools/conda/index.ts";
 import { executableFormat } from "../../src/tools/index.ts";
 import { formatLicence } from "./licences.ts";
-import type { Architecture } from "./native-files.ts";
+
+export type Architecture = "x64" | "arm64";
 
 export interface Libraries {
   /** The libraries, keyed by their paths in the executable. */

@@ -1,65 +1,53 @@
-/**
- * The executable's entry point. It loads embedded chunks on demand, using virtual paths below the executable's own
- * path, where no real file can exist.
- */
-import { isAscii } from "node:buffer";
-import { statSync } from "node:fs";
-import { registerHooks, runMain } from "node:module";
-import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
-import { isMainThread } from "node:worker_threads";
+/** The first JavaScript of each executable. It unpacks the files of the npm package, and starts them as npm would. */
+import { realpathSync, statSync } from "node:fs";
+import { createRequire, runMain } from "node:module";
+import { localize } from "../../bin/language.mjs";
+import { renderError } from "../../bin/modern-node.mjs";
 import { wantsStacks } from "../../bin/wants-stacks.mjs";
-import packageFile from "../../package.json" with { type: "json" };
-import { must } from "../../src/platform/base/index.ts";
-import { adoptLauncher, asNodeVariable, readEmbeddedFiles } from "../../src/runtime/index.ts";
+import { keepWindowOpen } from "../../src/cli/keep-window-open.ts";
+import { isStormLabError, isWindows } from "../../src/platform/base/index.ts";
+import { isAbsolute, join, resolve } from "../../src/platform/base/paths.ts";
+import { adoptLauncher, asNodeVariable } from "../../src/runtime/real/launcher.ts";
+import { type PayloadPart, unpackPayload } from "../../src/runtime/real/payload.ts";
+import { executableFormat } from "../../src/tools/executable-format.ts";
 
-adoptLauncher();
-const inside = `${pathToFileURL(process.execPath).href}/`;
-const program = readEmbeddedFiles("program");
-const sourceMaps = wantsStacks() ? readEmbeddedFiles("source-maps") : null;
+/** The build defines these. The parts are JSON, which parses faster than JavaScript. */
+declare const built: { readonly version: string; readonly digest: string; readonly parts: string };
 
-registerHooks({
-  resolve: (specifier, context, next) => {
-    const isOurs = specifier.startsWith(inside) || (specifier.startsWith(".") && context.parentURL?.startsWith(inside));
-    return isOurs ? { url: new URL(specifier, context.parentURL).href, shortCircuit: true } : next(specifier, context);
-  },
-  load: (url, context, next) => {
-    if (!url.startsWith(inside)) return next(url, context);
-    return { format: "module", source: readSource(url.slice(inside.length)), shortCircuit: true };
-  },
-});
-
-// Set argv[1] to an absolute path, as Node does when it runs a script.
-process.argv[1] = process.execPath;
-const [, , file = "", ...more] = process.argv;
+const [, , first = "", ...more] = process.argv;
 // Scripts and other machines ask for the version often, so it is answered without loading the program.
-if (!isMainThread) void load("thread.js");
-else if (["--version", "-V"].includes(file) && more.length === 0)
-  process.stdout.write(`storm-lab ${packageFile.version}\n`);
-else if (process.env[asNodeVariable] !== undefined && isFile(file)) void runAsNode(file);
-else void load("cli.js");
+if (["--version", "-V"].includes(first) && more.length === 0) process.stdout.write(`storm-lab ${built.version}\n`);
+else unpack().then(run, fail);
 
-function readSource(name: string): string {
-  const bytes = must(program.get(name), name);
-  // Decode ASCII as Latin-1, so that V8 stores one byte per character instead of two.
-  const code = bytes.toString(isAscii(bytes) ? "latin1" : "utf8");
-  const map = sourceMaps?.get(`${name}.map`);
-  if (map === undefined) return code;
-  return `${code}\n//# sourceMappingURL=data:application/json;base64,${map.toString("base64")}`;
+function unpack(): Promise<string> {
+  const { STORM_LAB_SELF: self, XDG_CACHE_HOME: named = "", LOCALAPPDATA = "", HOME = "" } = process.env;
+  const usual = isWindows ? LOCALAPPDATA : `${HOME}/.cache`;
+  const cache = resolve(isAbsolute(named) ? named : usual, executableFormat.cacheFolder, built.digest);
+  const payload = {
+    file: self === undefined ? process.execPath : realpathSync.native(self),
+    folders: isWindows ? [cache] : [__dirname, cache],
+    parts: JSON.parse(built.parts) as PayloadPart[],
+  };
+  adoptLauncher(payload);
+  return unpackPayload(payload, wantsStacks() ? ["program", "source-maps"] : ["program"]);
 }
 
-function load(name: string): Promise<unknown> {
-  if (sourceMaps !== null) process.setSourceMapsEnabled(true);
-  return import(`${inside}dist/${name}`);
-}
-
-function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-}
-
-async function runAsNode(path: string): Promise<void> {
-  process.argv.splice(1, 2, resolve(path));
-  process.execArgv = [];
-  await load("own-package.js");
+function run(folder: string): void {
+  const command = join(folder, "bin", "storm-lab.mjs");
+  if (process.env[asNodeVariable] !== undefined && statSync(first, { throwIfNoEntry: false })?.isFile() === true) {
+    process.argv.splice(1, 2, realpathSync(first));
+    // `fork` passes these on, and an executable takes Node's options only in this form.
+    process.execArgv = process.execArgv.length === 0 ? [] : [`--node-options=${process.execArgv.join(" ")}`];
+    createRequire(command)("./own-package.mjs");
+  } else process.argv[1] = command;
   runMain();
+}
+
+function fail(error: unknown): void {
+  if (!isStormLabError(error)) throw error;
+  const { what, why, hint } = error.messages;
+  process.stderr.write(renderError(error.code, what, why, hint));
+  process.exitCode = error.exitCode;
+  // Without its files, the program cannot ask Windows whether this was a double click.
+  if (isWindows && first === "" && process.stdin.isTTY) void keepWindowOpen(localize);
 }

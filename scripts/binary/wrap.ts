@@ -1,4 +1,4 @@
-/** Joins the launcher script, the program and its libraries into the single executable. */
+/** Joins the launcher script, the payload, Node and its libraries into the executable for Linux. */
 import { createHash } from "node:crypto";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
@@ -11,24 +11,32 @@ const gzipLevel = 4;
 const gzipSystem = { offset: 9, unix: 3 };
 
 /** `processor` is as `uname -m` prints it. `contents` has the files by the paths of `executableFormat`. */
-export async function wrapExecutable(processor: string, contents: ReadonlyMap<string, Uint8Array>): Promise<Buffer> {
+export async function wrapExecutable(
+  processor: string,
+  contents: ReadonlyMap<string, Uint8Array>,
+  payload: Uint8Array = new Uint8Array(),
+): Promise<Buffer> {
   const { scriptBytes } = executableFormat;
   const packed = await Promise.all(
     [...contents].map(async ([path, bytes]) => ({ path, bytes: await compress(bytes) })),
   );
-  const hash = createHash("sha256");
+  const hash = createHash("sha256").update(payload);
   const files = [];
-  let offset: number = scriptBytes;
+  let offset = scriptBytes + payload.length;
   for (const { path, bytes } of packed) {
     hash.update(`${path}\0`).update(bytes);
     files.push({ path, offset, length: bytes.length });
     offset += bytes.length;
   }
-  const unpackedBytes = [...contents.values()].reduce((sum, { length }) => sum + length, 0);
   const header = { processor, digest: hash.digest("hex").slice(0, 16), files };
-  const script = Buffer.from(formatLauncher(header, unpackedBytes));
+  const script = Buffer.from(formatLauncher(header));
   if (script.length > scriptBytes) throw new Error(`the launcher has ${script.length} bytes, over ${scriptBytes}`);
-  return Buffer.concat([script, Buffer.alloc(scriptBytes - script.length, "\n"), ...packed.map(({ bytes }) => bytes)]);
+  return Buffer.concat([
+    script,
+    Buffer.alloc(scriptBytes - script.length, "\n"),
+    payload,
+    ...packed.map(({ bytes }) => bytes),
+  ]);
 }
 
 async function compress(bytes: Uint8Array): Promise<Buffer> {

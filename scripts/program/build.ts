@@ -1,22 +1,16 @@
 /**
  * Bundles the program and the package. They share chunks, so that a topology and the program that runs it use the same
- * classes. Most packages stay outside; a role that is imported lazily stays a chunk of its own. An entry point is an ES
+ * classes. A role or a package that is imported lazily stays a chunk of its own. An entry point is an ES
  * module that loads its chunk.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type BuildOptions, build, type Metafile } from "esbuild";
-import {
-  lazyKafkaSchemas,
-  packagesOutside,
-  programEntryPoints,
-  wasmInside,
-  withoutMavenSnapshots,
-  withoutRattler,
-} from "../bundled-packages.ts";
 import { type ChunkScript, toChunkScript } from "./chunk-script.ts";
 import { lazyBuiltins } from "./lazy-builtins.ts";
+import { packagePlugins } from "./package-plugins.ts";
+import { readZeromqAddons, zeromqInside } from "./zeromq.ts";
 
 export interface Program {
   /** The files of dist/ by their names. */
@@ -24,7 +18,21 @@ export interface Program {
   readonly metafile: Metafile;
 }
 
-const common = {
+/**
+ * The entry points in dist/, by name without `.js`. `cli` and `thread` belong to the command-line program; the others
+ * are the library's exports.
+ */
+export const programEntryPoints: Readonly<Record<string, string>> = {
+  cli: "src/cli/main.ts",
+  thread: "src/cli/thread.ts",
+  index: "src/index.ts",
+  trident: "src/extensions/trident/index.ts",
+  lab: "src/lab.ts",
+  zeromq: "src/storm/transport/zeromq/library.ts",
+  zookeeper: "src/zookeeper/client/package-library.ts",
+};
+
+export const commonOptions = {
   outdir: "dist",
   bundle: true,
   format: "esm",
@@ -39,14 +47,15 @@ const common = {
 export async function buildProgram(root: string): Promise<Program> {
   const [{ outputFiles, metafile }, loader] = await Promise.all([
     build({
-      ...common,
+      ...commonOptions,
       absWorkingDir: root,
       entryPoints: programEntryPoints,
       splitting: true,
       // Our own labs import the package by its name.
       conditions: ["storm-lab-source"],
-      external: packagesOutside,
-      plugins: [wasmInside, lazyKafkaSchemas, withoutMavenSnapshots, withoutRattler, lazyBuiltins],
+      // Older packages use `__dirname` to find files beside them, which we do not need.
+      define: { __dirname: JSON.stringify("/") },
+      plugins: [...packagePlugins, zeromqInside, lazyBuiltins],
       // The code cache is keyed by chunk name, so the name's hash must cover the conversion, too.
       banner: {
         js: `// ${createHash("sha256")
@@ -55,12 +64,13 @@ export async function buildProgram(root: string): Promise<Program> {
       },
       metafile: true,
       sourcemap: "linked",
+      sourcesContent: false,
       entryNames: "chunk-[hash]",
       chunkNames: "chunk-[hash]",
       outExtension: { ".js": ".cjs" },
     }),
     build({
-      ...common,
+      ...commonOptions,
       absWorkingDir: root,
       entryPoints: ["scripts/program/loader.ts"],
       logOverride: { "unsupported-dynamic-import": "silent" },
@@ -85,14 +95,13 @@ export async function buildProgram(root: string): Promise<Program> {
     );
     files.set(`${entry}.js`, Buffer.from(formatEntryPoint(name, chunks.get(name) as ChunkScript)));
   }
-  return { files, metafile };
+  return { files: new Map([...files, ...readZeromqAddons(root)]), metafile };
 }
 
-function formatEntryPoint(name: string, { isAsync, exportedNames, reexportedPackages }: ChunkScript): string {
+function formatEntryPoint(name: string, { isAsync, exportedNames }: ChunkScript): string {
   const load = `${isAsync ? "await " : ""}loadChunk("${name}");`;
   return [
     'import { loadChunk } from "./loader.js";',
-    ...reexportedPackages.map((reexported) => `export * from "${reexported}";`),
     exportedNames.length === 0 ? load : `export const { ${exportedNames.join(", ")} } = ${load}`,
     "",
   ].join("\n");

@@ -16,8 +16,6 @@ export interface ChunkScript {
   /** Whether the chunk uses top-level await, so that only `import()` can load it. */
   readonly isAsync: boolean;
   readonly exportedNames: readonly string[];
-  /** The packages of its `export *`. */
-  readonly reexportedPackages: readonly string[];
 }
 
 type Edit = readonly [start: number, end: number, text: string];
@@ -25,10 +23,9 @@ type Edit = readonly [start: number, end: number, text: string];
 export function toChunkScript(source: string): ChunkScript {
   const [imports, exports] = parse(source);
   const named = exports.filter((each) => each.type !== "reexport-all");
-  const reexportedPackages = exports.flatMap((each) => (each.type === "reexport-all" ? [each.from] : []));
   const edits = imports.map((each) => replaceImport(source, each));
   for (const start of new Set(named.map(({ exportStart }) => exportStart))) edits.push(removeExport(source, start));
-  const fields = [...reexportedPackages.map((name) => `...__loader.loadPackage("${name}")`), ...named.map(toField)];
+  const fields = named.map(toField);
   const [, code = "", mapComment = ""] =
     /^(.*?)(\/\/# sourceMappingURL=\S+\n)?$/s.exec(applyEdits(source, edits)) ?? [];
   const body = escapeNonAscii(`(__loader, require) { "use strict"; ${code}\nreturn { ${fields.join(", ")} };\n}`);
@@ -38,7 +35,6 @@ export function toChunkScript(source: string): ChunkScript {
     importedChunks: imports.flatMap((each) => (each.type === "static" ? (findChunkName(each.specifier) ?? []) : [])),
     isAsync,
     exportedNames: named.map(({ name }) => name),
-    reexportedPackages,
   };
 }
 
@@ -49,13 +45,13 @@ function findChunkName(specifier: string | undefined): string | null {
 function replaceImport(source: string, found: Import): Edit {
   const { importStart, importEnd } = found;
   if (found.type === "import-meta") return [importStart, importEnd, "__loader.meta"];
-  if (found.type === "reexport-star") return [importStart, importEnd, ""];
+  if (found.type === "reexport-star") return fail(source.slice(importStart, importEnd));
   const chunk = findChunkName(found.specifier);
   if (found.type === "dynamic")
     return chunk === null
       ? [importStart, importStart, "__loader."]
       : [importStart, importEnd, `__loader.importChunk("${chunk}")`];
-  const load = chunk === null ? `__loader.loadPackage("${found.specifier}")` : `__loader.loadChunk("${chunk}")`;
+  const load = chunk === null ? `__loader.loadBuiltin("${found.specifier}")` : `__loader.loadChunk("${chunk}")`;
   const statement = source.slice(importStart, importEnd);
   const clause = /^import\s*(?:(.*?)\s*from\s*)?"[^"]+"$/s.exec(statement) ?? fail(statement);
   return [importStart, importEnd, clause[1] === undefined ? load : `const ${toPattern(clause[1])} = ${load}`];
@@ -82,7 +78,7 @@ function removeExport(source: string, start: number): Edit {
 function toField(found: Exclude<Export, { type: "reexport-all" }>): string {
   if (found.type === "direct") return `${found.name}: ${found.localName ?? "__default"}`;
   const chunk = findChunkName(found.from);
-  const module = chunk === null ? `__loader.loadPackage("${found.from}")` : `__loader.loadChunk("${chunk}")`;
+  const module = chunk === null ? `__loader.loadBuiltin("${found.from}")` : `__loader.loadChunk("${chunk}")`;
   return `${found.name}: ${module}${found.importName === null ? "" : `.${found.importName}`}`;
 }
 

@@ -83,9 +83,9 @@ function writeCacheFile(file: string, entries: ReadonlyMap<string, Buffer>): voi
   const aside = `${file}.${process.pid}`;
   try {
     try {
-      fs.mkdirSync(dirname(file), { recursive: true });
+      fs.mkdirSync(dirname(file), { recursive: true, mode: 0o755 });
       // V8 does not validate the bytes, so flush them to disk before the rename.
-      fs.writeFileSync(aside, Buffer.concat([header, index, ...entries.values()]), { flush: true });
+      fs.writeFileSync(aside, Buffer.concat([header, index, ...entries.values()]), { flush: true, mode: 0o644 });
       fs.renameSync(aside, file);
     } finally {
       fs.rmSync(aside, { force: true });

@@ -14,7 +14,6 @@ const names = [
   "fs/promises",
   "os",
   "readline/promises",
-  "sea",
   "stream/consumers",
   "timers",
   "timers/promises",

@@ -9,8 +9,6 @@ type Exports = Record<string, unknown>;
 type ChunkFunction = (loader: typeof chunkLoader, require: NodeJS.Require) => Exports;
 
 const { join } = process.getBuiltinModule("node:path");
-const { fileURLToPath } = process.getBuiltinModule("node:url");
-const { isModuleNamespaceObject } = process.getBuiltinModule("node:util").types;
 const require = process.getBuiltinModule("node:module").createRequire(import.meta.url);
 
 const loaded = new Map<string, Exports>();
@@ -29,19 +27,17 @@ export function loadChunk(name: string): Exports {
   return exports;
 }
 
-/** Returns what a static `import` of a package or of Node's module gives. */
-function loadPackage(specifier: string): Exports {
-  const builtin = process.getBuiltinModule(specifier);
+/** Returns what a static `import` of one of Node's modules gives. */
+function loadBuiltin(specifier: string): Exports {
+  const builtin = process.getBuiltinModule(specifier) as object;
   // Inherit from the built-in module, because copying it would trigger getters that load more modules.
-  if (builtin !== undefined) return Object.create(builtin, { default: { value: builtin } });
-  const module: Exports = require(fileURLToPath(import.meta.resolve(specifier)));
-  return isModuleNamespaceObject(module) ? module : { ...(module as Exports), default: module };
+  return Object.create(builtin, { default: { value: builtin } });
 }
 
 /** The functions that `chunk-script.ts` substitutes for a chunk's imports. */
 const chunkLoader = {
   loadChunk,
-  loadPackage,
+  loadBuiltin,
   importChunk: (name: string) => Promise.resolve(name).then(loadChunk),
   import: (specifier: string, options?: ImportCallOptions) => import(specifier, options),
   meta: import.meta,

@@ -2,13 +2,13 @@
  * Checks each file of a release outside the clone. A check throws if it fails, and otherwise returns what it has shown.
  */
 import assert from "node:assert/strict";
-import { copyFileSync, globSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { executableFormat, unpackExecutable } from "../../src/tools/index.ts";
+import { gunzipSync } from "node:zlib";
+import { thisSystem } from "../../src/runtime/index.ts";
+import { executableFormat, parseExecutableHeader } from "../../src/tools/index.ts";
 import { runTool } from "../binary/tools.ts";
 import { findSystem } from "./manifest.ts";
-
-const thisSystem = `${process.platform}-${process.arch}`;
 
 /** Installs the npm package without install scripts, and uses its command. */
 export function checkTarball(file: string, folder: string, version: string): string {
@@ -19,30 +19,29 @@ export function checkTarball(file: string, folder: string, version: string): str
   return checkCommand(join(folder, "node_modules", ".bin", "storm-lab"), folder, version);
 }
 
-export async function checkExecutable(file: string, folder: string, version: string, arch: string): Promise<string> {
-  const files = (await unpackExecutable(readFileSync(file)))?.files ?? [];
+/** The file for another system cannot run here, so only its native programs are looked at. */
+export function checkExecutable(file: string, folder: string, version: string, system: string): string {
+  assert.deepEqual([...new Set(readNativePrograms(file, folder).map(findSystem))], [system]);
+  if (system !== thisSystem) return `its Node is for ${system}, and it was not run`;
+  // Run a copy, because the executable unpacks next to itself and would pollute the release folder.
+  const copy = join(folder, basename(file));
+  copyFileSync(file, copy);
+  return checkCommand(copy, folder, version);
+}
+
+function readNativePrograms(file: string, folder: string): Buffer[] {
+  if (file.endsWith(".tar.gz")) {
+    runTool("tar", ["xzf", file], folder);
+    return globSync(["**/bin/node", "**/*.node"], { cwd: folder }).map((path) => readFileSync(join(folder, path)));
+  }
+  const bytes = readFileSync(file);
+  if (file.endsWith(".exe")) return [bytes];
+  const files = parseExecutableHeader(bytes)?.files.filter(({ path }) => path !== executableFormat.startScript) ?? [];
   assert.ok(
     files.some(({ path }) => path === executableFormat.loader),
     "the libraries for older systems are missing",
   );
-  for (const { path, bytes } of files) assert.equal(findSystem(Buffer.from(bytes)), `linux-${arch}`, path);
-  // Run a copy, because the executable unpacks next to itself and would pollute the release folder.
-  const copy = join(folder, basename(file));
-  copyFileSync(file, copy);
-  return arch === process.arch ? checkCommand(copy, folder, version) : `it is for ${arch}, and was not run`;
-}
-
-/**
- * Unpacks a bundle with the system's tar or unzip.
- * A bundle for another system cannot run here, so only its Node is looked at.
- */
-export function checkBundle(file: string, folder: string, version: string, system: string): string {
-  if (file.endsWith(".zip")) runTool("unzip", ["-q", file], folder);
-  else runTool("tar", ["xzf", file], folder);
-  const nodes = globSync("**/bin/node{,.exe}", { cwd: folder }).filter((path) => statSync(join(folder, path)).isFile());
-  assert.deepEqual([...new Set(nodes.map((path) => findSystem(readFileSync(join(folder, path)))))], [system]);
-  if (system !== thisSystem) return `its Node is for ${system}, and it was not run`;
-  return checkCommand(join(folder, "storm-lab"), folder, version);
+  return files.map(({ offset, length }) => gunzipSync(bytes.subarray(offset, offset + length)));
 }
 
 export function checkPlayground(file: string): string {

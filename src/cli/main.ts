@@ -1,8 +1,15 @@
 /** The entry point of `storm-lab`: parses the command line, runs one command, and exits with its exit code. */
 
-import { exitCodes } from "../platform/base/index.ts";
+import { exitCodes, shellKind } from "../platform/base/index.ts";
 import { resolve } from "../platform/base/paths.ts";
-import { createRealRuntime, getSelfCommand, type RealRuntimeOptions, type Runtime } from "../runtime/index.ts";
+import {
+  createRealRuntime,
+  getSelfCommand,
+  hasOwnConsole,
+  isSingleFile,
+  type RealRuntimeOptions,
+  type Runtime,
+} from "../runtime/index.ts";
 import { resolveHintOptions, withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, ParsedInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
@@ -38,6 +45,10 @@ function openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime {
 
 async function runOnce({ signal }: Interruption): Promise<number> {
   try {
+    if (argv.length === 0 && shellKind === "windows" && isSingleFile() && stdout.interactive && hasOwnConsole()) {
+      const { runAfterDoubleClick } = await import("./double-click.ts");
+      return await runAfterDoubleClick(openRuntime({ name: "start" }), errorGlobals.language, showError);
+    }
     const invocation = await parseCommandLine(argv, commandTable, version, stdout, process.env);
     if (invocation?.spec.run === undefined) return interruption.exitCode ?? 0;
     given = resolveHintOptions(invocation.spec.name, invocation.input.options, resolve);

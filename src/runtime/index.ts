@@ -48,11 +48,9 @@ export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { SeededRandom } from "./random.ts";
 export { findAllowList } from "./real/allow-list-file.ts";
 export { listBsdProcesses } from "./real/bsd-machine.ts";
-export { joinFiles, readEmbeddedFiles } from "./real/embedded-files.ts";
-export { asNodeVariable } from "./real/environment.ts";
 export { readExternalServer } from "./real/external-servers.ts";
 export { realFileSystem } from "./real/file-system.ts";
-export { adoptLauncher, getUnpackedFolder } from "./real/launcher.ts";
+export { asNodeVariable, getPayload } from "./real/launcher.ts";
 export { createOutputSink } from "./real/log-sinks.ts";
 export { getNetErrorCode } from "./real/net.ts";
 export { createLineSplitter } from "./real/output-lines.ts";
@@ -63,10 +61,17 @@ export { raiseSignal } from "./real/processes.ts";
 export { createRealRuntime, type RealRuntimeOptions } from "./real/real-runtime.ts";
 export { replaceProcess } from "./real/replace-process.ts";
 export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
-export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
+export {
+  executableNames,
+  getPackageFolder,
+  getSelfCommand,
+  isSingleFile,
+  requirePackagePart,
+} from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
 export { releaseMemory } from "./real/v8-flags.ts";
 export { startCpuWatchdog, startLoopWatchdog, waitForInspector } from "./real/watchdogs.ts";
+export { hasOwnConsole } from "./real/windows/kernel.ts";
 export { makeDurableDirectory, replaceFile, replacePrivateFile } from "./replace-file.ts";
 export { RunningClock } from "./running-clock.ts";
 export {

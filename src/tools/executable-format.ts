@@ -1,11 +1,8 @@
 /**
- * The format of the single executable: a shell script of a fixed length, followed by one gzip stream for each file.
+ * The format of the executable for Linux: a shell script of a fixed length, the payload, and a gzip stream per file.
  * The script's second line is a comment with the table of contents. scripts/binary/wrap.ts writes it
  * (docs/design/packaging.md).
  */
-import { promisify } from "node:util";
-import { gunzip } from "node:zlib";
-import type { TarFile } from "../platform/base/tar.ts";
 
 export interface ExecutableHeader {
   /** The target architecture, as `uname -m` prints it. */
@@ -20,8 +17,10 @@ export const executableFormat = {
   scriptBytes: 8192,
   /** The header follows as one line of JSON. */
   prefix: "#!/bin/sh\n# storm-lab ",
-  /** The Node binary with storm-lab embedded. All other files are in `lib/`. */
+  /** Node, under the name that `ps` should show. */
   program: "storm-lab",
+  /** Unpacks the payload, and starts it. All other files are in `lib/`. */
+  startScript: "start.cjs",
   /** glibc's dynamic loader. It is named `storm-lab`, because `ps` and `top` show its name as the process name. */
   loader: "lib/storm-lab",
   /** The loader's options. They are arguments instead of environment variables, so children do not inherit them. */
@@ -40,20 +39,4 @@ export function parseExecutableHeader(start: Uint8Array): ExecutableHeader | nul
   } catch {
     return null;
   }
-}
-
-/**
- * Returns the files inside the executable, with their paths below `FILE.d/DIGEST`. A build without the libraries has
- * only the program. Returns null for another kind of file, and for one that is truncated or damaged.
- */
-export async function unpackExecutable(executable: Uint8Array): Promise<{ digest: string; files: TarFile[] } | null> {
-  const header = parseExecutableHeader(executable);
-  if (header === null || header.files.some(({ offset, length }) => offset + length > executable.length)) return null;
-  const files: TarFile[] = [];
-  for (const { path, offset, length } of header.files) {
-    const bytes = await promisify(gunzip)(executable.subarray(offset, offset + length)).catch(() => null);
-    if (bytes === null) return null;
-    files.push({ path, isExecutable: true, bytes });
-  }
-  return { digest: header.digest, files };
 }

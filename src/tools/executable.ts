@@ -1,6 +1,6 @@
 /** Finds the single executable of storm-lab, and reads which machines it is for. */
 import { hostExecutableError, type StormLabError, suggest } from "../platform/base/index.ts";
-import type { Runtime } from "../runtime/index.ts";
+import { type Runtime, requirePackagePart } from "../runtime/index.ts";
 import { executableFormat, parseExecutableHeader } from "./executable-format.ts";
 
 export interface ProgramTarget {
@@ -22,6 +22,7 @@ export async function requireProgram({
   readonly buildExecutable?: (() => Promise<string>) | undefined;
 }): Promise<string> {
   const executable = (await buildExecutable?.()) ?? found;
+  await requirePackagePart("nodes");
   const stat = executable === null ? null : await runtime.fs.stat(executable);
   if (executable === null || stat?.kind !== "file") throw notSingleFileError(executable);
   return executable;
@@ -68,7 +69,7 @@ function notSingleFileError(path: string | null): StormLabError {
         en: "{0}   in the sources builds dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
         zh: "在源码中运行 {0} 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",
       },
-      "npm run build:binary",
+      "npm run build:binary -- --for linux-x64",
     ),
   });
 }

@@ -102,7 +102,6 @@ export {
   type ExecutableHeader,
   executableFormat,
   parseExecutableHeader,
-  unpackExecutable,
 } from "./executable-format.ts";
 export { downloadJdk, type JdkRequest } from "./jdk/download-jdk.ts";
 export { getJdk } from "./jdk/get-jdk.ts";

@@ -2,29 +2,32 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import {
-  chmodSync,
   copyFileSync,
   cpSync,
+  existsSync,
+  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   statSync,
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { findInstalledNode } from "../../bin/modern-node.mjs";
-import { startScript } from "../../scripts/binary/program-files.ts";
+import { checkExecutable } from "../../scripts/release/checks.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { unpackExecutable } from "../../src/tools/index.ts";
 import { sharedLabHome } from "../kit/conda.ts";
 import {
+  assertEvery,
   createTemporaryDirectory,
+  eventually,
   type RunningProcess,
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
   timeouts,
+  waitForOutput,
 } from "../kit/index.ts";
 import { binarySkipped, executable } from "./built.ts";
 
@@ -38,26 +41,35 @@ describe("the executable", { skip: binarySkipped }, () => {
     await run.assertExit(0, timeouts.command);
     const { counts } = JSON.parse(run.stdout.trimEnd().split("\n").at(-1) ?? "");
     assert.equal(counts.the, 96_301);
-    assert.deepEqual(readdirSync(sandbox.join("tmp")), [], "the file of ZeroMQ's native part is gone");
+    assert.deepEqual(readdirSync(sandbox.join("tmp")), []);
   });
 
-  it("unpacks its bundled files once, into a folder that no other user can write to", async () => {
+  it("works after a killed first start, with several starts at once, and after a cleaner", async () => {
     await using sandbox = await createBareMachine();
-    const folder = sandbox.join("home", ".cache", "storm-lab");
-    for (let time = 0; time < 2; time++) {
-      await using run = start(sandbox, ["lab", "list"]);
-      await run.assertExit(0, timeouts.command);
-      assert.match(readdirSync(folder).join(), /^package-[0-9a-f]{16}$/);
-    }
-    assert.equal(statSync(folder).mode & 0o077, 0);
-    chmodSync(folder, 0o777);
-    await using elsewhere = start(sandbox, ["lab", "list"]);
-    await elsewhere.assertExit(0, timeouts.command);
-    assert.match(readdirSync(sandbox.join("tmp")).join(), /^storm-lab-\d+$/);
-    chmodSync(sandbox.join("tmp", readdirSync(sandbox.join("tmp"))[0] ?? ""), 0o777);
-    await using nowhere = start(sandbox, ["lab", "list"]);
-    await nowhere.assertExit(3, timeouts.command);
-    assert.match(nowhere.stderr, /SL-PACKAGE-UNPACK/);
+    const find = (pattern: string) => globSync(`${sandbox.path}/storm-lab.d/*/${pattern}`).sort();
+    const listLabs = async () =>
+      assert.match(await waitForOutput(start(sandbox, ["lab", "list"]), timeouts.command), /DRPC/);
+    await using killed = start(sandbox, ["lab", "list"]);
+    await eventually(() => find("bin")[0], timeouts.command, "the first unpacked files");
+    await killed.kill();
+    await Promise.all([listLabs(), listLabs(), listLabs()]);
+    const files = find("{bin,dist,labs}/**/*.{mjs,cjs,md}");
+    for (const file of files.filter((_, index) => index % 2 === 0)) rmSync(file);
+    await listLabs();
+    assertEvery(files, existsSync);
+  });
+
+  it("says that the disk is full, and works once there is room", async () => {
+    await using sandbox = await createBareMachine();
+    // The first size is too small for Node, and the second for the program.
+    const script = `mount -t tmpfs -o size=60m small home && mkdir storm-lab.d home/d && mount --bind home/d storm-lab.d
+      for size in 60m 130m 250m; do mount -o remount,size=$size small home; ./storm-lab clusters 2>&1; echo "exit $?"; done`;
+    const env = { HOME: sandbox.join("home"), XDG_CACHE_HOME: undefined };
+    const child = startProcess("unshare", ["-rm", "sh", "-c", script], { cwd: sandbox.path, env });
+    assert.match(
+      await waitForOutput(child, timeouts.cluster),
+      /^(✗ SL-EXECUTABLE-UNPACK .+\n.+no space left.+\n.+\nexit 3\n){2}[^✗]*exit 0\n$/i,
+    );
   });
 
   it("acts as Node for a program that it runs, and for that program's child processes", async () => {
@@ -94,45 +106,44 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.match(run.stderr, /SL-BUNDLE-NEEDLESS/);
   });
 
-  it("contains the starter of a graded lab, but neither its solution nor its hidden inputs", async () => {
-    const program = must((await readContents(executable)).get("storm-lab"), "the program");
-    const contains = (path: string) => program.includes(readFileSync(join(repositoryRoot, "labs/20-project", path)));
+  it("contains the clone's own files, but neither the solution nor the hidden inputs of a graded lab", async () => {
+    await using sandbox = await createBareMachine();
+    await waitForOutput(start(sandbox, ["version"]), timeouts.command);
+    const folder = must(globSync(`${sandbox.path}/storm-lab.d/*`)[0], "the unpacked folder");
+    assertEvery(globSync("{bin,dist}/*.*", { cwd: folder }), (path) =>
+      readFileSync(join(folder, path)).equals(readFileSync(join(repositoryRoot, path))),
+    );
     const paths = ["starter/ledger-bolt.ts", "solution/ledger-bolt.ts", "hidden/mall.txt", "java/mistakes.yaml"];
-    assert.deepEqual(paths.filter(contains), ["starter/ledger-bolt.ts"]);
+    assert.deepEqual(
+      paths.filter((path) => existsSync(join(folder, "labs/20-project", path))),
+      ["starter/ledger-bolt.ts"],
+    );
+    const licences = readFileSync(join(folder, "LICENSES"), "utf8");
+    for (const title of ["glibc/COPYING.LIB", "gcc-libs/COPYING3"])
+      assert.ok(licences.includes(`=\n${title}\n`), title);
   });
 
-  it("builds reproducibly from the same sources, and adds at most 25 MB to Node", async () => {
+  it("builds reproducibly from the same sources, within 75 MB", async () => {
     await using sandbox = await createTemporaryDirectory();
-    const again = sandbox.join("again");
-    const argv = [join(repositoryRoot, "scripts", "binary.ts"), "--output", again];
-    await using build = startProcess(process.execPath, argv, { env: { STORM_LAB_HOME: sharedLabHome } });
-    await build.assertExit(0, timeouts.cluster);
-    assert.equal(computeDigest(again), computeDigest(executable));
-    const { length } = must((await readContents(again)).get("storm-lab"), "the program");
-    const ownBytes = length - statSync(must(findInstalledNode(repositoryRoot), "Node")).size;
-    assert.ok(ownBytes <= 25 * megabyte, `${ownBytes} bytes`);
-    assert.ok(statSync(again).size <= length / 2, "with its libraries, the file is at most half of the program");
+    await build("--output", sandbox.join("again"));
+    assert.equal(computeDigest(sandbox.join("again")), computeDigest(executable));
+    assert.ok(statSync(executable).size <= 75 * megabyte);
   });
 
-  it("can be built for the other architecture, with the same start script and bundled text", async () => {
-    const [other, machine] = process.arch === "x64" ? ["arm64", elfMachines.arm64] : ["x64", elfMachines.x64];
+  it("can be built for ARM64", async () => {
     await using sandbox = await createTemporaryDirectory();
-    const argv = [join(repositoryRoot, "scripts", "binary.ts"), "--arch", other, "--output", sandbox.join("other")];
-    await using build = startProcess(process.execPath, argv, { env: { STORM_LAB_HOME: sharedLabHome } });
-    await build.assertExit(0, timeouts.cluster);
-    assert.match(build.stdout, /it was not run/);
-    const files = await readContents(sandbox.join("other"));
-    for (const [path, file] of files) assert.equal(file.readUInt16LE(18), machine, path);
-    assert.ok(files.has("lib/libc.so.6"));
-    const bytes = must(files.get("storm-lab"), "the program");
-    for (const title of ["glibc/COPYING.LIB", "gcc-libs/COPYING3"]) assert.ok(bytes.includes(`=\n${title}\n`), title);
-    assert.ok(bytes.includes(Buffer.from(await startScript(repositoryRoot))), "the script that it runs first");
-    assert.ok(bytes.includes(readFileSync(join(repositoryRoot, "labs", "02-word-count", "text", "text.txt.br"))));
+    assert.match(await build("--for", "linux-arm64", "--output", sandbox.join("other")), /it was not run/);
+    checkExecutable(sandbox.join("other"), sandbox.path, "", "linux-arm64");
   });
 });
 
-/** The machine type of each architecture in an ELF header. */
-const elfMachines = { x64: 62, arm64: 183 };
+function build(...args: string[]): Promise<string> {
+  const argv = [join(repositoryRoot, "scripts", "binary.ts"), ...args];
+  return waitForOutput(
+    startProcess(process.execPath, argv, { env: { STORM_LAB_HOME: sharedLabHome } }),
+    timeouts.cluster,
+  );
+}
 
 /** Makes a folder with the executable and a home folder. PATH is empty. */
 async function createBareMachine(): Promise<TemporaryDirectory> {
@@ -146,11 +157,6 @@ function start(sandbox: TemporaryDirectory, args: readonly string[]): RunningPro
   const nothing = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
   const env = { ...nothing, PATH: "/nonexistent", HOME: sandbox.join("home"), TMPDIR: sandbox.join("tmp") };
   return startProcess(sandbox.join("storm-lab"), args, { cwd: sandbox.path, env });
-}
-
-async function readContents(file: string): Promise<Map<string, Buffer>> {
-  const { files } = must(await unpackExecutable(readFileSync(file)), "a whole executable");
-  return new Map(files.map(({ path, bytes }) => [path, Buffer.from(bytes)]));
 }
 
 function computeDigest(file: string): string {

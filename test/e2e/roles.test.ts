@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
-import { programEntryPoints } from "../../scripts/bundled-packages.ts";
+import { programEntryPoints } from "../../scripts/program/build.ts";
 import { join } from "../../src/platform/base/paths.ts";
 import { assertEvery, repositoryRoot } from "../kit/index.ts";
 
@@ -55,7 +55,6 @@ function listLoadedModules(entry: string): { packages: string[]; chunks: string[
     // esbuild names each bundled file in a comment.
     for (const [, bundled = ""] of readChunk(name).matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm))
       packages.add(bundled);
-    for (const specifier of listCalls(name, "loadPackage")) if (!specifier.startsWith("node:")) packages.add(specifier);
     for (const next of listCalls(name, "loadChunk")) visit(next);
   };
   visit(entry);

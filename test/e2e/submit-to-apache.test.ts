@@ -101,7 +101,10 @@ describe("a submit to Apache Storm", () => {
 
   /** Writes a fake executable that prints its arguments. */
   async function writeExecutable(processor = machine()): Promise<string> {
-    const files = new Map([["storm-lab", Buffer.from('#!/bin/sh\necho "$@"\n')]]);
+    const files = new Map([
+      ["storm-lab", Buffer.from('#!/bin/sh\nshift; echo "$@"\n')],
+      ["start.cjs", Buffer.alloc(0)],
+    ]);
     await writeFile(directory.join("executable"), await wrapExecutable(processor, files));
     return directory.join("executable");
   }

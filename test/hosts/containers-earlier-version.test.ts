@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { appendFile } from "node:fs/promises";
 import { it } from "node:test";
-import { fileURLToPath } from "node:url";
-import { buildCommit, buildExecutable } from "../../bench/regression/baseline.ts";
+import { buildExecutable, exportCommit } from "../../bench/regression/baseline.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";
 import { startContainerLab } from "./container-lab.ts";
 import { program } from "./control-machine.ts";
@@ -12,7 +11,7 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 it("containers from commit eb3eacc05 keep their tables when upgraded and recreated", {
   skip: hostsSkipped,
 }, async () => {
-  const earlier = buildExecutable(fileURLToPath(buildCommit("eb3eacc05")));
+  const earlier = buildExecutable(exportCommit("eb3eacc05"));
   await using lab = await startContainerLab();
   const keys = ["zookeeper: { servers: 1 }", "supervisors: { count: 0 }", "drpc: { count: 0 }", "services: [mysql]"];
   await appendFile(lab.folder.join("cluster.yaml"), `${keys.join("\n")}\n`);

@@ -3,8 +3,7 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "node:test";
-import { fileURLToPath } from "node:url";
-import { buildCommit, buildExecutable } from "../../bench/regression/baseline.ts";
+import { buildExecutable, exportCommit } from "../../bench/regression/baseline.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, program, startNamedHosts } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
@@ -12,7 +11,7 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
 
 it("an older version's cluster upgrades with its topology, state and znodes", { skip: hostsSkipped }, async () => {
-  const earlier = buildExecutable(fileURLToPath(buildCommit("eb3eacc05")));
+  const earlier = buildExecutable(exportCommit("eb3eacc05"));
   await using lab = await startNamedHosts({}, "pace: classroom\n");
   const run = (...argv: string[]) => waitForOutput(startAtHome(lab.localHome, argv), timeouts.job);
   const paths = [join(lab.shared, "words.txt"), join(lab.shared, "totals")] as const;

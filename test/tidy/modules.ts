@@ -34,7 +34,10 @@ export const modules: readonly Module[] = [
     path: "src/runtime",
     job: "the Runtime: time, network, disks, databases and processes, either real (`real/`) or simulated from a seed (`simulated/`)",
     mayImport: ["base", "i18n"],
-    entryPoints: ["index.ts", "real/machine.ts", "real/foreign-code.ts", "real/conda-channel.ts", "simulated/index.ts"],
+    entryPoints: [
+      "index.ts", "real/machine.ts", "real/foreign-code.ts", "real/conda-channel.ts", "real/launcher.ts", "real/payload.ts",
+      "simulated/index.ts",
+    ],
   },
   {
     path: "src/platform/wire",
@@ -67,7 +70,9 @@ export const modules: readonly Module[] = [
     job: "third-party programs on this machine: runs tools, finds Java, downloads from Maven, installs Apache's software (`apache/`) " +
       "and pinned packages (`conda/`)",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts", "apache/given-options.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts"],
+    entryPoints: [
+      "index.ts", "apache/given-options.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts", "executable-format.ts",
+    ],
   },
   {
     path: "src/zookeeper",
@@ -428,7 +433,7 @@ export const modules: readonly Module[] = [
       "services", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check",
       "labs", "lab-report", "health", "storm/java",
     ],
-    entryPoints: ["index.ts"],
+    entryPoints: ["index.ts", "keep-window-open.ts"],
   },
 ];
 

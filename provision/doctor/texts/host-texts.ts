@@ -9,8 +9,8 @@ export const hostTexts = {
     },
     why: { en: "the executable runs on only one operating system and processor", zh: "程序是单个文件，只适合一种机器" },
     hint: {
-      en: "npm run build:binary -- --arch arm64   builds it for ARM; name that file in STORM_LAB_EXECUTABLE",
-      zh: "npm run build:binary -- --arch arm64 可生成 ARM 版本，用 STORM_LAB_EXECUTABLE 指明",
+      en: "npm run build:binary -- --for linux-arm64   builds it for ARM; name that file in STORM_LAB_EXECUTABLE",
+      zh: "npm run build:binary -- --for linux-arm64 可生成 ARM 版本，用 STORM_LAB_EXECUTABLE 指明",
     },
   },
   "SL-DOCTOR-HOST-KERNEL": {

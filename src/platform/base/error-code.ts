@@ -353,7 +353,6 @@ export type ErrorCode =
   | "SL-OPEN-FILES"
   | "SL-OPTION-UNKNOWN"
   | "SL-PACKAGE-INSTALL"
-  | "SL-PACKAGE-UNPACK"
   | "SL-PARALLELISM"
   | "SL-PATH-FILE"
   | "SL-PATH-TAKEN"

@@ -1,6 +1,6 @@
 /**
  * Asks conda's library rattler for the address of conda-forge. The build replaces this file with the result
- * (scripts/bundled-packages.ts), so the built program neither carries nor runs the library.
+ * (scripts/program/package-plugins.ts), so the built program neither carries nor runs the library.
  */
 import { createRequire } from "node:module";
 import { must } from "../../platform/base/index.ts";

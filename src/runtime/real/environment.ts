@@ -32,11 +32,6 @@ export interface RuntimeEnvironment {
 }
 
 /**
- * The variable that makes the executable behave like `node FILE`. Child processes inherit it, because programs expect
- * `process.execPath` to be Node.
- */
-export const asNodeVariable = "STORM_LAB_AS_NODE";
-/**
  * Limits glibc to one malloc arena, because per-thread arenas never shrink and Node has only one busy thread. Measured
  * on the workers of a word count: a fifth less memory, and a little faster.
  */

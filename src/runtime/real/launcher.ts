@@ -1,31 +1,23 @@
-/**
- * The single executable is a script that starts an unpacked program. This file reads the values that the script passes
- * to it.
- */
-import { realpathSync } from "node:fs";
+/** Passes values from the start script of an executable to the program that it has unpacked. */
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-
-interface Launch {
-  readonly file: string;
-  readonly folder: string;
-}
-
-/** The key of the environment data that worker threads inherit. */
-const key = "storm-lab launch";
+import type { Payload } from "./payload.ts";
 
 /**
- * Sets `process.execPath` to the file that the user has started, so that children and uploads use that file.
- * Each thread calls it first. It changes nothing if the unpacked program was started directly.
+ * The variable that makes the executable behave like `node FILE`. Child processes inherit it, because programs expect
+ * `process.execPath` to be Node.
  */
-export function adoptLauncher(): void {
-  const { STORM_LAB_SELF: file, STORM_LAB_UNPACKED: folder } = process.env;
-  if (file !== undefined && folder !== undefined) setEnvironmentData(key, { file: realpathSync.native(file), folder });
+export const asNodeVariable = "STORM_LAB_AS_NODE";
+/** The key of the environment data, which worker threads inherit. */
+const key = "storm-lab payload";
+
+/** Sets `process.execPath` to the file that the user has started, and restores the user's environment. */
+export function adoptLauncher(payload: Payload): void {
+  setEnvironmentData(key, payload);
   Object.assign(process.env, JSON.parse(process.env.STORM_LAB_VARIABLES ?? "{}"));
   delete process.env.STORM_LAB_VARIABLES;
   delete process.env.STORM_LAB_SELF;
-  delete process.env.STORM_LAB_UNPACKED;
-  process.execPath = getLaunch()?.file ?? process.execPath;
-  process.argv[0] = process.execPath;
+  process.execPath = payload.file;
+  process.argv[0] = payload.file;
 }
 
 /**
@@ -37,11 +29,7 @@ export function protectVariables(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return unusual.length === 0 ? env : { ...env, STORM_LAB_VARIABLES: JSON.stringify(Object.fromEntries(unusual)) };
 }
 
-/** Returns the folder into which the single executable has unpacked itself. Null for other installations. */
-export function getUnpackedFolder(): string | null {
-  return getLaunch()?.folder ?? null;
-}
-
-function getLaunch(): Launch | undefined {
-  return getEnvironmentData(key) as Launch | undefined;
+/** Returns what the running executable carries. Undefined for other installations. */
+export function getPayload(): Payload | undefined {
+  return getEnvironmentData(key) as Payload | undefined;
 }

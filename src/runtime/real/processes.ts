@@ -98,7 +98,7 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   else if (lifeline === "pipe") stdio.push("pipe");
   const child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
     ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
-    env: isSelf && isSingleFile() ? protectVariables(env) : env,
+    env: isSelf && !isWindows && isSingleFile() ? protectVariables(env) : env,
     // Ctrl-C signals the whole process group. Put a `talk` child in its own group, so that it can be stopped
     // gracefully.
     detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),

@@ -1,29 +1,41 @@
 /** Locates storm-lab's own command and files, whether it runs as an npm package or as a single executable. */
 
-import { isSea } from "node:sea";
 import { basename, dirname, join, resolve, toSlashes } from "../../platform/base/paths.ts";
-import { ensureUnpackedPackage } from "./unpacked-package.ts";
+import { getPayload } from "./launcher.ts";
+import type { PartName } from "./payload.ts";
 
-let folder: string | null = null;
+/** The file that `npm run build:binary` writes into dist/, by system. */
+export const executableNames: Readonly<Record<string, string>> = {
+  "linux-x64": "storm-lab",
+  "linux-arm64": "storm-lab-linux-arm64",
+  "win32-x64": "storm-lab.exe",
+  "darwin-x64": "storm-lab-darwin-x64.tar.gz",
+  "darwin-arm64": "storm-lab-darwin-arm64.tar.gz",
+};
 
 /** True for the executable, which needs neither Node nor npm. */
 export function isSingleFile(): boolean {
-  return isSea();
+  return getPayload() !== undefined;
 }
 
 /** Returns the command that starts this program again: the executable, or Node and the launcher. */
 export function getSelfCommand(): string[] {
-  const node = toSlashes(process.execPath);
-  return isSea() ? [node] : [node, join(getPackageFolder(), "bin", "storm-lab.mjs")];
+  const payload = getPayload();
+  if (payload !== undefined) return [toSlashes(payload.file)];
+  return [toSlashes(process.execPath), join(getPackageFolder(), "bin", "storm-lab.mjs")];
 }
 
-/** Returns the absolute folder that contains the labs, the web page and package.json. Throws SL-PACKAGE-UNPACK. */
+/** Returns the absolute folder that contains dist/, the labs and package.json. */
 export function getPackageFolder(): string {
-  folder ??= isSea() ? ensureUnpackedPackage() : findInstalledPackage(import.meta.dirname);
-  return folder;
+  const here = import.meta.dirname;
+  return basename(here) === "dist" ? dirname(here) : resolve(here, "../../..");
 }
 
-/** Finds the package root from this file's folder, which in the built program is dist/. */
-function findInstalledPackage(here: string): string {
-  return basename(here) === "dist" ? dirname(here) : resolve(here, "../../..");
+/**
+ * Like `getPackageFolder`, for files that an executable unpacks only at their first use.
+ * Throws SL-EXECUTABLE-DAMAGED and SL-EXECUTABLE-UNPACK.
+ */
+export async function requirePackagePart(name: PartName): Promise<string> {
+  const payload = getPayload();
+  return payload === undefined ? getPackageFolder() : (await import("./payload.ts")).unpackPayload(payload, [name]);
 }

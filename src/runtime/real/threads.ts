@@ -1,13 +1,11 @@
 /** Implements threads with Node's worker_threads. */
 import { availableParallelism } from "node:os";
-import { getAsset } from "node:sea";
 import { parentPort, SHARE_ENV, Worker, type WorkerOptions } from "node:worker_threads";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { ParentChannel } from "../runtime.ts";
 import type { Thread, ThreadEnd, ThreadOptions, Threads } from "../threads.ts";
 import { watchMainThreadCalls } from "./main-thread-calls.ts";
 import { collectGarbage, readMemory } from "./memory.ts";
-import { isSingleFile } from "./self-command.ts";
 import { setV8Flag } from "./v8-flags.ts";
 import { createHeartbeat, watchThread } from "./watchdogs.ts";
 
@@ -85,10 +83,8 @@ function start({ name, heapMbMax }: ThreadOptions): Thread {
 }
 
 /**
- * In the executable, a thread begins with the same script as the process, since that script finds the program's chunks.
  */
 function startProgram(options: WorkerOptions): Worker {
-  if (isSingleFile()) return new Worker(getAsset("start.cjs", "utf8"), { ...options, eval: true });
   const isBundled = !import.meta.url.endsWith(".ts");
   return new Worker(new URL(isBundled ? "./thread.js" : "../../cli/thread.ts", import.meta.url), options);
 }

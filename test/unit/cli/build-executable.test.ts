@@ -25,6 +25,7 @@ async function countBuilds(builtMs: number | null, exitCode = 0): Promise<number
   await buildExecutable(
     context as unknown as CommandContext,
     { fs: { stat, open }, processes: { spawn } } as unknown as Runtime,
+    "linux-x64",
   );
   return builds;
 }

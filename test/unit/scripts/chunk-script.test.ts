@@ -6,7 +6,7 @@ import { toChunkScript } from "../../../scripts/program/chunk-script.ts";
 
 const loader = {
   loadChunk: (name: string) => ({ one: 1, two: 2, name }),
-  loadPackage: (name: string) => ({ default: `default of ${name}`, named: `named of ${name}` }),
+  loadBuiltin: (name: string) => ({ default: `default of ${name}`, named: `named of ${name}` }),
   importChunk: async (name: string) => ({ name }),
   import: async (name: string, options: unknown) => ({ name, options }),
   meta: { url: "file:///dist/loader.js" },
@@ -30,9 +30,9 @@ export {\n  list as values,\n  second\n};\n`;
     assert.deepEqual(toChunkScript(source).importedChunks, ["chunk-A.cjs"]);
   });
 
-  it("supports `export default` and `export * from`", () => {
+  it("supports `export default`, but not `export * from`", () => {
     assert.deepEqual(run("export default 1 + 1;\n"), { default: 2 });
-    assert.deepEqual(run('export * from "a";\n'), loader.loadPackage("a"));
+    assert.throws(() => run('export * from "a";\n'), /not supported/);
   });
 
   it("returns a promise only if it awaits at its top level", async () => {

@@ -99,7 +99,6 @@ describe("the install of a checkout", () => {
         .filter(([, line]) => !listNeededPackages(repositoryRoot, line.split(" ")[2]).includes(name))
         .map(([script]) => script);
     assert.deepEqual(without("@biomejs/biome"), ["start", "lab", "build", "build:binary"]);
-    assert.deepEqual(without("postject"), ["start", "lab", "build"]);
   });
 
   it("does not mistake Yarn or pnpm for npm", async () => {

@@ -1,11 +1,20 @@
-/** Tests the script at the start of the single executable. Small scripts stand in for the program and the loader. */
+/** Tests the script at the start of the single executable. Small scripts stand in for Node and the loader. */
 import assert from "node:assert/strict";
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { machine } from "node:os";
 import { describe, it } from "node:test";
 import { wrapExecutable } from "../../../scripts/binary/wrap.ts";
 import { must } from "../../../src/platform/base/index.ts";
-import { parseExecutableHeader, unpackExecutable } from "../../../src/tools/index.ts";
+import { parseExecutableHeader } from "../../../src/tools/index.ts";
 import {
   createTemporaryDirectory,
   linuxOnly,
@@ -15,7 +24,7 @@ import {
   waitForOutput,
 } from "../../kit/index.ts";
 
-const echo = { "storm-lab": 'echo "$@"' };
+const echo = { "storm-lab": 'shift; echo "$@"' };
 const unfit = { "storm-lab": "echo GLIBC_2.28 not found >&2; exit 1" };
 
 describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, () => {
@@ -24,7 +33,8 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
     const digest = await write(folder, { ...echo, "lib/storm-lab": "exit 1" });
     const outputs = await Promise.all(["a  b", "c", "d"].map((word) => run(folder, word)));
     assert.deepEqual(outputs, ["a  b\n", "c\n", "d\n"]);
-    assert.deepEqual(readdirSync(folder.join("my file.d"), { recursive: true }), [digest, `${digest}/storm-lab`]);
+    assert.deepEqual(readdirSync(folder.join("my file.d")), [digest]);
+    assert.deepEqual(readdirSync(folder.join("my file.d", digest)), ["start.cjs", "storm-lab", "system-libraries"]);
   });
 
   it("starts no other process once it is unpacked, and changes none of the user's variables", async () => {
@@ -47,8 +57,19 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
 
   it("falls back to the bundled loader if the program cannot start directly", async () => {
     await using folder = await createTemporaryDirectory();
-    const digest = await write(folder, { ...unfit, "lib/storm-lab": 'echo "$4 $5"' });
+    const digest = await write(folder, { ...unfit, "lib/storm-lab": 'echo "$4 $6"' });
     assert.equal(await run(folder, "up"), `${folder.join("my file.d", digest, "storm-lab")} up\n`);
+  });
+
+  it("restores whatever a cleaner has removed", async () => {
+    await using folder = await createTemporaryDirectory();
+    const digest = await write(folder, { ...unfit, "lib/storm-lab": 'echo "$6"', "lib/libc.so.6": "" });
+    await run(folder);
+    for (const path of ["storm-lab", "start.cjs", "lib/libc.so.6", "lib"]) {
+      rmSync(folder.join("my file.d", digest, path), { recursive: true });
+      assert.equal(await run(folder, "up"), "up\n");
+      assert.ok(existsSync(folder.join("my file.d", digest, path)), path);
+    }
   });
 
   it("ignores the files beside it in a folder that all users share, and keeps each version in the cache", async () => {
@@ -65,7 +86,7 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
 
   it("removes abandoned folders and older versions, but not one that still runs", async () => {
     await using folder = await createTemporaryDirectory();
-    const waits = '[ "$1" = --version ] || { echo ready; kill -STOP $$; }';
+    const waits = '[ "$1" = -e ] || { echo ready; kill -STOP $$; }';
     const running = await write(folder, { "storm-lab": waits });
     await using daemon = start(folder, []);
     await daemon.waitForLine(/ready/, timeouts.command);
@@ -81,8 +102,6 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
     await using folder = await createTemporaryDirectory();
     await write(folder, echo);
     const whole = readFileSync(folder.join("my file"));
-    assert.equal(String((await unpackExecutable(whole))?.files[0]?.bytes), '#!/bin/sh\necho "$@"\n');
-    assert.equal(await unpackExecutable(whole.subarray(0, -10)), null);
     writeFileSync(folder.join("my file"), whole.subarray(0, -10));
     await assertFails(folder, 3, /DAMAGED .*my file is incomplete or damaged\n {2}why {2}gzip/);
     await assertFails(folder, 3, /DAMAGED .*不完整或已损坏/, { STORM_LAB_LANG: "zh" });
@@ -101,7 +120,9 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
 
 /** Writes an executable made of these scripts, and returns its digest. */
 async function write(folder: TemporaryDirectory, scripts: Record<string, string>, processor = machine()) {
-  const files = Object.entries(scripts).map(([path, text]) => [path, Buffer.from(`#!/bin/sh\n${text}\n`)] as const);
+  const files = Object.entries({ "start.cjs": "", ...scripts }).map(
+    ([path, text]) => [path, Buffer.from(`#!/bin/sh\n${text}\n`)] as const,
+  );
   const bytes = await wrapExecutable(processor, new Map(files));
   writeFileSync(folder.join("my file"), bytes, { mode: 0o755 });
   return must(parseExecutableHeader(bytes), "a header").digest;

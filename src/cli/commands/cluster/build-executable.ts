@@ -1,37 +1,61 @@
-/** Builds the single executable from a git clone, as `npm run build:binary` does. Hosts and containers need it. */
+/** Provides the executable for hosts, containers and bundles. A git clone builds it as `npm run build:binary` does. */
 import { hostExecutableError, isStormLabError, suggest } from "../../../platform/base/index.ts";
-import { join } from "../../../platform/base/paths.ts";
+import { basename, dirname, join } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
-import { getLabHome, getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import { getLabHome, getPackageFolder, isSingleFile, type Runtime, thisSystem } from "../../../runtime/index.ts";
 import { downloadPackages, findPackageSet } from "../../../tools/conda/index.ts";
-import { readProgramTarget } from "../../../tools/index.ts";
+import { readProgramTarget, requireProgram } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { createDownloadProgress } from "../shared/jdk-offer.ts";
 import { warn } from "../shared/texts.ts";
+import { findOwnExecutable, getBuiltPath, isClone } from "./provision-context.ts";
 
 const announcement = {
-  en: "build storm-lab as one file for the nodes; this takes up to a minute",
-  zh: "正在为节点构建单文件版的 storm-lab，最多需要一分钟",
+  en: "build storm-lab as one file; this takes up to a minute",
+  zh: "正在构建单文件版的 storm-lab，最多需要一分钟",
 };
 const linesShown = 3;
 
 /**
+ * Returns the path of the file for a system, such as `win32-x64`. An executable provides itself, the file that it
+ * carries for nodes, or a file beside it. Throws SL-HOST-EXECUTABLE.
+ */
+export async function requireExecutable(context: CommandContext, runtime: Runtime, system: string): Promise<string> {
+  if (isClone()) return buildExecutable(context, runtime, system);
+  if (isSingleFile() && system === thisSystem) return process.execPath;
+  const executable = findOwnExecutable();
+  if (executable !== null && system.startsWith("linux")) {
+    const target = await readProgramTarget(runtime, await requireProgram({ runtime, executable }));
+    if (target?.processor === (system.endsWith("x64") ? "x86_64" : "aarch64")) return executable;
+  }
+  const path = isSingleFile() ? join(dirname(process.execPath), basename(getBuiltPath(system))) : getBuiltPath(system);
+  if (path !== process.execPath && (await runtime.fs.stat(path))?.kind === "file") return path;
+  throw hostExecutableError({
+    what: {
+      en: `this storm-lab has no executable for ${system}`,
+      zh: `这个 storm-lab 没有适用于 ${system} 的可执行文件`,
+    },
+    why: { en: "only a clone of storm-lab can build one", zh: "只有 storm-lab 的源码才能构建它" },
+    hint: {
+      en: `run this command in a clone, or copy the file for that system to ${path}`,
+      zh: `在源码目录中运行这条命令，或者把那个系统的可执行文件复制到 ${path}`,
+    },
+  });
+}
+
+/**
  * Builds the executable, unless it is newer than the compiled sources, and returns its path. Throws SL-HOST-EXECUTABLE.
  */
-export async function buildExecutable(
-  context: CommandContext,
-  runtime: Runtime,
-  arch: string = process.arch,
-): Promise<string> {
+export async function buildExecutable(context: CommandContext, runtime: Runtime, system: string): Promise<string> {
   const { fs, processes } = runtime;
   const root = getPackageFolder();
-  const path = join(root, "dist", arch === process.arch ? "storm-lab" : `storm-lab-${arch}`);
+  const path = getBuiltPath(system);
   const built = await fs.stat(path);
   const sources = await fs.stat(join(root, "dist", ".inputs"));
   const isFresh = built !== null && built.modifiedMs >= (sources?.modifiedMs ?? 0);
-  if (isFresh && !(await fetchMissingLibraries(context, runtime, path, arch))) return path;
+  if (isFresh && !(await fetchMissingLibraries(context, runtime, path, system))) return path;
   context.stderr.write(`${localize(context.globals.language, announcement)}\n`);
-  const args = ["scripts/run.mjs", "scripts/binary.ts", "--arch", arch, "--progress"];
+  const args = ["scripts/run.mjs", "scripts/binary.ts", "--for", system, "--progress"];
   const env = { STORM_LAB_LANG: context.globals.language };
   const child = await processes.spawn({ program: process.execPath, args, cwd: root, env, output: "pipe" });
   const lines: string[] = [];
@@ -51,12 +75,12 @@ export async function buildExecutable(
   throw hostExecutableError({
     what: { en: `${path} could not be built: ${output}`, zh: `无法构建 ${path}：${output}` },
     why: {
-      en: "the first build fetches a package from npm, and needs 500 MB on the disk",
-      zh: "第一次构建需要从 npm 下载一个包，并需要 500 MB 磁盘空间",
+      en: "the first build fetches packages from npm, and needs 500 MB on the disk",
+      zh: "第一次构建需要从 npm 下载软件包，并需要 500 MB 磁盘空间",
     },
     hint: suggest(
       { en: `{0}   in ${root} shows all its output`, zh: `在 ${root} 里运行   {0}   可以看到全部输出` },
-      "npm run build:binary",
+      `npm run build:binary -- --for ${system}`,
     ),
   });
 }
@@ -66,9 +90,9 @@ async function fetchMissingLibraries(
   context: CommandContext,
   runtime: Runtime,
   path: string,
-  arch: string,
+  system: string,
 ): Promise<boolean> {
-  const set = findPackageSet("libraries", `linux-${arch}`);
+  const set = findPackageSet("libraries", system);
   if (set === undefined || (await readProgramTarget(runtime, path))?.hasLibraries !== false) return false;
   try {
     using progress = createDownloadProgress(context);

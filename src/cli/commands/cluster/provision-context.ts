@@ -5,6 +5,7 @@ import { hostname } from "node:os";
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import {
+  executableNames,
   getLabHome,
   getPackageFolder,
   getSelfCommand,
@@ -12,6 +13,7 @@ import {
   type Links,
   type Net,
   type Runtime,
+  thisSystem,
 } from "../../../runtime/index.ts";
 import type { CommandContext, OptionSpec } from "../../command.ts";
 import type { OptionsInput } from "../../define-command.ts";
@@ -70,21 +72,24 @@ export const portsOption = {
 } as const satisfies OptionSpec;
 
 /**
- * Returns the path of the single executable: this process, the output of `npm run build:binary`, or the file that an
- * environment variable specifies. Returns null if there is none.
+ * Returns the path of the executable for Linux nodes: the file that an environment variable specifies, this process, or
+ * the file in dist/. Returns null if there is none. Call `requireProgram` before reading it.
  */
 export function findOwnExecutable(): string | null {
   const { STORM_LAB_EXECUTABLE: named = "" } = process.env;
   if (named !== "") return resolve(named);
-  if (isSingleFile()) return process.execPath;
-  const built = join(getPackageFolder(), "dist", "storm-lab");
-  return existsSync(built) ? built : null;
+  if (isSingleFile()) return thisSystem.startsWith("linux") ? process.execPath : getBuiltPath("linux-x64");
+  return [`linux-${process.arch}`, "linux-x64"].map(getBuiltPath).find(existsSync) ?? null;
 }
 
-/** The build scripts exist only in a git clone. */
-function canBuildExecutable(): boolean {
-  if (process.env.STORM_LAB_EXECUTABLE || isSingleFile()) return false;
-  return existsSync(join(getPackageFolder(), "scripts", "binary.ts"));
+/** Returns where `npm run build:binary` writes the file for a system, such as `win32-x64`. */
+export function getBuiltPath(system: string): string {
+  return join(getPackageFolder(), "dist", executableNames[system] ?? system);
+}
+
+/** The build scripts exist only in a git clone. An executable may carry one of them, if a document links to it. */
+export function isClone(): boolean {
+  return !isSingleFile() && existsSync(join(getPackageFolder(), "scripts", "binary.ts"));
 }
 
 export interface ProvisionContextOptions {
@@ -125,7 +130,8 @@ export function createProvisionContext(
   const builds = new Map<string, Promise<string>>();
   const buildExecutable = (arch: string = process.arch) => {
     const build =
-      builds.get(arch) ?? import("./build-executable.ts").then((module) => module.buildExecutable(context, own, arch));
+      builds.get(arch) ??
+      import("./build-executable.ts").then((module) => module.buildExecutable(context, own, `linux-${arch}`));
     builds.set(arch, build);
     return build;
   };
@@ -142,7 +148,7 @@ export function createProvisionContext(
     get executable() {
       return findOwnExecutable();
     },
-    buildExecutable: canBuildExecutable() ? buildExecutable : undefined,
+    buildExecutable: isClone() && !process.env.STORM_LAB_EXECUTABLE ? buildExecutable : undefined,
     hosts,
     portHolder: async (host, port) => (await import("../../../runtime/real/machine.ts")).findPortHolder(host, port),
   };

@@ -1,13 +1,6 @@
 /** `storm-lab docs` shows the book and all other documents in a browser. It needs no network. */
 
-import {
-  findSshLogin,
-  getPackageFolder,
-  isSingleFile,
-  loopbackAddress,
-  readEmbeddedFiles,
-  waitForAbort,
-} from "../../../runtime/index.ts";
+import { findSshLogin, loopbackAddress, requirePackagePart, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { showPageToLogin } from "../shared/login-page.ts";
@@ -66,7 +59,7 @@ async function run(context: CommandContext, { args, options }: CommandInput<type
   const { collectDocumentFiles, Documents, findPageUrl, serveDocuments } = await import("../../../web/docs/index.ts");
   const { language } = context.globals;
   const runtime = context.openRuntime({ name: "docs" });
-  const files = isSingleFile() ? readEmbeddedFiles("docs") : await collectDocumentFiles(runtime.fs, getPackageFolder());
+  const files = await collectDocumentFiles(runtime.fs, await requirePackagePart("docs"));
   const documents = new Documents(files);
   const page = findPageUrl(documents, args.page.join(" "), language);
   const login = findSshLogin(process.env);

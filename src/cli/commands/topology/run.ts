@@ -46,7 +46,7 @@ export const runCommand = defineCommand({
     await checkModuleFile(runtime, file);
     const quiet = "--disable-warning=MODULE_TYPELESS_PACKAGE_JSON";
     const nodeArgs = isSingleFile()
-      ? [file]
+      ? [`--node-options=${quiet}`, file]
       : [
           ...process.execArgv,
           quiet,

@@ -46,6 +46,11 @@ export function readProcess(pid: number): WindowsProcess | null {
   });
 }
 
+/** True if no other process, such as a shell, shares this process's console. That is so after a double click. */
+export function hasOwnConsole(): boolean {
+  return loadKernel().listConsoleProcesses(new Uint32Array(2), 2) === 1;
+}
+
 /** Kills a process. Returns false if it does not exist. */
 export function terminateProcess(pid: number, exitCode: number): boolean {
   return withProcess(pid, access.terminate, (handle, kernel) => kernel.terminate(handle, exitCode) !== 0) ?? false;
@@ -116,6 +121,7 @@ function declareFunctions() {
     wait: declare("uint32_t WaitForSingleObject(intptr_t, uint32_t)"),
     getTimes: declare("int GetProcessTimes(intptr_t, void *, void *, void *, void *)"),
     getMemory: declare("int K32GetProcessMemoryInfo(intptr_t, void *, uint32_t)"),
+    listConsoleProcesses: declare("uint32_t GetConsoleProcessList(void *, uint32_t)"),
     terminate: declare("int TerminateProcess(intptr_t, uint32_t)"),
     nextThread: declare("int32_t NtGetNextThread(intptr_t, intptr_t, uint32_t, uint32_t, uint32_t, void *)", ntdll),
     queryThread: declare("int32_t NtQueryInformationThread(intptr_t, int, void *, uint32_t, void *)", ntdll),

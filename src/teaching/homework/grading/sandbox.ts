@@ -10,8 +10,8 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import {
   createTemporaryFolder,
   getPackageFolder,
+  getPayload,
   getSelfCommand,
-  getUnpackedFolder,
   isSingleFile,
   listFolderIfExists,
   platform,
@@ -194,8 +194,7 @@ async function listMounts(
   for (const name of takesJava ? ["apache", "packages"] : [])
     wanted.push({ from: join(labHome, name), to: `${sandboxHome}/.storm-lab/${name}` });
   // Mount the executable's unpacked files. Unpacking them in each run would use up the submission's memory.
-  const unpacked = getUnpackedFolder();
-  if (unpacked !== null)
+  for (const unpacked of getPayload()?.folders ?? [])
     wanted.push({ from: unpacked, to: join(sandboxHome, ".cache", executableFormat.cacheFolder, basename(unpacked)) });
   const isBelow = (path: string, folder: string) => `${path}/`.startsWith(`${folder}/`);
   const visible: Mount[] = [];
@@ -204,9 +203,9 @@ async function listMounts(
     if (kind !== undefined && !visible.some((each) => isBelow(to, each.to)))
       visible.push({ from, to, isFolder: kind === "directory" });
   }
-  const secrets = await Promise.all(
-    [...secretFolders, labHome, join(getPackageFolder(), "labs")].map((path) => fs.realPath(path)),
-  );
+  // An executable needs all its files to start, and has no solution of a graded lab.
+  const labs = isSingleFile() ? [] : [join(getPackageFolder(), "labs")];
+  const secrets = await Promise.all([...secretFolders, labHome, ...labs].map((path) => fs.realPath(path)));
   const covered = secrets.filter((path) => path !== null).filter((path) => visible.some(({ to }) => isBelow(path, to)));
   return { visible, covered };
 }
