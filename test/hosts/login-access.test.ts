@@ -28,6 +28,8 @@ describe("pages in an SSH login", { skip: hostsSkipped }, () => {
   async function checkPage(command: string, path: string, content: RegExp): Promise<void> {
     await using login = logIn(`${stormLab} ${command}`, "-tt");
     const [url = ""] = await login.waitForLine(/^http:\S+/, timeouts.cluster);
+    const [, repeated] = await login.waitForLine(/^ {2}(http:\S+)/, timeouts.command);
+    assert.equal(repeated, url);
     const page = await get(url);
     assert.match(await page.text(), /<html/);
     const [cookie] = must(page.headers.get("set-cookie"), "a cookie").split(";");

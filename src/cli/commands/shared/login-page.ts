@@ -15,12 +15,16 @@ interface LoginPage extends Pick<LoginForwardOptions, "login" | "target" | "pref
 
 const texts = {
   direct: {
-    en: "Open this address in the browser of your computer ({client}). Other machines are refused.",
-    zh: "请在你的电脑（{client}）的浏览器里打开这个网址。别的机器会被拒绝。",
+    en: "Open it in the browser of your computer. Only {client} is let in:",
+    zh: "请在你的电脑的浏览器里打开它。只有 {client} 可以连接：",
+  },
+  throughTunnel: {
+    en: "With that tunnel, open it in the browser of your computer:",
+    zh: "添加上面的隧道之后，在你的电脑的浏览器里打开它：",
   },
   keepRunning: {
-    en: "It works until you press Ctrl-C. Open another terminal for other commands.",
-    zh: "在你按 Ctrl-C 之前，它一直有效。其他命令请另开一个终端输入。",
+    en: "This address works until you press Ctrl-C. Open another terminal for other commands.",
+    zh: "在你按 Ctrl-C 之前，这个网址一直有效。其他命令请另开一个终端输入。",
   },
   firewall: {
     en: "If firewalld blocks it, type this on this machine:\n  {command}",
@@ -64,16 +68,12 @@ export async function showPageToLogin(context: CommandContext, runtime: Runtime,
   const url = formatUrl(host);
   printResult(context, { v: 1, type: page.type, url }, `${url}\n`);
   const tunnel = t("tunnel", { port, destination: formatAddress(host, port) });
-  const lines = needsTunnel
-    ? [t("needsTunnel"), tunnel, t("keepRunning")]
-    : [
-        t("direct", { client }),
-        t("keepRunning"),
-        "",
-        ...(hasFirewalld ? [t("firewall", { command: formatFirewallCommand(client, port) })] : []),
-        t("mayNeedTunnel", { url: formatUrl(loopbackAddress) }),
-        tunnel,
-      ];
+  const firewall = hasFirewalld ? [t("firewall", { command: formatFirewallCommand(client, port) })] : [];
+  const advice = needsTunnel
+    ? [t("needsTunnel"), tunnel, "", t("throughTunnel")]
+    : [...firewall, t("mayNeedTunnel", { url: formatUrl(loopbackAddress) }), tunnel, "", t("direct", { client })];
+  // Repeat the address at the end, because a lab in the dashboard may have room for only the last two lines.
+  const lines = [t("keepRunning"), ...advice, `  ${url}`];
   context.stderr.write(`${lines.join("\n")}\n`);
   await waitForAbort(context.interrupted);
 }
