@@ -9,6 +9,7 @@ import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listDestructiveSteps, listSteps, type Plan, type PlanStep } from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
+import { verifyText } from "../plan/make-plan.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
@@ -18,6 +19,7 @@ import { removeOldHeartbeats } from "./old-heartbeats.ts";
 import { recordLostFiles, withUpLosses } from "./plan-losses.ts";
 import { requireSupportedSystem } from "./system-support.ts";
 import { prepareUp } from "./up.ts";
+import { WaitReporter } from "./wait-reporter.ts";
 
 export interface UpOptions {
   /** True means that only the plan is returned, and nothing is changed. Default: false. */
@@ -71,6 +73,8 @@ export interface UpCallbacks {
   /** Called after the last step, with the error if one has failed. */
   onStepsEnd(error?: unknown): void;
   onWarning(warning: Text): void;
+  /** Called every few seconds while the hosts are checked or a step takes long. */
+  onWait?(what: Text, seconds: number): void;
 }
 
 export interface UpResult {
@@ -80,6 +84,8 @@ export interface UpResult {
   readonly plan: Plan;
   readonly elapsedMs: number;
 }
+
+const checkingText = { en: "check the machines", zh: "检查各台机器" };
 
 /**
  * Changes only what differs from `desired`, and waits until the cluster works. The caller holds the cluster's lock.
@@ -94,7 +100,7 @@ export async function converge(
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
   const { upgrade = false, retain = false, fileName = "cluster.yaml" } = options;
-  const { signal, preflight, onStep, onWarning } = callbacks;
+  const { signal, preflight, onWarning } = callbacks;
   const { clock } = context.runtime;
   const startedMs = clock.monotonicMs();
   const file = await adoptBeforeUp(context, name, desired, onWarning);
@@ -110,7 +116,9 @@ export async function converge(
     plan,
     elapsedMs: clock.monotonicMs() - startedMs,
   });
-  await preflight.check(context, prepared, fileName);
+  const waits = new WaitReporter(context.runtime, callbacks.onWait);
+  const diagnose = (error: unknown) => waits.watch(checkingText, preflight.diagnose(context, layout, fileName, error));
+  await waits.watch(checkingText, preflight.check(context, prepared, fileName));
   if (options.dryRun === true) return finish("planned");
   const steps = listSteps(plan);
   if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");
@@ -118,7 +126,7 @@ export async function converge(
   const site = createSite(context, layout);
   // Verify the cluster even if nothing changes, because running daemons are not necessarily healthy.
   if (steps.every(({ action }) => action.kind === "left"))
-    await site.verify(signal).catch((error: unknown) => preflight.diagnose(context, layout, fileName, error));
+    await waits.watch(verifyText(layout), site.verify(signal)).catch(diagnose);
   const { all, permanent } = listDestructiveSteps(plan);
   const opening = describeOpening(plan, layout);
   if (opening !== null) await callbacks.confirmOpening(opening, options.yes === true);
@@ -130,12 +138,16 @@ export async function converge(
     );
   }
   callbacks.onPlan(plan);
+  const onStep = (step: PlanStep) => {
+    waits.track(step);
+    callbacks.onStep(step);
+  };
   try {
     // A failed upgrade is not rolled back, so that the other nodes keep running.
-    await site.applyUp(prepared, { onStep, interrupted: signal, retain: retain || upgrade });
+    await waits.watch(plan.summary, site.applyUp(prepared, { onStep, interrupted: signal, retain: retain || upgrade }));
   } catch (error) {
     callbacks.onStepsEnd(error);
-    return preflight.diagnose(context, layout, fileName, error);
+    return diagnose(error);
   }
   callbacks.onStepsEnd();
   await recordLostFiles(context, layout, plan);

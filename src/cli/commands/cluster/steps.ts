@@ -100,6 +100,15 @@ export class StepPrinter {
     }
   }
 
+  /** Prints a sign of life to stderr, unless a terminal already shows the running steps. */
+  printWait(what: Text, seconds: number): void {
+    const { globals, stderr } = this.#context;
+    if (globals.output !== "text" || this.#shown > 0) return;
+    stderr.write(
+      `${getCommandTranslator(this.#context)("waitingForStep", { what: what[globals.language], seconds })}\n`,
+    );
+  }
+
   /** Clears the list of running steps, and prints the pending counts of written and deleted files. */
   flush(): void {
     this.#inProgress.clear();

@@ -60,6 +60,7 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       printText(context, formatLosses(globals.language, losses, false));
     },
     onStep: (step) => lines.step(step),
+    onWait: (what, seconds) => lines.printWait(what, seconds),
     onStepsEnd: (error) => {
       lines.flush();
       printInterrupted(context, error);

@@ -87,6 +87,7 @@ const texts = {
     zh: "{node}：写入 {count} 个文件夹和文件",
   },
   makeFolders: { en: "make {count|folder}", zh: "建立 {count} 个文件夹" },
+  waitingForStep: { en: "in progress for {seconds} s: {what}", zh: "已进行 {seconds} 秒：{what}" },
   wroteFiles: { en: "wrote {count|folder or file|folders and files}", zh: "写好 {count} 个文件夹和文件" },
   tookBack: { en: "rolled back {count|folder or file|folders and files}", zh: "撤销 {count} 个文件夹和文件" },
 
