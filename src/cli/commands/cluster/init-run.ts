@@ -54,7 +54,19 @@ export async function runInit(context: CommandContext, input: CommandInput<typeo
   const given = await parseAnswerFlags(provisionContext.runtime, input.options);
   const { sharesMachine } = getTraits({ target: given.target ?? defaultSpec.target });
   if (given.engine === "apache-storm" && sharesMachine) await warnIfJavaMissing(context, provisionContext);
-  return (input.options.edit ? edit : create)(context, input, provisionContext, given);
+  const isRetry =
+    !input.options.edit &&
+    canRunWizard(context, input.options) &&
+    given.ending !== "print" &&
+    (await isUnusedFile(provisionContext, input.options.file));
+  return (input.options.edit || isRetry ? edit : create)(context, input, provisionContext, given);
+}
+
+/** Returns true if `file` describes a cluster that does not exist, as after `up` has refused the hosts. */
+async function isUnusedFile(provisionContext: ProvisionContext, file: string): Promise<boolean> {
+  // Best effort: `create` reports a file that exists but cannot be edited.
+  const found = await readForEditing(provisionContext, file).catch(() => null);
+  return found !== null && !(await listClusterNames(provisionContext)).includes(found.spec.name);
 }
 
 /** Warns before the first question. It is not an error, because the file may be meant for another machine. */
@@ -87,16 +99,27 @@ async function create(
     if (names.includes(presetAnswers.name) && writes) throw nameMissingError(presetAnswers.name);
     return finish(context, provisionContext, target, await withDefaultHome(context, provisionContext, newDraft, given));
   }
-  const start: Answers = { ...newDraft.start, name: findFreeName(names, newDraft.start.name), ending: "up" };
+  const start: Answers = { ...newDraft.start, name: findFreeName(names, newDraft.start.name) };
+  return createWithWizard(context, provisionContext, target, start, given);
+}
+
+/** Asks for a new cluster, with `start` as the default answers. */
+async function createWithWizard(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  target: InitTarget,
+  start: Answers,
+  given: Partial<Answers>,
+): Promise<number> {
   const answers = await promptForCluster(context, provisionContext, {
-    draft: { ...newDraft, start },
+    draft: { ...target.draft, start: { ...start, ending: "up" } },
     given,
     clusterExists: false,
   });
   if (answers === null) return exitCodes.interrupted;
   const exitCode = await finish(context, provisionContext, target, answers);
   // The dashboard and the lab checks need the ui daemon.
-  if (answers.ending === "up" && newDraft.toSpec(answers).ui.count > 0) await offerLabs(context, answers.name);
+  if (answers.ending === "up" && target.draft.toSpec(answers).ui.count > 0) await offerLabs(context, answers.name);
   return exitCode;
 }
 
@@ -132,6 +155,7 @@ async function edit(
   const target: InitTarget = { draft, file: resolve(file), clusterExists, yes: input.options.yes };
   if (!canRunWizard(context, input.options))
     return finish(context, provisionContext, target, await withDefaultHome(context, provisionContext, draft, given));
+  if (!input.options.edit) return createWithWizard(context, provisionContext, target, draft.start, given);
   const fixed = clusterExists ? { ...given, name, target: draft.start.target, home: draft.start.home } : given;
   const answers = await promptForCluster(context, provisionContext, { draft, given: fixed, clusterExists });
   return answers === null ? exitCodes.interrupted : finish(context, provisionContext, target, answers);
