@@ -39,6 +39,8 @@ export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluste
 export { describeServiceAddress, getClusterServices } from "./cluster/service-daemons.ts";
 export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
+export { describeHostFix, describeHostProblem, type HostProblem } from "./host-problems/problem.ts";
+export { hostProblemTexts } from "./host-problems/texts.ts";
 export { chooseDefaultHome, getHomeForUser } from "./hosts/default-home.ts";
 export { canCreateFolder, findMissingNames, type MissingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, toSshEntry } from "./hosts/host-pool.ts";
@@ -93,6 +95,8 @@ export {
 export { withClusterLock } from "./operations/lock.ts";
 export { logSources } from "./operations/log-sources.ts";
 export { findOtherNimbus, otherClusterError, unnamedClusterError } from "./operations/other-cluster.ts";
+export { findNetworkProblems, probeNetwork } from "./operations/probe-network.ts";
+export { findResourceProblems } from "./operations/probe-resources.ts";
 export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
 export { readDeployedEngine } from "./operations/refuse-move.ts";
 export { fetchWorkerLosses } from "./operations/state-facts.ts";

@@ -2,7 +2,7 @@
  * Generates start-all.sh and stop-all.sh for a cluster in containers. The scripts call storm-lab, because it can reach
  * the container engine without the `docker` command. This code is pure.
  */
-import { buildProgramLines } from "./scripts.ts";
+import { buildClientLines } from "./scripts.ts";
 
 /** Returns start-all.sh, which also creates or starts the containers. `program` is the storm-lab command. */
 export function startContainersScript(cluster: string, program: readonly string[]): string {
@@ -23,9 +23,7 @@ run stop --accept-state-loss
 function buildHead(does: string, cluster: string, program: readonly string[]): string {
   return `#!/usr/bin/env bash
 # ${does} of the cluster ${cluster}. storm-lab wrote this file. You can read and run it.
-cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
-${buildProgramLines(program)}
-export STORM_LAB_HOME=\${here%/clusters/*}
+${buildClientLines(program)}
 run() { "\${storm_lab[@]}" "$@" --cluster ${cluster}; }
 `;
 }

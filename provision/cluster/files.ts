@@ -120,7 +120,7 @@ export function buildClientFiles(
   const { name } = layout.spec;
   const privacy = getPrivacy(clusterFile);
   const [start, stop] = getTraits(layout.spec).usesHostList
-    ? [startHostsScript(layout), stopHostsScript(layout)]
+    ? [startHostsScript(layout, program), stopHostsScript(layout)]
     : [startContainersScript(name, program), stopContainersScript(name, program)];
   return [
     { path: `${folder}/cluster.yaml`, text: clusterFile, ...privacy },

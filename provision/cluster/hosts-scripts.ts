@@ -7,10 +7,17 @@ import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { SshHostSpec } from "./cluster-spec.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
 import { getNodeHostName } from "./node-part.ts";
+import { buildClientLines, formatFirewallCheck } from "./scripts.ts";
 import { hasNimbus } from "./storm-yaml.ts";
 
-export function startHostsScript(layout: ClusterLayout): string {
-  return buildHostsScript(layout, "start-all.sh", "Starts", [listLogins(layout, layout.nodes)]);
+/** Returns start-all.sh. `program` is the storm-lab command, which checks once for a firewall at the end. */
+export function startHostsScript(layout: ClusterLayout, program: readonly string[]): string {
+  return buildHostsScript(layout, "start-all.sh", "Starts", [
+    "only=daemons",
+    listLogins(layout, layout.nodes),
+    buildClientLines(program),
+    formatFirewallCheck(layout),
+  ]);
 }
 
 /** Returns stop-all.sh. It stops every nimbus first, or nimbus would move all work to the last running host. */

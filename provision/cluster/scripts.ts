@@ -6,6 +6,7 @@
 
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { platform } from "../../src/runtime/index.ts";
+import { reportFunctions } from "../host-problems/resource-script.ts";
 import { workerFolderProperty } from "../machine/apache-workers.ts";
 import { buildLockLines } from "../machine/keep-script.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
@@ -13,7 +14,8 @@ import { getServersFilePath } from "./external-servers.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
 
 /** The shell function `start`. It depends on `pidFileFunctions` and `buildProgramLines`. */
-export const startFunction = `export STORM_LAB_FAULTS=$PWD/run/faults.json
+export const startFunction = `${reportFunctions}
+export STORM_LAB_FAULTS=$PWD/run/faults.json
 export STORM_LAB_SERVERS="${getServersFilePath("$PWD")}"
 # The daemons find the JDK and the servers that storm-lab has installed in this folder.
 case $PWD in */clusters/*) export STORM_LAB_HOME=\${PWD%/clusters/*} ;; esac
@@ -26,6 +28,7 @@ start() {
     echo "$name is already running"
     return
   fi
+  report_oom_kill "$name" "$pid_file"
   mkdir -p "$(dirname "$pid_file")" "$folder" "$(dirname "$output")"
   (cd "$folder" && exec nohup "\${storm_lab[@]}" "$@" --pid-file "$here/$pid_file") >>"$output" 2>&1 </dev/null &
   # The daemon first writes its pid file. Wait for that, so that others can find the daemon.
@@ -44,7 +47,7 @@ start() {
 
 /**
  * Returns start-all.sh. `program` is the storm-lab command, which the variable STORM_LAB overrides. `isKept` means that
- * the node has keep-running.sh.
+ * the node has keep-running.sh. On an SSH host, the argument `daemons` skips the check for a firewall.
  */
 export function startAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
   const lines = layout.daemons.flatMap((daemon) => [
@@ -60,8 +63,14 @@ ${startFunction}${isKept ? `\n${buildLockLines("run")}` : ""}
 failed=0
 
 ${lines.join("\n")}
-exit $failed
+report_full_disk
+${isKept && layout.spec.hosts.length > 0 ? `[ "$1" = daemons ] || ${formatFirewallCheck(layout)}\n` : ""}exit $failed
 `;
+}
+
+/** Returns the line of start-all.sh that fails if a firewall separates the hosts. It depends on `buildProgramLines`. */
+export function formatFirewallCheck({ spec }: ClusterLayout): string {
+  return `"\${storm_lab[@]}" doctor --firewall --cluster ${spec.name} || failed=1`;
 }
 
 /**
@@ -102,7 +111,7 @@ stop() {
     left=$((left - 1))
   done
   if running "$2" >/dev/null; then kill -9 "$pid"; fi
-  rm -f "$2" "$2.identity"
+  rm -f "$2" "$2.identity" "$2.oom"
   echo "$1 stopped"
 }
 
@@ -113,6 +122,13 @@ ${lines.join("\n")}
 export function buildProgramLines(program: readonly string[]): string {
   return `here=$PWD
 if [ -n "$STORM_LAB" ]; then storm_lab=("$STORM_LAB"); else storm_lab=(${program.map(quoteShellArg).join(" ")}); fi`;
+}
+
+/** Like `buildProgramLines`, for a script on the machine that controls a cluster on other machines. */
+export function buildClientLines(program: readonly string[]): string {
+  return `cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
+${buildProgramLines(program)}
+export STORM_LAB_HOME=\${here%/clusters/*}`;
 }
 
 /** Returns the arguments of the shell function `start`. */

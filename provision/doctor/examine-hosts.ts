@@ -1,20 +1,19 @@
 /** Inspects a cluster's hosts over SSH, and checks the results. */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
-import { computeGateState, requirePackagePart } from "../../src/runtime/index.ts";
+import { requirePackagePart } from "../../src/runtime/index.ts";
 import { type ProgramTarget, readProgramTarget } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
+  findNetworkProblems,
   getTraits,
   type Host,
   type HostInspection,
   inspectHostSystem,
   inspectHosts,
-  type NetworkFault,
   type ProvisionContext,
-  readNetworkFaults,
 } from "../index.ts";
-import { type Finding, mergeFindings } from "./finding.ts";
+import { type Finding, mergeFindings, toHostFinding } from "./finding.ts";
 import { checkHostSystem, checkHosts, type HostFindings } from "./host-checks.ts";
 
 export interface ExaminedHosts extends HostFindings {
@@ -24,9 +23,15 @@ export interface ExaminedHosts extends HostFindings {
 /** Returns no findings if the cluster has no SSH hosts. */
 export async function examineHosts(context: ProvisionContext, layout: ClusterLayout): Promise<ExaminedHosts> {
   if (!getTraits(layout.spec).usesHostList) return { inspections: [], findings: [], lost: [] };
-  const faults = await readNetworkFaults(context, layout);
-  const inspections = (await inspectHosts(context, layout)).map((inspection) => withoutFaults(inspection, faults));
-  return { inspections, ...checkHosts(inspections, await findProgramTarget(context)) };
+  const inspections = await inspectHosts(context, layout);
+  const { findings, lost } = checkHosts(inspections, await findProgramTarget(context));
+  const network = await findNetworkProblems(context, layout, listLostNodes(inspections));
+  return { inspections, findings: [...findings, ...network.map(toHostFinding)], lost };
+}
+
+/** Returns the names of the nodes whose hosts did not respond. */
+export function listLostNodes(inspections: readonly HostInspection[]): string[] {
+  return inspections.filter(({ found }) => isStormLabError(found)).map(({ node }) => node);
 }
 
 /**
@@ -51,12 +56,4 @@ async function findProgramTarget({ runtime, executable }: ProvisionContext): Pro
   await requirePackagePart("nodes");
   const isThere = executable !== null && (await runtime.fs.stat(executable)) !== null;
   return isThere ? readProgramTarget(runtime, executable) : null;
-}
-
-/** Removes connection failures caused by injected network faults, which are reported separately. */
-function withoutFaults(inspection: HostInspection, faults: readonly NetworkFault[]): HostInspection {
-  const { node, found } = inspection;
-  if (isStormLabError(found)) return inspection;
-  const isCut = (other: string) => computeGateState({ v: 1, nodes: [], faults }, node, other).cut;
-  return { ...inspection, found: { ...found, awayNodes: found.awayNodes.filter((away) => !isCut(away.node)) } };
 }

@@ -7,6 +7,8 @@ import {
   type ClusterSpec,
   createSite,
   defaultSpec,
+  findNetworkProblems,
+  findResourceProblems,
   getClusterFilePath,
   getTraits,
   listClusterNames,
@@ -21,10 +23,10 @@ import {
 import { hasStormKeys } from "./apache/storm-yaml.ts";
 import { checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts } from "./cluster-facts.ts";
-import { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
+import { type ExaminedHosts, examineHosts, listLostNodes } from "./examine-hosts.ts";
 import { checkFiles } from "./files/check-files.ts";
 import type { FileVerdict } from "./files/judge-files.ts";
-import { error, type Finding, toErrorText, warning } from "./finding.ts";
+import { error, type Finding, toErrorText, toHostFinding, warning } from "./finding.ts";
 import type { LocalMachine } from "./machine.ts";
 import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
@@ -140,6 +142,7 @@ export async function examineAll(
     ...checkMachine(local),
     ...broken,
     ...hosts.flatMap((one) => one.findings),
+    ...(await Promise.all(here.map((layout) => examineResources(context, layout)))).flat(),
     ...foundHere.flat(),
     ...open.flat(),
   ];
@@ -156,6 +159,20 @@ export async function examineAll(
     files: hosts.flatMap(({ files }) => files),
     facts,
   };
+}
+
+/** Checks only whether the hosts of `layout` can connect to each other. */
+export async function examineFirewalls(context: ProvisionContext, layout: ClusterLayout): Promise<ExamineResult> {
+  const findings = (await findNetworkProblems(context, layout)).map(toHostFinding);
+  return { findings, layouts: [layout], hosts: [], configurations: [], verdicts: [], files: [], facts: null };
+}
+
+async function examineResources(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  lostNodes?: readonly string[],
+): Promise<Finding[]> {
+  return (await findResourceProblems(context, layout, lostNodes)).map(toHostFinding);
 }
 
 async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {
@@ -180,7 +197,11 @@ async function examineRemoteMachines(
   return {
     ...parts,
     inspections: machines.inspections,
-    findings: [...machines.findings, ...(await withLostCode(context, layout, parts.findings))],
+    findings: [
+      ...machines.findings,
+      ...(await examineResources(context, layout, listLostNodes(machines.inspections))),
+      ...(await withLostCode(context, layout, parts.findings)),
+    ],
     lost: [...machines.lost, ...parts.lost.filter(({ host }) => !isKnown(host))],
   };
 }

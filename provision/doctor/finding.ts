@@ -12,6 +12,7 @@ import {
   type TextValues,
 } from "../../src/platform/i18n/index.ts";
 import { describeProblem, type Problem, type Severity, type Subject } from "../../src/storm/health/index.ts";
+import { describeHostFix, type HostProblem } from "../index.ts";
 import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 
 export interface Finding {
@@ -83,6 +84,20 @@ export function toFinding(problem: Problem, clusterOption: string, where: string
   const { code, severity, subject, values } = problem;
   const fix = describeProblem(problem, clusterOption).next ?? { en: "nothing needs to be done", zh: "不需要处理" };
   return { code, severity, subject, values, where, fix, safe: null, on: null };
+}
+
+/** Converts a problem of a cluster's machines to a finding. */
+export function toHostFinding(problem: HostProblem): Finding {
+  const { code, severity, values, on } = problem;
+  return {
+    code,
+    severity,
+    values,
+    where: values.sources ?? on ?? "localhost",
+    fix: describeHostFix(problem),
+    safe: null,
+    on,
+  };
 }
 
 /** What went wrong, and what to try. Null means that the error has no hint. */

@@ -26,17 +26,12 @@ const kernelMin = "3.2";
 /** Checks the inspected hosts. `program` is null if their executable has not been built yet. */
 export function checkHosts(inspections: readonly HostInspection[], program: ProgramTarget | null): HostFindings {
   const lost = inspections.flatMap(({ host, found }) => (isStormLabError(found) ? [{ host, error: found }] : []));
-  const isLost = (name: string) => inspections.some(({ node, found }) => node === name && isStormLabError(found));
-  const toHostName = (name: string) => inspections.find(({ node }) => node === name)?.host ?? name;
   const found = inspections.flatMap((inspection) => {
     if (isStormLabError(inspection.found)) return [];
     const { host, address } = inspection;
     if (inspections.some((other) => other !== inspection && other.address === address))
       return [{ host, finding: error("SL-DOCTOR-HOST-SHARED", { address }, "cluster.yaml") }];
-    // Do not report that other hosts cannot reach a machine that is already known to be down.
-    const away = inspection.found.awayNodes.filter(({ node }) => !isLost(node));
-    const facts = { ...inspection.found, awayNodes: away.map((one) => ({ ...one, node: toHostName(one.node) })) };
-    return checkHost(inspection, facts, program).map((finding) => ({ host, finding }));
+    return checkHost(inspection, inspection.found, program).map((finding) => ({ host, finding }));
   });
   return { findings: mergeFindings(found), lost };
 }
@@ -81,17 +76,13 @@ function checkMemory({ needs }: HostInspection, { availableBytes, runsOurs }: Ho
 }
 
 function checkNames({ address: name }: HostInspection, facts: HostFacts): Finding[] {
-  const { ownAddress: address, isForeign, unknownNames, awayNodes } = facts;
+  const { ownAddress: address, isForeign, unknownNames } = facts;
   const found: Finding[] = [];
   const unknown = [...(address === null ? [name] : []), ...unknownNames].sort();
   if (unknown.length > 0) found.push(error("SL-DOCTOR-HOST-UNKNOWN", { names: unknown.join(", ") }, "/etc/hosts"));
   if (address !== null && /^127\.|^::1$/.test(address))
     found.push(error("SL-DOCTOR-HOST-LOOPBACK", { name, address }, "/etc/hosts"));
   else if (isForeign) found.push(error("SL-DOCTOR-HOST-FOREIGN", { name, address: address ?? "" }, "ip address"));
-  if (awayNodes.length > 0) {
-    const addresses = awayNodes.map(({ node, port }) => `${node}:${port}`).join(", ");
-    found.push(error("SL-DOCTOR-HOST-AWAY", { places: addresses, problem: awayNodes[0]?.problem ?? "" }, addresses));
-  }
   return found;
 }
 

@@ -8,7 +8,7 @@ export { judgeZooCfg } from "./apache/zoo-cfg.ts";
 export { applyFix } from "./apply-fix.ts";
 export { Attempts } from "./attempts.ts";
 export { checkCluster } from "./cluster-checks.ts";
-export { type ExamineResult, examineAll, examineFiles } from "./examine.ts";
+export { type ExamineResult, examineAll, examineFiles, examineFirewalls } from "./examine.ts";
 export { type ExaminedHosts, findUnusableHosts } from "./examine-hosts.ts";
 export { checkFiles } from "./files/check-files.ts";
 export type { FileVerdict } from "./files/judge-files.ts";

@@ -11,7 +11,11 @@ import {
   type ClusterLayout,
   type ClusterSpec,
   createSite,
+  describeHostFix,
+  describeHostProblem,
   findLostCode,
+  findNetworkProblems,
+  findResourceProblems,
   getTraits,
   listSteps,
   lostCodeError,
@@ -26,19 +30,45 @@ const loadChecks = async () => ({
   checkJava: (await import("./machine-checks.ts")).checkJava,
   examineHosts: (await import("./examine-hosts.ts")).examineHosts,
   localizeFinding: (await import("./finding.ts")).localizeFinding,
+  toHostFinding: (await import("./finding.ts")).toHostFinding,
 });
 
 /** Creates the checks. `onWarning` is called for each finding that does not prevent the cluster from working. */
 export function createPreflight(onWarning: (code: string, what: Text) => void): Preflight {
   return {
-    check: (context, prepared, file) => requireSuitableHosts(context, prepared, file, onWarning),
+    check: async (context, prepared, file) => {
+      await warnOfResources(context, prepared, onWarning);
+      await requireSuitableHosts(context, prepared, file, onWarning);
+    },
     diagnose: throwWithCause,
   };
 }
 
+/** Warns of full disks and out-of-memory kills before daemons start, because a start erases the traces of a kill. */
+async function warnOfResources(
+  context: ProvisionContext,
+  { layout, plan, withMachines }: PreparedUp,
+  onWarning: (code: string, what: Text) => void,
+): Promise<void> {
+  if (withMachines !== undefined || !listSteps(plan).some(({ action }) => action.kind === "start")) return;
+  for (const problem of await findResourceProblems(context, layout)) {
+    const { what } = describeHostProblem(problem);
+    const fix = describeHostFix(problem);
+    onWarning(problem.code, { en: `${what.en}: ${fix.en}`, zh: `${what.zh}：${fix.zh}` });
+  }
+}
+
+/** Throws SL-DOCTOR-HOST-FIREWALL. A reboot can bring a firewall back, so even unchanged hosts are checked. */
+async function requireNoFirewall(context: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
+  const [first, ...others] = (await findNetworkProblems(context, layout)).filter(
+    ({ code }) => code === "SL-DOCTOR-HOST-FIREWALL",
+  );
+  if (first !== undefined) throw await preflightError((await loadChecks()).toHostFinding(first), others.length, file);
+}
+
 /**
- * Throws the first problem that would make `up` fail, and warns about others. Hosts that need no changes are skipped.
- * `file` is the cluster's file.
+ * Throws the first problem that would make `up` fail, and warns about others. Hosts that get no new programs are only
+ * checked for a firewall. `file` is the cluster's file.
  */
 async function requireSuitableHosts(
   context: ProvisionContext,
@@ -53,7 +83,8 @@ async function requireSuitableHosts(
     ({ action: { kind } }) => kind === "install" || kind === "put" || (needsJava && kind === "stop"),
   );
   const checksHosts = getTraits(layout.spec).usesHostList;
-  if (!(checksHosts ? isNew : needsJava)) return;
+  if (checksHosts && !isNew) return requireNoFirewall(context, layout, file);
+  if (!checksHosts && !needsJava) return;
   if (createSite(context, layout).javaSource !== "host") return requireLocalJava(context, layout, file);
   if (!checksHosts) return;
   const { examineHosts, localizeFinding } = await loadChecks();
@@ -95,10 +126,11 @@ async function throwWithCause(
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
   const lostCode = await findLostCode(context.runtime, layout, createSite(context, layout));
   if (lostCode.length > 0) throw lostCodeError(layout.spec.name, lostCode);
-  const { examineHosts } = await loadChecks();
+  const { examineHosts, toHostFinding } = await loadChecks();
   const { findRefusedHosts } = await import("./refused-host.ts");
   const { findings, lost } = await examineHosts(context, layout);
-  const causes = findings.filter(({ code }) => networkCodes.has(code));
+  const shortages = lost.length > 0 ? [] : await findResourceProblems(context, layout);
+  const causes = [...findings.filter(({ code }) => networkCodes.has(code)), ...shortages.map(toHostFinding)];
   const [first, ...others] = causes.length > 0 || lost.length > 0 ? causes : await findRefusedHosts(context, layout);
   throw first === undefined ? error : await preflightError(first, others.length, file);
 }
@@ -109,6 +141,7 @@ const networkCodes = new Set([
   "SL-DOCTOR-HOST-LOOPBACK",
   "SL-DOCTOR-HOST-FOREIGN",
   "SL-DOCTOR-HOST-AWAY",
+  "SL-DOCTOR-HOST-FIREWALL",
 ]);
 
 /**
@@ -133,8 +166,12 @@ async function preflightError(finding: Finding, others: number, file: string, de
   const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
   const { en: fix, zh: fixZh } = toText("fix");
   const seeAll = `storm-lab doctor ${quoteTypedArg(file)}`;
+  // The advice for a firewall ends with a shell command, so the rest becomes a comment in case it is copied too.
+  const separator = finding.code === "SL-DOCTOR-HOST-FIREWALL" ? { en: "   # ", zh: "   # " } : { en: "; ", zh: "；" };
   const more =
-    others === 0 ? { en: "", zh: "" } : { en: `; ${others} more: ${seeAll}`, zh: `；还有 ${others} 个问题：${seeAll}` };
+    others === 0
+      ? { en: "", zh: "" }
+      : { en: `${separator.en}${others} more: ${seeAll}`, zh: `${separator.zh}还有 ${others} 个问题：${seeAll}` };
   return new StormLabError({
     code: finding.code,
     what: toText("what"),

@@ -24,8 +24,17 @@ export async function writePidFile(runtime: Runtime, path: string): Promise<void
   if (other !== null && other.pid !== pid) throw daemonRunningError(path, other.pid);
   const identity = runtime.processes.getIdentity(pid) ?? "ended";
   await runtime.fs.makeDirectory(dirname(path));
+  await recordOomCount(runtime, path);
   await replaceFile(runtime.fs, getIdentityFilePath(path), Buffer.from(`${pid} ${identity}\n`));
   await replaceFile(runtime.fs, path, Buffer.from(`${pid}\n`));
+}
+
+/** Records how many processes Linux has killed for lack of memory, so that earlier kills are not blamed later. */
+async function recordOomCount({ fs }: Runtime, pidFile: string): Promise<void> {
+  // Best effort: a daemon must also start where the kernel hides its counters.
+  const counters = await readTextIfExists(fs, "/proc/vmstat").catch(() => null);
+  const count = /^oom_kill (\d+)$/m.exec(counters ?? "")?.[1];
+  if (count !== undefined) await fs.writeFile(getOomCountFilePath(pidFile), Buffer.from(`${count}\n`));
 }
 
 const daemonRunningError = defineError({
@@ -70,6 +79,11 @@ export async function readPidFile(runtime: Runtime, id: string, pidFile: string)
 export async function removeFiles(runtime: Runtime, pidFile: string): Promise<void> {
   await runtime.fs.remove(pidFile);
   await runtime.fs.remove(getIdentityFilePath(pidFile));
+  await runtime.fs.remove(getOomCountFilePath(pidFile));
+}
+
+export function getOomCountFilePath(pidFile: string): string {
+  return `${pidFile}.oom`;
 }
 
 export function getIdentityFilePath(pidFile: string): string {

@@ -13,9 +13,7 @@ import {
   listForeignDaemons,
   type ProcessFacts,
 } from "../../src/storm/health/index.ts";
-import { getNodePartPath } from "../cluster/files.ts";
-import { type ClusterLayout, type Daemon, listEndpoints, toInternalLayout } from "../cluster/layout.ts";
-import { readClusterFile } from "../cluster/read-cluster-file.ts";
+import { type ClusterLayout, type Daemon, listEndpoints } from "../cluster/layout.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
 import { findLostCode } from "../processes/lost-code.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -25,15 +23,14 @@ import { findOtherNimbus } from "./other-cluster.ts";
 import { fetchSilentServices } from "./services.ts";
 import { listInnerHosts } from "./slot-workers.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
+import { readWholeLayout } from "./whole-layout.ts";
 
 /** Opens the source. If `layout` is a single node's part, it covers only this machine's processes. */
 export async function openHealthSource(context: ProvisionContext, layout: ClusterLayout): Promise<HealthSource> {
   const { runtime } = context;
   const site = createSite(context, layout);
-  const isPart = site.localLayout !== null && (await runtime.fs.stat(getNodePartPath(layout.folder))) !== null;
-  const whole = isPart
-    ? toInternalLayout({ ...layout, spec: await readClusterFile(runtime, `${layout.folder}/cluster.yaml`) })
-    : layout;
+  const whole = await readWholeLayout(runtime, layout);
+  const isPart = whole !== layout;
   const hosts = listInnerHosts(whole);
   const getHost = (node: string) => hosts.get(node) ?? node;
   const existing = whole.ensemble.servers.length > 0 ? [] : whole.zooKeepers;

@@ -99,7 +99,7 @@ stop() {
   local pid left=100
   if ! pid="$(running "$pid_file")"; then
     echo "no zookeeper to stop (could not find file $pid_file)"
-    rm -f "$pid_file" "$pid_file.identity"
+    rm -f "$pid_file" "$pid_file.identity" "$pid_file.oom"
     return
   fi
   kill "$pid"
@@ -108,7 +108,7 @@ stop() {
     left=$((left - 1))
   done
   if running "$pid_file" >/dev/null; then kill -9 "$pid"; fi
-  rm -f "$pid_file" "$pid_file.identity"
+  rm -f "$pid_file" "$pid_file.identity" "$pid_file.oom"
   echo STOPPED
 }
 

@@ -159,7 +159,8 @@ describe("storm-lab zookeeper", () => {
     await child.waitForLine(/^zookeeper serves clients/, timeouts.process);
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
     const left = (await readdir(directory.path)).sort();
-    assert.deepEqual(left, ["data", "zoo.cfg", "zookeeper.pid", "zookeeper.pid.identity"]);
+    const oomCount = process.platform === "linux" ? ["zookeeper.pid.oom"] : [];
+    assert.deepEqual(left, ["data", "zoo.cfg", "zookeeper.pid", "zookeeper.pid.identity", ...oomCount]);
     await using second = startStormLab(args, { cwd: directory.path });
     await second.assertExit(5, timeouts.process);
     assert.match(second.stderr, new RegExp(`SL-DAEMON-RUNS .*zookeeper.pid names process ${child.pid}, `));

@@ -1,8 +1,8 @@
 /** Locates and removes the cgroups that test machines create. */
 import { existsSync } from "node:fs";
-import { readdir, rmdir } from "node:fs/promises";
+import { mkdir, readdir, rmdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { eventually } from "../kit/index.ts";
+import { eventually, startProcess, timeouts } from "../kit/index.ts";
 
 const cgroups = "/sys/fs/cgroup";
 const burialMs = 2000;
@@ -24,6 +24,27 @@ export async function removeCgroup(name: string): Promise<void> {
   };
   // The group stays if another Podman on this machine is using it.
   await eventually(remove, burialMs, `the end of the cgroup ${name}`).catch(() => {});
+}
+
+/** Has the kernel kill a process for lack of memory: it shares a small cgroup with one that needs more than fits. */
+export async function killByOom(pid: number): Promise<void> {
+  const name = `storm-lab-test-${process.pid}-oom`;
+  const isV1 = existsSync(join(cgroups, "memory"));
+  const folder = join(cgroups, isV1 ? "memory" : "", name);
+  const swap = join(folder, isV1 ? "memory.swappiness" : "memory.swap.max");
+  await mkdir(folder);
+  try {
+    await writeFile(join(folder, isV1 ? "memory.limit_in_bytes" : "memory.max"), "16M");
+    if (existsSync(swap)) await writeFile(swap, "0");
+    await writeFile(`/proc/${pid}/oom_score_adj`, "1000");
+    await writeFile(join(folder, "cgroup.procs"), `${pid}`);
+    const script = 'echo $$ >"$0/cgroup.procs" && exec dd if=/dev/zero of=/dev/null bs=64M count=1';
+    await using other = startProcess("sh", ["-c", script, folder]);
+    await other.exit(timeouts.process);
+    await eventually(() => !existsSync(`/proc/${pid}`) || undefined, timeouts.process, `the end of process ${pid}`);
+  } finally {
+    await removeCgroup(name);
+  }
 }
 
 /** Removes the innermost group first. */

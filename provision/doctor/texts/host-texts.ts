@@ -146,17 +146,6 @@ export const hostTexts = {
       zh: "storm-lab allow 地址 --remove   让这台主机也拒绝它",
     },
   },
-  "SL-DOCTOR-HOST-AWAY": {
-    what: { en: "the host cannot reach {places} ({problem})", zh: "它连不到 {places}（{problem}）" },
-    why: {
-      en: "a firewall lets SSH through and nothing else, or the hosts are in networks that are not connected",
-      zh: "防火墙只放行 SSH，或者主机在互不相通的网络里",
-    },
-    hint: {
-      en: "let the hosts talk to each other on every port, such as: firewall-cmd --zone=trusted --add-source=NETWORK/24",
-      zh: "让主机之间的所有端口互通，例如：firewall-cmd --zone=trusted --add-source=网段/24",
-    },
-  },
   "SL-DOCTOR-HOST-CLOCK": {
     what: { en: "the host's clock differs from this machine's by {seconds} s", zh: "它的时钟和本机差 {seconds} 秒" },
     why: {

@@ -1,6 +1,7 @@
 /** The texts of each finding in both languages, by its code. `explain CODE` shows the cause and the fix. */
 
 import { problemTexts } from "../../../src/storm/health/index.ts";
+import { hostProblemTexts } from "../../index.ts";
 import type { DoctorText } from "./doctor-text.ts";
 import { fileTexts } from "./file-texts.ts";
 import { hostTexts } from "./host-texts.ts";
@@ -14,6 +15,7 @@ export type DoctorCode = keyof typeof doctorTexts;
 export const doctorTexts = {
   ...machineTexts,
   ...hostTexts,
+  ...hostProblemTexts,
   ...fileTexts,
   ...zooKeeperTexts,
   ...stormTexts,

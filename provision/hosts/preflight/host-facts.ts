@@ -60,16 +60,12 @@ export interface HostFacts extends HostSystem, JavaFacts {
   readonly runsOurs: boolean;
   /** Names of other nodes' machines that the host cannot resolve. */
   readonly unknownNames: readonly string[];
-  /** Nodes that this host cannot reach. A refused connection counts as reachable. */
-  readonly awayNodes: readonly { readonly node: string; readonly port: string; readonly problem: string }[];
   /** How far the host's clock is ahead of this machine's. */
   readonly aheadMs: number | null;
 }
 
-/** A host whose probe takes longer is considered down. The slowest step waits 3 s for another host. */
+/** A host whose probe takes longer is considered down. */
 const probeTimeoutMs = 15_000;
-/** The daemons that other nodes connect to. */
-const serverRoles: readonly Daemon["role"][] = ["zookeeper", "nimbus", "supervisor"];
 
 export function inspectHosts(
   context: ProvisionContext,
@@ -113,11 +109,7 @@ async function probeHost(
 ): Promise<HostFacts> {
   // Skip the service ports. They cannot be changed, so require-services.ts checks them with different advice.
   const ports = daemons.flatMap(({ role, ports }) => (role === "proxy" || isService(role) ? [] : ports));
-  const peers = layout.daemons.flatMap(({ node, role, ports: [first] }) =>
-    daemons.some((own) => own.node === node) || first === undefined || !serverRoles.includes(role)
-      ? []
-      : [`${node}/${first.host}/${first.port}`],
-  );
+  const peers = layout.nodes.map((node) => node.address).filter((other) => other !== address);
   const software = layout.software.filter(({ home }) => daemons.some(({ args }) => args.includes(home)));
   const { clock } = runtime;
   const sentAtMs = clock.nowMs();
@@ -186,11 +178,7 @@ export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeCont
       return inode === undefined || isOurs(holder) ? [] : [{ ...planned, holder: holder ?? null }];
     }),
     runsOurs: [...holders.values()].some(isOurs),
-    unknownNames: [...new Set(getAll("unknown").map((peer) => peer.split("/")[1] ?? ""))],
-    awayNodes: getAll("away").map((value) => {
-      const [, node = "", port = "", problem = ""] = /^([^/]+)\/.*\/(\d+) (.*)$/.exec(value) ?? [];
-      return { node, port, problem };
-    }),
+    unknownNames: [...new Set(getAll("unknown"))],
     aheadMs: computeClockSkewMs(getFirst("time"), nowMs),
     ...parseJavaFacts(text),
   };

@@ -15,7 +15,7 @@ done`;
 
 /**
  * $1: STORM_LAB_HOME on the host. $2: the host's own address. $3:
- * the ports that daemons will need, separated by spaces. The rest: `node2/HOST/PORT`, where other nodes will listen.
+ * the ports that daemons will need, separated by spaces. The rest: the other hosts' addresses.
  * Sources: proc(5), proc_net_tcp(5): state 0A means listening.
  */
 export const probeScript = `
@@ -52,14 +52,7 @@ END
 done
 
 for peer; do
-  {
-    host=\${peer#*/} host=\${host%/*}
-    if [ -z "$(getent ahosts "$host")" ]; then echo "unknown $peer"
-    elif command -v bash >/dev/null && command -v timeout >/dev/null; then
-      said=$(timeout 3 bash -c ': <"/dev/tcp/$0/$1"' "$host" "\${peer##*/}" 2>&1)
-      case $?$said in 0* | *refused*) ;; 124*) echo "away $peer no answer" ;; *) echo "away $peer \${said##*: }" ;; esac
-    fi
-  } &
+  { [ -n "$(getent ahosts "$peer")" ] || echo "unknown $peer"; } &
 done
 wait
 `;

@@ -6,6 +6,7 @@ export { type ExpectedDaemon, type HealthFacts, isServingClients, type ProcessFa
 export { callNimbusAt, fetchMetricsResponse, type NimbusRequest } from "./probes.ts";
 export { describeProblem, type Problem, problemTexts } from "./problem.ts";
 export {
+  compareSeverity,
   type DescribedProblem,
   findSeverity,
   type HealthReport,

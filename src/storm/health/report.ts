@@ -78,6 +78,11 @@ export function selectProblems<Problem extends Rated>(problems: readonly Problem
   return problems.filter(({ subject }) => keys.every((key) => (subject as Selector)[key] === selector[key]));
 }
 
+/** Sorts the most severe problem first. */
+export function compareSeverity(a: Rated, b: Rated): number {
+  return severities.indexOf(a.severity) - severities.indexOf(b.severity);
+}
+
 /** Returns the worst severity of the selected problems that need attention, or null if there is none. */
 export function findSeverity(problems: readonly Rated[], selector: Selector = {}): OpenSeverity | null {
   const found = selectProblems(problems, selector).map(({ severity }) => severity);

@@ -5,7 +5,7 @@ import { findDaemonProblems } from "./daemon-rules.ts";
 import { findErrorProblems } from "./error-rules.ts";
 import { type HealthFacts, isHalted } from "./facts.ts";
 import { createProblem, describeProblem, type Problem } from "./problem.ts";
-import { type HealthReport, severities } from "./report.ts";
+import { compareSeverity, type HealthReport } from "./report.ts";
 import { findLastingProblems } from "./result-rules.ts";
 import { findRouteProblems } from "./route-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
@@ -20,7 +20,7 @@ const callWaitSecsMax = 5;
 /** Returns the problems, most severe first, omitting those that are only a consequence of another problem. */
 export function findProblems(facts: HealthFacts): Problem[] {
   return [...findDaemonProblems(facts), ...findTopologyProblems(facts), ...findWaitingCalls(facts)].sort(
-    (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+    compareSeverity,
   );
 }
 

@@ -19,6 +19,7 @@ import {
 import { compareText, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { type Language, localize } from "../../platform/i18n/index.ts";
 import type { Answers } from "./answers.ts";
+import { checkFirewalls } from "./firewall-check.ts";
 import { parseHosts } from "./host-names.ts";
 import type { SubPrompt, SubPromptQuestion } from "./sub-prompt.ts";
 import type { WizardTranslator } from "./texts.ts";
@@ -74,7 +75,13 @@ export class HostLogins implements AsyncDisposable {
     this.#hosts = opened;
     const unusable = await this.#checkSystems(entries.map(({ address }) => address));
     if (unusable !== null) return this.#closeAndReturn(opened, unusable);
-    return this.#shareHostNames(entries.map(({ address }) => address));
+    if ((await this.#shareHostNames(entries.map(({ address }) => address))) === "left") return "left";
+    const {
+      context: { runtime },
+      language,
+    } = this.#options;
+    const addressed = opened.map((host, index) => ({ host, address: entries[index]?.address ?? host.address }));
+    return (await checkFirewalls({ runtime, language }, addressed, this.#subPrompt, this.#t)) ? "reached" : "left";
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -197,7 +204,7 @@ export class HostLogins implements AsyncDisposable {
   }
 
   /** Makes the hosts resolve each other's names. Repeats until all do, or until the user skips this step. */
-  async #shareHostNames(addresses: readonly string[]): Promise<ConnectResult> {
+  async #shareHostNames(addresses: readonly string[]): Promise<"reached" | "left"> {
     const t = this.#t;
     // Names are required only if a host was entered by name. Hosts entered by IP address default to `nodeN`.
     const isNeeded = addresses.some((address) => !isAddress(address));

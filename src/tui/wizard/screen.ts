@@ -26,6 +26,8 @@ export interface QuestionHeader {
   readonly notes: readonly string[];
   readonly warnings: readonly string[];
   readonly fault: string | null;
+  /** Commands for the user to copy, each below its notes. They are not wrapped, and the side pane is hidden. */
+  readonly commands?: readonly { readonly notes: readonly string[]; readonly command: string }[];
 }
 
 export class Screen {
@@ -54,7 +56,8 @@ export class Screen {
 
   /** Draws the texts above the next prompt. */
   showQuestion(answers: Answers, question: Question | null, above: QuestionHeader): void {
-    this.#fit();
+    const { commands = [] } = above;
+    this.#fit(commands.length === 0);
     this.#shown = { answers, question };
     const terminal = this.#terminal;
     if (this.#wide) {
@@ -69,6 +72,10 @@ export class Screen {
       // If a question is repeated after help or an error, its title is already there.
       if (above.title !== this.#titleShown) this.printLines(["", this.#paint("dim", above.title)]);
       this.#titleShown = above.title;
+    }
+    for (const { notes, command } of commands) {
+      for (const note of notes) this.#printText("yellow", note);
+      this.printLines(["", command, ""]);
     }
     for (const note of above.notes) if (this.#wide || !this.#notesShown.includes(note)) this.#printText("dim", note);
     this.#notesShown = above.notes;
@@ -109,9 +116,9 @@ export class Screen {
     this.#terminal.write(`${esc}[?25h`);
   }
 
-  #fit(): void {
+  #fit(allowsPane = true): void {
     const terminal = this.#terminal;
-    if (this.#wide === isWide(terminal)) return;
+    if (this.#wide === (allowsPane && isWide(terminal))) return;
     this.#wide = !this.#wide;
     this.#titleShown = "";
     this.#notesShown = [];

@@ -3,10 +3,10 @@ import type { Answers } from "./answers.ts";
 import type { KeyRouter } from "./key-router.ts";
 import { choose, type PromptResult, promptSecret } from "./prompts.ts";
 import type { Choice, Question } from "./questions.ts";
-import type { Screen } from "./screen.ts";
+import type { QuestionHeader, Screen } from "./screen.ts";
 import type { WizardTranslator } from "./texts.ts";
 
-export interface SubPromptQuestion {
+export interface SubPromptQuestion extends Pick<QuestionHeader, "commands"> {
   readonly message: string;
   readonly choices: readonly Choice[];
   /** Lines above the question that explain it. */
@@ -41,11 +41,11 @@ export class SubPrompt {
   }
 
   /** Returns the selected choice, or null if the user goes back or interrupts. The first choice is the default. */
-  async choose({ message, choices, notes = [], help }: SubPromptQuestion): Promise<string | null> {
+  async choose({ message, choices, notes = [], commands = [], help }: SubPromptQuestion): Promise<string | null> {
     let shownNotes = notes;
     let current = choices[0]?.text ?? "";
     return this.#ask(
-      () => shownNotes,
+      () => ({ notes: shownNotes, commands }),
       () =>
         choose(this.#keys, this.#screen.getPromptStyle(), {
           message,
@@ -66,27 +66,25 @@ export class SubPrompt {
   async askSecret(message: string, fault: string | null): Promise<string | null> {
     const tip = this.#t("keysSecret");
     const text = await this.#ask(
-      () => [],
+      () => ({ fault }),
       () => promptSecret(this.#keys, this.#screen.getPromptStyle(), { message, tip }),
       () => {},
-      fault,
     );
     return text === "" ? null : text;
   }
 
   /** Shows a progress message. */
   showStatus(text: string): void {
-    this.#draw([text]);
+    this.#draw({ notes: [text] });
   }
 
   async #ask(
-    notes: () => readonly string[],
+    getHeader: () => Partial<QuestionHeader>,
     ask: () => Promise<PromptResult>,
     onHelp: () => void,
-    fault: string | null = null,
   ): Promise<string | null> {
     for (;;) {
-      this.#draw(notes(), fault);
+      this.#draw(getHeader());
       const prompted = await ask();
       if (prompted.kind === "answer") return prompted.text;
       if (prompted.kind === "back" || prompted.kind === "interrupted") return null;
@@ -94,8 +92,8 @@ export class SubPrompt {
     }
   }
 
-  #draw(notes: readonly string[], fault: string | null = null): void {
+  #draw(header: Partial<QuestionHeader>): void {
     const { answers, ...heading } = this.#above();
-    this.#screen.showQuestion(answers, null, { ...heading, notes, warnings: [], fault });
+    this.#screen.showQuestion(answers, null, { ...heading, notes: [], warnings: [], fault: null, ...header });
   }
 }

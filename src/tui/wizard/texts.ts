@@ -131,6 +131,17 @@ const texts = {
   },
   passphraseOf: { en: "Passphrase of {of}:", zh: "{of} 的口令：" },
 
+  firewallTrying: { en: "Checking whether the hosts can connect to each other …", zh: "正在检查主机能否互相连接……" },
+  firewallAsk: { en: "Have you opened the firewall?", zh: "防火墙已经放行了吗？" },
+  firewallAgain: { en: "yes: check again", zh: "已经放行：再检查一次" },
+  firewallAgainNote: { en: "Run the command in a second terminal first.", zh: "请先在另一个终端里运行这条命令。" },
+  firewallSkip: { en: "not yet: continue", zh: "还没有：先继续" },
+  firewallSkipNote: { en: "The cluster cannot start while its ports are blocked.", zh: "端口被拦截时，集群无法启动。" },
+  firewallHelp: {
+    en: "The command opens nothing to other machines. If you cannot become root, send it to the administrator.",
+    zh: "这条命令不会对其他机器开放任何端口。如果你没有 root 权限，请把它发给管理员。",
+  },
+
   namesAsk: { en: "Should storm-lab add the hosts' names to /etc/hosts?", zh: "要把主机的名字写入 /etc/hosts 吗？" },
   namesMissing: { en: "On {hosts} these lines are missing in /etc/hosts:", zh: "{hosts} 的 /etc/hosts 里缺少这些行：" },
   namesByHand: {

@@ -66,6 +66,13 @@ export const doctorCommand = defineCommand({
       },
     },
     {
+      flags: "--firewall",
+      summary: {
+        en: "check only whether a firewall separates the hosts of one cluster",
+        zh: "只检查一个集群的主机之间是否有防火墙阻隔",
+      },
+    },
+    {
       flags: "--fix",
       summary: {
         en: "show and apply safe fixes: start stopped processes, write missing files, and restore lost code. No process is ended",

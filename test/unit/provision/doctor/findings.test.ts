@@ -18,6 +18,7 @@ import type { ServiceFacts } from "../../../../provision/doctor/storm/service-fa
 import { checkPeers } from "../../../../provision/doctor/zookeeper/peer-checks.ts";
 import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
 import type { ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
+import type { HostProblem } from "../../../../provision/index.ts";
 import { StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
 import type { Problem } from "../../../../src/storm/health/index.ts";
 import { withDaemons } from "../../../kit/health-facts.ts";
@@ -29,6 +30,7 @@ type Unasked =
   | "SL-DOCTOR-UNCHECKED"
   | "SL-DOCTOR-CLUSTER-FILE"
   | "SL-DOCTOR-HOST-REFUSED"
+  | HostProblem["code"]
   | `SL-DOCTOR-${"NO" | "OLD"}-ALLOW-LIST`
   | `SL-DOCTOR-CODE-${string}`;
 /** Codes about files that the user names. Other tests check them. */
@@ -101,14 +103,13 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   "SL-DOCTOR-HOST-KERNEL": () => onHost({ release: "2.6.32-754.el6.x86_64" }),
   "SL-DOCTOR-HOST-HOME": () => onHost({ home: "sh: 17: /export/.storm-lab-try-1: Permission denied" }),
   "SL-DOCTOR-HOST-MEMORY": () => onHost({ memory: "300000" }),
-  "SL-DOCTOR-HOST-UNKNOWN": () => onHost({ unknown: "node1/nimbus/6627" }),
+  "SL-DOCTOR-HOST-UNKNOWN": () => onHost({ unknown: "nimbus" }),
   "SL-DOCTOR-HOST-LOOPBACK": () => onHost({ address: "127.0.1.1" }),
   "SL-DOCTOR-HOST-SHARED": () => {
     const hosts = ["node2", "node3"].map((node) => ({ ...good.createHostFacts(node), address: "127.0.0.1" }));
     return [...checkHosts(hosts, program).findings];
   },
   "SL-DOCTOR-HOST-FOREIGN": () => onHost({ foreign: "10.0.0.2" }),
-  "SL-DOCTOR-HOST-AWAY": () => onHost({ away: "node1/10.0.0.1/6627 No route to host" }),
   "SL-DOCTOR-HOST-CLOCK": () => onHost({ time: "1767225000.000000000" }),
 
   "SL-DOCTOR-ZOO-SAMPLE": () =>
@@ -276,7 +277,7 @@ describe("the doctor", () => {
       ...good.createHostFacts("node1"),
       found: new StormLabError({ code: "SL-HOST-LOST", what: verbatim(""), why: verbatim(""), hint: verbatim("") }),
     };
-    const changes = { away: "node1/10.0.0.1/6627 no answer", taken: "6700 12", release: "2.6.32" };
+    const changes = { taken: "6700 12", release: "2.6.32" };
     const looks = [off, good.createHostFacts("node2", changes), good.createHostFacts("node3", { release: "2.6.32" })];
     const { findings, lost } = checkHosts(looks, program);
     assert.deepEqual(

@@ -13,7 +13,7 @@ import type { CommandInput } from "../../../define-command.ts";
 import { version } from "../../administrators/version.ts";
 import { requireNewFile } from "../../topology/new-file.ts";
 import type { doctorCommand } from "../doctor.ts";
-import { getClusterOption, openProvisionContext } from "../provision-context.ts";
+import { getClusterOption, openProvisionContext, resolveLayout } from "../provision-context.ts";
 import { applyFixes } from "./apply-fixes.ts";
 import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
 import { renderHosts, toHostsJson } from "./host-lines.ts";
@@ -21,19 +21,10 @@ import { showFindings, showVerdicts } from "./show-findings.ts";
 
 export async function runDoctor(context: CommandContext, input: CommandInput<typeof doctorCommand>): Promise<number> {
   const { globals, stdout } = context;
-  const provisionContext = openProvisionContext(context, "doctor");
+  const provisionContext = openProvisionContext(context, "doctor", { isReadOnly: input.options.firewall });
   const t = createTranslator(doctorMessages, globals.language);
   if (input.options.report !== undefined) await requireNewFile(input.options.report);
-  const files = input.args.files.map((path) => resolve(path));
-  const examined =
-    files.length > 0
-      ? await doctor.examineFiles(provisionContext, thisMachine, files)
-      : await doctor.examineAll(
-          provisionContext,
-          thisMachine,
-          getClusterOption(input),
-          input.options.report !== undefined,
-        );
+  const examined = await examine(provisionContext, input);
   const { findings, hosts, verdicts } = examined;
   const lost = hosts.flatMap((one) => one.lost);
   const localized = [
@@ -44,7 +35,7 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
     for (const { inspections } of hosts.filter((one) => one.inspections.length > 0))
       stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
     showVerdicts(context, verdicts, t);
-    showFindings(context, localized, t);
+    showFindings(context, localized, t, input.options.firewall ? "noFirewall" : "well");
   } else showData(context, localized, examined);
   if (input.options.report !== undefined)
     await report(context, provisionContext, examined, localized, resolve(input.options.report), t);
@@ -52,6 +43,16 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
   const fixed = input.options.fix ? await applyFixes(context, provisionContext, findings, yes, t) : new Set();
   const isLeft = findings.some((finding) => isFailure(finding.severity) && !fixed.has(finding));
   return isLeft || lost.length > 0 ? exitCodes.preflight : exitCodes.done;
+}
+
+async function examine(
+  context: provision.ProvisionContext,
+  input: CommandInput<typeof doctorCommand>,
+): Promise<doctor.ExamineResult> {
+  const files = input.args.files.map((path) => resolve(path));
+  if (files.length > 0) return doctor.examineFiles(context, thisMachine, files);
+  if (input.options.firewall) return doctor.examineFirewalls(context, await resolveLayout(context, input));
+  return doctor.examineAll(context, thisMachine, getClusterOption(input), input.options.report !== undefined);
 }
 
 function showData(

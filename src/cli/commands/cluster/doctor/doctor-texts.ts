@@ -2,6 +2,7 @@
 import type { Catalogue, Translator } from "../../../../platform/i18n/index.ts";
 
 export const doctorMessages = {
+  noFirewall: { en: "No firewall was found between the hosts.", zh: "没有发现主机之间有防火墙阻隔。" },
   well: { en: "Nothing is wrong.", zh: "一切正常。" },
   summary: { en: "errors: {errors}, warnings: {warnings}", zh: "错误 {errors} 个，警告 {warnings} 个" },
   starts: { en: "{file}: {program} starts with this file.", zh: "{file}：{program} 能用这个文件启动。" },

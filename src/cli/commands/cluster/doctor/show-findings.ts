@@ -33,10 +33,11 @@ export function showFindings(
   context: CommandContext,
   localized: readonly LocalizedFinding[],
   t: DoctorTranslator,
+  allClear: "well" | "noFirewall" = "well",
 ): void {
   const { stdout } = context;
   const open = localized.filter(({ severity }) => needsAttention(severity));
-  if (open.length === 0) stdout.write(`${renderSeverityMark(context, null)} ${t("well")}\n`);
+  if (open.length === 0) stdout.write(`${renderSeverityMark(context, null)} ${t(allClear)}\n`);
   let lastWhy: string | null = null;
   for (const { code, severity, what, why, where, fix } of localized) {
     stdout.write(`${renderSeverityMark(context, severity)} ${code} ${formatText(what)}\n`);

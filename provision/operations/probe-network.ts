@@ -1,0 +1,91 @@
+/** Has the hosts of a cluster connect to each other, to find firewalls. It needs neither root nor storm-lab there. */
+import { computeGateState, type Runtime } from "../../src/runtime/index.ts";
+import { getFirewallMarkerPath } from "../cluster/firewall-script.ts";
+import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../cluster/layout.ts";
+import { getNodeHostName } from "../cluster/node-part.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { listBlockedLinks, type ProbedHost, reportBlockedLinks } from "../host-problems/network-rules.ts";
+import { networkScript, parseNetworkReport } from "../host-problems/network-script.ts";
+import type { HostProblem } from "../host-problems/problem.ts";
+import { readNetworkFaults } from "../processes/fault-file.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import { runScript, type ScriptTarget } from "./run-script.ts";
+import { readWholeLayout } from "./whole-layout.ts";
+
+export interface NetworkHost extends Omit<ProbedHost, "report"> {
+  /** The ports that the other hosts must reach. */
+  readonly ports: readonly number[];
+  /** Null if this machine cannot run scripts there. */
+  readonly access: ScriptTarget | null;
+  /** The addresses from which the user has cut the host off on purpose. Default: none. */
+  readonly cutFrom?: readonly string[];
+}
+
+/**
+ * Probes a cluster on SSH hosts, except for `lostNodes`; other clusters have no such problems. If `layout` is one
+ * node's part, only this machine's connections are tried.
+ */
+export async function findNetworkProblems(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  lostNodes: readonly string[] = [],
+): Promise<HostProblem[]> {
+  const whole = await readWholeLayout(context.runtime, layout);
+  if (!getTraits(whole.spec).usesHostList) return [];
+  const { spec, nodes, daemons, folder } = toInternalLayout(whole);
+  const plan = { v: 1, nodes: [], faults: await readNetworkFaults(context, layout) } as const;
+  const hosts = nodes.flatMap(({ name, address }, index): NetworkHost[] => {
+    if (lostNodes.includes(name)) return [];
+    const ports = daemons.flatMap(listRequiredPorts).filter(({ host }) => host === address);
+    const local = name === layout.nodes[0]?.name ? "local" : null;
+    return [
+      {
+        name: getNodeHostName(whole, name),
+        address,
+        ports: ports.map(({ port }) => port),
+        access: whole === layout ? () => context.hosts.getHost(spec, index + 1) : local,
+        cutFrom: nodes.filter((other) => computeGateState(plan, name, other.name).cut).map((other) => other.address),
+      },
+    ];
+  });
+  return probeNetwork(context.runtime, hosts, getFirewallMarkerPath(folder));
+}
+
+/**
+ * A link counts as blocked only if it fails twice, because a machine may be busy or a daemon may be starting. `marker`
+ * is that of the cluster's firewall.sh, if there is a cluster.
+ */
+export async function probeNetwork(
+  runtime: Runtime,
+  hosts: readonly NetworkHost[],
+  marker = "",
+): Promise<HostProblem[]> {
+  const probe = async ({ name, address, access, cutFrom = [] }: NetworkHost): Promise<ProbedHost> => {
+    const targets = hosts.filter((each) => each.ports.length > 0 && !cutFrom.includes(each.address));
+    const args = [marker, ...targets.map((each) => [each.address, ...each.ports].join(" "))];
+    const output = access === null ? null : await runScript(runtime, access, networkScript, args);
+    return { name, address, report: output === null ? null : parseNetworkReport(output) };
+  };
+  const first = await Promise.all(hosts.map(probe));
+  const suspects = listBlockedLinks(first);
+  const last = suspects.length === 0 ? first : await Promise.all(hosts.map(probe));
+  const links = listBlockedLinks(last).filter(({ source, target, attempt }) =>
+    suspects.some(
+      (each) =>
+        each.source.name === source.name && each.target.name === target.name && each.attempt.port === attempt.port,
+    ),
+  );
+  const unchecked = hosts.filter(({ access }, index) => access !== null && last[index]?.report === null);
+  return [
+    ...reportBlockedLinks(last, links),
+    ...unchecked.map(
+      ({ name }): HostProblem => ({ code: "SL-DOCTOR-HOST-UNCHECKED", severity: "warning", on: name, values: {} }),
+    ),
+  ];
+}
+
+/** Omits the ports of metrics and web pages, because topologies run without them. */
+function listRequiredPorts({ role, ports }: Daemon): readonly PlannedPort[] {
+  if (role === "ui") return [];
+  return role === "drpc" || role === "proxy" ? ports : ports.filter(({ isInner }, index) => index === 0 || isInner);
+}
