@@ -143,12 +143,13 @@ async function planStartup(fs: FileSystem, environment: ShellEnvironment, platfo
 function formatScript(command: readonly string[], home: string | undefined): string {
   if (isBatchFile) return formatBatchFile(scriptNote, command, home);
   const quoted = command.map(quoteShellArg);
+  const program = command.length === 1 ? "./storm-lab" : "bin/storm-lab.mjs";
   return `#!/bin/sh
 ${scriptMark}
 for file in ${quoted.join(" ")}; do
   [ -e "$file" ] && continue
-  printf '%s\\n' "storm-lab was moved or removed: $file is missing. In its new folder, type: bin/storm-lab.mjs path add" \\
-    "storm-lab 已被移动或删除：找不到 $file。请在它的新文件夹里输入：bin/storm-lab.mjs path add" >&2
+  printf '%s\\n' "storm-lab was moved or removed: $file is missing. In its new folder, type: ${program} path add" \\
+    "storm-lab 已被移动或删除：找不到 $file。请在它的新文件夹里输入：${program} path add" >&2
   exit 127
 done
 exec ${quoted.join(" ")} "$@"

@@ -10,6 +10,7 @@ import {
   type RealRuntimeOptions,
   type Runtime,
 } from "../runtime/index.ts";
+import { adaptAdvice } from "./advice.ts";
 import { resolveHintOptions, withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, ParsedInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
@@ -99,7 +100,7 @@ function formatCommand(commandLine: string, cluster?: string | null): string {
   const options = cluster === undefined ? given : { cluster: cluster ?? given.cluster };
   const command = withClusterOptions(commandLine, options, commandTable);
   const isThroughNpm = process.env.npm_command === "exec" || process.env.npm_lifecycle_event === "lab";
-  return isThroughNpm ? withShellCommand(command) : command;
+  return isThroughNpm ? withShellCommand(command) : adaptAdvice(command);
 }
 
 /** Adapts a hint for users who started storm-lab through npm, and so may not have it on the PATH. */

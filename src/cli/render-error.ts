@@ -12,6 +12,7 @@ import {
 } from "../platform/base/index.ts";
 import { type Catalogue, createTranslator, type Language, localize } from "../platform/i18n/index.ts";
 import { toShortageError } from "../runtime/index.ts";
+import { adaptAdvice } from "./advice.ts";
 import type { GlobalOptions, Terminal } from "./command.ts";
 import { toDeniedError } from "./denied-error.ts";
 
@@ -73,7 +74,7 @@ const texts = {
 function localizeError(error: unknown, language: Language, formatCommand: FormatCommand) {
   const { code, messages } = toKnownError(error);
   const hint = rewriteCommands(toHint(messages.hint), formatCommand)[language];
-  return { code, what: messages.what[language], why: messages.why[language], hint };
+  return { code, what: messages.what[language], why: messages.why[language], hint: adaptAdvice(hint) };
 }
 
 function toKnownError(error: unknown): StormLabError {

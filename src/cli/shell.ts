@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { formatAliasCommand, formatTypedCommand, must, shellKind } from "../platform/base/index.ts";
 import { join } from "../platform/base/paths.ts";
-import { getSelfCommand, listPathFolders, listProgramFiles } from "../runtime/index.ts";
+import { getSelfCommand, isSingleFile, listPathFolders, listProgramFiles } from "../runtime/index.ts";
 
 /** The environment that the dashboard sets for the commands that it runs. */
 export const dashboardEnvironment = { STORM_LAB_IN_DASHBOARD: "1" };
@@ -42,8 +42,8 @@ export function buildAlias(file: string, path?: string): string | null {
   return isUserCommand(path) ? null : formatAliasCommand("storm-lab", listTypedCommand(file), process.env);
 }
 
-/** Returns the command that runs `file`. Windows ignores shebang lines, and bundle users may lack Node on the PATH. */
+/** Returns the command that runs `file`. Windows ignores shebang lines, so a script needs Node in front. */
 function listTypedCommand(file: string): string[] {
   if (shellKind === "posix") return [file];
-  return onPath("node") === null ? getSelfCommand() : ["node", file];
+  return isSingleFile() || onPath("node") === null ? getSelfCommand() : ["node", file];
 }

@@ -61,7 +61,7 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
       assert.match(all, /SL-DOCTOR-PORT node2: port 2181 .* is taken by /);
       assert.match(all, /SL-DOCTOR-HOST-HOME node3: .* \(Permission denied\)/);
       const error = await stormLab(3, "up", "--yes");
-      assert.match(error, /^✗ SL-DOCTOR-PORT node2: .*; 1 more: storm-lab doctor cluster\.yaml\n$/s);
+      assert.match(error, /^✗ SL-DOCTOR-PORT node2: .*; 1 more: \S*storm-lab doctor cluster\.yaml\n$/s);
       assert.deepEqual(await readdir(join(must(lab.hosts[0], "node1").disk, hostsHome)), [], "nothing was put there");
       listener.abort();
       await holding.catch(() => {});

@@ -1,7 +1,8 @@
 /** Messages about who can connect to a cluster, and how. */
 import type { ClusterLayout } from "../../../../provision/index.ts";
-import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import type { Catalogue } from "../../../platform/i18n/index.ts";
 import { findSshLogin } from "../../../runtime/index.ts";
+import { createAdviceTranslator } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 
 const texts = {
@@ -58,7 +59,7 @@ const texts = {
 } as const satisfies Catalogue;
 
 export function getAccessTranslator({ globals }: CommandContext) {
-  return createTranslator(texts, globals.language);
+  return createAdviceTranslator(texts, globals.language);
 }
 
 /** Returns the line that follows the UI's address in an SSH login. It is empty elsewhere, and without a UI. */

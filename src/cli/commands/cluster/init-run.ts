@@ -33,6 +33,7 @@ import {
   newDraft,
   parseAnswerFlags,
 } from "../../../tui/wizard/index.ts";
+import { adaptAdvice } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
@@ -235,5 +236,9 @@ function printSaved(
   // Remote hosts need `up` first, because it installs storm-lab and the scripts on them.
   const other = sharesMachine ? `   ${t("or")}   ${startAll}` : "";
   const next = isThere ? `storm-lab up --file ${quoteTypedArg(file)}` : `storm-lab up --cluster ${name}${other}`;
-  printResult(context, { file, name, folder, startAll, stopAll }, `${written.join("")}\n${t("next")}  ${next}\n`);
+  printResult(
+    context,
+    { file, name, folder, startAll, stopAll },
+    `${written.join("")}\n${t("next")}  ${adaptAdvice(next)}\n`,
+  );
 }

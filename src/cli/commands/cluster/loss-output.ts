@@ -1,6 +1,8 @@
 /** Formats the data that a plan would lose. A null list of losses means that the cluster was unreachable. */
+
 import { describePlannedLoss, type Loss, needsConsent } from "../../../../provision/index.ts";
-import { type Catalogue, createTranslator, type Language } from "../../../platform/i18n/index.ts";
+import type { Catalogue, Language } from "../../../platform/i18n/index.ts";
+import { createAdviceTranslator } from "../../advice.ts";
 
 const texts = {
   heading: { en: "What is lost or left behind:", zh: "会丢失或留下的内容：" },
@@ -16,7 +18,7 @@ const texts = {
 
 /** Formats the losses as complete lines. A dry run also names the option that the real run requires. */
 export function formatLosses(language: Language, losses: readonly Loss[] | null, isDryRun: boolean): string {
-  const t = createTranslator(texts, language);
+  const t = createAdviceTranslator(texts, language);
   if (losses === null) return `${t("unknown")}\n`;
   if (losses.length === 0) return "";
   const lines = losses.map((loss) => `   ${needsConsent(loss) ? "!" : "-"}  ${describePlannedLoss(loss)[language]}`);

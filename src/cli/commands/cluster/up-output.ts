@@ -22,6 +22,7 @@ import {
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
 import { getServiceAddress, listExternalServers, serviceTitles } from "../../../services/index.ts";
+import { adaptAdvice } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
 import { formatLoginHint, getAccessTranslator } from "./access-texts.ts";
@@ -113,7 +114,7 @@ export async function nextCommands(
 function printInterrupted({ interrupted, globals, stderr }: CommandContext, error: unknown): void {
   if (!interrupted.aborted || !stderr.interactive || !isStormLabError(error)) return;
   const { what, hint } = error.messages;
-  stderr.write(`${localize(globals.language, what)}\n${localize(globals.language, hint)}\n`);
+  stderr.write(`${localize(globals.language, what)}\n${adaptAdvice(localize(globals.language, hint))}\n`);
 }
 
 function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds: number): void {

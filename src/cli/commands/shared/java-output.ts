@@ -79,11 +79,16 @@ function printStormInstallEvent(context: CommandContext, event: StormInstallEven
     );
 }
 
-export function renderDownload(context: CommandContext, receivedBytes: number, totalBytes: number | undefined): string {
+export function renderDownload(
+  context: CommandContext,
+  receivedBytes: number,
+  totalBytes: number | undefined,
+  text: "downloading" | "copying" = "downloading",
+): string {
   const translate = getCommandTranslator(context);
   const megabytes = toMegabytes(receivedBytes);
   if (totalBytes === undefined) return translate("gotBytes", { megabytes });
-  return translate("downloading", {
+  return translate(text, {
     bar: renderBar(context, receivedBytes, totalBytes),
     megabytes,
     total: toMegabytes(totalBytes),

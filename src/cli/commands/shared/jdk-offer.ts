@@ -1,9 +1,11 @@
 /** Offers to download a JDK when a command fails because none is installed. */
+
 import { isStormLabError } from "../../../platform/base/index.ts";
-import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import type { Catalogue } from "../../../platform/i18n/index.ts";
 import { getLabHome, thisSystem } from "../../../runtime/index.ts";
 import { findJdkSet, listMissingPackages } from "../../../tools/conda/index.ts";
 import { getJdk, getUserJdksFolder } from "../../../tools/index.ts";
+import { createAdviceTranslator } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import { canPromptAtKeyboard, confirm } from "../cluster/confirm.ts";
 import { renderDownload } from "./java-output.ts";
@@ -35,7 +37,7 @@ const temurin = { bytes: 200e6 };
 export async function offerJdk(context: CommandContext, error: unknown, isAgreed = false): Promise<void> {
   if (!isStormLabError(error) || error.details.neededJdk === undefined) throw error;
   const { globals, stderr, interrupted: signal } = context;
-  const t = createTranslator(texts, globals.language);
+  const t = createAdviceTranslator(texts, globals.language);
   const version = Number(error.details.neededJdk);
   const runtime = context.openRuntime({ name: "jdk", level: "error" });
   const set = findJdkSet(version, thisSystem);
@@ -55,13 +57,13 @@ export async function offerJdk(context: CommandContext, error: unknown, isAgreed
   stderr.write(`${t("installed", { version, folder })}\n\n`);
 }
 
-/** Draws a progress bar for each download. Disposing finishes the line of an incomplete bar. */
-export function createDownloadProgress(context: CommandContext) {
+/** Draws a progress bar for each download or copy. Disposing finishes the line of an incomplete bar. */
+export function createDownloadProgress(context: CommandContext, text?: "copying") {
   const { stderr } = context;
   let lastPart = progressLines;
   return {
     show: (receivedBytes: number, totalBytes: number): void => {
-      const line = renderDownload(context, receivedBytes, totalBytes);
+      const line = renderDownload(context, receivedBytes, totalBytes, text);
       const part = Math.floor((receivedBytes / totalBytes) * progressLines);
       if (stderr.interactive) stderr.write(`\r${line}${part === progressLines ? "\n" : ""}`);
       else if (part !== lastPart) stderr.write(`${line}\n`);

@@ -2,9 +2,9 @@
  * The translated messages of commands. They exclude JSON output, logs, and output that must match Storm's own commands
  * (list, kill, activate, monitor …).
  */
+
 import {
   type Catalogue,
-  createTranslator,
   formatTable,
   localize,
   type Row,
@@ -12,6 +12,7 @@ import {
   type TextKey,
   type Translator,
 } from "../../../platform/i18n/index.ts";
+import { adaptAdvice, createAdviceTranslator } from "../../advice.ts";
 import type { CommandContext, GlobalOptions } from "../../command.ts";
 
 export type CommandTranslator = Translator<typeof texts>;
@@ -22,14 +23,14 @@ export function getCommandTranslator({
 }: {
   readonly globals: Pick<GlobalOptions, "language">;
 }): CommandTranslator {
-  return createTranslator(texts, globals.language);
+  return createAdviceTranslator(texts, globals.language);
 }
 
 /** Prints a warning to standard error. */
 export function warn(context: Pick<CommandContext, "globals" | "stderr">, text: string | Text): void {
   const { stderr } = context;
   stderr.write(
-    `${stderr.style("yellow", getCommandTranslator(context)("warning"))} ${localize(context.globals.language, text)}\n`,
+    `${stderr.style("yellow", getCommandTranslator(context)("warning"))} ${adaptAdvice(localize(context.globals.language, text))}\n`,
   );
 }
 
@@ -61,7 +62,7 @@ export function renderStatusMark({ globals: { ascii }, stdout }: CommandContext,
 
 /** Returns a translator for messages that also appear in JSON output, where they are always in English. */
 export function getResultTranslator({ globals }: Pick<CommandContext, "globals">): CommandTranslator {
-  return createTranslator(texts, globals.output === "text" ? globals.language : "en");
+  return createAdviceTranslator(texts, globals.output === "text" ? globals.language : "en");
 }
 
 const texts = {
@@ -214,6 +215,7 @@ const texts = {
   onlyOnce: { en: ", only this once", zh: "，只需这一次" },
   forStorm1: { en: ", to compile code for Storm 1", zh: "，用于编译 Storm 1 的代码" },
   downloading: { en: "downloading {bar} {megabytes} of {total} MB", zh: "正在下载 {bar} {megabytes}/{total} MB" },
+  copying: { en: "  {bar} {megabytes} of {total} MB", zh: "  {bar} {megabytes}/{total} MB" },
   mavenBuilds: { en: "build {folder} with Maven", zh: "用 Maven 构建 {folder}" },
   staleJar: {
     en: "{jar} is older than {source}, so your last change is not in it. This runs the sources: {command}",

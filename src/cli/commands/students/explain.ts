@@ -1,6 +1,7 @@
 /** `storm-lab explain CODE` prints the long text of an error code. Without a code it lists them all. */
 
 import { defineError, exitCodes, suggest } from "../../../platform/base/index.ts";
+import { adaptAdvice } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import type { Explanations } from "../../error-explanations.ts";
@@ -44,7 +45,7 @@ function explainCode(context: CommandContext, entries: Explanations, query: stri
     throw explainUnknownError(query);
   }
   const hintLabel = { en: "try ", zh: "办法" }[context.globals.language];
-  printResult(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${hintLabel} ${known.hint}\n`);
+  printResult(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${hintLabel} ${adaptAdvice(known.hint)}\n`);
 }
 
 const explainUnknownError = defineError({

@@ -4,7 +4,7 @@ import { availableParallelism, totalmem } from "node:os";
 import type { BuildEvent } from "../../../java/index.ts";
 import { escapeControls, getErrorMessage } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
-import { type Catalogue, createTranslator, padEnd, truncateLine } from "../../../platform/i18n/index.ts";
+import { type Catalogue, padEnd, truncateLine } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime } from "../../../runtime/index.ts";
 import {
   describeIsolation,
@@ -18,6 +18,7 @@ import {
   listIdenticalGroups,
   type Status,
 } from "../../../teaching/homework/grading/index.ts";
+import { createAdviceTranslator } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { version } from "../administrators/version.ts";
@@ -68,7 +69,7 @@ const messages = {
 export async function runGrade(context: CommandContext, input: CommandInput<typeof gradeCommand>): Promise<void> {
   const { args, options } = input;
   const { language } = context.globals;
-  const t = createTranslator(messages, language);
+  const t = createAdviceTranslator(messages, language);
   const runtime = context.openRuntime({ name: "grade", level: "warn" });
   const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
   let shownMinutes = 0;
@@ -134,7 +135,7 @@ function printGrades(
   { homework, grades, keptTable }: GradeResult,
   { to, sandbox }: CommandInput<typeof gradeCommand>["options"],
 ): void {
-  const t = createTranslator(messages, context.globals.language);
+  const t = createAdviceTranslator(messages, context.globals.language);
   const causes = groupByCause(grades);
   const causeLines = causes.map(
     ({ cause, students }) =>

@@ -5,6 +5,7 @@ import { escapeControls } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import { fillStoredText } from "../../../../platform/i18n/index.ts";
 import { needsAttention } from "../../../../storm/health/report.ts";
+import { adaptAdvice } from "../../../advice.ts";
 import type { CommandContext } from "../../../command.ts";
 import { renderSeverityMark } from "../../shared/problem-lines.ts";
 import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
@@ -12,7 +13,7 @@ import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
 /** Shortens paths below the current folder. */
 function formatText(text: string): string {
   const here = `${resolve()}/`;
-  return escapeControls(here === "//" ? text : text.replaceAll(here, ""));
+  return adaptAdvice(escapeControls(here === "//" ? text : text.replaceAll(here, "")));
 }
 
 export function showVerdicts({ stdout }: CommandContext, verdicts: readonly FileVerdict[], t: DoctorTranslator): void {

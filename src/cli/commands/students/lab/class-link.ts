@@ -19,6 +19,7 @@ import {
   type SentNote,
 } from "../../../../teaching/classroom/index.ts";
 import { runTool } from "../../../../tools/index.ts";
+import { adaptAdvice } from "../../../advice.ts";
 import { isInDashboard } from "../../../shell.ts";
 import { getComputer, openCurrentProgress } from "./current-student.ts";
 import { getCurrentSession, type LabContext, loadLabTexts, openCluster } from "./lab-context.ts";
@@ -81,10 +82,10 @@ export async function confirmStudent(labContext: LabContext): Promise<LabContext
 export async function reportToClass(labContext: LabContext): Promise<void> {
   const { stderr, globals } = labContext.context;
   const { notes, status } = await syncWithClass(labContext);
-  for (const note of notes) stderr.write(`\n${note}\n`);
+  for (const note of notes) stderr.write(`\n${adaptAdvice(note)}\n`);
   // The dashboard has its own line for the status.
   if (status !== null && globals.output === "text" && !isInDashboard())
-    stderr.write(`\n${stderr.style(status.isComplete ? "dim" : "yellow", status.text)}\n`);
+    stderr.write(`\n${stderr.style(status.isComplete ? "dim" : "yellow", adaptAdvice(status.text))}\n`);
 }
 
 /** Syncs in the background while `lab start` shows a lab. */
@@ -126,7 +127,7 @@ export class ClassLink implements AsyncDisposable {
       const { notes, status } = await syncWithClass(labContext, problems);
       pushAll(this.#lines, notes);
       if (status !== null && status.text !== shown)
-        this.#lines.push(context.stdout.style(status.isComplete ? "dim" : "yellow", status.text));
+        this.#lines.push(context.stdout.style(status.isComplete ? "dim" : "yellow", adaptAdvice(status.text)));
       shown = status?.text ?? "";
       await pause(runtime.timers, syncEveryMs, signal);
     }

@@ -15,7 +15,6 @@ import {
   suggestCommand,
 } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
-import { createTranslator } from "../../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
 import type { Session } from "../../../../teaching/classroom/index.ts";
 import type { LabCatalog } from "../../../../teaching/homework/index.ts";
@@ -32,6 +31,7 @@ import {
   toLabEnvironment,
 } from "../../../../teaching/lab-engine/index.ts";
 import { requireProgram } from "../../../../tools/index.ts";
+import { createAdviceTranslator } from "../../../advice.ts";
 import type { CommandContext } from "../../../command.ts";
 import { buildAlias, getProgramFile } from "../../../shell.ts";
 import { openProvisionContext, resolveCluster, resolveClusterName } from "../../cluster/provision-context.ts";
@@ -60,7 +60,7 @@ export async function openLabContext(context: CommandContext, cluster?: string):
   const { createZeromqLinks } = await import("../../../../storm/transport/index.ts");
   const provisionContext = openProvisionContext(context, "lab", { links: createZeromqLinks(), sharesFiles: true });
   const { runtime } = provisionContext;
-  const t = createTranslator(labMessages, context.globals.language);
+  const t = createAdviceTranslator(labMessages, context.globals.language);
   return {
     context,
     namedCluster: resolveClusterName(cluster),

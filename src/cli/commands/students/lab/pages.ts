@@ -3,6 +3,7 @@
 import { padEnd, wrapText } from "../../../../platform/i18n/index.ts";
 import { toAsciiDiagram } from "../../../../teaching/checker/index.ts";
 import { type Evidence, type LabSession, type LabText, setText } from "../../../../teaching/lab-engine/index.ts";
+import { adaptAdvice } from "../../../advice.ts";
 import type { CommandContext, Terminal } from "../../../command.ts";
 import type { LabTranslator } from "./texts.ts";
 
@@ -94,7 +95,7 @@ function renderCheckMark(
 
 function renderMarkdown(text: string, terminal: Terminal): string {
   return setText(text, getPageWidth(terminal))
-    .map((line) => (line.isCode ? terminal.style("green", line.text) : line.text))
+    .map((line) => (line.isCode ? terminal.style("green", adaptAdvice(line.text)) : line.text))
     .join("\n");
 }
 

@@ -1,5 +1,7 @@
 /** The texts of the class commands. */
-import { type Catalogue, createTranslator, type Language, type Translator } from "../../../../platform/i18n/index.ts";
+
+import type { Catalogue, Language, Translator } from "../../../../platform/i18n/index.ts";
+import { createAdviceTranslator } from "../../../advice.ts";
 
 export type ClassTranslator = Translator<typeof classMessages>;
 
@@ -157,5 +159,5 @@ First copy any other files that you need, such as documents, pictures and jars.`
 } as const satisfies Catalogue;
 
 export function getClassTranslator(language: Language): ClassTranslator {
-  return createTranslator(classMessages, language);
+  return createAdviceTranslator(classMessages, language);
 }

@@ -1,12 +1,12 @@
 /** Prints the progress of a submission, its worker assignment, and suggested next commands. */
 
 import { escapeControls, quoteTypedArg } from "../../../../platform/base/index.ts";
-import { createTranslator } from "../../../../platform/i18n/index.ts";
 import { describeScheduling } from "../../../../platform/i18n/storm-texts.ts";
 import type { ExecutorSummary } from "../../../../platform/wire/thrift/index.ts";
 import type { SubmitEvent, SubmittedTopology, TupleFlow } from "../../../../storm/submit/index.ts";
 import type { ComponentNames } from "../../../../storm/topology/index.ts";
 import type { ForeignAddon } from "../../../../storm/user-code/index.ts";
+import { createAdviceTranslator } from "../../../advice.ts";
 import type { CommandContext } from "../../../command.ts";
 import { isInDashboard } from "../../../shell.ts";
 import type { ConfInput } from "../../shared/storm-conf.ts";
@@ -79,13 +79,13 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "waitingForTuples":
       printText(
         context,
-        `${createTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) })}\n`,
+        `${createAdviceTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) })}\n`,
       );
       break;
     case "firstBatch":
       printText(
         context,
-        `${createTranslator(firstBatchTexts, language)(event.state, { name: escapeControls(event.name) })}\n`,
+        `${createAdviceTranslator(firstBatchTexts, language)(event.state, { name: escapeControls(event.name) })}\n`,
       );
       break;
     case "tupleFlow":
@@ -103,7 +103,7 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
 }
 
 function printTupleFlow(context: CommandContext, name: string, flow: TupleFlow): void {
-  const translate = createTranslator(flowTexts, context.globals.language);
+  const translate = createAdviceTranslator(flowTexts, context.globals.language);
   const values = { name: quoteTypedArg(name) };
   if (flow === "unknown") warn(context, translate("tuplesUnknown", values));
   else if (flow === "idle") printText(context, `${translate("tuplesIdle", values)}\n`);
