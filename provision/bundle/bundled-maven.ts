@@ -9,9 +9,8 @@ import {
   readMavenSettings,
   runTool,
 } from "../../src/tools/index.ts";
-import type { ProvisionContext } from "../index.ts";
+import type { BundleContext } from "./bundle-context.ts";
 import { notBuiltError } from "./errors.ts";
-import type { Installation } from "./installation.ts";
 
 export const mavenInBundle = "maven";
 
@@ -28,22 +27,15 @@ const ofLabs = Object.values(librarySets)
 <version>${version}</version><scope>provided</scope></dependency>`,
   );
 
-/** Returns true if this machine has a Maven whose JDK is suitable for Storm. */
-export async function canRunMaven({ runtime }: ProvisionContext): Promise<boolean> {
-  const run = await runTool(runtime, "mvn", ["-B", "-v"]);
-  return Number(/Java version: (\d+)/.exec(run?.output ?? "")?.[1]) >= javaMin;
-}
-
 /**
  * Maps each path in the bundle to its source file. The labs' libraries are always included, and the files for `mvn
- * package` only if `hasMaven` is true. Throws SL-APACHE-MAVEN.
+ * package` only if this machine has a Maven whose JDK is suitable for Storm. Throws SL-APACHE-MAVEN.
  */
-export async function listMavenFiles(
-  context: ProvisionContext,
-  packageFolder: string,
-  hasMaven: boolean,
-): Promise<[string, string][]> {
-  const files = hasMaven ? await buildProject(context, packageFolder) : new Map<string, string>();
+export async function fetchMavenFiles(context: BundleContext): Promise<[string, string][]> {
+  const run = await runTool(context.runtime, "mvn", ["-B", "-v"]);
+  const hasMaven = Number(/Java version: (\d+)/.exec(run?.output ?? "")?.[1]) >= javaMin;
+  context.onStep(hasMaven ? "maven" : "noMaven");
+  const files = hasMaven ? await buildProject(context) : new Map<string, string>();
   // Also bundle storm-lab's pinned jars, because Maven may have resolved different versions of them.
   for (const set of Object.values(librarySets))
     for (const [path, file] of await getLibrarySet(context.runtime, context.home, set, () => {})) files.set(path, file);
@@ -51,7 +43,7 @@ export async function listMavenFiles(
 }
 
 /** Builds the project with a separate Maven repository, which is cached, and returns the repository's files by path. */
-async function buildProject({ runtime, home }: ProvisionContext, packageFolder: string): Promise<Map<string, string>> {
+async function buildProject({ runtime, home, packageFolder }: BundleContext): Promise<Map<string, string>> {
   const { fs } = runtime;
   const repository = `${home}/apache/maven-repository`;
   await using work = await createTemporaryFolder(runtime, "storm-lab-");
@@ -76,29 +68,28 @@ async function buildProject({ runtime, home }: ProvisionContext, packageFolder: 
   return new Map(paths.sort().map((path) => [path, join(repository, path)]));
 }
 
-/**
- * Copies missing artifacts from the unpacked bundle in `staged` to the user's Maven repository. Returns the
- * repository's folder, or null if the bundle has no Maven files.
- */
-export async function installMavenFiles(
-  { runtime }: ProvisionContext,
-  { fs, packageFolder }: Installation,
-  staged: string,
-): Promise<string | null> {
-  const carried = await listFiles(fs, join(staged, mavenInBundle));
-  if (carried.length === 0) return null;
+/** Returns the folder of the user's Maven repository. */
+export async function findMavenRepository({ runtime, packageFolder }: BundleContext): Promise<string> {
   let repository = (await readMavenSettings(runtime)).localRepository;
   // Ask Maven where its repository is, because options can override settings.xml. The command fails because the folder
   // has no Maven project, but it prints the location first.
   await runTool(runtime, "mvn", ["-B", "-o", "-X", "-f", packageFolder], (line) => {
     repository = /Using local repository at (.+)$/.exec(line)?.[1] ?? repository;
   });
-  for (const path of carried) {
+  return repository;
+}
+
+/** Copies missing artifacts from the unpacked bundle in `staged` to `repository`. */
+export async function installMavenFiles(
+  { runtime, sharedFs: fs }: BundleContext,
+  staged: string,
+  repository: string,
+): Promise<void> {
+  for (const path of await listFiles(fs, join(staged, mavenInBundle))) {
     const target = join(repository, path);
     if ((await fs.stat(target)) !== null) continue;
     await fs.makeDirectory(dirname(target));
     await fs.writeFile(`${target}.${runtime.processes.pid}`, await fs.readFile(join(staged, mavenInBundle, path)));
     await fs.rename(`${target}.${runtime.processes.pid}`, target);
   }
-  return repository;
 }

@@ -9,7 +9,7 @@ import {
   findPackageSet,
   getDownloadsFolder,
   getPackagePath,
-  listMissingPackages,
+  type PackageSet,
   type PackageSetName,
 } from "../../src/tools/conda/index.ts";
 import {
@@ -19,21 +19,17 @@ import {
   getJdksFolder,
   hasNeededJava,
   installJdk,
-  type JdkRequest,
   javaMin,
   listJdkArchives,
   readLocalJavaFacts,
 } from "../../src/tools/index.ts";
-import { type ClusterSpec, getTraits, type ProvisionContext } from "../index.ts";
+import { type ClusterSpec, getTraits } from "../index.ts";
+import type { BundleContext } from "./bundle-context.ts";
 
 /** The bundle's top-level folders that contain packages. Paths are the same as under STORM_LAB_HOME. */
 export const packagesInBundle = [getDownloadsFolder, getJdksFolder].map((getFolder) => basename(getFolder("")));
 
-export interface PackageRequest {
-  /**
-   * The importing machine's platform, such as `win32-x64`. Its nodes are assumed to run Linux on the same processor.
-   */
-  readonly system: string;
+export interface BundleRequest {
   /** Whether to include every package that the labs need, wherever their cluster runs. */
   readonly java: boolean;
   /** Whether to include a JDK, even for a system that has no pinned JDK. */
@@ -42,48 +38,69 @@ export interface PackageRequest {
   readonly spec: ClusterSpec | null;
 }
 
+/** Returns the path and the size of each pinned package, which may not be downloaded yet. */
+export function listPackageDownloads(
+  { home, system }: BundleContext,
+  request: BundleRequest,
+): { path: string; size: number }[] {
+  const packages = listSets(system, request).flatMap((set) => set.packages);
+  return [...new Map(packages.map((one) => [getPackagePath(home, one), one.bytes]))].map(([path, size]) => ({
+    path,
+    size,
+  }));
+}
+
 /** Maps each path in the bundle to its source file. Downloads are cached for the next export. Throws SL-DOWNLOAD. */
-export async function fetchPackageFiles(
-  { runtime, home }: ProvisionContext,
-  request: PackageRequest,
-  progress: Pick<JdkRequest, "signal" | "onProgress">,
-): Promise<[string, string][]> {
-  const systems = [...new Set([request.system, request.system.replace(/^\w+/, "linux")])];
-  const sets = listSetNames(request).flatMap((name) => systems.flatMap((system) => findPackageSet(name, system) ?? []));
-  await downloadPackages(runtime, home, sets, progress);
-  const files = sets.flatMap(({ packages }) => packages.map((one) => getPackagePath(home, one)));
-  for (const system of systems.filter((one) => request.jdk && findPackageSet("jdk", one) === undefined))
-    files.push(
-      (await downloadJdk(runtime, { ...progress, system, version: javaMin, folder: getJdksFolder(home) })).path,
-    );
+export async function fetchPackageFiles(context: BundleContext, request: BundleRequest): Promise<[string, string][]> {
+  const { runtime, home, signal, onProgress } = context;
+  const files = listPackageDownloads(context, request).map(({ path }) => path);
+  if (files.length > 0 || request.jdk) context.onStep("packages");
+  await downloadPackages(runtime, home, listSets(context.system, request), { signal, onProgress });
+  const temurin = { signal, onProgress, version: javaMin, folder: getJdksFolder(home) };
+  for (const system of listSystems(context.system))
+    if (request.jdk && findPackageSet("jdk", system) === undefined)
+      files.push((await downloadJdk(runtime, { ...temurin, system })).path);
   return files.map((file) => [relative(home, file), file]);
 }
 
-function listSetNames({ java, jdk, spec }: PackageRequest): PackageSetName[] {
+/** A machine's nodes are assumed to run Linux on the same processor. */
+function listSystems(system: string): string[] {
+  return [...new Set([system, system.replace(/^\w+/, "linux")])];
+}
+
+function listSets(system: string, { java, jdk, spec }: BundleRequest): PackageSet[] {
   const services = allServices.filter((service) => java || spec?.services?.includes(service));
   const needsImage = java || (spec !== null && getTraits(spec).createsMachines);
-  return [
+  const names: PackageSetName[] = [
     ...(java || jdk ? ["jdk" as const] : []),
     ...services.flatMap((service) => getService(service).programs?.packageSet ?? []),
     ...(needsImage ? ["image" as const] : []),
   ];
+  return names.flatMap((name) => listSystems(system).flatMap((each) => findPackageSet(name, each) ?? []));
 }
 
-/**
- * Installs the imported JDK for `system`, unless this machine has a suitable Java. It downloads nothing. Returns the
- * folder of the new JDK, or null. Throws SL-PACKAGE-INSTALL.
- */
-export async function installBundledJdk(
-  { runtime, home }: ProvisionContext,
-  system: string,
-  signal: AbortSignal | undefined,
-): Promise<string | null> {
-  if (hasNeededJava(await readLocalJavaFacts(runtime, []))) return null;
-  const set = findPackageSet("jdk", system);
-  if (set === undefined) {
-    const archive = chooseJdkArchive(await listJdkArchives(runtime.fs, home), system, javaMin);
-    return archive === undefined ? null : installJdk(runtime, archive);
-  }
-  if ((await listMissingPackages(runtime, home, [set])).length > 0) return null;
-  return getJdk(runtime, home, javaMin, { signal }, system);
+/** Returns true if the bundle's `paths` include a JDK, and this machine has no suitable Java. */
+export async function needsBundledJdk(
+  { runtime, home, system }: BundleContext,
+  paths: readonly string[],
+): Promise<boolean> {
+  const files = paths.map((path) => `${home}/${path}`);
+  const hasJdk =
+    findPackageSet("jdk", system)?.packages.every((one) => files.includes(getPackagePath(home, one))) ??
+    files.some((file) => file.startsWith(getJdksFolder(home)));
+  return hasJdk && !hasNeededJava(await readLocalJavaFacts(runtime, []));
+}
+
+/** Installs the imported JDK, and returns its folder, or null if it is for another system. Throws SL-PACKAGE-INSTALL. */
+export async function installBundledJdk({
+  runtime,
+  home,
+  system,
+  signal,
+  onStep,
+}: BundleContext): Promise<string | null> {
+  onStep("jdk");
+  if (findPackageSet("jdk", system) !== undefined) return getJdk(runtime, home, javaMin, { signal }, system);
+  const archive = chooseJdkArchive(await listJdkArchives(runtime.fs, home), system, javaMin);
+  return archive === undefined ? null : installJdk(runtime, archive);
 }

@@ -1,97 +1,83 @@
-/**
- * Puts Apache's programs into a bundle. Each is one archive.
- * The machine that imports the bundle unpacks it below STORM_LAB_HOME/apache.
- */
-
+/** Bundles the jars of Apache's programs. Paths are the same as under STORM_LAB_HOME. */
 import { basename } from "../../src/platform/base/paths.ts";
-import { listFiles } from "../../src/runtime/index.ts";
+import { listFolderIfExists } from "../../src/runtime/index.ts";
 import {
   type ApacheSoftware,
   apacheStormVersion,
+  getDownloadBytes,
   getSoftware,
   getSoftwareKind,
-  packSoftware,
+  listSoftwareFiles,
   resolveKafka,
   resolveSoftware,
   storm1Version,
-  unpackSoftware,
+  workerLibrary,
 } from "../../src/tools/index.ts";
 import {
-  type ClusterSpec,
   createSite,
   getClusterFilePath,
   getWorkerStormVersion,
   listClusterNames,
-  type ProvisionContext,
   readClusterFile,
   resolveClusterLayout,
 } from "../index.ts";
-
-export const softwareInBundle = "apache";
+import type { BundleContext } from "./bundle-context.ts";
+import type { BundleRequest } from "./bundled-packages.ts";
 
 /**
- * Packs the programs that this cluster runs. A missing program is downloaded first. Each archive is added to `packs`,
- * keyed by its path in the bundle. The caller must delete the archives.
+ * Lists the programs that the requested cluster runs. For Java it adds Kafka, the default Apache Storm, the Storm 1 that
+ * compiles old sources, and the Storm of that cluster's workers (or, without one, of each local cluster).
  */
-export async function packFor(
-  provisionContext: ProvisionContext,
-  spec: ClusterSpec,
-  packs: Map<string, string>,
-): Promise<void> {
-  for (const software of createSite(provisionContext, await resolveClusterLayout(provisionContext, spec)).software) {
-    // A program that is configured as a folder is not bundled; the user must copy it.
-    if (getSoftwareKind(software.source) !== "folder") await pack(provisionContext, software, packs);
+export async function listSoftware(context: BundleContext, { java, spec }: BundleRequest): Promise<ApacheSoftware[]> {
+  const { runtime, home } = context;
+  const all = spec === null ? [] : [...createSite(context, await resolveClusterLayout(context, spec)).software];
+  if (java) {
+    const read = (name: string) => readClusterFile(runtime, getClusterFilePath(context, name));
+    const specs = spec === null ? await Promise.all((await listClusterNames(context)).map(read)) : [spec];
+    for (const version of [apacheStormVersion, storm1Version, ...specs.map(getWorkerStormVersion)])
+      all.push(resolveSoftware(home, "apache-storm", version));
+    all.push(resolveKafka(home));
   }
+  // A program that is configured as a folder is not bundled; the user must copy it.
+  return [...new Map(all.map((one) => [one.home, one])).values()].filter(
+    ({ source }) => getSoftwareKind(source) !== "folder",
+  );
 }
 
-/**
- * Like `packFor`, but packs the software for Java topologies: the default Apache Storm, and the version configured in
- * `clusterFile` (or, without a file, in each local cluster). Also packs Kafka, and the Storm 1 jar that is needed to
- * compile old sources.
- */
-export async function packStorm(
-  provisionContext: ProvisionContext,
-  clusterFile: string | null,
-  packs: Map<string, string>,
-): Promise<void> {
-  const files =
-    clusterFile === null
-      ? (await listClusterNames(provisionContext)).map((name) => getClusterFilePath(provisionContext, name))
-      : [clusterFile];
-  const versions = new Set([apacheStormVersion, storm1Version]);
-  for (const file of files) versions.add(getWorkerStormVersion(await readClusterFile(provisionContext.runtime, file)));
-  for (const version of versions)
-    await pack(provisionContext, resolveSoftware(provisionContext.home, "apache-storm", version), packs);
-  await pack(provisionContext, resolveKafka(provisionContext.home), packs);
+/** Returns each program's folder and the size of its pinned jars. */
+export function listSoftwareDownloads(software: readonly ApacheSoftware[]): { path: string; size: number }[] {
+  return software.map((one) => ({ path: one.home, size: getDownloadBytes(one) }));
 }
 
-async function pack(
-  { runtime }: ProvisionContext,
-  software: ApacheSoftware,
-  packs: Map<string, string>,
-): Promise<void> {
-  await getSoftware(runtime, software);
-  const file = `${software.home}.${runtime.processes.pid}.tar`;
-  packs.set(`${softwareInBundle}/${basename(software.home)}.tar`, file);
-  await packSoftware(runtime, software.home, file);
-}
-
-/**
- * Installs the bundle's Apache programs on this machine, skipping those that are already installed, and returns their
- * folders. `staged` is the folder under STORM_LAB_HOME that contains the unpacked bundle.
- */
-export async function installSoftware({ runtime, home: base }: ProvisionContext, staged: string): Promise<string[]> {
-  const { fs } = runtime;
-  const homes: string[] = [];
-  for (const file of await listFiles(fs, `${staged}/${softwareInBundle}`)) {
-    const name = /^(\w[^/]*)\.tar$/.exec(file)?.[1];
-    if (name === undefined) continue;
-    const home = `${base}/apache/${name}`;
-    homes.push(home);
-    if ((await fs.stat(`${home}/lib`)) !== null) continue;
-    await fs.makeDirectory(`${base}/apache`);
-    await fs.rename(`${staged}/${softwareInBundle}/${file}`, `${home}.tar`);
-    await unpackSoftware(runtime, home);
+/** Downloads the missing programs, and maps each path in the bundle to its source file. */
+export async function fetchSoftwareFiles(
+  { runtime, signal, onStep, onProgress }: BundleContext,
+  software: readonly ApacheSoftware[],
+): Promise<[string, string][]> {
+  if (software.length > 0) onStep("software");
+  const files: [string, string][] = [];
+  for (const one of software) {
+    await getSoftware(runtime, one, (bytes, total) => total !== undefined && onProgress(bytes, total), signal);
+    for (const path of await listSoftwareFiles(runtime, one.home))
+      files.push([`apache/${basename(one.home)}/${path}`, `${one.home}/${path}`]);
   }
-  return homes;
+  return files;
+}
+
+/** Installs the programs of the unpacked bundle in `staged`, unless they are there already. Returns their folders. */
+export async function installSoftware({ runtime: { fs }, home }: BundleContext, staged: string): Promise<string[]> {
+  const folders: string[] = [];
+  for (const name of await listFolderIfExists(fs, `${staged}/apache`)) {
+    const source = `${staged}/apache/${name}`;
+    const target = `${home}/apache/${name}`;
+    folders.push(target);
+    if ((await fs.stat(`${target}/lib`)) !== null) continue;
+    const isStorm = (await fs.list(`${source}/lib`)).some((jar) => jar.startsWith("storm-"));
+    const forWorkers = `${source}/${workerLibrary}`;
+    if (isStorm && (await fs.stat(forWorkers)) === null) await fs.link("lib", forWorkers);
+    await fs.makeDirectory(`${home}/apache`);
+    await fs.remove(target);
+    await fs.rename(source, target);
+  }
+  return folders;
 }

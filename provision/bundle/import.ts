@@ -1,28 +1,14 @@
-/** Unpacks a bundle that export has written. Nothing is installed before all of it is verified. */
-
+/** Installs the downloads of a bundle. Nothing is installed before all of it is verified. */
 import { dirname } from "../../src/platform/base/paths.ts";
-import { type FileSystem, FsError, listFiles, type Runtime } from "../../src/runtime/index.ts";
-import { getPartialPath, listAbandonedPaths, writeChunks } from "../../src/tools/index.ts";
-import type { ProvisionContext } from "../index.ts";
-import { installMavenFiles, mavenInBundle } from "./bundled-maven.ts";
-import { installBundledJdk, packagesInBundle } from "./bundled-packages.ts";
-import { installSoftware, softwareInBundle } from "./bundled-software.ts";
-import { bundleWriteError, pathOccupiedError } from "./errors.ts";
-import type { Installation } from "./installation.ts";
-import { type BundledFile, checksumsFile, parseSha256Sums, readBundle } from "./read-bundle.ts";
-
-export interface ImportOptions {
-  /** The absolute path of the archive. */
-  readonly file: string;
-  /** The absolute path of a new or empty folder to unpack storm-lab itself into. Null skips storm-lab itself. */
-  readonly folder: string | null;
-  readonly signal?: AbortSignal;
-}
+import { getPartialPath, getUserJdksFolder, listAbandonedPaths, writeChunks } from "../../src/tools/index.ts";
+import { openBundle } from "./archive.ts";
+import { type BundleContext, requireSpace, sumSizes } from "./bundle-context.ts";
+import { findMavenRepository, installMavenFiles, mavenInBundle } from "./bundled-maven.ts";
+import { installBundledJdk, needsBundledJdk, packagesInBundle } from "./bundled-packages.ts";
+import { installSoftware } from "./bundled-software.ts";
+import { rethrowWriteError } from "./errors.ts";
 
 export interface ImportResult {
-  readonly folder: string | null;
-  /** The number of files in the folder. */
-  readonly files: number;
   /** The folders of the Apache programs that were in the bundle. */
   readonly software: readonly string[];
   /** The number of packages for nodes, such as those of the JDK and Redis. */
@@ -33,75 +19,45 @@ export interface ImportResult {
   readonly jdk: string | null;
 }
 
+/** The approximate size of an unpacked JDK 17. */
+const jdkBytes = 320e6;
+
 /**
- * Verifies and unpacks a bundle. Throws SL-BUNDLE-EXISTS or SL-BUNDLE-DAMAGED without leaving any files behind. May
- * also throw SL-BUNDLE-WRITE, a JDK installation error, or the abort reason of `signal`.
+ * Verifies and installs the bundle `file`. Throws SL-BUNDLE-SPACE or SL-BUNDLE-DAMAGED without leaving any files
+ * behind. May also throw SL-BUNDLE-WRITE, a JDK installation error, or the abort reason of the context's signal.
  */
-export async function importBundle(
-  context: ProvisionContext,
-  installation: Installation,
-  { file, folder, signal }: ImportOptions,
-): Promise<ImportResult> {
+export function importBundle(context: BundleContext, file: string): Promise<ImportResult> {
+  return install(context, file).catch(rethrowWriteError);
+}
+
+async function install(context: BundleContext, file: string): Promise<ImportResult> {
   const { runtime, home } = context;
-  const { fs } = installation;
-  if (folder !== null && !(await isFree(fs, folder))) throw pathOccupiedError(folder);
+  const { fs } = runtime;
+  const files = await openBundle(context, file);
+  const listBelow = (folder: string) => files.filter(({ path }) => path.startsWith(`${folder}/`));
+  const packages = packagesInBundle.flatMap(listBelow).map(({ path }) => path);
+  const maven = listBelow(mavenInBundle).length === 0 ? null : await findMavenRepository(context);
+  const needsJdk = await needsBundledJdk(context, packages);
+  for (const abandoned of await listAbandonedPaths(runtime, `${home}/bundle`)) await fs.remove(abandoned);
+  await requireSpace(context, [
+    [home, sumSizes(files)],
+    [maven ?? home, sumSizes(listBelow(mavenInBundle))],
+    [getUserJdksFolder(runtime), needsJdk ? jdkBytes : 0],
+  ]);
+  // The files are staged on the disk of their destination, so that a rename installs them.
   await using cleanup = new AsyncDisposableStack();
-  /** Stages each part on the same disk as its destination, so that it can be installed with a rename. */
-  const stage = async (path: string): Promise<string> => {
-    for (const abandoned of await listAbandonedPaths(runtime, path)) await fs.remove(abandoned);
-    return cleanup.adopt(getPartialPath(runtime, path), (partial) => fs.remove(partial));
-  };
-  try {
-    const staged = await stage(`${home}/bundle`);
-    const program = folder === null ? null : { folder, partial: await stage(folder) };
-    for await (const each of readBundle(runtime, file)) {
-      signal?.throwIfAborted();
-      if (!isProgramFile(each.path)) await writeFile(runtime, staged, each);
-      else if (program !== null) await writeFile({ ...runtime, fs }, program.partial, keepProgramChecksums(each));
-    }
-    const software = await installSoftware(context, staged);
-    const maven = await installMavenFiles(context, installation, staged);
-    const packages = await movePackages(context, staged);
-    // A rename replaces an empty folder, and fails if somebody has put a file there meanwhile.
-    if (program !== null) await fs.rename(program.partial, program.folder);
-    const files = folder === null ? 0 : (await listFiles(fs, folder)).length;
-    // The JDK is installed last, because the other parts are usable even if this step fails.
-    const jdk = packages === 0 ? null : await installBundledJdk(context, installation.system, signal);
-    return { folder, files, software, packages, maven, jdk };
-  } catch (error) {
-    throw error instanceof FsError ? bundleWriteError(error) : error;
+  const staged = cleanup.adopt(getPartialPath(runtime, `${home}/bundle`), (partial) => fs.remove(partial));
+  context.onStep("unpack");
+  for (const { path, bytes } of files) {
+    await fs.makeDirectory(dirname(`${staged}/${path}`));
+    await writeChunks(runtime, `${staged}/${path}`, bytes());
   }
-}
-
-function isProgramFile(path: string): boolean {
-  return ![softwareInBundle, mavenInBundle, ...packagesInBundle].some((folder) => path.startsWith(`${folder}/`));
-}
-
-/** Filters the checksum list down to the files in the program's folder. */
-function keepProgramChecksums(file: BundledFile): BundledFile {
-  if (file.path !== checksumsFile) return file;
-  const kept = [...parseSha256Sums(Buffer.concat(file.chunks).toString("utf8"))].filter(([path]) =>
-    isProgramFile(path),
-  );
-  return { ...file, chunks: [Buffer.from(kept.map(([path, sum]) => `${sum}  ${path}\n`).join(""))] };
-}
-
-async function writeFile(runtime: Runtime, folder: string, { path, mode, chunks }: BundledFile): Promise<void> {
-  await runtime.fs.makeDirectory(dirname(`${folder}/${path}`));
-  await writeChunks(runtime, `${folder}/${path}`, chunks, { mode });
-}
-
-/** Moves the staged packages into STORM_LAB_HOME, and returns how many there are. */
-async function movePackages({ runtime: { fs }, home }: ProvisionContext, staged: string): Promise<number> {
-  const paths = (await listFiles(fs, staged)).filter((path) => packagesInBundle.includes(path.split("/")[0] ?? ""));
-  for (const path of paths) {
+  const software = await installSoftware(context, staged);
+  if (maven !== null) await installMavenFiles(context, staged, maven);
+  for (const path of packages) {
     await fs.makeDirectory(dirname(`${home}/${path}`));
     await fs.rename(`${staged}/${path}`, `${home}/${path}`);
   }
-  return paths.length;
-}
-
-async function isFree(fs: FileSystem, folder: string): Promise<boolean> {
-  const stat = await fs.stat(folder);
-  return stat === null || (stat.kind === "directory" && (await fs.list(folder)).length === 0);
+  // The JDK is installed last, because the other parts are usable even if this step fails.
+  return { software, packages: packages.length, maven, jdk: needsJdk ? await installBundledJdk(context) : null };
 }

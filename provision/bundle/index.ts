@@ -1,4 +1,4 @@
-/** Exports and imports bundles: archives that install storm-lab on offline machines. */
+/** Exports and imports bundles: archives with the executable and its downloads, for offline machines. */
+export type { BundleContext, BundleStep } from "./bundle-context.ts";
 export { exportBundle } from "./export.ts";
 export { importBundle } from "./import.ts";
-export type { Installation } from "./installation.ts";

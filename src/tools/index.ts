@@ -8,6 +8,7 @@ export { type ClassArchive, finishClassArchive, openClassArchive } from "./apach
 export { getArtifacts, missingArtifactsError } from "./apache/get-artifacts.ts";
 export {
   describeSoftwareStep,
+  getDownloadBytes,
   getSoftware,
   isSoftwareInstalled,
   softwareMissingError,
@@ -57,7 +58,7 @@ export {
   listArtifacts,
 } from "./apache/maven.ts";
 export { type BrokenSettings, findBrokenMavenSettings, readMavenSettings } from "./apache/maven-settings.ts";
-export { packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
+export { listSoftwareFiles, packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
 export { getLibrarySet, getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
 export {
   type Artifact,
@@ -103,7 +104,7 @@ export {
   executableFormat,
   parseExecutableHeader,
 } from "./executable-format.ts";
-export { downloadJdk, type JdkRequest } from "./jdk/download-jdk.ts";
+export { downloadJdk } from "./jdk/download-jdk.ts";
 export { getJdk } from "./jdk/get-jdk.ts";
 export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jdk.ts";
 export { chooseJdkArchive, getJdksFolder, listJdkArchives } from "./jdk/jdk-archive.ts";

@@ -4,13 +4,13 @@ import { appendFile, mkdir, readdir, readFile, writeFile } from "node:fs/promise
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
 import { exportBundle, importBundle } from "../../provision/bundle/index.ts";
-import type { ProvisionContext } from "../../provision/index.ts";
 import { encodeTarEntry, tarEnd } from "../../src/platform/base/tar.ts";
 import { zip } from "../../src/platform/base/zip.ts";
 import type { Runtime, SpawnOptions } from "../../src/runtime/index.ts";
 import { buildJavaProbeScript, downloadJdk, installJdk } from "../../src/tools/index.ts";
 import { serveAdoptium } from "../kit/adoptium.ts";
 import { createTemporaryDirectory, onlyWithProgram, posixOnly } from "../kit/index.ts";
+import { createBundleContext } from "../unit/provision/bundle/bundle-context.ts";
 import { runtime as realRuntime } from "./zookeeper-process.ts";
 
 const forLinux = "OpenJDK17U-jdk_x64_linux_hotspot_17.0.6_10.tar.gz";
@@ -72,19 +72,19 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
   it("goes into a bundle for a system without a pinned JDK, whose import installs it offline", async () => {
     await using teacher = await createMachine("/Adoptium");
     await using student = await createMachine();
-    const { fs, processes } = student.runtime;
+    const { processes } = student.runtime;
     const singleFile = teacher.home.join("storm-lab");
     await writeFile(singleFile, "program");
-    const installation = { fs, singleFile, packageFolder: teacher.home.path, system: "darwin-arm64" };
-    const file = teacher.home.join("lab.tar.gz");
-    const exporter = { runtime: teacher.runtime, home: teacher.home.path } as ProvisionContext;
-    await exportBundle(exporter, installation, { file, jdk: true, signal: new AbortController().signal });
+    const mac = { system: "darwin-arm64" };
+    const file = teacher.home.join("lab.tar");
+    const exporter = createBundleContext(teacher.runtime, teacher.home.path, mac);
+    await exportBundle(exporter, { file, jdk: true, getExecutable: async () => singleFile });
     // Hide this machine's own Java.
     const spawn = (options: SpawnOptions) =>
       options.args.includes(buildJavaProbeScript([])) ? Promise.reject(new Error("no Java")) : processes.spawn(options);
     const runtime: Runtime = { ...student.runtime, processes: { ...processes, spawn } };
-    const importer = { runtime, home: student.home.path } as ProvisionContext;
-    const { packages, jdk } = await importBundle(importer, installation, { file, folder: null });
+    const importer = createBundleContext(runtime, student.home.path, mac);
+    const { packages, jdk } = await importBundle(importer, file);
     assert.equal(packages, 2, "one archive for macOS, and one for its Linux nodes");
     assert.equal(jdk, student.home.join(".jdks/temurin-17.0.6"));
     assert.deepEqual(await readFile(`${jdk}/Contents/Home/bin/java`), java);

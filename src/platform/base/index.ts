@@ -78,7 +78,6 @@ export {
   formatPermissionsCommand,
   formatProgramWords,
   formatRemoveCommand,
-  formatScriptCommand,
   formatSetCommand,
   formatTypedCommand,
   formatUnsetCommand,

@@ -97,15 +97,6 @@ export function formatCdCommand(folder: string): string {
   return `${/^[A-Z]:/i.test(folder) ? "pushd" : "cd"} ${quoteTypedPath(folder)}`;
 }
 
-/**
- * Returns the command that runs the script `name` in `folder`.
- * cmd and PowerShell start a path in quotes in different ways.
- */
-export function formatScriptCommand(folder: string, name: string, environment: Environment): string {
-  if (!isWindows) return quoteShellArg(`${folder}/${name}`);
-  return joinCommands([formatCdCommand(folder), `.\\${name}`], environment);
-}
-
 /** Returns the command that defines `name` as an alias for `command` in this terminal. */
 export function formatAliasCommand(name: string, command: readonly string[], environment: Environment): string {
   if (!isWindows) return `alias ${name}=${quoteShellArg(command.join(" "))}`;

@@ -77,6 +77,26 @@ export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | n
   return null;
 }
 
+/** The place of an uncompressed file's content in its archive, in bytes. */
+export interface StoredFile {
+  readonly path: string;
+  readonly offset: number;
+  readonly size: number;
+}
+
+/** Lists an archive by reading only its headers. Throws an Error if it is damaged, or has more than plain files. */
+export async function listTarFiles(readAt: (offset: number, size: number) => Promise<Buffer>): Promise<StoredFile[]> {
+  const files: StoredFile[] = [];
+  for (let at = 0; ; ) {
+    const block = await readAt(at, blockBytes);
+    if (block.equals(tarEnd.subarray(blockBytes))) return files;
+    const { type, path, size = -1 } = decodeHeader(block) ?? {};
+    if (type !== "File" || path === undefined || size < 0) throw new Error(`no file begins at byte ${at}`);
+    files.push({ path, size, offset: at + blockBytes });
+    at += blockBytes + size + paddingBytes(size);
+  }
+}
+
 /** Takes a path in the archive, and returns the entry's new path. Null means that the entry is skipped. */
 type SelectPath = (path: string) => string | null;
 

@@ -4,7 +4,7 @@
 
 import { lookup } from "node:dns/promises";
 import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
-import { mkdtemp, statfs } from "node:fs/promises";
+import { mkdtemp, stat, statfs } from "node:fs/promises";
 import { freemem, hostname, tmpdir } from "node:os";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
@@ -37,6 +37,13 @@ const outsideAddress = "203.0.113.1";
 /** Returns this machine's IPv4 address on its default route. Returns null if it has none. */
 export function findDefaultAddress(): Promise<string | null> {
   return findLocalAddress(outsideAddress);
+}
+
+/** Describes the disk of a folder, which need not exist. Returns null if the system does not report its free space. */
+export async function readDisk(folder: string): Promise<{ device: number; freeBytes: number } | null> {
+  const path = findExistingAncestor(folder);
+  const freeBytes = await thisMachine.readFreeBytes(path);
+  return freeBytes === null ? null : { device: (await stat(path)).dev, freeBytes };
 }
 
 async function readSystemFacts(folder: string) {

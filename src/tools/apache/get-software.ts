@@ -94,9 +94,14 @@ export async function downloadPinnedJars(
 export function describeSoftwareStep(software: ApacheSoftware): Text {
   const title = formatSoftwareTitle(software);
   if (getSoftwareKind(software.source) !== "version") return { en: `unpack ${title}`, zh: `解压 ${title}` };
-  const megabytes = Math.ceil(listPinnedJars(software).reduce((sum, { bytes }) => sum + bytes, 0) / 1e6);
+  const megabytes = Math.ceil(getDownloadBytes(software) / 1e6);
   const size = megabytes === 0 ? { en: "", zh: "" } : { en: ` (${megabytes} MB)`, zh: `（${megabytes} MB）` };
   return { en: `get ${title} from Maven Central${size.en}`, zh: `从 Maven Central 获取 ${title}${size.zh}` };
+}
+
+/** Returns the size of the software's pinned jars, or 0 if it has none. */
+export function getDownloadBytes(software: ApacheSoftware): number {
+  return listPinnedJars(software).reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
 /** Parses one of the lists in jar-checksums.ts. */

@@ -1,4 +1,4 @@
-/** Packs an Apache program into one archive, for uploading to hosts or for a bundle. */
+/** Packs an Apache program into one archive, for uploading to hosts. */
 import { hostFileError, type StormLabError } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -21,19 +21,24 @@ export async function packSoftware(runtime: Runtime, home: string, file: string)
   throw tarFailedError({ en: `${home} cannot be packed`, zh: `无法打包 ${home}` }, run?.output ?? "tar: not found");
 }
 
+/** Lists the files that the program in `home` needs, relative to it. A folder that is a link to `lib` is left out. */
+export async function listSoftwareFiles({ fs }: Runtime, home: string): Promise<string[]> {
+  const lib = await fs.realPath(`${home}/lib`);
+  const paths: string[] = [];
+  for (const folder of neededFolders)
+    if (folder === "lib" || (await fs.realPath(`${home}/${folder}`)) !== lib)
+      for (const name of await listFiles(fs, `${home}/${folder}`)) paths.push(`${folder}/${name}`);
+  return paths;
+}
+
 /** Packs without `tar`, which some Windows versions lack. */
-async function packFiles({ fs }: Runtime, home: string, file: string): Promise<void> {
+async function packFiles(runtime: Runtime, home: string, file: string): Promise<void> {
+  const { fs } = runtime;
   await fs.remove(file);
   const handle = await fs.open(file, "append");
   try {
-    for (const folder of neededFolders)
-      for (const name of await listFiles(fs, `${home}/${folder}`)) {
-        const path = `${folder}/${name}`;
-        await handle.write(
-          encodeTarEntry({ path, isExecutable: false, bytes: await fs.readFile(`${home}/${path}`) }),
-          0,
-        );
-      }
+    for (const path of await listSoftwareFiles(runtime, home))
+      await handle.write(encodeTarEntry({ path, isExecutable: false, bytes: await fs.readFile(`${home}/${path}`) }), 0);
     await handle.write(tarEnd, 0);
   } finally {
     await handle.close();

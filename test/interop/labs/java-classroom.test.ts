@@ -23,7 +23,7 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
     const cwd = classHome.directory.path;
     const teacher = { cwd, env: { STORM_LAB_HOME: `${cwd}/teacher` } };
     shareDownloads(teacher.env.STORM_LAB_HOME);
-    await waitForOutput(startStormLab(["bundle", "export", "lab.tar.gz", "--java"], teacher), timeouts.test);
+    await waitForOutput(startStormLab(["bundle", "export", "lab.tar", "--java"], teacher), timeouts.test);
 
     await mkdir(`${cwd}/.m2`);
     await writeFile(`${cwd}/.m2/settings.xml`, buildSettings(`${cwd}/repository`));
@@ -34,7 +34,7 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
     };
     const runCommand = (commandLine: string) =>
       waitForOutput(startStormLab(commandLine.split(" "), { cwd, env }), timeouts.test);
-    const imported = JSON.parse(await runCommand("bundle import lab.tar.gz -o json"));
+    const imported = JSON.parse(await runCommand("bundle import lab.tar -o json"));
     assert.equal(imported.maven, `${cwd}/repository`);
     assert.ok(
       imported.software.includes(`${classHome.home}/apache/apache-storm-1.1.1`),

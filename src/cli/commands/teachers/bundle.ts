@@ -9,28 +9,27 @@ export const bundleCommand = defineCommand({
   },
   description: {
     en:
-      "The archive is a .tar.gz, or a .zip for Windows, with the program, the Node that npm installed beside it, " +
-      "all packages that it needs, labs and documents, for one system and processor. " +
+      "A bundle is a .tar, or a .zip for Windows, with the executable for one system and the downloads that you choose. " +
       "It omits the solutions and hidden inputs of graded labs. " +
-      "Where there is no storm-lab yet, tar xzf FILE unpacks it, and sha256sum -c SHA256SUMS checks it.",
+      "On the other machine, extract only the executable, and let it import the bundle.",
     zh:
-      "离线包是 .tar.gz（Windows 版是 .zip），包含程序、npm 随它安装的 Node、需要的所有包、实验和文档，适用于一种系统和处理器。" +
+      "离线包是 .tar（Windows 版是 .zip），包含适用于一种系统的可执行文件，以及你选择的下载内容。" +
       "其中不含计分实验的答案和隐藏输入。" +
-      "在还没有 storm-lab 的机器上，用 tar xzf FILE 解压，用 sha256sum -c SHA256SUMS 检查。",
+      "在另一台机器上，只需取出可执行文件，再用它导入离线包。",
   },
   subcommands: [
     defineCommand({
       name: "export",
       summary: { en: "write the archive", zh: "生成离线包" },
       examples: [
-        ["bundle export storm-lab.tar.gz", { en: "for the class, such as on a USB drive", zh: "写到 U 盘，带给全班" }],
-        ["bundle export storm-lab.tar.gz --java", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
+        ["bundle export storm-lab.tar", { en: "for the class, such as on a USB drive", zh: "写到 U 盘，带给全班" }],
+        ["bundle export storm-lab.tar --java", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
         [
           "bundle export storm-lab.zip --for win32-x64",
           { en: "for laptops with Windows", zh: "给 Windows 笔记本电脑" },
         ],
         [
-          "bundle export storm-lab.tar.gz --file cluster.yaml",
+          "bundle export storm-lab.tar --file cluster.yaml",
           { en: "with Apache Storm, if that cluster runs it", zh: "如果那个集群使用 Apache Storm，就把它也带上" },
         ],
       ],
@@ -48,8 +47,8 @@ export const bundleCommand = defineCommand({
         {
           flags: "--for <system>",
           summary: {
-            en: "the target platform, for which npm downloads Node. Default: this machine's. WSL 2 is Linux",
-            zh: "目标机器的系统；npm 会下载对应的 Node。默认与本机相同。WSL 2 属于 Linux",
+            en: "the target system; a clone can build for each. Default: this machine's. WSL 2 is Linux",
+            zh: "目标机器的系统；用源码可以为每一种系统构建。默认与本机相同。WSL 2 属于 Linux",
           },
           choices: ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64", "win32-x64"],
         },
@@ -81,29 +80,17 @@ export const bundleCommand = defineCommand({
     defineCommand({
       name: "import",
       summary: {
-        en: "check an archive and unpack it into a folder of its own",
-        zh: "检查离线包，并解压到一个单独的文件夹",
+        en: "check a bundle, and install its downloads",
+        zh: "校验离线包，并安装其中的下载内容",
       },
       examples: [
-        [
-          "bundle import storm-lab.tar.gz --dir storm-lab",
-          { en: "unpack it, and print the next steps", zh: "解包，并显示接下来怎么做" },
-        ],
+        ["bundle import storm-lab.tar", { en: "unpack it, and print the next steps", zh: "解包，并显示接下来怎么做" }],
       ],
       args: [
         {
           name: "<file>",
           summary: { en: "an archive from bundle export", zh: "export 写出的文件" },
           completes: "file",
-        },
-      ],
-      options: [
-        {
-          flags: "--dir <folder>",
-          summary: {
-            en: "a new or empty folder for the program. Default: storm-lab; the single executable needs none",
-            zh: "把程序解压到哪个文件夹，它必须不存在或为空。默认是 storm-lab；单文件版不需要它",
-          },
         },
       ],
       run: async (context, input): Promise<void> => (await import("./bundle-run.ts")).runImport(context, input),
