@@ -3,17 +3,18 @@
  * ZooKeeper. The student has no root access, and works on node1.
  */
 import assert from "node:assert/strict";
-import { copyFile, readFile, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { getLibrarySet, getPinnedLibraries, librarySets } from "../../src/tools/index.ts";
-import { shareDownloads, sharedLabHome } from "../kit/conda.ts";
+import { sharedLabHome } from "../kit/conda.ts";
 import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
-import { program, startNamedHosts } from "./control-machine.ts";
+import { startNamedHosts } from "./control-machine.ts";
+import { exportAsTeacher } from "./course-commands.ts";
 import { prepareHome } from "./home-override.ts";
 import { oldJavaHome } from "./old-system/old-system.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
@@ -26,10 +27,11 @@ export interface CourseMachines extends StudentMachine {
 
 /**
  * Installs the student's JDK, profile and ZooKeeper. The student owns them, so a bug in storm-lab could change them.
+ * The profile extends the PATH as that of CentOS 7 does.
  */
 const setUpScript = `cp -r ${oldJavaHome} jdk8
 echo 'export JAVA_HOME=$HOME/jdk8 PATH=$HOME/jdk8/bin:$PATH' >.bashrc
-echo '. ~/.bashrc' >.bash_profile
+echo '. ~/.bashrc; export PATH=$PATH:$HOME/.local/bin:$HOME/bin' >.bash_profile
 (umask 077; cp "$1/id_ed25519" "$1/known_hosts" .ssh)
 setsid jdk8/bin/java -Xint -XX:+UseSerialGC -Dzookeeper.jmx.log4j.disable=true -cp "$1/*" \\
   org.apache.storm.shade.org.apache.zookeeper.server.ZooKeeperServerMain 2181 zookeeper >zookeeper.out 2>&1 </dev/null &`;
@@ -38,11 +40,8 @@ setsid jdk8/bin/java -Xint -XX:+UseSerialGC -Dzookeeper.jmx.log4j.disable=true -
 const describeScript = `java -version 2>&1; echo "$JAVA_HOME $PATH"; cat .bashrc .bash_profile
 find jdk8 -printf '%p %s %T@\\n' | sort | cksum; find zookeeper; pgrep -f 'ZooKeeperServer[M]ain'`;
 
-/**
- * Starts the machines. `brings` is the file that the student has copied to node1. In both cases the program ends up at
- * `~/storm-lab`.
- */
-export async function startCourseMachines(brings: "executable" | "bundle"): Promise<CourseMachines> {
+/** Starts the machines, and does the handout's first step on node1. `java` is false for a class in TypeScript. */
+export async function startCourseMachines(java: boolean): Promise<CourseMachines> {
   await using stack = new AsyncDisposableStack();
   const lab = stack.use(await startNamedHosts({ system: "centos7" }));
   const prefix = prepareHome(lab.localHome);
@@ -60,19 +59,14 @@ export async function startCourseMachines(brings: "executable" | "bundle"): Prom
   }
   const describeOwnSoftware = () => Promise.all(lab.hosts.map(({ name }) => runScript(name, describeScript)));
   const ownSoftwareBefore = await describeOwnSoftware();
-  if (brings === "bundle") {
-    const command = await exportBundle(lab);
-    await runScript("node1", `ln -s "$1/lab.tar.gz" . && ${command}`);
-  } else {
-    await copyFile(program, join(lab.shared, "storm-lab"));
-    await runScript("node1", 'cp "$1/storm-lab" .');
-  }
+  const { file, commands } = await exportAsTeacher("Linux", lab.shared, { java });
+  await runScript("node1", [`ln -s "$1/${file}" .`, ...commands].join("\n"));
   const owned = stack.move();
   return {
     home: join(must(lab.hosts[0], "node1").disk, "home", hostUser.name),
-    program: "./storm-lab",
+    program: "storm-lab",
     start: (...argv) => startProcess("env", buildLogin("node1", argv)),
-    openTerminal: (...args) => new TestTerminal(buildLogin("node1", ["./storm-lab", ...args], "-tt"), {}, terminalSize),
+    openTerminal: (...args) => new TestTerminal(buildLogin("node1", ["storm-lab", ...args], "-tt"), {}, terminalSize),
     assertUntouched: async () => assert.deepEqual(await describeOwnSoftware(), ownSoftwareBefore),
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
@@ -88,17 +82,4 @@ async function shareFiles({ localHome, shared }: SshHosts): Promise<void> {
     ...["id_ed25519", "known_hosts"].map((name) => join(localHome, ".ssh", name)),
   ];
   for (const file of files) await writeFile(join(shared, basename(file)), await readFile(file));
-}
-
-/**
- * Exports a bundle as a teacher who has only the executable and no working Maven. Returns the command that the export
- * prints for students.
- */
-async function exportBundle({ localHome, shared }: SshHosts): Promise<string> {
-  const env = { STORM_LAB_HOME: join(localHome, "teacher"), JAVA_HOME: "/nonexistent" };
-  shareDownloads(env.STORM_LAB_HOME);
-  const exporting = startProcess(program, ["bundle", "export", "lab.tar.gz", "--java"], { cwd: shared, env });
-  const output = await waitForOutput(exporting, timeouts.test);
-  assert.match(exporting.stderr, /lacks Maven's plugins/);
-  return must(/tar xzf .*/.exec(output)?.[0], `a command in ${output}`);
 }

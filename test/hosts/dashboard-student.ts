@@ -70,22 +70,15 @@ const lastingCommands: readonly (readonly [string, RegExp])[] = [
 export async function doLab(student: Student, number: number): Promise<void> {
   const { terminal, home, target, language, reads = "en", onScreen } = student;
   const t = createTranslator(dashboardMessages, reads);
-  const listed = must(
-    labTable.find((each) => each.number === number),
-    `lab ${number}`,
-  );
-  const lab = language === "java" ? (listed.java ?? listed) : listed;
-  const markdown = readFileSync(join(repositoryRoot, "labs", getLabFolderName(lab), "en.md"), "utf8");
-  const values = { "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
-  const texts = parseLabText(selectLabText(markdown, "posix", lab.in, { screen: "dashboard", target, values })).steps;
-  const folder = join(home, `lab-${number}-${lab.id}${lab.in === "java" ? "-java" : ""}`);
+  const { lab, texts, folder } = readLab(number, language, target);
   await chooseLab(student, number);
   for (const [index, step] of lab.steps.entries()) {
     const key = `${number} ${step.id}`;
     const { body, why } = must(texts.get(step.id), key);
     await terminal.waitFor(new RegExp(t("step", { step: index + 1, steps: lab.steps.length })));
     await onScreen?.();
-    for (const edit of lab.in === "java" ? listEdits(step) : (typeScriptEdits[key] ?? [])) await saveEdit(folder, edit);
+    for (const edit of lab.in === "java" ? listEdits(step) : (typeScriptEdits[key] ?? []))
+      await saveEdit(join(home, folder), edit);
     await runCommands(student, body);
     if (step.kind === "predict") terminal.type("b");
     if (step.kind !== "read")
@@ -101,6 +94,19 @@ export async function doLab(student: Student, number: number): Promise<void> {
     terminal.type("n");
   }
   await terminal.waitFor(new RegExp(` ${number}  .*✓ ${t("finished")}`));
+}
+
+/** Returns a lab, the texts of its steps, and the name of the student's folder. */
+export function readLab(number: number, language: LabLanguage, target: Student["target"]) {
+  const listed = must(
+    labTable.find((each) => each.number === number),
+    `lab ${number}`,
+  );
+  const lab = language === "java" ? (listed.java ?? listed) : listed;
+  const markdown = readFileSync(join(repositoryRoot, "labs", getLabFolderName(lab), "en.md"), "utf8");
+  const values = { "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
+  const texts = parseLabText(selectLabText(markdown, "posix", lab.in, { screen: "dashboard", target, values })).steps;
+  return { lab, texts, folder: `lab-${number}-${lab.id}${lab.in === "java" ? "-java" : ""}` };
 }
 
 async function chooseLab({ terminal, language, reads = "en" }: Student, number: number): Promise<void> {

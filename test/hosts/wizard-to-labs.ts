@@ -1,8 +1,8 @@
 /**
  * Tests a student's whole workflow, with the executable in one terminal and default settings. The wizard starts a
  * cluster, the dashboard guides through labs 1, 2 and 6, and stop-all.sh and start-all.sh restart the cluster. With SSH
- * hosts, the student works on the first of three hosts like CentOS 7. In Java, the student installs a bundle on that
- * host, and also does lab 24.
+ * hosts, the student works on the first of three hosts like CentOS 7, with a bundle that is exported and imported as
+ * the teacher's guide and the handout say. In Java, the student also does lab 24 there.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -12,6 +12,7 @@ import type { LabLanguage } from "../../src/teaching/lab-engine/index.ts";
 import { readReadmeExample } from "../e2e/readme-topology.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
+import { readHandoutCommands } from "./course-commands.ts";
 import { type CourseMachines, startCourseMachines } from "./course-machines.ts";
 import { doLab } from "./dashboard-student.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -20,7 +21,7 @@ import { type StudentMachine, startStudentMachine } from "./student-machine.ts";
 const enter = "\r";
 const down = "\u001b[B";
 const commonQuestions = ["called", "How large", "How soon", "Which ports", "What else"];
-const questions = {
+export const wizardQuestions = {
   ssh: ["Which hosts", "Which folder should it use", ...commonQuestions, "Who else", "This is the plan"],
   containers: [...commonQuestions, "This is the plan"],
 } as const;
@@ -32,9 +33,11 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     let course: CourseMachines;
     let terminal: TestTerminal;
     before(async () => {
-      if (target === "ssh") course = await startCourseMachines(language === "java" ? "bundle" : "executable");
+      if (target === "ssh") course = await startCourseMachines(language === "java");
       machine = target === "ssh" ? course : await startStudentMachine(target);
-      terminal = machine.openTerminal("init");
+      const [program, ...args] = readHandoutCommands("virtual machines").join(" ").split(" ");
+      assert.equal(program, "storm-lab");
+      terminal = machine.openTerminal(...args);
     });
     after(async () => {
       await terminal?.[Symbol.asyncDispose]();
@@ -45,7 +48,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     it("starts the cluster, and continues to the list of labs", async () => {
       await terminal.waitFor(/Where does it run/);
       terminal.type(down.repeat(target === "ssh" ? 1 : 2) + enter);
-      for (const question of questions[target]) {
+      for (const question of wizardQuestions[target]) {
         await terminal.waitFor(new RegExp(question));
         terminal.type(enter);
       }
