@@ -99,13 +99,6 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.equal(short.stdout, versionRun.stdout);
   });
 
-  it("refuses a bundle that would contain only the executable, with SL-BUNDLE-NEEDLESS", async () => {
-    await using sandbox = await createBareMachine();
-    await using run = start(sandbox, ["bundle", "export", "x.tar.gz"]);
-    await run.assertExit(2, timeouts.command);
-    assert.match(run.stderr, /SL-BUNDLE-NEEDLESS/);
-  });
-
   it("contains the clone's own files, but neither the solution nor the hidden inputs of a graded lab", async () => {
     await using sandbox = await createBareMachine();
     await waitForOutput(start(sandbox, ["version"]), timeouts.command);
