@@ -91,7 +91,7 @@ export async function needsBundledJdk(
   return hasJdk && !hasNeededJava(await readLocalJavaFacts(runtime, []));
 }
 
-/** Installs the imported JDK, and returns its folder, or null if it is for another system. Throws SL-PACKAGE-INSTALL. */
+/** Installs the imported JDK. Returns its folder, or null if it is for another system. Throws SL-PACKAGE-INSTALL. */
 export async function installBundledJdk({
   runtime,
   home,

@@ -25,7 +25,7 @@ import type { BundleContext } from "./bundle-context.ts";
 import type { BundleRequest } from "./bundled-packages.ts";
 
 /**
- * Lists the programs that the requested cluster runs. For Java it adds Kafka, the default Apache Storm, the Storm 1 that
+ * Lists the programs that the requested cluster runs. For Java it adds Kafka, the default Storm, the Storm 1 that
  * compiles old sources, and the Storm of that cluster's workers (or, without one, of each local cluster).
  */
 export async function listSoftware(context: BundleContext, { java, spec }: BundleRequest): Promise<ApacheSoftware[]> {

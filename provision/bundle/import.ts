@@ -19,8 +19,8 @@ export interface ImportResult {
   readonly jdk: string | null;
 }
 
-/** The approximate size of an unpacked JDK 17. */
-const jdkBytes = 320e6;
+/** The approximate size of the pinned JDK when it is unpacked. */
+const jdkBytes = 200e6;
 
 /**
  * Verifies and installs the bundle `file`. Throws SL-BUNDLE-SPACE or SL-BUNDLE-DAMAGED without leaving any files

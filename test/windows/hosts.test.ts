@@ -15,7 +15,7 @@ import { hostUser, type SshHosts } from "../hosts/ssh-hosts.ts";
 import { wizardQuestions } from "../hosts/wizard-to-labs.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 import { saveEdit } from "../tui/student-edits.ts";
-import { startWindows, type Windows, windowsSkipped } from "./windows.ts";
+import { startWindows, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
 const enter = "\r";
 const down = "\u001b[B";
@@ -49,11 +49,11 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
 
   it("installs the hosts with the wizard", async () => {
     await using wizard = windows.openTerminal("init");
-    await wizard.waitFor(/Where does it run/);
+    await waitForPrintedText(wizard, "Where does it run");
     wizard.type(down + enter);
     const hosts = machines.hosts.map(({ address }) => `${hostUser.name}@${address}`).join();
     for (const question of wizardQuestions.ssh) {
-      await wizard.waitFor(new RegExp(question));
+      await waitForPrintedText(wizard, question);
       wizard.type((question === "Which hosts" ? hosts : "") + enter);
     }
     await wizard.waitFor(/The cluster classroom is up.*Continue to the labs/s, timeouts.job);
