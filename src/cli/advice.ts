@@ -1,5 +1,6 @@
 /** Makes the commands in storm-lab's own texts work as printed, where the executable is not on the PATH. */
-import { type Catalogue, createTranslator, type Language, type Translator } from "../platform/i18n/index.ts";
+import { must } from "../platform/base/index.ts";
+import { type Catalogue, fillStoredText, type Language, type Translator } from "../platform/i18n/index.ts";
 import { isSingleFile } from "../runtime/index.ts";
 import { getShellCommand } from "./shell.ts";
 
@@ -14,12 +15,14 @@ export function adaptAdvice(text: string, getProgram = isSingleFile() ? getShell
   return getProgram === null ? text : text.replaceAll(commandStart, () => getProgram());
 }
 
-/** Like `createTranslator`, for texts that contain commands. */
+/** Like `createTranslator`, for texts that contain commands. The values that fill them are not changed. */
 export function createAdviceTranslator<const Texts extends Catalogue>(
   texts: Texts,
   language: Language,
 ): Translator<Texts> {
-  const translate = createTranslator(texts, language);
-  const adapt = (...args: Parameters<typeof translate>) => adaptAdvice(translate(...args));
-  return Object.assign(adapt, { language }) as Translator<Texts>;
+  const translate = (key: string, values = {}) => {
+    const { en, zh } = must(texts[key], key);
+    return fillStoredText({ en: adaptAdvice(en), zh: adaptAdvice(zh) }, values)[language];
+  };
+  return Object.assign(translate, { language }) as Translator<Texts>;
 }

@@ -108,7 +108,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     );
     assert.match(error, new RegExp(`${second.address} cannot be reached, and will still accept ${lab.ownAddress}`));
     assert.equal((await getPage()).status, 403);
-    const [, command = ""] = /when the host is reachable again: storm-lab (.+)/.exec(error) ?? [];
+    const [, command = ""] = /when the host is reachable again: \S*storm-lab (.+)/.exec(error) ?? [];
     const lax = new RegExp(`${second.address} still accepts ${lab.ownAddress}`);
     await eventually(
       async () => (await run("status")).includes("✓ supervisors") || undefined,
@@ -140,7 +140,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     try {
       const error = await runFailing(lab, exitCodes.access, "list");
       assert.match(error, /node1 does not forward connections to .*storm-lab now connects without SSH/);
-      const [, command = ""] = /its owner types: storm-lab (.+)/.exec(error) ?? [];
+      const [, command = ""] = /its owner types: \S*storm-lab (.+)/.exec(error) ?? [];
       await run(...command.split(" "));
       assert.match(await run("list"), /word-count +ACTIVE/);
       await run("allow", lab.ownAddress, "--remove");

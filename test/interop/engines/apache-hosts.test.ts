@@ -71,7 +71,7 @@ describe("Apache's daemons on three hosts over SSH", { skip: interopSkipped }, (
     assert.match(await run("logs", "word-count"), /\[INFO\]/);
     assert.match(
       await run("results", "word-count"),
-      /^The results of .+ cannot be shown\. .+\nstorm-lab logs word-count /,
+      /^The results of .+ cannot be shown\. .+\n\S*storm-lab logs word-count /,
     );
   });
 

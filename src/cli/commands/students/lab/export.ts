@@ -16,6 +16,7 @@ export async function runExport(
   await requireNewFile(file);
   const { zip, paths } = await packHandout(runtime, lab);
   await runtime.fs.writeFile(file, zip);
-  const text = t("exported", { file, paths: paths.join(", "), name: quoteTypedArg(basename(file)) });
+  const command = `storm-lab lab start ${quoteTypedArg(basename(file))}`;
+  const text = t("exported", { file, paths: paths.join(", "), command });
   printLabResult(labContext, `${text}\n`, { type: "lab-export", lab: lab.id, file, paths });
 }

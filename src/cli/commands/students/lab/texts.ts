@@ -96,8 +96,8 @@ export const labMessages = {
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
   noHint: { en: "This step has no further hint.", zh: "这一步没有更多提示了。" },
   exported: {
-    en: "wrote {file}. It has only: {paths}\nStudents type: storm-lab lab start {name}",
-    zh: "已写入 {file}。里面只有：{paths}\n学生输入：storm-lab lab start {name}",
+    en: "wrote {file}. It has only: {paths}\nStudents type: {command}",
+    zh: "已写入 {file}。里面只有：{paths}\n学生输入：{command}",
   },
   verified: { en: "{count} stages came out as intended", zh: "{count} 个阶段的结果都符合预期" },
   undecidedSolution: {
