@@ -6,7 +6,7 @@ import type { Runtime, Scope } from "../../src/runtime/index.ts";
 import { allServices, getLocalEndpoint, getService, type Service, serviceTitles } from "../../src/services/index.ts";
 import { parseRoute } from "../../src/services/routes.ts";
 import { TransactionalZnodes } from "../../src/storm/cluster-state/index.ts";
-import { getTransactionalSettings, type StormConf } from "../../src/storm/conf/index.ts";
+import { agentOptionsKey, getTransactionalSettings, type StormConf } from "../../src/storm/conf/index.ts";
 import type { Conf } from "../../src/storm/topology/states.ts";
 import { getServiceFolder, getServicePidFile } from "../cluster/service-daemons.ts";
 import { readPidFile } from "../machine/managed-process.ts";
@@ -61,7 +61,7 @@ export function watchServices(
 function usesService({ conf, topology: { spouts, bolts }, routes }: SubmittedTopology, service: Service): boolean {
   if (routes.some((record) => parseRoute(record)?.server === service)) return true;
   // The agent's options name all services of the cluster, whether the program connects to them or not.
-  const { "storm-lab.worker.agent.options": _agentOptions, ...ownConf } = conf;
+  const { [agentOptionsKey]: _agentOptions, ...ownConf } = conf;
   const components = [...spouts.values(), ...bolts.values()];
   return listUsedServices(components.map((each) => ({ ...ownConf, ...getComponentConf(each) }))).includes(service);
 }

@@ -19,6 +19,9 @@ import type { ProgramFiles } from "./program.ts";
 import { type Libraries, resolveArtifacts } from "./resolve-artifacts.ts";
 import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";
 
+/** The compiler needs them for sources. java-8/jdk-libraries.ts adds them to a jar that was built elsewhere. */
+export const jaxbJars: readonly PinnedLibrary[] = ["jaxbApi", "jaxbRuntime"];
+
 /**
  * Libraries to add when no pom provides them: for single files, prebuilt jars, and Storm versions that are no longer
  * available. `file` matches jars that already contain the package, and `neededBy` matches jars that implicitly depend
@@ -39,7 +42,7 @@ const implied: ReadonlyArray<{
     packageName: "javax.xml.bind",
     file: /^jaxb-(impl|runtime)-/,
     neededBy: /^hibernate-(core|validator)-[45]/,
-    libraries: ["jaxbApi", "jaxbRuntime"],
+    libraries: jaxbJars,
   },
   { packageName: "com.alibaba.jstorm", file: /^jstorm-core-/, libraries: ["jstorm"] },
 ];

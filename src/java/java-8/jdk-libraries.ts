@@ -1,7 +1,7 @@
 /** Supplies the libraries that JDK 8 included, for sources and for prebuilt jars. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { PinnedLibrary } from "../../tools/index.ts";
-import { installLibraries } from "../build/libraries.ts";
+import { installLibraries, jaxbJars } from "../build/libraries.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import type { ProgramCode } from "../program/program-code.ts";
 import { describeRemovedApi } from "./removed-apis.ts";
@@ -25,7 +25,7 @@ const jdkLibraries: readonly JdkLibrary[] = [
     call: /^javax\/xml\/bind\//,
     removedPackage: "javax/xml/bind/",
     ownClasses: ["com/sun/xml/bind/v2/ContextFactory"],
-    jars: ["jaxbApi", "jaxbRuntime"],
+    jars: jaxbJars,
   },
   {
     name: "Nashorn (JavaScript)",

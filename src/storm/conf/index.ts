@@ -45,7 +45,7 @@ export {
   StormConf,
   suggestKey,
 } from "./storm-conf.ts";
-export { devSessionKey, isTopologyKey } from "./topology-key.ts";
+export { agentOptionsKey, devSessionKey, isTopologyKey } from "./topology-key.ts";
 export {
   formatMemoryError,
   formatRaiseArgs,

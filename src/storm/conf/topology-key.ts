@@ -2,6 +2,8 @@
 import { topologyDefaults } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
+/** The topology conf key for the agent options that redirect connections to the cluster's services. */
+export const agentOptionsKey = "storm-lab.worker.agent.options";
 /** Marks a topology of `storm-lab dev --cluster`. It holds the id of that command's session. */
 export const devSessionKey = "storm-lab.dev.session";
 

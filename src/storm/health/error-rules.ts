@@ -109,7 +109,7 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   if (missingFilePattern.test(headline)) return createProblem("error", "SL-DOCTOR-FILE-MISSING", subject, named);
   if (unsetByMainPattern.test(recent.error) && !isFromApacheNimbus(topology.info))
     return createProblem("error", "SL-DOCTOR-STATIC-FIELD", subject, named);
-  const last = findLastError(topology.info.errors.get(component) ?? []);
+  const last = findSubprocessCause(topology.info.errors.get(component) ?? []);
   // A worker that dies of another error ends its subprocesses, and Storm reports that as their error.
   if (last === "" && hasOtherCause(recent, topology, facts)) return null;
   if (last !== null)
@@ -130,7 +130,7 @@ function hasOtherCause({ component, worker, secondsAgo }: RecentError, { info }:
       other.component !== component &&
       other.worker === worker &&
       Math.abs(other.secondsAgo - secondsAgo) < recoveredSecs &&
-      findLastError(info.errors.get(other.component ?? "") ?? []) !== "",
+      findSubprocessCause(info.errors.get(other.component ?? "") ?? []) !== "",
   );
 }
 
@@ -138,7 +138,7 @@ function hasOtherCause({ component, worker, secondsAgo }: RecentError, { info }:
  * Returns the own error of a subprocess that has ended, or an empty string if it is not known. Returns null if none has
  * ended. `errors` are those of its component, newest first.
  */
-function findLastError(errors: readonly ErrorInfo[]): string | null {
+function findSubprocessCause(errors: readonly ErrorInfo[]): string | null {
   const newestSecs = errors[0]?.error_time_secs ?? 0;
   const listWithin = (seconds: number) =>
     errors.filter(({ error_time_secs }) => newestSecs - error_time_secs <= seconds).map(({ error }) => error);

@@ -24,6 +24,7 @@ import {
   type LocalState,
 } from "../cluster-state/index.ts";
 import {
+  agentOptionsKey,
   debuggerKey,
   debuggerPortError,
   devSessionKey,
@@ -35,7 +36,6 @@ import {
   toHeapOption,
 } from "../conf/index.ts";
 import {
-  agentOptionsKey,
   buildJavaCommand,
   buildJavaWorkerConf,
   dependenciesFolder,

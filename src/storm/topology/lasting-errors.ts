@@ -49,7 +49,6 @@ interface Reporter {
 /** A write keeps being retried during a ZooKeeper outage of up to this length. */
 const writeTimeoutMs = 3_600_000;
 const retryMs = 1000;
-const rootFolder = "__lasting-errors";
 
 /** The health problem code under which lasting errors are reported. */
 export const lastingProblemCode = "SL-DOCTOR-RESULTS";
@@ -137,7 +136,7 @@ export async function clearLastingErrors(
 }
 
 function getFolder(topologyName: string): string {
-  return `${rootFolder}/${topologyName}`;
+  return `__lasting-errors/${topologyName}`;
 }
 
 function getErrorPath(topologyName: string, key: string): string {

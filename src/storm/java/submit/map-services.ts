@@ -10,7 +10,7 @@ import {
   startsSpring,
 } from "../../../java/index.ts";
 import { getServiceAddress } from "../../../services/index.ts";
-import { agentOptionsKey } from "../worker/launch-command.ts";
+import { agentOptionsKey } from "../../conf/index.ts";
 
 /** The topology conf key that lists the databases that the code uses, from which its results are read. */
 const addressesKey = "storm-lab.results.addresses";

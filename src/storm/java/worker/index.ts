@@ -4,7 +4,6 @@
  */
 export { listListenOptions } from "../listening/listen-options.ts";
 export {
-  agentOptionsKey,
   buildJavaCommand,
   buildJavaWorkerConf,
   dependenciesFolder,

@@ -16,6 +16,7 @@ import { listenHost, type Runtime, type SpawnOptions } from "../../../runtime/in
 import { type Environment, readHeapMb } from "../../../tools/apache/given-options.ts";
 import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
 import {
+  agentOptionsKey,
   blockingWaitStrategies,
   debuggerKey,
   findJdwpOption,
@@ -33,8 +34,6 @@ type Conf = Readonly<Record<string, unknown>>;
 /** The folder for the jars that a Java topology needs besides its own. */
 export const dependenciesFolder = "dependencies";
 
-/** The topology conf key for the agent options that redirect connections to the cluster's services. */
-export const agentOptionsKey = "storm-lab.worker.agent.options";
 /** The topology conf key with the JVM option that selects the workers' locale data. */
 export const localeOptionKey = "storm-lab.worker.locale.option";
 /** The agent option that names the `main` which MainInWorker.java runs again in the worker. */
