@@ -2,11 +2,9 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { buildJavaSources } from "../../../src/java/build/index.ts";
-import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { getStormLabCommand, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { prepareJavaProjects } from "./java-projects.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const path = join(import.meta.dirname, "projects", "connections");
@@ -15,9 +13,7 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
   let lab: ServicesHome;
   before(async () => {
     lab = await createServicesHome();
-    await shareStorm(lab.home);
-    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-    await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+    await prepareJavaProjects(lab, [path]);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 

@@ -5,11 +5,9 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { buildJavaSources } from "../../../src/java/build/index.ts";
-import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { prepareJavaProjects } from "./java-projects.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const projects = ["boot-in-main", "boot-in-bolt", "spring-modules"];
@@ -20,11 +18,7 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
   let lab: ServicesHome;
   before(async () => {
     lab = await createServicesHome();
-    await shareStorm(lab.home);
-    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-    // Build the projects first, because nothing can be downloaded inside the network namespace.
-    for (const path of projects.map(getPath))
-      await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+    await prepareJavaProjects(lab, projects.map(getPath));
     await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "redis,mysql"]);
   });
   after(() => lab?.[Symbol.asyncDispose]());

@@ -3,12 +3,10 @@ import assert from "node:assert/strict";
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { buildJavaSources } from "../../../src/java/build/index.ts";
-import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { getStormLabCommand, timeouts } from "../../kit/index.ts";
 import { TestTerminal } from "../../tui/terminal.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { prepareJavaProjects } from "./java-projects.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const path = join(import.meta.dirname, "projects", "writes");
@@ -19,9 +17,7 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
   let lab: ServicesHome;
   before(async () => {
     lab = await createServicesHome();
-    await shareStorm(lab.home);
-    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-    await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+    await prepareJavaProjects(lab, [path]);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
