@@ -36,6 +36,12 @@ export function readChildrenCpuSeconds(pid = process.pid): Promise<number> {
   return readTimes(pid, 13);
 }
 
+/** Returns the processor time of all processes since the boot. Source: proc_stat(5). */
+export async function readMachineCpuSeconds(): Promise<number> {
+  const [, user, nice, system] = (await readFile("/proc/stat", "utf8")).split(/\s+/);
+  return (Number(user) + Number(nice) + Number(system)) / ticksPerSecond;
+}
+
 /** Sums the user time in `field` and the system time in the next field. Numbering starts after the program name. */
 async function readTimes(pid: number | string, field: number): Promise<number> {
   const fields = (await readFile(`/proc/${pid}/stat`, "utf8")).split(") ").at(-1)?.split(" ") ?? [];

@@ -1,6 +1,6 @@
 /** A cluster for the benchmarks, controlled by the commands that a user types. */
 import { spawn } from "node:child_process";
-import { globSync } from "node:fs";
+import { globSync, statSync } from "node:fs";
 import { mkdtemp, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -28,7 +28,7 @@ export interface Snapshot {
 
 export class BenchCluster implements AsyncDisposable {
   readonly home: string;
-  readonly #program: string;
+  readonly #command: readonly [string, ...string[]];
   /** The options that confirm `down`. An earlier build gets only `--yes`, as it may lack `--accept-state-loss`. */
   readonly #consent: readonly string[];
   readonly #keepsHome: boolean;
@@ -37,13 +37,13 @@ export class BenchCluster implements AsyncDisposable {
   private constructor(home: string, root: string, keepsHome: boolean) {
     this.#keepsHome = keepsHome;
     this.home = home;
-    this.#program = join(root, "bin", "storm-lab.mjs");
+    this.#command = statSync(root).isFile() ? [root] : [process.execPath, join(root, "bin", "storm-lab.mjs")];
     this.#consent = root === checkout ? ["--yes", "--accept-state-loss"] : ["--yes"];
   }
 
   /**
-   * Creates a cluster for the checkout at `root`. If `home` is given, cleanup removes only the clusters in it. An
-   * interrupt stops the cluster, unless the benchmark handles signals itself.
+   * Creates a cluster for the checkout or executable at `root`. If `home` is given, cleanup removes only the clusters
+   * in it. An interrupt stops the cluster, unless the benchmark handles signals itself.
    */
   static async make(root = checkout, home?: string): Promise<BenchCluster> {
     const cluster = new BenchCluster(
@@ -76,7 +76,8 @@ export class BenchCluster implements AsyncDisposable {
 
   async #run(args: readonly string[], expectedCodes: readonly unknown[]): Promise<string> {
     const env = { ...process.env, STORM_LAB_HOME: this.home, STORM_LAB_CLUSTER: "" };
-    const child = spawn(process.execPath, [this.#program, ...args], {
+    const [program, ...prefix] = this.#command;
+    const child = spawn(program, [...prefix, ...args], {
       cwd: this.home,
       env,
       stdio: ["ignore", "pipe", "inherit"],

@@ -1,10 +1,10 @@
-/** Measures a classroom's cluster of eight daemons. `root` is the folder of the storm-lab that runs it. */
+/** Measures a classroom's cluster of eight daemons. `executable` is the storm-lab that runs it. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BenchCluster, measureIdleCost, waitForGrowth } from "../cluster/lab.ts";
 import type { Figures } from "../comparison.ts";
-import { readChildrenCpuSeconds } from "../processes.ts";
+import { readChildrenCpuSeconds, readMachineCpuSeconds } from "../processes.ts";
 
 /** How often each command runs. One run is too short to measure, because Linux counts CPU time in 10 ms steps. */
 const commandRuns = 10;
@@ -16,25 +16,26 @@ const recorded = join(import.meta.dirname, "../../test/kit/recorded-word-count/t
 /** Two workers count 20 sentences a second. */
 const nearlyIdle = join(import.meta.dirname, "../../labs/01-five-minutes/starter/topology.ts");
 
-/** Measures the CPU time of commands relative to an empty Node process. Both use this process's Node binary. */
-export async function measureCommands(root: string): Promise<Figures> {
-  await using cluster = await BenchCluster.make(root);
+/** Measures the CPU time of commands, and that of an empty Node process. */
+export async function measureCommands(executable: string): Promise<Figures> {
+  await using cluster = await BenchCluster.make(executable);
   await cluster.run("up", "--ports", "free");
   await cluster.run("submit", nearlyIdle);
   await cluster.run("lab", "start", "1");
   const nodeMs = await measureCpuMs(async () => execFileSync(process.execPath, ["-e", "0"]));
   const figures: Figures = { "node -e 0, processor ms": nodeMs };
   for (const command of ["version", "status", "list", "ps", "logs nimbus1", "lab check"])
-    figures[`${command}, times node -e 0`] =
-      (await measureCpuMs(() => cluster.runCheck(...command.split(" ")))) / nodeMs;
+    figures[`${command}, processor ms`] = await measureCpuMs(() => cluster.runCheck(...command.split(" ")));
   return figures;
 }
 
-export async function measureStart(root: string): Promise<Figures> {
-  await using cluster = await BenchCluster.make(root);
+export async function measureStart(executable: string): Promise<Figures> {
+  await using cluster = await BenchCluster.make(executable);
+  const cpuSeconds = await readMachineCpuSeconds();
   const upStartMs = performance.now();
   await cluster.run("up", "--ports", "free");
   const startMs = performance.now();
+  const upCpuSeconds = (await readMachineCpuSeconds()) - cpuSeconds;
   const folder = join(cluster.home, "records");
   const [ackedMs] = await Promise.all([
     waitForGrowth(join(folder, "acks-0"), 0, startMs),
@@ -42,11 +43,15 @@ export async function measureStart(root: string): Promise<Figures> {
   ]);
   // Wait until the daemons have saved their code caches (after five seconds), as they would in real use.
   await sleep(6000);
-  return { "up, s": (startMs - upStartMs) / 1000, "submit to the first acked tuple, s": ackedMs / 1000 };
+  return {
+    "up with its daemons, processor s": upCpuSeconds,
+    "up, s": (startMs - upStartMs) / 1000,
+    "submit to the first acked tuple, s": ackedMs / 1000,
+  };
 }
 
-export async function measureIdle(root: string): Promise<Figures> {
-  await using cluster = await BenchCluster.make(root);
+export async function measureIdle(executable: string): Promise<Figures> {
+  await using cluster = await BenchCluster.make(executable);
   await cluster.run("up", "--ports", "free");
   await cluster.run("submit", nearlyIdle);
   await sleep(idleAfterMs);
