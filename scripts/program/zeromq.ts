@@ -37,7 +37,9 @@ export const zeromqInside: Plugin = {
   setup: ({ onLoad }) => {
     // A bundle cannot use `export *` on a CommonJS package, because the names of its exports must be static.
     const names = Object.keys(zeromq).filter((name) => /^[a-z]\w*$/i.test(name) && name !== "default");
-    const contents = `import zeromq from "zeromq";\nexport const { ${names.join(", ")} } = zeromq;\n`;
+    // A variable with the name of a class would make esbuild rename that class.
+    const exports = names.map((name) => `const _${name} = zeromq.${name}; export { _${name} as ${name} };`);
+    const contents = ['import zeromq from "zeromq";', ...exports].join("\n");
     onLoad({ filter: /transport.zeromq.library\.ts$/ }, () => ({ contents }));
     onLoad({ filter: /zeromq.lib.load-addon\.js$/ }, () => ({ contents: loadAddon }));
   },
