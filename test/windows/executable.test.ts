@@ -45,7 +45,8 @@ describe("storm-lab.exe", { skip: windowsSkipped }, () => {
   it("opens the wizard at a double click, or the dashboard of a cluster, and keeps an error on the screen", async () => {
     await using wizard = windows.openTerminal();
     await waitForPrintedText(wizard, "Where does it run");
-    wizard.type("\u0003");
+    // Ctrl-D, because Wine does not deliver Ctrl-C to a program that reads single keys.
+    wizard.type("\u0004");
     await waitForPrintedText(wizard, "Press Enter to close");
     wizard.type("\r");
     await wizard.exit();
