@@ -76,13 +76,13 @@ export async function buildProgram(root: string): Promise<Program> {
       logOverride: { "unsupported-dynamic-import": "silent" },
     }),
   ]);
-  const files = new Map(
-    [...outputFiles, ...loader.outputFiles].map(({ path, contents }) => [basename(path), contents]),
+  const rename = markPackageChunks(metafile);
+  const outputs = [...outputFiles, ...loader.outputFiles].map(
+    ({ path, text }) => [rename(basename(path)), rename(text)] as const,
   );
+  const files = new Map<string, Uint8Array>(outputs.map(([name, text]) => [name, Buffer.from(text)]));
   const chunks = new Map(
-    outputFiles
-      .filter(({ path }) => path.endsWith(".cjs"))
-      .map(({ path, text }) => [basename(path), toChunkScript(text)]),
+    outputs.filter(([name]) => name.endsWith(".cjs")).map(([name, text]) => [name, toChunkScript(text)]),
   );
   for (const [name, { text, importedChunks }] of chunks) {
     const awaiting = importedChunks.find((imported) => chunks.get(imported)?.isAsync);
@@ -90,12 +90,23 @@ export async function buildProgram(root: string): Promise<Program> {
     files.set(name, Buffer.from(text));
   }
   for (const [entry, source] of Object.entries(programEntryPoints)) {
-    const name = basename(
-      Object.entries(metafile.outputs).find(([, { entryPoint }]) => entryPoint === source)?.[0] ?? "",
-    );
+    const [path = ""] = Object.entries(metafile.outputs).find(([, { entryPoint }]) => entryPoint === source) ?? [];
+    const name = rename(basename(path));
     files.set(`${entry}.js`, Buffer.from(formatEntryPoint(name, chunks.get(name) as ChunkScript)));
   }
   return { files: new Map([...files, ...readZeromqAddons(root)]), metafile };
+}
+
+/**
+ * Returns a function that renames the chunks of the packages that users call themselves. user-frames.ts recognizes
+ * them by name, so that a mistake in such a call is not reported as a bug of storm-lab.
+ */
+function markPackageChunks({ outputs }: Metafile): (text: string) => string {
+  const isExported = (input: string) => /node_modules\/(zeromq|node-zookeeper-client)\//.test(input);
+  const names = Object.entries(outputs).flatMap(([path, { inputs }]) =>
+    Object.keys(inputs).some(isExported) ? basename(path) : [],
+  );
+  return (text) => names.reduce((result, name) => result.replaceAll(name, name.replace("-", "-package-")), text);
 }
 
 function formatEntryPoint(name: string, { isAsync, exportedNames }: ChunkScript): string {

@@ -82,8 +82,6 @@ function start({ name, heapMbMax }: ThreadOptions): Thread {
   };
 }
 
-/**
- */
 function startProgram(options: WorkerOptions): Worker {
   const isBundled = !import.meta.url.endsWith(".ts");
   return new Worker(new URL(isBundled ? "./thread.js" : "../../cli/thread.ts", import.meta.url), options);

@@ -4,7 +4,7 @@ import { isStormLabError } from "../../../platform/base/index.ts";
 
 /** Returns the stack frames that belong neither to storm-lab nor to Node. */
 export function listUserFrames(thrown: unknown): string[] {
-  return listFrames(thrown).filter((frame) => !isBuiltIn(frame) && !isOurs(frame));
+  return listFrames(thrown).filter((frame) => !isBuiltIn(frame) && !isOurs(frame) && !isOfExportedPackage(frame));
 }
 
 /**
@@ -13,7 +13,8 @@ export function listUserFrames(thrown: unknown): string[] {
  */
 export function findErrorOrigin(thrown: unknown): "user-code" | "storm-lab" | null {
   const frames = listFrames(thrown).filter(
-    (frame) => isOurs(frame) || !(isBuiltIn(frame) || /[/\\]node_modules[/\\]/.test(frame)),
+    (frame) =>
+      isOurs(frame) || !(isBuiltIn(frame) || /[/\\]node_modules[/\\]/.test(frame) || isOfExportedPackage(frame)),
   );
   const isMade = isStormLabError(thrown) && frames.some((frame) => !isOurs(frame));
   const frame = isMade ? frames.find((each) => !isOurs(each)) : frames[0];
@@ -42,6 +43,12 @@ const program = import.meta.url.endsWith(".ts")
   ? new URL("../../../", import.meta.url)
   : new URL("./", import.meta.url);
 
+/** True for the bundled packages behind `storm-lab/zeromq` and `storm-lab/zookeeper`. The build names their chunks. */
+function isOfExportedPackage(frame: string): boolean {
+  return frame.includes("chunk-package-");
+}
+
 function isOurs(frame: string): boolean {
+  if (isOfExportedPackage(frame)) return false;
   return frame.includes(program.href) || frame.includes(fileURLToPath(program));
 }
