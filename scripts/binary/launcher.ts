@@ -38,14 +38,15 @@ run() {
   exec "$STORM_LAB_UNPACKED/${loader}" ${loaderOptions} "$@"
 }
 [ -k "\${STORM_LAB_SELF%/*}/" ] || { ${run("$STORM_LAB_SELF.d")}; }
-${run(cache)}
+[ ! -O "${cache}" ] || { ${run(cache)}; }
 ${formatUnpack(header)}
 ${formatRemoveUnused(digest)}
 choose() (
   self=$STORM_LAB_SELF cache=${cache} PATH=$PATH:/usr/bin:/bin
   unset NODE_OPTIONS LD_LIBRARY_PATH
   if [ ! -k "\${self%/*}/" ] && problem=$(unpack "$self.d" 2>&1); then remove_unused; echo "$self.d"; exit; fi
-  problem=$(umask 077; mkdir -p "$cache" 2>&1 && unpack "$cache" 2>&1) && { echo "$cache"; exit; }
+  is_own() { [ -O "$1" ] || { echo "$1 belongs to another user"; false; }; }
+  problem=$(umask 077; mkdir -p "$cache" 2>&1 && is_own "$cache" && unpack "$cache" 2>&1) && { echo "$cache"; exit; }
   status=$? problem=$(printf '%s\\n' "$problem" | grep -m 1 .)
   rmdir "$cache" 2>/dev/null
   exec >&2

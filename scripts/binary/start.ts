@@ -29,7 +29,9 @@ function unpack(): Promise<string> {
     parts: JSON.parse(built.parts) as PayloadPart[],
   };
   adoptLauncher(payload);
-  return unpackPayload(payload, wantsStacks() ? ["program", "source-maps"] : ["program"]);
+  const unpackProgram = () => unpackPayload(payload, ["program"]);
+  // Best effort: without source maps, a stack only has other file names.
+  return wantsStacks() ? unpackPayload(payload, ["program", "source-maps"]).catch(unpackProgram) : unpackProgram();
 }
 
 function run(folder: string): void {

@@ -106,9 +106,11 @@ describe("the executable", { skip: binarySkipped }, () => {
     assertEvery(globSync("{bin,dist}/*.*", { cwd: folder }), (path) =>
       readFileSync(join(folder, path)).equals(readFileSync(join(repositoryRoot, path))),
     );
+    // The start script lists the files of all parts.
+    const contents = readFileSync(join(folder, "start.cjs"), "utf8");
     const paths = ["starter/ledger-bolt.ts", "solution/ledger-bolt.ts", "hidden/mall.txt", "java/mistakes.yaml"];
     assert.deepEqual(
-      paths.filter((path) => existsSync(join(folder, "labs/20-project", path))),
+      paths.filter((path) => contents.includes(`labs/20-project/${path}`)),
       ["starter/ledger-bolt.ts"],
     );
     const licences = readFileSync(join(folder, "LICENSES"), "utf8");

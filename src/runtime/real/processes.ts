@@ -112,7 +112,7 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   return new Promise((resolve, reject) => {
     child.once("error", (error) => {
       if (pipes !== null) for (const descriptor of [pipes.input, pipes.output]) fs.closeSync(descriptor);
-      reject(spawnError(spawnOptions.program, getErrorCode(error), error));
+      reject(spawnError(executable, getErrorCode(error), error));
     });
     child.once("spawn", () => {
       child.removeAllListeners("error");

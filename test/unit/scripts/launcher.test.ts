@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import {
   chmodSync,
+  chownSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -82,6 +83,23 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
     const second = await write(folder, echo);
     await run(folder);
     assert.deepEqual(readdirSync(cache), [first, second].sort());
+  });
+
+  it("refuses a cache that belongs to another user", async () => {
+    await using folder = await createTemporaryDirectory();
+    await write(folder, echo);
+    chmodSync(folder.path, 0o1777);
+    const cache = folder.join("cache", "storm-lab", "program");
+    if (process.getuid?.() === 0) {
+      await run(folder);
+      chownSync(cache, 65_534, 65_534);
+    } else {
+      mkdirSync(folder.join("cache", "storm-lab"), { recursive: true });
+      symlinkSync("/usr", cache);
+    }
+    await using child = start(folder, []);
+    await child.assertExit(3, timeouts.command);
+    assert.match(child.stderr, /belongs to another user/);
   });
 
   it("removes abandoned folders and older versions, but not one that still runs", async () => {
