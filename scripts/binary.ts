@@ -5,6 +5,7 @@
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { executableNames, getPackageFolder, thisSystem } from "../src/runtime/index.ts";
+import { executableFormat, parseExecutableHeader } from "../src/tools/index.ts";
 import type { Architecture } from "./binary/libraries.ts";
 import { buildForLinux, buildForMac, buildForWindows } from "./binary/systems.ts";
 import { withFolder } from "./binary/tools.ts";
@@ -23,6 +24,7 @@ if (name === undefined) {
 }
 await withFolder(async (work) => {
   const bytes = await buildFile(work);
+  if (bytes === null) return;
   const target = values.output ?? `${getPackageFolder()}/dist/${name}`;
   // Write a new file, so that processes running from the old one are unaffected.
   const partial = `${target}.${process.pid}`;
@@ -36,9 +38,15 @@ await withFolder(async (work) => {
   process.stdout.write(`${target}  ${Math.ceil(bytes.length / 1_000_000)} MB${untried}\n`);
 });
 
-async function buildFile(work: string): Promise<Buffer> {
+async function buildFile(work: string): Promise<Buffer | null> {
   const [platform, arch] = values.for.split("-") as [string, Architecture];
   const linux = await buildForLinux(work, platform === "linux" ? arch : "x64", values.progress);
   if (platform === "linux") return linux.bytes;
+  // `up` rebuilds a file for Linux that lacks its libraries, but nothing can repair the copy inside another file.
+  if (!parseExecutableHeader(linux.bytes)?.files.some(({ path }) => path === executableFormat.loader)) {
+    process.stderr.write(`${name} needs these libraries, for its nodes\n`);
+    process.exitCode = 1;
+    return null;
+  }
   return platform === "win32" ? buildForWindows(work, linux) : buildForMac(work, arch, linux);
 }
