@@ -42,8 +42,8 @@ export function buildAlias(file: string, path?: string): string | null {
   return isUserCommand(path) ? null : formatAliasCommand("storm-lab", listTypedCommand(file), process.env);
 }
 
-/** Returns the command that runs `file`. Windows ignores shebang lines, so a script needs Node in front. */
+/** Returns the command that runs `file`. A script's shebang line needs Node on the PATH, and Windows ignores it. */
 function listTypedCommand(file: string): string[] {
-  if (shellKind === "posix") return [file];
-  return isSingleFile() || onPath("node") === null ? getSelfCommand() : ["node", file];
+  if (isSingleFile() || onPath("node") === null) return getSelfCommand();
+  return shellKind === "posix" ? [file] : ["node", file];
 }
