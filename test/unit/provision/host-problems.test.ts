@@ -5,7 +5,7 @@ import { describe, it } from "node:test";
 import { listBlockedLinks, reportBlockedLinks } from "../../../provision/host-problems/network-rules.ts";
 import { parseNetworkReport } from "../../../provision/host-problems/network-script.ts";
 import { parseResourceProblems, resourceScript } from "../../../provision/host-problems/resource-script.ts";
-import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { createTemporaryDirectory, linuxOnly, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 
 const toNode2 = (...results: string[]) => results.map((result) => `attempt node2 10.0.0.2 ${result}\n`).join("");
 const dropped = toNode2("2181 no answer", "ssh open");
@@ -49,7 +49,7 @@ describe("a failed connection between hosts", () => {
 });
 
 it("blames the memory only if the kernel's log names the daemon's pid in this boot", {
-  skip: process.platform !== "linux",
+  skip: linuxOnly("/proc"),
 }, async () => {
   await using folder = await createTemporaryDirectory();
   const boot = (await readFile("/proc/sys/kernel/random/boot_id", "utf8")).trim();
