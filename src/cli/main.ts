@@ -100,10 +100,10 @@ function formatCommand(commandLine: string, cluster?: string | null): string {
   const options = cluster === undefined ? given : { cluster: cluster ?? given.cluster };
   const command = withClusterOptions(commandLine, options, commandTable);
   const isThroughNpm = process.env.npm_command === "exec" || process.env.npm_lifecycle_event === "lab";
-  return isThroughNpm ? withShellCommand(command) : adaptAdvice(command);
+  return adaptAdvice(isThroughNpm || isSingleFile() ? withShellCommand(command) : command);
 }
 
-/** Adapts a hint for users who started storm-lab through npm, and so may not have it on the PATH. */
+/** Adapts a hint for users who started storm-lab through npm or as a file, and so may lack it on the PATH. */
 function withShellCommand(commandLine: string): string {
   return commandLine.replace(/^storm-lab(?= )/, () => getShellCommand());
 }

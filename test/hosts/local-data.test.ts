@@ -75,7 +75,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await run("submit", ...args);
     await waitForStatus(new RegExp(`host is ${dataHost}, and no supervisor runs there`));
     await waitForStatus(
-      /✗ the state of stateful in \S+ is unreachable .*\n {2}storm-lab submit .* --replace --fresh --conf /,
+      /✗ the state of stateful in \S+ is unreachable .*\n {2}\S*storm-lab submit .* --replace --fresh --conf /,
     );
     await findHost(dataHost).powerOn();
     await run("up", "--yes");
