@@ -4,7 +4,7 @@
  * `ps`, `status` and `down` also work on daemons that the scripts started. This code is pure.
  */
 
-import { quoteShellArg } from "../../src/platform/base/index.ts";
+import { exitCodes, quoteShellArg } from "../../src/platform/base/index.ts";
 import { platform } from "../../src/runtime/index.ts";
 import { reportFunctions } from "../host-problems/resource-script.ts";
 import { workerFolderProperty } from "../machine/apache-workers.ts";
@@ -70,7 +70,8 @@ ${isKept && layout.spec.hosts.length > 0 ? `[ "$1" = daemons ] || ${formatFirewa
 
 /** Returns the line of start-all.sh that fails if a firewall separates the hosts. It depends on `buildProgramLines`. */
 export function formatFirewallCheck({ spec }: ClusterLayout): string {
-  return `"\${storm_lab[@]}" doctor --firewall --cluster ${spec.name} || failed=1`;
+  return `"\${storm_lab[@]}" doctor --firewall --cluster ${spec.name} ||
+  if [ $? = ${exitCodes.preflight} ]; then failed=1; else echo "could not check for a firewall" >&2; fi`;
 }
 
 /**

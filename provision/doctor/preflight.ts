@@ -17,6 +17,7 @@ import {
   findNetworkProblems,
   findResourceProblems,
   getTraits,
+  type HostProblem,
   listSteps,
   lostCodeError,
   type Preflight,
@@ -51,19 +52,15 @@ async function warnOfResources(
   onWarning: (code: string, what: Text) => void,
 ): Promise<void> {
   if (withMachines !== undefined || !listSteps(plan).some(({ action }) => action.kind === "start")) return;
-  for (const problem of await findResourceProblems(context, layout)) {
+  warnOf(await findResourceProblems(context, layout), onWarning);
+}
+
+function warnOf(problems: readonly HostProblem[], onWarning: (code: string, what: Text) => void): void {
+  for (const problem of problems) {
     const { what } = describeHostProblem(problem);
     const fix = describeHostFix(problem);
     onWarning(problem.code, { en: `${what.en}: ${fix.en}`, zh: `${what.zh}：${fix.zh}` });
   }
-}
-
-/** Throws SL-DOCTOR-HOST-FIREWALL. A reboot can bring a firewall back, so even unchanged hosts are checked. */
-async function requireNoFirewall(context: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
-  const [first, ...others] = (await findNetworkProblems(context, layout)).filter(
-    ({ code }) => code === "SL-DOCTOR-HOST-FIREWALL",
-  );
-  if (first !== undefined) throw await preflightError((await loadChecks()).toHostFinding(first), others.length, file);
 }
 
 /**
@@ -83,7 +80,14 @@ async function requireSuitableHosts(
     ({ action: { kind } }) => kind === "install" || kind === "put" || (needsJava && kind === "stop"),
   );
   const checksHosts = getTraits(layout.spec).usesHostList;
-  if (checksHosts && !isNew) return requireNoFirewall(context, layout, file);
+  if (checksHosts && !isNew) {
+    // A reboot can bring a firewall back. It is only a warning, because this cluster may not need the blocked port.
+    const problems = await findNetworkProblems(context, layout);
+    return warnOf(
+      problems.filter(({ code }) => code === "SL-DOCTOR-HOST-FIREWALL"),
+      onWarning,
+    );
+  }
   if (!checksHosts && !needsJava) return;
   if (createSite(context, layout).javaSource !== "host") return requireLocalJava(context, layout, file);
   if (!checksHosts) return;

@@ -87,5 +87,7 @@ export async function probeNetwork(
 /** Omits the ports of metrics and web pages, because topologies run without them. */
 function listRequiredPorts({ role, ports }: Daemon): readonly PlannedPort[] {
   if (role === "ui") return [];
-  return role === "drpc" || role === "proxy" ? ports : ports.filter(({ isInner }, index) => index === 0 || isInner);
+  // The first two are for clients and workers, and the third is for HTTP.
+  if (role === "drpc") return ports.slice(0, 2);
+  return role === "proxy" ? ports : ports.filter(({ isInner }, index) => index === 0 || isInner);
 }

@@ -101,6 +101,7 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
   it("finds a dropped worker port, and a rejection that looks like a closed port", async () => {
     await setFirewall("--dport 6701 -j DROP");
     assert.match(await run(3, program, "doctor", "--firewall"), /node2: a firewall .* \(port 6701\)/);
+    assert.match(await run(0, program, "up"), /a firewall .* \(port 6701\)/, "a working cluster is not refused");
     await setFirewall("-j REJECT");
     assert.match(await run(3, program, "doctor", "--firewall"), blocked);
     await runAsRoot("iptables -F");
