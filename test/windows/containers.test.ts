@@ -6,18 +6,18 @@ import { after, before, describe, it } from "node:test";
 import { startContainerEngine } from "../hosts/container-engine.ts";
 import { provideMirror, shareDownloads } from "../kit/conda.ts";
 import { eventually, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
-import { startWindows, stormLabCommand, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
+import { startWindows, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
 
 const enter = "\r";
 const down = "\u001b[B";
 const relay = join(import.meta.dirname, "desktop-relay.ts");
-const env = { DOCKER_HOST: "tcp://127.0.0.1:2375", STORM_LAB_EXECUTABLE: "D:\\for-linux" };
+const env = { DOCKER_HOST: "tcp://127.0.0.1:2375" };
 
 describe("containers from a laptop with Windows", { skip: windowsSkipped }, () => {
   const stack = new AsyncDisposableStack();
   let windows: Windows;
   let pipe: RunningProcess;
-  const run = (...args: string[]) => windows.run([...stormLabCommand, ...args], { env });
+  const run = (...args: string[]) => windows.run(["D:\\storm-lab.exe", ...args], { env });
 
   before(async () => {
     const engine = stack.use(await startContainerEngine());
@@ -30,8 +30,7 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
     }
     pipe = stack.use(windows.start([windowsNode, "D:\\storm-lab\\test\\windows\\desktop-relay.ts", "pipe", "D:\\pid"]));
     await eventually(() => existsSync(join(windows.drive, "pid")) || undefined, timeouts.command, "the named pipe");
-    // Use the prebuilt Linux executable. hosts.test.ts covers building it under Wine.
-    cpSync(join(repositoryRoot, "dist", "storm-lab"), join(windows.drive, "for-linux"));
+    cpSync(join(repositoryRoot, "dist", "storm-lab.exe"), join(windows.drive, "storm-lab.exe"));
   });
   after(() => stack.disposeAsync());
 
