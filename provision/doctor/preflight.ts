@@ -52,6 +52,8 @@ async function warnOfResources(
   onWarning: (code: string, what: Text) => void,
 ): Promise<void> {
   if (withMachines !== undefined || !listSteps(plan).some(({ action }) => action.kind === "start")) return;
+  // A local cluster that has never run has no such traces. If its start fails, `diagnose` looks at the disk.
+  if (getTraits(layout.spec).sharesMachine && (await context.runtime.fs.stat(`${layout.folder}/run`)) === null) return;
   warnOf(await findResourceProblems(context, layout), onWarning);
 }
 

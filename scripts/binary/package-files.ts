@@ -5,6 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { findTeacherFiles } from "../../provision/bundle/student-files.ts";
 import { join, toSlashes } from "../../src/platform/base/paths.ts";
 import { getPackageFolder, realFileSystem } from "../../src/runtime/index.ts";
+import type { PartName } from "../../src/runtime/real/payload.ts";
 import { unpackTar } from "../../src/tools/index.ts";
 import { collectDocumentFiles } from "../../src/web/docs/index.ts";
 import { runTool } from "./tools.ts";
@@ -16,20 +17,20 @@ const programPatterns = [
   "{package.json,LICENSE,NOTICE}",
   "bin/*",
   "dist/{*.js,*.html,*.css,types.json.gz,LICENSES,java/*.jar}",
-  "labs/**/*",
-  "src/jvm/src/main/**/*.java",
 ];
 
 /** Returns the files for a system, by part. Students get them, so the solutions of graded labs are left out. */
-export async function readPackageFiles(system: string): Promise<Record<"program" | "source-maps" | "docs", Files>> {
+export async function readPackageFiles(system: string): Promise<Record<Exclude<PartName, "nodes">, Files>> {
   // dist/ also keeps the chunks of earlier builds.
   const names = readFileSync(join(root, "dist/.chunks"), "utf8").split("\n");
   const chunks = names.sort().map((name) => [`dist/${name}`, readFileSync(join(root, "dist", name))] as const);
   const program = [...readFiles(root, programPatterns), ...readZeromqAddon(system)];
-  const teacherFiles = findTeacherFiles(program.map(([path]) => path));
+  const resources = readFiles(root, ["labs/**/*", "src/jvm/src/main/**/*.java"]);
+  const teacherFiles = findTeacherFiles(resources.map(([path]) => path));
   const selectForStudents = (files: Files) => files.filter(([path]) => !teacherFiles.has(path));
   return {
-    program: [...selectForStudents(program), ...chunks.filter(([path]) => !path.endsWith(".map"))],
+    program: [...program, ...chunks.filter(([path]) => !path.endsWith(".map"))],
+    resources: selectForStudents(resources),
     "source-maps": chunks.filter(([path]) => path.endsWith(".map")),
     docs: selectForStudents([...(await collectDocumentFiles(realFileSystem, root))]),
   };

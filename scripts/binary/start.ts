@@ -8,7 +8,7 @@ import { keepWindowOpen } from "../../src/cli/keep-window-open.ts";
 import { isStormLabError, isWindows } from "../../src/platform/base/index.ts";
 import { isAbsolute, join, resolve } from "../../src/platform/base/paths.ts";
 import { adoptLauncher, asNodeVariable } from "../../src/runtime/real/launcher.ts";
-import { type PayloadPart, unpackPayload } from "../../src/runtime/real/payload.ts";
+import { type PartName, type PayloadPart, unpackPayload } from "../../src/runtime/real/payload.ts";
 import { executableFormat } from "../../src/tools/executable-format.ts";
 
 /** The build defines these. The parts are JSON, which parses faster than JavaScript. */
@@ -29,9 +29,11 @@ function unpack(): Promise<string> {
     parts: JSON.parse(built.parts) as PayloadPart[],
   };
   adoptLauncher(payload);
-  const unpackProgram = () => unpackPayload(payload, ["program"]);
+  // Only storm-lab passes options for Node. It has checked the many folders of the resources already.
+  const names: PartName[] = process.execArgv.length > 0 ? ["program"] : ["program", "resources"];
+  const unpackProgram = () => unpackPayload(payload, names);
   // Best effort: without source maps, a stack only has other file names.
-  return wantsStacks() ? unpackPayload(payload, ["program", "source-maps"]).catch(unpackProgram) : unpackProgram();
+  return wantsStacks() ? unpackPayload(payload, [...names, "source-maps"]).catch(unpackProgram) : unpackProgram();
 }
 
 function run(folder: string): void {

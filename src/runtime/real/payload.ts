@@ -9,8 +9,11 @@ import { brotliDecompressSync, crc32 } from "node:zlib";
 import { defineError, exitCodes, getErrorMessage, isWindows, verbatim } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 
-/** Each start needs `program`; the others are unpacked at their first use. `nodes` is the executable for Linux. */
-export type PartName = "program" | "source-maps" | "docs" | "nodes";
+/**
+ * Each command needs `program` and `resources` (the labs and our Java sources). The others are unpacked at their first
+ * use. `nodes` is the executable for Linux.
+ */
+export type PartName = "program" | "resources" | "source-maps" | "docs" | "nodes";
 
 /** A range of the executable that contains some files, one after another. */
 export interface PayloadPart {
