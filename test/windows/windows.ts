@@ -115,7 +115,7 @@ export async function startWindows({
   callServer("-p60");
   // Settings for Linux must not reach Windows. For example, npm sets EDITOR to vi.
   const cleared = Object.keys(process.env).filter((name) =>
-    /^(STORM_LAB_|DOCKER_|JAVA_|MAVEN_|NODE_|LC_|npm_|TMP|EDITOR|VISUAL)/.test(name),
+    /^(STORM_LAB_|DOCKER_|JAVA_|MAVEN_|NODE_|LC_|npm_|TMP|EDITOR|VISUAL|CI$)/.test(name),
   );
   const wineEnv = { ...Object.fromEntries(cleared.map((name) => [name, undefined])), ...env };
   const unset = cleared.filter((name) => !(name in env)).flatMap((name) => ["-u", name]);
