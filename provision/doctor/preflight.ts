@@ -83,12 +83,13 @@ async function requireSuitableHosts(
   );
   const checksHosts = getTraits(layout.spec).usesHostList;
   if (checksHosts && !isNew) {
-    // A reboot can bring a firewall back. It is only a warning, because this cluster may not need the blocked port.
     const problems = await findNetworkProblems(context, layout);
-    return warnOf(
-      problems.filter(({ code }) => code === "SL-DOCTOR-HOST-FIREWALL"),
-      onWarning,
-    );
+    const [firewall, ...others] = problems.filter(({ code }) => code === "SL-DOCTOR-HOST-FIREWALL");
+    if (firewall === undefined) return;
+    // A reboot can bring a firewall back. An unchanged cluster still starts, as it may not need the blocked port.
+    if (steps.every(({ action }) => ["start", "verify", "left"].includes(action.kind)))
+      return warnOf([firewall, ...others], onWarning);
+    throw await preflightError((await loadChecks()).toHostFinding(firewall), others.length, file);
   }
   if (!checksHosts && !needsJava) return;
   if (createSite(context, layout).javaSource !== "host") return requireLocalJava(context, layout, file);
