@@ -15,6 +15,21 @@ const loaded = new Map<string, Exports>();
 // Only Node's own loader reads source maps.
 const cache = process.sourceMapsEnabled ? null : new CodeCache(join(import.meta.dirname, "code-cache"));
 
+// Node does not warn of `Buffer()` and `url.parse()` in node_modules, since a user cannot fix those calls. The same
+// holds for the packages in our chunks.
+const { emitWarning } = process;
+process.emitWarning = (...args: unknown[]) => {
+  const isOfPackage = (args[2] === "DEP0005" || args[2] === "DEP0169") && isCalledByChunk();
+  if (!isOfPackage) Reflect.apply(emitWarning, process, args);
+};
+
+/** True if a chunk has called the function of Node that is emitting a warning. */
+function isCalledByChunk(): boolean {
+  const sites = process.getBuiltinModule("node:util").getCallSites(10, { sourceMap: false });
+  const isOfNode = sites.map(({ scriptName }) => scriptName.startsWith("node:"));
+  return sites[isOfNode.indexOf(false, isOfNode.indexOf(true))]?.scriptName.includes("chunk-") === true;
+}
+
 /** Runs the chunk once, and returns its exports. A chunk that awaits at its top level returns a promise of them. */
 export function loadChunk(name: string): Exports {
   let exports = loaded.get(name);

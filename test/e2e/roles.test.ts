@@ -1,11 +1,11 @@
 /** Checks that a command loads only the code that it needs, although one program has many roles. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
 import { programEntryPoints } from "../../scripts/program/build.ts";
 import { join } from "../../src/platform/base/paths.ts";
-import { assertEvery, repositoryRoot } from "../kit/index.ts";
+import { assertEvery, createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 
 const dist = join(repositoryRoot, "dist");
 
@@ -43,6 +43,17 @@ describe("the package that topologies import", () => {
       const names = Object.keys(source).filter((key) => key !== "module.exports" && key !== "__esModule");
       assertEvery(names, (key) => typeof built[key] === typeof source[key]);
     });
+});
+
+it("a bundled package prints no deprecation warning, as it would not from node_modules", async () => {
+  await using folder = await createTemporaryDirectory();
+  writeFileSync(folder.join("cluster.yaml"), "target: containers\n");
+  // dockerode reads this address with `url.parse`.
+  const env = { STORM_LAB_HOME: folder.join("home"), DOCKER_HOST: "tcp://127.0.0.1:1" };
+  await using up = startStormLab(["up", "--dry-run"], { cwd: folder.path, env });
+  await up.exit(timeouts.command);
+  assert.match(up.stderr, /SL-CONTAINER-ENGINE/);
+  assert.doesNotMatch(up.stderr, /DeprecationWarning/);
 });
 
 /** Returns what a file of dist loads through static imports before it runs. */
