@@ -1,4 +1,4 @@
-/** Puts ZeroMQ into dist/: its JavaScript is bundled, and its native addons lie beside the chunks. */
+/** Puts ZeroMQ into dist/: its JavaScript is bundled, and its native addons are next to the chunks. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "esbuild";

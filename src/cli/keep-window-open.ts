@@ -1,4 +1,4 @@
-/** Windows closes the window of a double-clicked program when it exits, so nobody could read its last words. */
+/** Windows closes the window of a double-clicked program when it exits, so nobody could read its last output. */
 import type { Text } from "../platform/i18n/index.ts";
 
 /** Waits for the Enter key. */
