@@ -5,7 +5,7 @@
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { executableNames, getPackageFolder, thisSystem } from "../src/runtime/index.ts";
-import { executableFormat, parseExecutableHeader } from "../src/tools/index.ts";
+import { hasLibraries, parseExecutableHeader } from "../src/tools/index.ts";
 import type { Architecture } from "./binary/libraries.ts";
 import { buildForLinux, buildForMac, buildForWindows } from "./binary/systems.ts";
 import { withFolder } from "./binary/tools.ts";
@@ -43,7 +43,7 @@ async function buildFile(work: string): Promise<Buffer | null> {
   const linux = await buildForLinux(work, platform === "linux" ? arch : "x64", values.progress);
   if (platform === "linux") return linux.bytes;
   // `up` rebuilds a file for Linux that lacks its libraries, but nothing can repair the copy inside another file.
-  if (!parseExecutableHeader(linux.bytes)?.files.some(({ path }) => path === executableFormat.loader)) {
+  if (!hasLibraries(parseExecutableHeader(linux.bytes)?.files ?? [])) {
     process.stderr.write(`${name} needs these libraries, for its nodes\n`);
     process.exitCode = 1;
     return null;

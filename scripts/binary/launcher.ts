@@ -4,7 +4,7 @@
  */
 import { exitCodes } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type ExecutableHeader, executableFormat } from "../../src/tools/index.ts";
+import { type ExecutableHeader, executableFormat, hasLibraries } from "../../src/tools/index.ts";
 
 const { prefix, program, startScript, loader, loaderOptions, cacheFolder } = executableFormat;
 /** An empty file which records that the system's own libraries work. */
@@ -139,7 +139,7 @@ function formatErrors({ processor, files }: ExecutableHeader): string {
       en: "storm-lab cannot run on this system ($(uname -srm))",
       zh: "storm-lab 无法在这个系统上运行（$(uname -srm)）",
     },
-    files.some(({ path }) => path === loader)
+    hasLibraries(files)
       ? {
           en: `use Linux 3.2 or newer on ${processor}, such as CentOS 7`,
           zh: `请使用 ${processor} 上的 Linux 3.2 或更新版本，例如 CentOS 7`,

@@ -6,7 +6,7 @@ import { copyFileSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { thisSystem } from "../../src/runtime/index.ts";
-import { executableFormat, parseExecutableHeader } from "../../src/tools/index.ts";
+import { executableFormat, hasLibraries, parseExecutableHeader } from "../../src/tools/index.ts";
 import { runTool } from "../binary/tools.ts";
 import { findSystem } from "./manifest.ts";
 
@@ -37,10 +37,7 @@ function readNativePrograms(file: string, folder: string): Buffer[] {
   const bytes = readFileSync(file);
   if (file.endsWith(".exe")) return [bytes];
   const files = parseExecutableHeader(bytes)?.files.filter(({ path }) => path !== executableFormat.startScript) ?? [];
-  assert.ok(
-    files.some(({ path }) => path === executableFormat.loader),
-    "the libraries for older systems are missing",
-  );
+  assert.ok(hasLibraries(files), "the libraries for older systems are missing");
   return files.map(({ offset, length }) => gunzipSync(bytes.subarray(offset, offset + length)));
 }
 

@@ -40,3 +40,8 @@ export function parseExecutableHeader(start: Uint8Array): ExecutableHeader | nul
     return null;
   }
 }
+
+/** True if an executable with these files carries the libraries for older systems. */
+export function hasLibraries(files: ExecutableHeader["files"]): boolean {
+  return files.some(({ path }) => path === executableFormat.loader);
+}

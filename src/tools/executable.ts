@@ -1,7 +1,7 @@
 /** Finds the single executable of storm-lab, and reads which machines it is for. */
 import { hostExecutableError, type StormLabError, suggest } from "../platform/base/index.ts";
 import { type Runtime, requirePackagePart } from "../runtime/index.ts";
-import { executableFormat, parseExecutableHeader } from "./executable-format.ts";
+import { executableFormat, hasLibraries, parseExecutableHeader } from "./executable-format.ts";
 
 export interface ProgramTarget {
   /** The target architecture, as `uname -m` prints it. */
@@ -41,7 +41,7 @@ export async function readProgramTarget({ fs }: Runtime, executable: string): Pr
   if (header === null) return null;
   return {
     processor: header.processor,
-    hasLibraries: header.files.some(({ path }) => path === executableFormat.loader),
+    hasLibraries: hasLibraries(header.files),
   };
 }
 

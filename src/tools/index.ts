@@ -102,6 +102,7 @@ export { type ProgramTarget, readProgramTarget, requireProgram } from "./executa
 export {
   type ExecutableHeader,
   executableFormat,
+  hasLibraries,
   parseExecutableHeader,
 } from "./executable-format.ts";
 export { downloadJdk } from "./jdk/download-jdk.ts";
