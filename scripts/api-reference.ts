@@ -3,7 +3,7 @@ import { type Declaration, DeclarationFiles, type Definition } from "./declarati
 
 const entryPoints = [
   { name: "storm-lab", page: "storm-lab.md", path: "index.d.ts" },
-  { name: "storm-lab/trident", page: "trident.md", path: "extensions/trident/index.d.ts" },
+  { name: "storm-lab/trident", page: "trident.md", path: "trident/index.d.ts" },
   { name: "storm-lab/lab", page: "lab.md", path: "lab.d.ts" },
 ];
 

@@ -5,7 +5,7 @@
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { executableNames, getPackageFolder, thisSystem } from "../src/runtime/index.ts";
-import { hasLibraries, parseExecutableHeader } from "../src/tools/index.ts";
+import { hasLibraries, parseExecutableHeader } from "../src/software/index.ts";
 import type { Architecture } from "./binary/libraries.ts";
 import { buildForLinux, buildForMac, buildForWindows } from "./binary/systems.ts";
 import { withFolder } from "./binary/tools.ts";

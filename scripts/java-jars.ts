@@ -6,7 +6,7 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { compileSupportJar, findSupportSources, type SupportJar, supportJars } from "../src/java/toolchain.ts";
 import { join } from "../src/platform/base/paths.ts";
 import { createRealRuntime, getPackageFolder } from "../src/runtime/index.ts";
-import { findLocalJava, javaMin } from "../src/tools/index.ts";
+import { findLocalJava, javaMin } from "../src/software/index.ts";
 import { fetchStormJars } from "./interop/apache-storm-jars.ts";
 
 const runtime = createRealRuntime({ name: "java-jars", self: { command: [] } });

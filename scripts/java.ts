@@ -1,11 +1,11 @@
 /**
- * `npm run java` checks the sources in src/jvm with Maven: their format, the compiler's warnings, and their unit tests.
+ * `npm run java` checks the sources in src/java/agent with Maven: their format, the compiler's warnings, and their unit tests.
  * `npm run java -- --format` repairs the format first. It needs a JDK and Maven.
  */
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import spawn from "cross-spawn";
-import { apacheStormVersion } from "../src/tools/index.ts";
+import { apacheStormVersion } from "../src/software/index.ts";
 
 const { values } = parseArgs({ options: { format: { type: "boolean", default: false } } });
 const root = join(import.meta.dirname, "..");
@@ -19,7 +19,7 @@ const args = [
   "test",
 ];
 const { status, stdout, error } = spawn.sync("mvn", args, {
-  cwd: join(root, "src", "jvm"),
+  cwd: join(root, "src", "java", "agent"),
   // Maven exits before the optimizing JIT compiler pays off.
   env: { MAVEN_OPTS: "-XX:TieredStopAtLevel=1", ...process.env },
   stdio: ["ignore", "pipe", "inherit"],

@@ -1,6 +1,6 @@
 /**
  * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm and Kafka need,
- * and writes their sizes and checksums into src/tools/apache/jar-checksums.ts.
+ * and writes their sizes and checksums into src/software/apache/jar-checksums.ts.
  * Run it after a change of `apacheStormVersion`, `kafkaVersion`, `pinnedLibraries` or `librarySets`.
  */
 import { createHash } from "node:crypto";
@@ -15,7 +15,7 @@ import {
   listArtifacts,
   pinnedLibraries,
   storm1Version,
-} from "../src/tools/index.ts";
+} from "../src/software/index.ts";
 
 const runtime = createRealRuntime({ name: "pin-jars", self: { command: [] } });
 const storm1 = { group: "org.apache.storm", artifact: "storm-core", version: storm1Version, without: allDependencies };
@@ -40,7 +40,7 @@ function formatJars(files: Readonly<Record<string, string>>): string {
 }
 
 writeFileSync(
-  new URL("../src/tools/apache/jar-checksums.ts", import.meta.url),
+  new URL("../src/software/apache/jar-checksums.ts", import.meta.url),
   `/** Each line has the coordinates of a jar, its size in bytes and its SHA-256. scripts/pin-jars.ts writes this file. */
 
 export const stormChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-storm", apacheStormVersion), []))};

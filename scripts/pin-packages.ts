@@ -1,5 +1,5 @@
 /**
- * Writes src/tools/conda/pinned-packages.json with the newest packages that run on glibc 2.17. It needs micromamba.
+ * Writes src/software/conda/pinned-packages.json with the newest packages that run on glibc 2.17. It needs micromamba.
  * `node scripts/run.mjs scripts/pin-packages.ts [SET…]` renews only the named sets.
  */
 import { execFileSync } from "node:child_process";
@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { must } from "../src/platform/base/index.ts";
-import type { PackageSet } from "../src/tools/conda/index.ts";
+import type { PackageSet } from "../src/software/conda/index.ts";
 
 interface Recipe extends Pick<PackageSet, "name" | "trial"> {
   readonly product: string;
@@ -75,7 +75,7 @@ const platforms: Readonly<Record<string, string>> = {
   "win32-x64": "win-64",
 };
 
-const file = join(import.meta.dirname, "../src/tools/conda/pinned-packages.json");
+const file = join(import.meta.dirname, "../src/software/conda/pinned-packages.json");
 const renewed = process.argv.slice(2);
 const sets = recipes.flatMap((recipe) =>
   renewed.length === 0 || renewed.includes(recipe.name)

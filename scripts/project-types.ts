@@ -11,7 +11,7 @@ import { basename, dirname, join, toSlashes } from "../src/platform/base/paths.t
 
 const entryPoints = [
   "index.d.ts",
-  "extensions/trident/index.d.ts",
+  "trident/index.d.ts",
   "storm/transport/zeromq/library.d.ts",
   "zookeeper/client/package-library.d.ts",
 ];

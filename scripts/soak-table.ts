@@ -130,7 +130,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   },
   "trident-seeds": createSeedSoak(
     "words counted through Trident while workers and the database are killed, with spouts of both kinds",
-    "sim/extensions/trident",
+    "sim/trident",
     2000,
   ),
   "trident-kills": {

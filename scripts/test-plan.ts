@@ -66,7 +66,7 @@ export function getJobName(file: string): string {
 
 /** Returns the folder of a test's module, such as `zookeeper` or `storm/nimbus`. Tests mirror the folders of `src`. */
 export function findModuleFolder(file: string): string | undefined {
-  return /^test\/\w+\/((?:(?:platform|network|storm|extensions|web|teaching)\/)?[^/]+)\//.exec(file)?.[1];
+  return /^test\/\w+\/((?:(?:platform|network|storm|web|teaching)\/)?[^/]+)\//.exec(file)?.[1];
 }
 
 /** Returns the folder below test/, such as `e2e`. */

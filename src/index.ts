@@ -16,7 +16,7 @@ export {
   RedisStoreBolt,
   type RedisStoreMapper,
   SqliteInsertBolt,
-} from "./extensions/connectors/index.ts";
+} from "./connectors/index.ts";
 export { StormLabError } from "./platform/base/index.ts";
 export {
   DRPCClient,

@@ -50,7 +50,7 @@ await printComparison(values.baseline, values.only, {
 
 async function prepareSide(root: string, commit: string): Promise<Side> {
   const side = { root, home: join(tmpdir(), "storm-lab-java-cost", commit) };
-  const sources = execFileSync("git", ["ls-tree", commit, "src/jvm", "src/java/rewriter"], { cwd: checkout });
+  const sources = execFileSync("git", ["ls-tree", commit, "src/java/agent", "src/java/rewriter"], { cwd: checkout });
   const mark = join(side.home, `warm-${hash("sha1", sources)}`);
   if (!existsSync(mark)) await warmUp(side);
   await writeFile(mark, "");

@@ -1,7 +1,7 @@
 /** Runs firewall.sh on the machines of a cluster that has Apache's daemons. */
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import { platform, type Runtime } from "../../src/runtime/index.ts";
-import { runTool } from "../../src/tools/index.ts";
+import { runTool } from "../../src/software/index.ts";
 import { firewallAppliedCode, getFirewallMarkerPath, getFirewallScriptPath } from "../cluster/firewall-script.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { listUncheckedDaemons } from "../cluster/open-ports.ts";

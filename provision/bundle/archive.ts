@@ -8,7 +8,7 @@ import { listTarFiles, type StoredFile, toTarContent, writeTar } from "../../src
 import { writeZip } from "../../src/platform/base/zip.ts";
 import { beginsAsZip, skipZipHeader, zipHeaderBytesMax } from "../../src/platform/base/zip-archive.ts";
 import { FsError, type Runtime } from "../../src/runtime/index.ts";
-import { isSafePath, openZipFile, readFrom } from "../../src/tools/index.ts";
+import { isSafePath, openZipFile, readFrom } from "../../src/software/index.ts";
 import { type BundleContext, sumSizes } from "./bundle-context.ts";
 import { bundleDamagedError, bundleUnreadableError } from "./errors.ts";
 

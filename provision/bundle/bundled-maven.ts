@@ -8,7 +8,7 @@ import {
   librarySets,
   readMavenSettings,
   runTool,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
 import type { BundleContext } from "./bundle-context.ts";
 import { notBuiltError } from "./errors.ts";
 

@@ -11,7 +11,7 @@ import {
   getPackagePath,
   type PackageSet,
   type PackageSetName,
-} from "../../src/tools/conda/index.ts";
+} from "../../src/software/conda/index.ts";
 import {
   chooseJdkArchive,
   downloadJdk,
@@ -22,7 +22,7 @@ import {
   javaMin,
   listJdkArchives,
   readLocalJavaFacts,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
 import { type ClusterSpec, getTraits } from "../index.ts";
 import type { BundleContext } from "./bundle-context.ts";
 

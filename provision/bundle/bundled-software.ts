@@ -12,7 +12,7 @@ import {
   resolveSoftware,
   storm1Version,
   workerLibrary,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
 import {
   createSite,
   getClusterFilePath,

@@ -1,7 +1,7 @@
 /** Exports the executable and its downloads as a single archive. */
 import { must } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
-import { createAtomically, readFrom, writeChunks } from "../../src/tools/index.ts";
+import { createAtomically, readFrom, writeChunks } from "../../src/software/index.ts";
 import { readClusterFile } from "../index.ts";
 import { type BundledFile, encodeBundle } from "./archive.ts";
 import { type BundleContext, requireSpace, sumSizes } from "./bundle-context.ts";

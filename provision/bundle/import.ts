@@ -1,6 +1,6 @@
 /** Installs the downloads of a bundle. Nothing is installed before all of it is verified. */
 import { dirname } from "../../src/platform/base/paths.ts";
-import { getPartialPath, getUserJdksFolder, listAbandonedPaths, writeChunks } from "../../src/tools/index.ts";
+import { getPartialPath, getUserJdksFolder, listAbandonedPaths, writeChunks } from "../../src/software/index.ts";
 import { openBundle } from "./archive.ts";
 import { type BundleContext, requireSpace, sumSizes } from "./bundle-context.ts";
 import { findMavenRepository, installMavenFiles, mavenInBundle } from "./bundled-maven.ts";

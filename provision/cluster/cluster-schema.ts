@@ -5,8 +5,8 @@ import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { serviceNames } from "../../src/runtime/index.ts";
 import { addressPattern, allServices, listExternalServers } from "../../src/services/index.ts";
+import { versionPattern } from "../../src/software/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
-import { versionPattern } from "../../src/tools/index.ts";
 import { allowSourceRule, isAllowSource } from "./allow-list.ts";
 import {
   type ClusterSpec,

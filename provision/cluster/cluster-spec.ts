@@ -2,7 +2,7 @@
 
 import type { AllowEntry } from "../../src/runtime/index.ts";
 import type { ServiceEntry } from "../../src/services/index.ts";
-import { apacheStormVersion } from "../../src/tools/index.ts";
+import { apacheStormVersion } from "../../src/software/index.ts";
 import { getTraits, type Target } from "./target-traits.ts";
 
 /**

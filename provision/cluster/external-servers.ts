@@ -9,8 +9,8 @@ import {
   listExternalServers,
   toEndpoint,
 } from "../../src/services/index.ts";
+import type { DesiredFile } from "../../src/software/index.ts";
 import { editYaml, parseYaml } from "../../src/storm/conf/index.ts";
-import type { DesiredFile } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 

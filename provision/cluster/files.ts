@@ -3,7 +3,7 @@
 import { formatBatchFile, shellKind, writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
 import { formatAllowList, getAllowListPath } from "../../src/runtime/index.ts";
-import { clusterLogging, type DesiredFile, workerLogging } from "../../src/tools/index.ts";
+import { clusterLogging, type DesiredFile, workerLogging } from "../../src/software/index.ts";
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
 import { buildAllowList } from "./allow-list.ts";
 import { startContainersScript, stopContainersScript } from "./container-scripts.ts";

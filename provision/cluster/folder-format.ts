@@ -1,6 +1,6 @@
 /** Checks the file `format`, which records the format version of a cluster's folder and of its daemons' data. */
 import { dataFormats, type Runtime, readTextIfExists, requireDataFormat } from "../../src/runtime/index.ts";
-import type { DesiredFile } from "../../src/tools/index.ts";
+import type { DesiredFile } from "../../src/software/index.ts";
 
 export function buildFormatFile(folder: string): DesiredFile {
   return { path: `${folder}/format`, text: `${dataFormats.clusterFolder}\n` };

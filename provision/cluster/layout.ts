@@ -12,7 +12,7 @@
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { allServices, type Service } from "../../src/services/index.ts";
-import { type ApacheSoftware, resolveKafka, resolveSoftware } from "../../src/tools/index.ts";
+import { type ApacheSoftware, resolveKafka, resolveSoftware } from "../../src/software/index.ts";
 import {
   type EnsembleLayout,
   type EnsembleServer,

@@ -1,6 +1,6 @@
 /** Generates the Prometheus and Grafana configuration for monitoring a cluster. This code is pure. */
 import { writeJson } from "../../src/platform/base/index.ts";
-import type { DesiredFile } from "../../src/tools/index.ts";
+import type { DesiredFile } from "../../src/software/index.ts";
 import { getMetricsPort } from "../zookeeper-ensemble/layout.ts";
 import { buildGrafanaDashboards } from "./grafana.ts";
 import {

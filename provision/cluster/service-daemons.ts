@@ -15,7 +15,7 @@ import {
   servicePorts,
   serviceTitles,
 } from "../../src/services/index.ts";
-import type { DesiredFile } from "../../src/tools/index.ts";
+import type { DesiredFile } from "../../src/software/index.ts";
 import type { ClusterLayout, Daemon, Node, PlannedPort } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 

@@ -1,5 +1,6 @@
 /** Diagnoses a local cluster from the collected facts. This code is pure. */
 
+import { javaMin } from "../../src/software/index.ts";
 import {
   findProblems,
   findSeverity,
@@ -8,7 +9,6 @@ import {
   selectProblems,
 } from "../../src/storm/health/index.ts";
 import { parseTopologyName } from "../../src/storm/topology/topology-id.ts";
-import { javaMin } from "../../src/tools/index.ts";
 import type { ProcessRow, StaleListener } from "../index.ts";
 import type { RefusedConnection } from "./daemon-log.ts";
 import { error, type Finding, toFinding, warning } from "./finding.ts";

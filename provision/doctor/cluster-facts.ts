@@ -2,9 +2,9 @@
 
 import { splitLines } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
+import { findLocalJava } from "../../src/software/index.ts";
 import { getArtifactsPath } from "../../src/storm/cluster-state/index.ts";
 import { collectFacts, type HealthFacts } from "../../src/storm/health/index.ts";
-import { findLocalJava } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   createSite,

@@ -2,7 +2,7 @@
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { requirePackagePart } from "../../src/runtime/index.ts";
-import { type ProgramTarget, readProgramTarget } from "../../src/tools/index.ts";
+import { type ProgramTarget, readProgramTarget } from "../../src/software/index.ts";
 import {
   type ClusterLayout,
   findNetworkProblems,

@@ -1,7 +1,7 @@
 /** Checks whether machines can host a cluster. An error finding blocks `up`; a warning does not. This code is pure. */
 
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
-import type { ProgramTarget } from "../../src/tools/index.ts";
+import type { ProgramTarget } from "../../src/software/index.ts";
 import type { HostFacts, HostInspection, HostSystem } from "../index.ts";
 import { error, type Finding, mergeFindings, warning } from "./finding.ts";
 import { checkDisk, checkJava, checkOpenFiles, isOldLibc, reportTakenPort } from "./machine-checks.ts";

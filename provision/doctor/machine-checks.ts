@@ -2,7 +2,7 @@
 
 import { formatKillCommand } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type BrokenSettings, type JavaFacts, javaMin } from "../../src/tools/index.ts";
+import { type BrokenSettings, type JavaFacts, javaMin } from "../../src/software/index.ts";
 import { error, type Finding, warning } from "./finding.ts";
 
 export interface MachineFacts extends JavaFacts {

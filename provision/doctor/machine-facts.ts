@@ -1,6 +1,6 @@
 /** Collects the facts about this machine that the doctor's checks need. */
 
-import { findBrokenMavenSettings, readLocalJavaFacts } from "../../src/tools/index.ts";
+import { findBrokenMavenSettings, readLocalJavaFacts } from "../../src/software/index.ts";
 import { type ClusterLayout, createSite, findListenError, findStalePidFiles, type ProvisionContext } from "../index.ts";
 import type { LocalMachine } from "./machine.ts";
 import type { MachineFacts, TakenPort } from "./machine-checks.ts";

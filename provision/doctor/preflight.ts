@@ -5,8 +5,8 @@
 
 import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { javaMin, readLocalJavaFacts } from "../../src/software/index.ts";
 import { checkConf, checkForOwnEngine } from "../../src/storm/conf/index.ts";
-import { javaMin, readLocalJavaFacts } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   type ClusterSpec,

@@ -8,7 +8,7 @@ import {
   tryListen,
   withTimeout,
 } from "../../src/runtime/index.ts";
-import { findLocalJava, runTool } from "../../src/tools/index.ts";
+import { findLocalJava, runTool } from "../../src/software/index.ts";
 import { findListenError, launchDaemon } from "../index.ts";
 
 /** The outcome of each trial: `works`, or what went wrong. */

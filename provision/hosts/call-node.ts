@@ -2,7 +2,7 @@
 
 import { fromErrorData, readJson, type StormLabError, suggest, writeJson } from "../../src/platform/base/index.ts";
 import type { TopicRecord } from "../../src/services/servers.ts";
-import { executableFormat } from "../../src/tools/index.ts";
+import { executableFormat } from "../../src/software/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";

@@ -5,8 +5,8 @@
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
+import type { ApacheSoftware } from "../../src/software/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
-import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { copiesLocalPrograms } from "../cluster/image-system.ts";
 import { type ClusterLayout, type Daemon, getFaultFilePath, type Node, toInternalLayout } from "../cluster/layout.ts";

@@ -1,7 +1,7 @@
 /** Installs a JDK on the nodes of an existing cluster, without restarting anything. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import type { Inventory } from "../../src/services/programs/index.ts";
-import { hasNeededJava } from "../../src/tools/index.ts";
+import { hasNeededJava } from "../../src/software/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { type HostPart, listSteps, type Plan } from "../plan/actions.ts";

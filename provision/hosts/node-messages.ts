@@ -6,8 +6,8 @@
 import type { ErrorData } from "../../src/platform/base/index.ts";
 import type { Signal } from "../../src/runtime/index.ts";
 import type { ServiceCalls, TopicRecord } from "../../src/services/servers.ts";
+import type { DesiredFile } from "../../src/software/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
-import type { DesiredFile } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";

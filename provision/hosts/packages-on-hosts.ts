@@ -4,7 +4,7 @@
  */
 import { basename, dirname } from "../../src/platform/base/paths.ts";
 import { buildInventoryScript, type Inventory, parseInventory } from "../../src/services/programs/index.ts";
-import { findJdkSet, installMark, packageInstallError } from "../../src/tools/conda/index.ts";
+import { findJdkSet, installMark, packageInstallError } from "../../src/software/conda/index.ts";
 import {
   chooseJdkArchive,
   getJdksFolder,
@@ -12,7 +12,7 @@ import {
   javaMin,
   listJdkArchives,
   unpackJdkScript,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
 import type { ClusterPart } from "../cluster/node-part.ts";
 import type { Action } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";

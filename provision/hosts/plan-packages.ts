@@ -7,7 +7,7 @@ import {
   hasSuitableServer,
   missingOnHostError,
 } from "../../src/services/programs/index.ts";
-import { formatStormNames, getJdksFolder, hasNeededJava, parseJavaFacts } from "../../src/tools/index.ts";
+import { formatStormNames, getJdksFolder, hasNeededJava, parseJavaFacts } from "../../src/software/index.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";

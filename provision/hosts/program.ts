@@ -1,5 +1,5 @@
 /** Locates the storm-lab executable for hosts, and compares it with the copy installed on a host. */
-import { computeChecksum, requireProgram, runTool } from "../../src/tools/index.ts";
+import { computeChecksum, requireProgram, runTool } from "../../src/software/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
 import type { Host, ProgramFile } from "../site/host.ts";

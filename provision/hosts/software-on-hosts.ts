@@ -3,7 +3,7 @@
  * storm-lab's home folder on every host that lacks it. It is removed with the host's last cluster.
  */
 
-import { type PackageSet, packPackageSet } from "../../src/tools/conda/index.ts";
+import { type PackageSet, packPackageSet } from "../../src/software/conda/index.ts";
 import {
   type ApacheSoftware,
   getSoftware,
@@ -14,7 +14,7 @@ import {
   softwareMissingError,
   unpackError,
   unpackScript,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action, HostPart } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";

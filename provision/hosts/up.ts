@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { getAllowListPath, parseAllowList } from "../../src/runtime/index.ts";
-import type { DesiredFile } from "../../src/tools/index.ts";
+import type { DesiredFile } from "../../src/software/index.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";

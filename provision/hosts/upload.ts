@@ -1,7 +1,7 @@
 /** Uploads a file atomically: writes a temporary file, verifies its checksum and renames it. Uploads are resumable. */
 import { must } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { computeChecksum, readFrom } from "../../src/tools/index.ts";
+import { computeChecksum, readFrom } from "../../src/software/index.ts";
 import type { RunOptions, RunResult, UploadOptions } from "../site/host.ts";
 import { diskFullError, writeRefusedError } from "./ssh/errors.ts";
 

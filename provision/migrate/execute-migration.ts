@@ -3,9 +3,9 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import { allServices } from "../../src/services/index.ts";
+import { describeSoftwareStep, getSoftware, isSoftwareInstalled } from "../../src/software/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { abandonRestore, takeSavepoint } from "../../src/storm/submit/index.ts";
-import { describeSoftwareStep, getSoftware, isSoftwareInstalled } from "../../src/tools/index.ts";
 import { mayUpgradeHosts } from "./host-upgrade.ts";
 import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";

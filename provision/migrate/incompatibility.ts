@@ -3,10 +3,10 @@
 import { listJarClasses, requireBytecode } from "../../src/java/index.ts";
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import { InvalidTopologyException, isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
+import { javaMin, readLocalJavaFacts } from "../../src/software/index.ts";
 import { checkConf, checkForOwnEngine, StormConf } from "../../src/storm/conf/index.ts";
 import { validateTopology } from "../../src/storm/nimbus/index.ts";
 import { checkForApacheStorm, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
-import { javaMin, readLocalJavaFacts } from "../../src/tools/index.ts";
 import { createSite, fetchJavaNodes } from "../index.ts";
 import { migrateLacksError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";

@@ -4,14 +4,14 @@ import type { StormLabError } from "../../src/platform/base/index.ts";
 import { type Language, localize, type Text } from "../../src/platform/i18n/index.ts";
 import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { parseDatabaseAddress } from "../../src/runtime/index.ts";
-import { canSave } from "../../src/storm/submit/index.ts";
-import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import {
   type ApacheSoftware,
   describeSoftwareStep,
   isSoftwareInstalled,
   resolveSoftware,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
+import { canSave } from "../../src/storm/submit/index.ts";
+import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import {
   createSite,
   getClusterFilePath,

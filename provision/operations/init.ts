@@ -10,7 +10,7 @@ import {
 } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { FsError } from "../../src/runtime/index.ts";
-import { makePrivate } from "../../src/tools/index.ts";
+import { makePrivate } from "../../src/software/index.ts";
 import { hasServicePassword } from "../cluster/external-servers.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";

@@ -1,6 +1,6 @@
 /** Finishes the change from Apache Storm 2 to 3, once no worker of Storm 2 runs on any node. */
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { parseStormMajorFromName } from "../../src/tools/index.ts";
+import { parseStormMajorFromName } from "../../src/software/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { callAnyNimbus } from "../processes/call-nimbus.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";

@@ -10,7 +10,7 @@ import {
   parseStormMajorFromName,
   readLocalJavaFacts,
   resolveSoftware,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { countNodes } from "../cluster/layout.ts";
 import { getLogFolder } from "../cluster/storm-yaml.ts";

@@ -1,7 +1,7 @@
 /** Runs a diagnostic shell script on a host or on this machine, with a timeout. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
-import { runTool } from "../../src/tools/index.ts";
+import { runTool } from "../../src/software/index.ts";
 import type { Host } from "../site/host.ts";
 
 /** A function that connects to a host, or `local` for this machine. */

@@ -2,13 +2,13 @@
 
 import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import type { PackageSet } from "../../src/tools/conda/index.ts";
+import type { PackageSet } from "../../src/software/conda/index.ts";
 import {
   type ApacheSoftware,
   type DesiredFile,
   describeSoftwareStep,
   formatSoftwareTitle,
-} from "../../src/tools/index.ts";
+} from "../../src/software/index.ts";
 import type { Daemon, Node } from "../cluster/layout.ts";
 import { type ClusterPart, getHostName } from "../cluster/node-part.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";

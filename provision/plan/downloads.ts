@@ -1,7 +1,7 @@
 /** Plans the downloads of pinned packages, so that the user sees them with their sizes before anything happens. */
 
 import type { Runtime } from "../../src/runtime/index.ts";
-import { listMissingPackages, type PackageSet } from "../../src/tools/conda/index.ts";
+import { listMissingPackages, type PackageSet } from "../../src/software/conda/index.ts";
 import type { Action } from "./actions.ts";
 
 /** Returns a download action for each incomplete set. A package shared by several sets is counted once. */

@@ -6,7 +6,7 @@
 import { pluralize, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { Catalogue, Text } from "../../src/platform/i18n/index.ts";
 import { allServices, serviceTitles } from "../../src/services/index.ts";
-import { type DesiredFile, formatSoftwareTitle } from "../../src/tools/index.ts";
+import { type DesiredFile, formatSoftwareTitle } from "../../src/software/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { extractNodeLayout } from "../cluster/node-part.ts";
 import { listServiceDaemons } from "../cluster/service-daemons.ts";

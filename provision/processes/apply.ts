@@ -5,8 +5,8 @@
 import { must } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, replaceFile, replacePrivateFile } from "../../src/runtime/index.ts";
-import { downloadPackages, installPackageSet } from "../../src/tools/conda/index.ts";
-import { getSoftware, makeExecutable, makeFolderPrivate } from "../../src/tools/index.ts";
+import { downloadPackages, installPackageSet } from "../../src/software/conda/index.ts";
+import { getSoftware, makeExecutable, makeFolderPrivate } from "../../src/software/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { endProcess } from "../machine/end-process.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";

@@ -1,5 +1,5 @@
 /** Checks that a task on this machine could access the given databases and source files. Changes nothing. */
-import { findFiles } from "../../src/extensions/connectors/index.ts";
+import { findFiles } from "../../src/connectors/index.ts";
 import { isStormLabError, toErrorData } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
 import {

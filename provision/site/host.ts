@@ -6,7 +6,7 @@
 import type { Readable, Writable } from "node:stream";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ConnectOptions, Socket } from "../../src/runtime/index.ts";
-import type { PackageSet } from "../../src/tools/conda/index.ts";
+import type { PackageSet } from "../../src/software/conda/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 

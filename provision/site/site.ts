@@ -5,8 +5,8 @@
 
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
+import type { ApacheSoftware } from "../../src/software/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
-import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";

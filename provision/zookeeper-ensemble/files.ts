@@ -1,7 +1,7 @@
 /** Writes the folders, configurations and scripts of an ensemble. */
 import { shellKind } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { type DesiredFile, makeExecutable, zooKeeperLogging } from "../../src/tools/index.ts";
+import { type DesiredFile, makeExecutable, zooKeeperLogging } from "../../src/software/index.ts";
 import { type EnsembleLayout, type EnsembleServer, formatZooConfig } from "./layout.ts";
 import { buildZkServerBatchFile, buildZkServerScript } from "./script.ts";
 

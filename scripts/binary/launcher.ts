@@ -4,7 +4,7 @@
  */
 import { exitCodes } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type ExecutableHeader, executableFormat, hasLibraries } from "../../src/tools/index.ts";
+import { type ExecutableHeader, executableFormat, hasLibraries } from "../../src/software/index.ts";
 
 const { prefix, program, startScript, loader, loaderOptions, cacheFolder } = executableFormat;
 /** An empty file which records that the system's own libraries work. */

@@ -6,8 +6,13 @@ import { isStormLabError, must } from "../../src/platform/base/index.ts";
 import type { TarEntry } from "../../src/platform/base/tar.ts";
 import { detectLanguage, localize, type Text } from "../../src/platform/i18n/index.ts";
 import { createRealRuntime, getLabHome } from "../../src/runtime/index.ts";
-import { findPackageSet, listMissingPackages, type PackageSet, readPackageSet } from "../../src/tools/conda/index.ts";
-import { executableFormat } from "../../src/tools/index.ts";
+import {
+  findPackageSet,
+  listMissingPackages,
+  type PackageSet,
+  readPackageSet,
+} from "../../src/software/conda/index.ts";
+import { executableFormat } from "../../src/software/index.ts";
 import { formatLicence } from "./licences.ts";
 
 export type Architecture = "x64" | "arm64";

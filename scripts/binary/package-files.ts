@@ -6,7 +6,7 @@ import { findTeacherFiles } from "../../provision/bundle/student-files.ts";
 import { join, toSlashes } from "../../src/platform/base/paths.ts";
 import { getPackageFolder, realFileSystem } from "../../src/runtime/index.ts";
 import type { PartName } from "../../src/runtime/real/payload.ts";
-import { unpackTar } from "../../src/tools/index.ts";
+import { unpackTar } from "../../src/software/index.ts";
 import { collectDocumentFiles } from "../../src/web/docs/index.ts";
 import { runTool } from "./tools.ts";
 
@@ -25,7 +25,7 @@ export async function readPackageFiles(system: string): Promise<Record<Exclude<P
   const names = readFileSync(join(root, "dist/.chunks"), "utf8").split("\n");
   const chunks = names.sort().map((name) => [`dist/${name}`, readFileSync(join(root, "dist", name))] as const);
   const program = [...readFiles(root, programPatterns), ...readZeromqAddon(system)];
-  const resources = readFiles(root, ["labs/**/*", "src/jvm/src/main/**/*.java"]);
+  const resources = readFiles(root, ["labs/**/*", "src/java/agent/src/main/**/*.java"]);
   const teacherFiles = findTeacherFiles(resources.map(([path]) => path));
   const selectForStudents = (files: Files) => files.filter(([path]) => !teacherFiles.has(path));
   return {

@@ -9,7 +9,7 @@ import { isStormLabError, isWindows } from "../../src/platform/base/index.ts";
 import { isAbsolute, join, resolve } from "../../src/platform/base/paths.ts";
 import { adoptLauncher, asNodeVariable } from "../../src/runtime/real/launcher.ts";
 import { type PartName, type PayloadPart, unpackPayload } from "../../src/runtime/real/payload.ts";
-import { executableFormat } from "../../src/tools/executable-format.ts";
+import { executableFormat } from "../../src/software/executable-format.ts";
 
 /** The build defines these. The parts are JSON, which parses faster than JavaScript. */
 declare const built: { readonly version: string; readonly digest: string; readonly parts: string };

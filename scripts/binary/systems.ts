@@ -7,7 +7,7 @@ import { findInstalledNode, nodePackages } from "../../bin/modern-node.mjs";
 import packageFile from "../../package.json" with { type: "json" };
 import { encodeTarEntry, tarEnd } from "../../src/platform/base/tar.ts";
 import { executableNames } from "../../src/runtime/index.ts";
-import { executableFormat } from "../../src/tools/index.ts";
+import { executableFormat } from "../../src/software/index.ts";
 import { type Architecture, readLibraries } from "./libraries.ts";
 import { collectLicences } from "./licences.ts";
 import { type Files, fetchPackage, readNpmFiles, readPackageFiles, readZeromqAddon } from "./package-files.ts";

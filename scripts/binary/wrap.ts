@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
-import { executableFormat } from "../../src/tools/index.ts";
+import { executableFormat } from "../../src/software/index.ts";
 import { formatLauncher } from "./launcher.ts";
 
 /** Higher levels save little, and a student's first `up` waits for this. */

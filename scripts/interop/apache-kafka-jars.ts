@@ -2,7 +2,7 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { getSoftware, resolveKafka } from "../../src/tools/index.ts";
+import { getSoftware, resolveKafka } from "../../src/software/index.ts";
 
 /** Returns the folder that contains `lib`. */
 export async function fetchKafka(): Promise<string> {

@@ -1,5 +1,5 @@
 /** Fetches Apache Storm's jars for the interop tests and the benchmarks. */
-import { allDependencies } from "../../src/tools/index.ts";
+import { allDependencies } from "../../src/software/index.ts";
 import { fetchBareMavenJars, fetchMavenJars } from "./maven-jars.ts";
 
 export const apacheStormVersion = "2.8.3";

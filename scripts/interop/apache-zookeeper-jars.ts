@@ -1,6 +1,6 @@
 /** Fetches Apache ZooKeeper's jars for the interop tests and the benchmarks. */
 import { join } from "node:path";
-import { listArtifacts } from "../../src/tools/index.ts";
+import { listArtifacts } from "../../src/software/index.ts";
 import { fetchMavenJars } from "./maven-jars.ts";
 
 export interface ApacheJars {

@@ -8,7 +8,7 @@ import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { type Artifact, buildPom, formatXml } from "../../src/tools/index.ts";
+import { type Artifact, buildPom, formatXml } from "../../src/software/index.ts";
 import { timeouts } from "../../test/kit/timeouts.ts";
 
 /**

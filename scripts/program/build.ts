@@ -26,7 +26,7 @@ export const programEntryPoints: Readonly<Record<string, string>> = {
   cli: "src/cli/main.ts",
   thread: "src/cli/thread.ts",
   index: "src/index.ts",
-  trident: "src/extensions/trident/index.ts",
+  trident: "src/trident/index.ts",
   lab: "src/lab.ts",
   zeromq: "src/storm/transport/zeromq/library.ts",
   zookeeper: "src/zookeeper/client/package-library.ts",

@@ -6,7 +6,7 @@ import { copyFileSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { thisSystem } from "../../src/runtime/index.ts";
-import { executableFormat, hasLibraries, parseExecutableHeader } from "../../src/tools/index.ts";
+import { executableFormat, hasLibraries, parseExecutableHeader } from "../../src/software/index.ts";
 import { runTool } from "../binary/tools.ts";
 import { findSystem } from "./manifest.ts";
 

@@ -30,16 +30,13 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["gate", ["windows/first-day", "windows/executable", "web/page", "binary/single-file", "tui/dashboard"]],
   // These need only Node, but are too slow for `npm test`.
   ["gate", [/^tidy\//, "scenarios/teaching/scenarios/golden-runs", "differential/windows/model"]],
-  ["gate", inFolder("unit/extensions/trident", "changelog event-time-properties kafka window-store windows")],
-  [
-    "gate",
-    [...inFolder("unit/extensions/trident", "kafka-pace watermark"), "sim/extensions/trident/ordered-partitions"],
-  ],
+  ["gate", inFolder("unit/trident", "changelog event-time-properties kafka window-store windows")],
+  ["gate", [...inFolder("unit/trident", "kafka-pace watermark"), "sim/trident/ordered-partitions"]],
   ["gate", inFolder("unit/storm", "flux/read-flux savepoint/file scheduler/resource-aware-scheduler")],
   ["gate", inFolder("unit", "kit/sequences labs/word-count-run storm/stateful/checkpointed-states")],
   ["gate", ["unit/web/logviewer/compressed-logs", "unit/scripts/tally", "unit/scripts/launcher", "e2e/run-job"]],
-  ["gate", inFolder("sim", "extensions/trident/files platform/wire/hostile-decoders provision/zookeeper-purge")],
-  ["gate", ["sim/extensions/connectors/sink-pace"]],
+  ["gate", inFolder("sim", "trident/files platform/wire/hostile-decoders provision/zookeeper-purge")],
+  ["gate", ["sim/connectors/sink-pace"]],
   ["gate", inFolder("sim/storm", "multilang/shell-bolt shutdown/every-step transport/link-faults")],
   ["gate", inFolder("sim/storm/worker", "cluster-worker threads")],
   ["gate", inFolder("sim/teaching/simulation", "full-disk recovery stepping")],
@@ -70,14 +67,14 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
 
   ["rotation", inFolder("sim/teaching/simulation", "cluster-seeds planted-bugs playground")],
   ["rotation", inFolder("sim/zookeeper", "ensemble-seeds planted-bugs")],
-  ["rotation", inFolder("sim/extensions", "trident/exactly-once trident/event-time connectors/file-spout")],
+  ["rotation", inFolder("sim", "trident/exactly-once trident/event-time connectors/file-spout")],
   ["rotation", inFolder("sim/storm", "drpc/topology-seeds drpc/calls-seeds cluster-state/leader-latch")],
   ["rotation", inFolder("sim/storm/stateful", "checkpoints changelog")],
   ["rotation", inFolder("contract", "zookeeper/ensemble storm/transport/zeromq-ipc services/unpack-debs")],
   ["rotation", ["scenarios/teaching/scenarios/exercises"]],
 
   // These begin on machines without Java, and take minutes to install everything.
-  ["release", ["hosts/java-student", "hosts/missing-programs", "interop/tools/conda-packages"]],
+  ["release", ["hosts/java-student", "hosts/missing-programs", "interop/software/conda-packages"]],
   // These repeat other tests on a different platform.
   [
     "release",

@@ -10,7 +10,7 @@ import {
   javaMin,
   readLocalJavaFacts,
   requireJava,
-} from "../tools/index.ts";
+} from "../software/index.ts";
 import type { JarClasses } from "./jar-classes.ts";
 
 /**

@@ -7,7 +7,7 @@
  * - `program/` has `openProgram`, which each command calls. `launch.ts` starts a JVM, with `jvm-options.ts`.
  * - `diagnose/` explains a failure. Its `java-exception.ts` reads stack traces, and is an entry point.
  * - `rewriter/` changes bytecode.
- * - `support/` compiles the classes of `src/jvm`, which run inside the JVM. `java-channel.ts` talks to them.
+ * - `support/` compiles the classes of `src/java/agent`, which run inside the JVM. `java-channel.ts` talks to them.
  *
  * `toolchain.ts` is the entry point for the parts that need no program, so that a supervisor loads less code.
  */

@@ -13,7 +13,7 @@ import {
   suggestCommand,
 } from "../platform/base/index.ts";
 import { basename } from "../platform/base/paths.ts";
-import { apacheJavaError } from "../tools/index.ts";
+import { apacheJavaError } from "../software/index.ts";
 import { fluxMainClass } from "./bridge/flux.ts";
 
 export type JarCommand = "submit" | "local" | "check" | "run";

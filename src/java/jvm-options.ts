@@ -11,7 +11,7 @@ import {
   preferGivenCollector,
   readHeapMb,
   serialCollector,
-} from "../tools/index.ts";
+} from "../software/index.ts";
 
 /**
  * The purpose of a JVM. `local` runs `storm-lab local` or `dev`, `client` runs `main` for `submit` or `run`, `check`

@@ -2,7 +2,7 @@
 
 import type { StormLabError } from "../platform/base/index.ts";
 import type { Runtime } from "../runtime/index.ts";
-import { apacheJavaError, describeJdkInstall, type Java } from "../tools/index.ts";
+import { apacheJavaError, describeJdkInstall, type Java } from "../software/index.ts";
 
 /** Splits a string of JVM options as a shell would, preserving quoted spaces and removing the quotes. */
 export function parseJavaOptions(text: unknown): string[] {

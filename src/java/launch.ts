@@ -1,6 +1,6 @@
 /** Starts the JVMs of `local`, `dev`, `submit`, `run` and `check`. */
 import type { ChildChannel, Runtime, Scope } from "../runtime/index.ts";
-import { addStormLabToPath, formatLoggingFile, preferGivenCollector } from "../tools/index.ts";
+import { addStormLabToPath, formatLoggingFile, preferGivenCollector } from "../software/index.ts";
 import { type JavaOptions, spawnJava } from "./java-channel.ts";
 import { type JvmRole, listJvmOptions } from "./jvm-options.ts";
 

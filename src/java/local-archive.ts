@@ -1,7 +1,7 @@
 /** The class archive of the JVMs that `local`, `check` and `submit` start. It holds no class of the program. */
 import { dirname } from "../platform/base/paths.ts";
 import type { Runtime } from "../runtime/index.ts";
-import { type ClassArchive, openClassArchive } from "../tools/index.ts";
+import { type ClassArchive, openClassArchive } from "../software/index.ts";
 
 /**
  * Opens the class archive for the `java` executable. `classPath` is the start of the program's class path, up to

@@ -1,7 +1,7 @@
 /** Runs javac (JDK 8 or later) on a user's sources or on storm-lab's own. */
 import { delimiter, dirname } from "../platform/base/paths.ts";
 import { createTemporaryFolder, type FileSystem, listFiles, type Runtime } from "../runtime/index.ts";
-import { type Java, runTool } from "../tools/index.ts";
+import { type Java, runTool } from "../software/index.ts";
 import { noCompilerError } from "./jvm.ts";
 import { listShortLivedOptions } from "./jvm-options.ts";
 

@@ -2,7 +2,7 @@
 
 import { resolve } from "../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, type Runtime } from "../runtime/index.ts";
-import type { StormInstallEvent } from "../tools/index.ts";
+import type { StormInstallEvent } from "../software/index.ts";
 import {
   type ApacheSoftware,
   getSoftwareKind,
@@ -10,7 +10,7 @@ import {
   parseStormMajorFromName,
   resolveSoftware,
   storm1Version,
-} from "../tools/index.ts";
+} from "../software/index.ts";
 import type { JavaContext } from "./context.ts";
 import { stormTooOldError } from "./jar-errors.ts";
 

@@ -1,7 +1,7 @@
 /** The interfaces that each service implements. See docs/design/services.md. */
 import type { Text } from "../platform/i18n/index.ts";
 import type { Endpoint, Runtime } from "../runtime/index.ts";
-import type { PackageSetName } from "../tools/conda/index.ts";
+import type { PackageSetName } from "../software/conda/index.ts";
 import type { ResultTable } from "./tables/result-table.ts";
 import type { Scans } from "./tables/scans.ts";
 import type { ReadLimits } from "./tables/table.ts";

@@ -7,7 +7,7 @@ import { exportBundle, importBundle } from "../../provision/bundle/index.ts";
 import { encodeTarEntry, tarEnd } from "../../src/platform/base/tar.ts";
 import { zip } from "../../src/platform/base/zip.ts";
 import type { Runtime, SpawnOptions } from "../../src/runtime/index.ts";
-import { buildJavaProbeScript, downloadJdk, installJdk } from "../../src/tools/index.ts";
+import { buildJavaProbeScript, downloadJdk, installJdk } from "../../src/software/index.ts";
 import { serveAdoptium } from "../kit/adoptium.ts";
 import { createTemporaryDirectory, onlyWithProgram, posixOnly } from "../kit/index.ts";
 import { createBundleContext } from "../unit/provision/bundle/bundle-context.ts";

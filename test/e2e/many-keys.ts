@@ -8,7 +8,7 @@ import type { TestContext } from "node:test";
 import { join } from "../../src/platform/base/paths.ts";
 import { type Database, SeededRandom } from "../../src/runtime/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
-import { readChangelogCounts } from "../sim/extensions/trident/changelog-reader.ts";
+import { readChangelogCounts } from "../sim/trident/changelog-reader.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { chooseVictims, killProcesses } from "./process-faults.ts";
 import { runtime } from "./zookeeper-process.ts";

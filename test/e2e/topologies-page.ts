@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import * as trident from "../../src/extensions/trident/index.ts";
 import * as stormLab from "../../src/index.ts";
+import * as trident from "../../src/trident/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
 
 /** The code blocks that tests run, named by section heading, with a number for all but a section's first block. */

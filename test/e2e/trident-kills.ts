@@ -8,7 +8,7 @@ import type { TestContext } from "node:test";
 import { join } from "../../src/platform/base/paths.ts";
 import { type Random, SeededRandom } from "../../src/runtime/index.ts";
 import { eventually, generateSeeds, repositoryRoot, timeouts } from "../kit/index.ts";
-import { readChangelogCounts } from "../sim/extensions/trident/changelog-reader.ts";
+import { readChangelogCounts } from "../sim/trident/changelog-reader.ts";
 import { type ClusterHome, createClusterHome, type ListedProcess } from "./cluster-processes.ts";
 import { chooseVictims, type Kind, killProcesses, kinds, shuffleKinds } from "./process-faults.ts";
 import { runtime } from "./zookeeper-process.ts";

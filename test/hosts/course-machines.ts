@@ -9,7 +9,7 @@ import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { getLibrarySet, getPinnedLibraries, librarySets } from "../../src/tools/index.ts";
+import { getLibrarySet, getPinnedLibraries, librarySets } from "../../src/software/index.ts";
 import { sharedLabHome } from "../kit/conda.ts";
 import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { labTable } from "../../labs/lab-table.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { getLibrarySet, librarySets } from "../../src/tools/index.ts";
+import { getLibrarySet, librarySets } from "../../src/software/index.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";
 import { program } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";

@@ -4,7 +4,7 @@ import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
 import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
-import { resolveKafka } from "../../src/tools/index.ts";
+import { resolveKafka } from "../../src/software/index.ts";
 import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { program } from "./control-machine.ts";
 

@@ -6,7 +6,7 @@ import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { apacheStormVersion, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { findLocalJava, openClassArchive } from "../../src/tools/index.ts";
+import { findLocalJava, openClassArchive } from "../../src/software/index.ts";
 import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 
 /**

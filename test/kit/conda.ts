@@ -7,7 +7,7 @@ import {
   findPackageSet,
   getDownloadsFolder,
   type PackageSetName,
-} from "../../src/tools/conda/index.ts";
+} from "../../src/software/conda/index.ts";
 import { repositoryRoot } from "./index.ts";
 
 /** A STORM_LAB_HOME that has only downloads. The test hosts can read it, too. */

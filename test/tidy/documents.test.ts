@@ -31,10 +31,7 @@ describe("the module table", () => {
 
   it("lists exactly the folders of src", () => {
     const list = (folder: string) => readdirSync(join(repositoryRoot, folder)).map((name) => `${folder}/${name}`);
-    // The Maven project has no module of TypeScript.
-    const folders = list("src")
-      .filter((path) => path !== "src/jvm")
-      .flatMap((path) => (modules.some((module) => module.path === path) ? path : list(path)));
+    const folders = list("src").flatMap((path) => (modules.some((module) => module.path === path) ? path : list(path)));
     assert.deepEqual(
       folders.sort(),
       modules

@@ -16,7 +16,7 @@ interface Exported {
 }
 
 /** The packages' entry points. If both export a name, a Trident example uses the Trident export. */
-const entries = ["src/extensions/trident/index.ts", "src/index.ts"].map((path) => join(repositoryRoot, path));
+const entries = ["src/trident/index.ts", "src/index.ts"].map((path) => join(repositoryRoot, path));
 const config = ts.readConfigFile(join(repositoryRoot, "tsconfig.json"), ts.sys.readFile).config;
 const options: ts.CompilerOptions = {
   ...ts.parseJsonConfigFileContent(config, ts.sys, repositoryRoot).options,

@@ -66,7 +66,7 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   {
-    path: "src/tools",
+    path: "src/software",
     job: "third-party programs on this machine: runs tools, finds Java, downloads from Maven, installs Apache's software (`apache/`) " +
       "and pinned packages (`conda/`)",
     mayImport: ["base", "runtime", "i18n"],
@@ -84,14 +84,14 @@ export const modules: readonly Module[] = [
     path: "src/services",
     job: "Kafka, Redis and MySQL, each defined in one folder; finds their programs (`programs/`), starts them (`start/`) and reads " +
       "their data (`tables/`)",
-    mayImport: ["base", "runtime", "i18n", "tools", "zookeeper"],
+    mayImport: ["base", "runtime", "i18n", "software", "zookeeper"],
     entryPoints: ["index.ts", "servers.ts", "routes.ts", "programs/index.ts", "tables/index.ts", "kafka/client/index.ts"],
   },
   {
     path: "src/java",
     job: "Java support for all commands: compiles a program (`build/`), adapts it to the Storm version (`bridge/`), detects the " +
       "services that it needs (`needs/`), and explains its failures (`diagnose/`)",
-    mayImport: ["base", "runtime", "i18n", "tools", "services"],
+    mayImport: ["base", "runtime", "i18n", "software", "services"],
     entryPoints: ["index.ts", "toolchain.ts", "build/index.ts", "diagnose/java-exception.ts"],
   },
   {
@@ -205,7 +205,7 @@ export const modules: readonly Module[] = [
     job: "submits a topology file to a cluster of either engine, with extra steps for Apache Storm (`apache.ts`); checks the topology's " +
       "states first (`states/`); takes and restores savepoints (`savepoint/`)",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "tools", "stateful",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "software", "stateful",
       "health",
     ],
     entryPoints: ["index.ts", "apache.ts"],
@@ -223,7 +223,7 @@ export const modules: readonly Module[] = [
       "(`worker/`) and of Apache's daemons (`daemon/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit",
-      "user-code", "tools", "services", "java",
+      "user-code", "software", "services", "java",
     ],
     entryPoints: ["index.ts", "local/index.ts", "worker/index.ts", "daemon/index.ts"],
   },
@@ -232,7 +232,7 @@ export const modules: readonly Module[] = [
     job: "keeps a node's slots in sync with the assignment: downloads code, and starts, monitors and stops workers",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "cluster-state", "rpc", "client", "results", "metrics", "http", "java",
-      "storm/java", "topology", "tools",
+      "storm/java", "topology", "software",
     ],
     entryPoints: ["index.ts"],
   },
@@ -249,7 +249,7 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   {
-    path: "src/extensions/connectors",
+    path: "src/connectors",
     job: "spouts and bolts for files, Kafka, Redis and SQLite",
     mayImport: ["base", "runtime", "i18n", "topology", "services"],
     entryPoints: ["index.ts"],
@@ -262,7 +262,7 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts", "identity/index.ts"],
   },
   {
-    path: "src/extensions/trident",
+    path: "src/trident",
     job: "exactly-once micro-batches: streams, states, and the planner that turns them into components; the published package " +
       "`storm-lab/trident`",
     mayImport: ["base", "runtime", "i18n", "topology", "coordination", "drpc", "stateful", "connectors"],
@@ -321,21 +321,21 @@ export const modules: readonly Module[] = [
     job: "migrates a cluster to the other engine: saves its topologies, replaces the daemons, and resubmits the topologies",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit",
-      "java", "storm/java", "tools", "provision", "doctor", "stateful", "services",
+      "java", "storm/java", "software", "provision", "doctor", "stateful", "services",
     ],
     entryPoints: ["index.ts"],
   },
   {
     path: "provision/bundle",
     job: "offline installation of storm-lab: writes, verifies and unpacks a single archive",
-    mayImport: ["base", "runtime", "i18n", "tools", "provision", "services"],
+    mayImport: ["base", "runtime", "i18n", "software", "provision", "services"],
     entryPoints: ["index.ts", "student-files.ts"],
   },
   {
     path: "provision/doctor",
     job: "diagnoses a machine, a cluster or configuration files: collects facts, runs checks, and reports findings",
     mayImport: [
-      "base", "runtime", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "i18n", "tools", "provision",
+      "base", "runtime", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "i18n", "software", "provision",
       "java", "health",
     ],
     entryPoints: ["index.ts", "preflight.ts"],
@@ -344,7 +344,7 @@ export const modules: readonly Module[] = [
     path: "provision",
     job: "sets up clusters on machines: plans and applies changes to their folders and processes",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "software", "stateful",
       "client", "connectors", "services", "health", "http",
     ],
     entryPoints: [
@@ -370,7 +370,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/lab-engine",
     job: "lab definitions, student progress, and checks against the live cluster; starts, resets and verifies labs",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "tools", "provision", "services"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision", "services"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   {
@@ -391,7 +391,7 @@ export const modules: readonly Module[] = [
       " and `java/`), and names the cause of each difference (`analysis/`)",
     mayImport: [
       "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc", "local",
-      "java", "tools", "checker", "trident", "connectors", "zookeeper", "services", "wire", "client",
+      "java", "software", "checker", "trident", "connectors", "zookeeper", "services", "wire", "client",
     ],
     entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts", "final-values.ts"],
   },
@@ -399,7 +399,7 @@ export const modules: readonly Module[] = [
     path: "src/teaching/homework",
     job: "labs in external folders: loads them, evaluates a topology against a `lab.yaml`, and packs the students' copy; grades " +
       "submissions in a sandbox (`grading/`)",
-    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "tools", "bundle", "lab-engine", "checker", "topology-check"],
+    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "software", "bundle", "lab-engine", "checker", "topology-check"],
     entryPoints: ["index.ts", "grading/index.ts"],
   },
   {
@@ -418,7 +418,7 @@ export const modules: readonly Module[] = [
     path: "src/tui",
     job: "terminal user interfaces: the cluster setup wizard, the dashboard and the class board",
     mayImport: [
-      "base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom", "services",
+      "base", "runtime", "conf", "i18n", "client", "results", "software", "provision", "doctor", "lab-engine", "classroom", "services",
       "health",
     ],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
@@ -429,7 +429,7 @@ export const modules: readonly Module[] = [
     mayImport: [
       "base", "runtime", "topology", "conf", "wire", "rpc", "http", "zookeeper", "cluster-state", "client", "results", "scheduler",
       "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",
-      "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "tools", "provision", "bundle",
+      "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "software", "provision", "bundle",
       "services", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check",
       "labs", "lab-report", "health", "storm/java",
     ],

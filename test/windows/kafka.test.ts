@@ -10,7 +10,7 @@ import { stripVTControlCharacters } from "node:util";
 import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
 import { buildJavaSources } from "../../src/java/build/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { resolveKafka } from "../../src/tools/index.ts";
+import { resolveKafka } from "../../src/software/index.ts";
 import { linkStorm } from "../interop/shared-storm.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { interrupt, startWindows, type Windows, windowsSkipped } from "./windows.ts";

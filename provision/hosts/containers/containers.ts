@@ -9,7 +9,7 @@ import type { Text } from "../../../src/platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
 import { listManagedServices } from "../../../src/services/index.ts";
 import { findServerPrograms } from "../../../src/services/programs/index.ts";
-import { javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
+import { javaMin, readLocalJavaFacts } from "../../../src/software/index.ts";
 import { copiesLocalPrograms } from "../../cluster/image-system.ts";
 import { type ClusterLayout, toInternalLayout } from "../../cluster/layout.ts";
 import type { Host, MissingMachine } from "../../site/host.ts";

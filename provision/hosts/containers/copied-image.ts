@@ -7,7 +7,7 @@ import { posix } from "node:path";
 import { must } from "../../../src/platform/base/index.ts";
 import { type TarContent, type TarEntry, writeTar } from "../../../src/platform/base/tar.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
-import { readFrom, runTool } from "../../../src/tools/index.ts";
+import { readFrom, runTool } from "../../../src/software/index.ts";
 import { nothingToCopyError } from "./errors.ts";
 import { collectJavaFiles } from "./java-files.ts";
 import { buildBaseEntries, createLinkEntry, type NodeImage, neededTools } from "./node-image.ts";

@@ -6,7 +6,12 @@ import { createHash } from "node:crypto";
 import { must } from "../../../src/platform/base/index.ts";
 import { type TarEntry, writeTar } from "../../../src/platform/base/tar.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
-import { findPackageSet, type PackageSet, readPackageSet, selectionVersion } from "../../../src/tools/conda/index.ts";
+import {
+  findPackageSet,
+  type PackageSet,
+  readPackageSet,
+  selectionVersion,
+} from "../../../src/software/conda/index.ts";
 import { imageArch } from "../../cluster/image-system.ts";
 import { buildBaseEntries, createFileEntry, createLinkEntry, type NodeImage } from "./node-image.ts";
 

@@ -3,7 +3,7 @@
  * processes running for five minutes after each program. Source: containers.conf(5), `exit_command_delay`.
  */
 import { must } from "../../../src/platform/base/index.ts";
-import { runTool } from "../../../src/tools/index.ts";
+import { runTool } from "../../../src/software/index.ts";
 import type { EngineAccess, Execution, OutputHandlers } from "./engine.ts";
 
 /** Returns false if `podman` is missing or cannot see the container, for example because another user owns it. */

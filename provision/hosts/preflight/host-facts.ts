@@ -6,7 +6,7 @@
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { isService } from "../../../src/services/index.ts";
-import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/tools/index.ts";
+import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/software/index.ts";
 import { countedRoles, estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
 import { getNodeHostName } from "../../cluster/node-part.ts";

@@ -3,7 +3,7 @@
 import { defineError, exitCodes, isStormLabError, quoteTypedArg } from "../../../src/platform/base/index.ts";
 import { dirname, join } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
-import { runTool } from "../../../src/tools/index.ts";
+import { runTool } from "../../../src/software/index.ts";
 import { readText } from "./config-files.ts";
 import { writeRefusedError } from "./errors.ts";
 import { loadSshLibrary } from "./library.ts";

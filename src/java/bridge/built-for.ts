@@ -1,5 +1,5 @@
 /** Reads which Storm and Java a jar was built for, from the files that Maven or storm-lab put into it. */
-import { findXml, isXmlProblem, parseXml, readXmlText } from "../../tools/index.ts";
+import { findXml, isXmlProblem, parseXml, readXmlText } from "../../software/index.ts";
 import { isBuiltForJava8 } from "../java-8/locale-data.ts";
 import type { JarFile } from "./jar-file.ts";
 

@@ -2,7 +2,7 @@
  * Downloads the current Flux for programs whose main class is Flux. Old versions need a SnakeYAML that Storm's version
  * shadows, and source projects include no Flux. The file format and options have not changed.
  */
-import { getPinnedLibraries } from "../../tools/index.ts";
+import { getPinnedLibraries } from "../../software/index.ts";
 import type { JavaContext, LinkEvent } from "../context.ts";
 
 export const fluxMainClass = "org.apache.storm.flux.Flux";

@@ -7,7 +7,7 @@
 import { must } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
-import { apacheStormVersion } from "../../tools/index.ts";
+import { apacheStormVersion } from "../../software/index.ts";
 import type { JavaContext, LinkEvent } from "../context.ts";
 import { findRewriter, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";

@@ -11,7 +11,7 @@ import {
 } from "../../platform/base/index.ts";
 import { basename, relative } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { describeMavenFailure, type ToolRun } from "../../tools/index.ts";
+import { describeMavenFailure, type ToolRun } from "../../software/index.ts";
 import { jarClassError } from "../jar-errors.ts";
 import { describeRemovedApi } from "../java-8/removed-apis.ts";
 import type { CompileError } from "./javac.ts";

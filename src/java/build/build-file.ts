@@ -1,5 +1,5 @@
 /** The folders and libraries of a build file, independent of the build tool. This code is pure. */
-import { type Artifact, type ArtifactName, buildPom, hasName, type Poms } from "../../tools/index.ts";
+import { type Artifact, type ArtifactName, buildPom, hasName, type Poms } from "../../software/index.ts";
 
 export interface BuildFile {
   /** The declared Storm version, or null. For JStorm, this is JStorm's own version, such as 2.2.1. */

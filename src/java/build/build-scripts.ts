@@ -2,7 +2,7 @@
  * Reads libraries from the build scripts of Gradle and Leiningen. Both are programs, so only their plain forms are
  * understood: a library whose name and version are written together. This code is pure.
  */
-import type { Artifact } from "../../tools/index.ts";
+import type { Artifact } from "../../software/index.ts";
 import { type BuildFile, createBuildFile } from "./build-file.ts";
 
 const gradleConfiguration =

@@ -11,7 +11,7 @@ import {
   buildPom,
   readLocalJavaFacts,
   requireJava,
-} from "../../tools/index.ts";
+} from "../../software/index.ts";
 import { builtForFile, compiledMark, java8Mark } from "../bridge/built-for.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { isBuiltForJava8 } from "../java-8/locale-data.ts";

@@ -4,7 +4,7 @@
  */
 
 import { basename } from "../../platform/base/paths.ts";
-import { type Java, javaMin, type PinnedLibrary, pinnedLibraries } from "../../tools/index.ts";
+import { type Java, javaMin, type PinnedLibrary, pinnedLibraries } from "../../software/index.ts";
 import { sharedLibraries } from "../bridge/shared-libraries.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { installStorm1 } from "../storm-home.ts";

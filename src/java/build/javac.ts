@@ -2,7 +2,7 @@
 
 import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
 import { createTemporaryFolder } from "../../runtime/index.ts";
-import { type Java, openClassArchive } from "../../tools/index.ts";
+import { type Java, openClassArchive } from "../../software/index.ts";
 import type { JavaContext } from "../context.ts";
 import { runJavac } from "../run-javac.ts";
 import type { SourceFile } from "./source-file.ts";

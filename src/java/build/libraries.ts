@@ -9,7 +9,7 @@ import {
   getPinnedLibraries,
   hasName,
   type PinnedLibrary,
-} from "../../tools/index.ts";
+} from "../../software/index.ts";
 import { hasStorm } from "../bridge/adapt-jars.ts";
 import { JarFile } from "../bridge/jar-file.ts";
 import { listPackageNames } from "../bridge/unshaded-libraries.ts";

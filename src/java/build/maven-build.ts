@@ -2,7 +2,7 @@
 
 import { join } from "../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists } from "../../runtime/index.ts";
-import { type Java, runTool } from "../../tools/index.ts";
+import { type Java, runTool } from "../../software/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { mavenBuildError } from "./build-errors.ts";

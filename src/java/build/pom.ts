@@ -11,7 +11,7 @@ import {
   type Poms,
   readArtifact,
   type XmlElement,
-} from "../../tools/index.ts";
+} from "../../software/index.ts";
 import { type BuildFile, type ResourceFolder, splitDependencies } from "./build-file.ts";
 
 /** Plugins that generate sources, or compile another language. */

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { basename, dirname, join, relative, resolve } from "../../platform/base/paths.ts";
 import { type FileSystem, ignoreDenied, listFiles, readBytesIfExists, readTextIfExists } from "../../runtime/index.ts";
-import { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "../../tools/index.ts";
+import { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "../../software/index.ts";
 import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
 import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
 import { parsePom } from "./pom.ts";

@@ -2,7 +2,7 @@
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { delimiter } from "../../platform/base/paths.ts";
 import { type Channel, Scope } from "../../runtime/index.ts";
-import { apacheStormVersion, listStormJars } from "../../tools/index.ts";
+import { apacheStormVersion, listStormJars } from "../../software/index.ts";
 import type { JavaContext } from "../context.ts";
 import { spawnJava } from "../java-channel.ts";
 import type { JavacCall, JavacResult, ResidentCompile } from "../run-javac.ts";

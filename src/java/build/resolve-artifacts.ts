@@ -11,7 +11,7 @@ import {
   hasName,
   type MissingArtifact,
   missingArtifactsError,
-} from "../../tools/index.ts";
+} from "../../software/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { isProgramLibrary } from "./build-file.ts";
 

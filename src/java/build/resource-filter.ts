@@ -1,7 +1,7 @@
 /** Substitutes the properties of a pom into resources. Source: Maven Resources Plugin, "Filtering". */
 import { relative, resolve } from "../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
-import { createPomReader, findXml } from "../../tools/index.ts";
+import { createPomReader, findXml } from "../../software/index.ts";
 import { parseProperties } from "../needs/settings.ts";
 import { readBootVersion, readPomProperty } from "./pom.ts";
 import { includesResource, type Project } from "./project.ts";

@@ -1,6 +1,6 @@
 /** Supplies the libraries that JDK 8 included, for sources and for prebuilt jars. */
 import { isStormLabError } from "../../platform/base/index.ts";
-import type { PinnedLibrary } from "../../tools/index.ts";
+import type { PinnedLibrary } from "../../software/index.ts";
 import { installLibraries, jaxbJars } from "../build/libraries.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import type { ProgramCode } from "../program/program-code.ts";

@@ -2,7 +2,7 @@
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { Scope } from "../../runtime/index.ts";
-import { apacheStormVersion, getArtifacts } from "../../tools/index.ts";
+import { apacheStormVersion, getArtifacts } from "../../software/index.ts";
 import { fluxMainClass } from "../bridge/flux.ts";
 import { type LinkedJars, linkJars } from "../bridge/link-jars.ts";
 import { findCompatibleJava } from "../bytecode.ts";

@@ -6,7 +6,7 @@
 import { exitCodes, type StormLabError, verbatim } from "../../platform/base/index.ts";
 import { basename, delimiter, dirname } from "../../platform/base/paths.ts";
 import { createTemporaryFolder } from "../../runtime/index.ts";
-import { runTool } from "../../tools/index.ts";
+import { runTool } from "../../software/index.ts";
 import { ClassFile, type Reference } from "../bridge/class-file.ts";
 import { jarError } from "../jar-errors.ts";
 import { listShortLivedOptions } from "../jvm-options.ts";

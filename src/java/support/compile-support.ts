@@ -3,7 +3,7 @@ import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { encodeZip, packFile } from "../../platform/base/zip-archive.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { javaMin } from "../../tools/index.ts";
+import { javaMin } from "../../software/index.ts";
 import { runJavac } from "../run-javac.ts";
 
 /**

@@ -7,8 +7,8 @@ import { getErrorMessage, isStormLabError, must } from "../../platform/base/inde
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { listZipEntries } from "../../platform/base/zip-archive.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../runtime/index.ts";
-import type { StormInstallEvent } from "../../tools/index.ts";
-import { type ApacheSoftware, apacheStormVersion, readLocalJavaFacts } from "../../tools/index.ts";
+import type { StormInstallEvent } from "../../software/index.ts";
+import { type ApacheSoftware, apacheStormVersion, readLocalJavaFacts } from "../../software/index.ts";
 import { JarFile } from "../bridge/jar-file.ts";
 import type { JavaContext } from "../context.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";

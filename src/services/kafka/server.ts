@@ -10,7 +10,7 @@ import {
   readLocalJavaFacts,
   requireJava,
   serialCollector,
-} from "../../tools/index.ts";
+} from "../../software/index.ts";
 import { openZooKeeper } from "../../zookeeper/index.ts";
 import { formatEndpoint } from "../endpoint.ts";
 import { isListening, responseTimeoutMs } from "../probe.ts";

@@ -1,5 +1,5 @@
 /** Finds out which Java and which servers a Linux machine has, with a script for any `sh`. This code is pure. */
-import { type ApacheSoftware, buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../tools/index.ts";
+import { type ApacheSoftware, buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../software/index.ts";
 import { buildSearchScript, type FoundProgram, parsePrograms } from "./search.ts";
 
 export interface Inventory {

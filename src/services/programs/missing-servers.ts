@@ -1,8 +1,8 @@
 /** Finds and installs the pinned servers that this machine lacks. */
 
 import { type Runtime, thisSystem } from "../../runtime/index.ts";
-import { installPackageSet, type PackageSet } from "../../tools/conda/index.ts";
-import type { StormInstallEvent } from "../../tools/index.ts";
+import { installPackageSet, type PackageSet } from "../../software/conda/index.ts";
+import type { StormInstallEvent } from "../../software/index.ts";
 import type { Service } from "../index.ts";
 import { findServerSet, hasSuitableServer, searchPrograms } from "./programs.ts";
 import { getServerFolder } from "./user-packages.ts";

@@ -2,8 +2,8 @@
 import { must, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { delimiter, dirname } from "../../platform/base/paths.ts";
 import { getLabHome, type Runtime, systemFeatures, thisSystem } from "../../runtime/index.ts";
-import { findPackageSet, type PackageSet } from "../../tools/conda/index.ts";
-import { javaMin, runTool } from "../../tools/index.ts";
+import { findPackageSet, type PackageSet } from "../../software/conda/index.ts";
+import { javaMin, runTool } from "../../software/index.ts";
 import { serviceMissingError } from "../errors.ts";
 import { getService, type Service } from "../index.ts";
 import type { ServicePrograms } from "../service-definition.ts";

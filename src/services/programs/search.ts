@@ -3,7 +3,7 @@
  * not have storm-lab yet. This code is pure.
  */
 import { quoteShellArg } from "../../platform/base/index.ts";
-import { installMark } from "../../tools/conda/index.ts";
+import { installMark } from "../../software/conda/index.ts";
 import { allServices, getService } from "../index.ts";
 import type { ServicePrograms } from "../service-definition.ts";
 import { getPackagesFolder } from "./user-packages.ts";

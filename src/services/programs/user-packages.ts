@@ -2,7 +2,7 @@
 
 import { quoteTypedArg } from "../../platform/base/index.ts";
 import { getLabHome, type Runtime } from "../../runtime/index.ts";
-import type { PackageSet } from "../../tools/conda/index.ts";
+import type { PackageSet } from "../../software/conda/index.ts";
 
 /**
  * Unpacks Debian packages on systems without pinned servers, such as Debian on ARM64. apt keeps its lists in a folder

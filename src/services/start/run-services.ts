@@ -2,8 +2,8 @@
 
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { listFolderIfExists, type Runtime, type Scope, stretchTimeout, waitFor } from "../../runtime/index.ts";
-import type { StormInstallEvent } from "../../tools/index.ts";
-import { installIfMissing, resolveKafka } from "../../tools/index.ts";
+import type { StormInstallEvent } from "../../software/index.ts";
+import { installIfMissing, resolveKafka } from "../../software/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import { serverMark } from "../endpoint.ts";
 import { foreignZooKeeperError, servicePortError } from "../errors.ts";

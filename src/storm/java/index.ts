@@ -20,7 +20,7 @@
  * - `src/storm/topology/java-hash.ts` and `src/storm/executor/java-random.ts` reproduce Java's algorithms, so that both
  *   engines route tuples identically.
  * - `src/storm/flux/java-classes.ts` lists the Java classes that a Flux file may use.
- * - `src/tools/apache` finds Java on a machine, downloads jars, and knows the class paths of Apache's scripts;
+ * - `src/software/apache` finds Java on a machine, downloads jars, and knows the class paths of Apache's scripts;
  *   `up` needs these too.
  * - `provision/hosts/java-on-nodes.ts` installs a JDK on hosts and containers.
  */

@@ -7,7 +7,7 @@ import { quoteShellArg } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { getSelfCommand } from "../../runtime/index.ts";
-import { readProgramTarget, requireProgram } from "../../tools/index.ts";
+import { readProgramTarget, requireProgram } from "../../software/index.ts";
 import { keepBlob } from "../client/index.ts";
 import { type Conf, type TopologyDescription, toSubprocessDescription } from "../topology/index.ts";
 import {

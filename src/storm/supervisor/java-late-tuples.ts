@@ -4,7 +4,7 @@
  */
 import { splitLines } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { lateTuplesLog } from "../../tools/apache/log-files.ts";
+import { lateTuplesLog } from "../../software/apache/log-files.ts";
 import type { LossStore } from "../topology/index.ts";
 import { readFrom } from "./start-error.ts";
 import type { WorkerFiles } from "./worker-files.ts";

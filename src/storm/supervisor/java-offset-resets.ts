@@ -4,7 +4,7 @@
  */
 import { defineError, splitLines } from "../../platform/base/index.ts";
 import { type FileSystem, readTextIfExists, replaceFile } from "../../runtime/index.ts";
-import { offsetResetsLog } from "../../tools/apache/log-files.ts";
+import { offsetResetsLog } from "../../software/apache/log-files.ts";
 import { keepServiceError, type TransactionalState } from "../topology/states.ts";
 
 const offsetResetError = defineError({

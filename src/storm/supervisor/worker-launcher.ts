@@ -15,7 +15,7 @@ import {
   systemFeatures,
   tryListen,
 } from "../../runtime/index.ts";
-import { readHeapMb } from "../../tools/apache/given-options.ts";
+import { readHeapMb } from "../../software/apache/given-options.ts";
 import {
   type ClusterState,
   createUuid,

@@ -4,7 +4,7 @@ import { exitCodes, verbatim } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { getLabHome, stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
-import { labRunVariable, listLocalRuns } from "../../tools/index.ts";
+import { labRunVariable, listLocalRuns } from "../../software/index.ts";
 import type { Check, Evidence, FolderCheckContext } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 

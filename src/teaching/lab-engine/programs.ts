@@ -3,7 +3,7 @@
 import { type Hint, pythonProgram, type StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isOnPath, platform, type Runtime, systemFeatures } from "../../runtime/index.ts";
-import { describeJdkInstall, hasNeededJava, javaMin, readLocalJavaFacts, runTool } from "../../tools/index.ts";
+import { describeJdkInstall, hasNeededJava, javaMin, readLocalJavaFacts, runTool } from "../../software/index.ts";
 import { labNeedsError } from "./errors.ts";
 import type { Lab } from "./lab.ts";
 

@@ -23,7 +23,7 @@ const tsconfig = {
     typeRoots: [`./${typesFolder}`, "./node_modules/@types"],
     paths: {
       "storm-lab": [`./${typesFolder}/storm-lab/index.d.ts`],
-      "storm-lab/trident": [`./${typesFolder}/storm-lab/extensions/trident/index.d.ts`],
+      "storm-lab/trident": [`./${typesFolder}/storm-lab/trident/index.d.ts`],
       "storm-lab/zeromq": [`./${typesFolder}/storm-lab/storm/transport/zeromq/library.d.ts`],
       "storm-lab/zookeeper": [`./${typesFolder}/storm-lab/zookeeper/client/package-library.d.ts`],
       "undici-types": [`./${typesFolder}/undici-types/index.d.ts`],

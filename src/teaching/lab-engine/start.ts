@@ -4,7 +4,7 @@ import type { ProvisionContext } from "../../../provision/index.ts";
 import { pluralize, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { requireProgram } from "../../tools/index.ts";
+import { requireProgram } from "../../software/index.ts";
 import { labNeedsError } from "./errors.ts";
 import type { ClusterLab, Lab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";

@@ -5,7 +5,7 @@
 import { getTraits, loadCluster, type ProvisionContext } from "../../../provision/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
-import { requireProgram } from "../../tools/index.ts";
+import { requireProgram } from "../../software/index.ts";
 import { findJavaLab } from "./catalog.ts";
 import type { Lab, LabLanguage } from "./lab.ts";
 import { LabCluster } from "./lab-cluster.ts";

@@ -1,12 +1,5 @@
 /** A scenario in which a word fails after it was counted. Plain bolts count it twice; Trident counts it once. */
-import {
-  Count,
-  type Emitter,
-  FixedBatchSpout,
-  MemoryMapStateFactory,
-  TridentTopology,
-  type TridentTuple,
-} from "../../extensions/trident/index.ts";
+
 import {
   type Conf,
   FailedException,
@@ -14,6 +7,14 @@ import {
   TopologyBuilder,
   type TopologyContext,
 } from "../../storm/topology/index.ts";
+import {
+  Count,
+  type Emitter,
+  FixedBatchSpout,
+  MemoryMapStateFactory,
+  TridentTopology,
+  type TridentTuple,
+} from "../../trident/index.ts";
 import { createCountBolt, FunctionBolt, ListSpout, LocalWorld } from "./components.ts";
 import type { Transcript } from "./transcript.ts";
 

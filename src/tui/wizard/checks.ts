@@ -9,7 +9,7 @@ import {
 } from "../../../provision/index.ts";
 import { escapeControls, isStormLabError, must } from "../../platform/base/index.ts";
 import { type Language, localize } from "../../platform/i18n/index.ts";
-import { requireProgram } from "../../tools/index.ts";
+import { requireProgram } from "../../software/index.ts";
 import { type Answers, computeFootprint, toClusterSpec } from "./answers.ts";
 import type { QuestionKey } from "./questions.ts";
 import type { WizardTranslator } from "./texts.ts";

@@ -1,4 +1,6 @@
 /** The functions, aggregators and spouts that descriptions name. TridentFunctions.java is the equivalent for Storm. */
+
+import type { Conf, CustomStreamGrouping, TopologyContext, Values } from "../../../src/index.ts";
 import {
   type Aggregator,
   type CombinerAggregator,
@@ -10,8 +12,7 @@ import {
   type StateUpdater,
   Sum,
   type TridentTuple,
-} from "../../../src/extensions/trident/index.ts";
-import type { Conf, CustomStreamGrouping, TopologyContext, Values } from "../../../src/index.ts";
+} from "../../../src/trident/index.ts";
 import { decodeValue } from "../values.ts";
 import type { Aggregation, Spout } from "./description.ts";
 

@@ -1,4 +1,6 @@
 /** Runs a description on storm-lab, in virtual time. TridentInterpreter.java does the same on Apache Storm. */
+
+import { FailedException, type StormTopology } from "../../../src/index.ts";
 import {
   type ChainedAggregators,
   type CombinerAggregator,
@@ -14,8 +16,7 @@ import {
   type Stream,
   type TridentState,
   TridentTopology,
-} from "../../../src/extensions/trident/index.ts";
-import { FailedException, type StormTopology } from "../../../src/index.ts";
+} from "../../../src/trident/index.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 import { encodeValue } from "../values.ts";
 import type {

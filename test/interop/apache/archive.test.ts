@@ -10,7 +10,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { getSoftware, resolveSoftware } from "../../../src/tools/index.ts";
+import { getSoftware, resolveSoftware } from "../../../src/software/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 

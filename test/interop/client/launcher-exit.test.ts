@@ -23,7 +23,7 @@ describe("the launcher with a stop file", { skip: interopSkipped }, () => {
     await writeFile(folder.join("SlowExit.java"), program);
     const options = { cwd: folder.path, env: { STORM_LAB_STOP_FILE: folder.join("stop-") } };
     const run = (tool: string, ...args: string[]) => waitForOutput(startProcess(tool, args, options), timeouts.command);
-    const sources = `${repositoryRoot}/src/jvm/src/main/java`;
+    const sources = `${repositoryRoot}/src/java/agent/src/main/java`;
     const storm = `${await fetchStormJars()}/*`;
     await run("javac", "-proc:none", "-cp", storm, "-sourcepath", sources, "-d", ".", "SlowExit.java");
     // Repeat, because the failure depends on a race that occurred in three of four runs.

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { defaultSpec, type ProcessRow } from "../../../provision/index.ts";
 import { fetchZooKeeperJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
-import { resolveSoftware } from "../../../src/tools/index.ts";
+import { resolveSoftware } from "../../../src/software/index.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";

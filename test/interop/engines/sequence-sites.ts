@@ -2,7 +2,7 @@
  * The environments for command sequences that need Redis, Kafka, Apache Storm or containers. Each has its own Redis.
  */
 import { parse } from "yaml";
-import { loadKafkaReader } from "../../../src/extensions/connectors/index.ts";
+import { loadKafkaReader } from "../../../src/connectors/index.ts";
 import { createLocalSite, type SequenceSite, writeClusterFile } from "../../e2e/sequences/site.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { createTemporaryDirectory, eventually, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";

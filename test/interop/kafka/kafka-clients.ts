@@ -1,12 +1,12 @@
 /** Kafka test helpers that create topics, send records, and collect a spout's tuples and errors. */
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
+import { KafkaBolt, KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
 import {
   type KafkaTridentSpoutConfig,
   KafkaTridentSpoutOpaque,
   MemoryMapStateFactory,
   TridentTopology,
-} from "../../../src/extensions/trident/index.ts";
-import { KafkaBolt, KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
+} from "../../../src/trident/index.ts";
 import type { Event, Query } from "../../kit/event-time/model.ts";
 import { isKept } from "../../kit/event-time/ordered-input.ts";
 import { addQuery, eventFields, toRowStream } from "../../kit/event-time/queries.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
-import { fetchKafkaLag, readLagConf } from "../../../src/extensions/connectors/index.ts";
+import { fetchKafkaLag, readLagConf } from "../../../src/connectors/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
 import { SeededRandom } from "../../../src/runtime/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";

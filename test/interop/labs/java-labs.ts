@@ -2,9 +2,9 @@
 import { labFolders, labTable } from "../../../labs/lab-table.ts";
 import { must } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { getLibrarySet, librarySets } from "../../../src/software/index.ts";
 import { LabCatalog } from "../../../src/teaching/homework/index.ts";
 import { installFiles, type Lab, readLabFiles } from "../../../src/teaching/lab-engine/index.ts";
-import { getLibrarySet, librarySets } from "../../../src/tools/index.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 
 export type Files = ReadonlyMap<string, Uint8Array>;

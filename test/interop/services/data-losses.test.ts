@@ -5,7 +5,7 @@ import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { allServices, serviceTitles } from "../../../src/services/index.ts";
-import { getLibrarySet, librarySets } from "../../../src/tools/index.ts";
+import { getLibrarySet, librarySets } from "../../../src/software/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";

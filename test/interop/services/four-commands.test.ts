@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { buildJavaSources } from "../../../src/java/build/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { getArtifacts } from "../../../src/tools/index.ts";
+import { getArtifacts } from "../../../src/software/index.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";

@@ -15,7 +15,7 @@ import {
   readSqlFiles,
   runServer,
 } from "../../../src/services/servers.ts";
-import { findPackageSet, installPackageSet } from "../../../src/tools/conda/index.ts";
+import { findPackageSet, installPackageSet } from "../../../src/software/conda/index.ts";
 import { sharedLabHome } from "../../kit/conda.ts";
 import { createTemporaryDirectory, findFreePort, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";

@@ -1,7 +1,7 @@
 /** Verifies lab 24 with the real Kafka and Redis. The namespace has no network, so nothing is resolved there. */
 import { describe, it } from "node:test";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { getLibrarySet, librarySets } from "../../../src/tools/index.ts";
+import { getLibrarySet, librarySets } from "../../../src/software/index.ts";
 import { assertEveryStageHolds } from "../../e2e/verified-lab.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";

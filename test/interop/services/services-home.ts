@@ -1,7 +1,7 @@
 /** Services have fixed ports, so each test runs its commands in a network namespace of its own. That needs root. */
 import { mkdir, symlink } from "node:fs/promises";
 import { fetchKafka } from "../../../scripts/interop/apache-kafka-jars.ts";
-import { resolveKafka } from "../../../src/tools/index.ts";
+import { resolveKafka } from "../../../src/software/index.ts";
 import { ClusterHome } from "../../e2e/cluster-processes.ts";
 import {
   createNetworkNamespace,

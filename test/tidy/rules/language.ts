@@ -19,7 +19,7 @@ const mayExportDefault = [
 
 /** In these folders, lists grow with a user's data: with tuples, keys, znodes, lines or results. */
 const dataFolders = [
-  /^src\/(extensions|zookeeper|web\/(ui|logviewer)|teaching\/(topology-check|classroom))\//,
+  /^src\/(trident|connectors|zookeeper|web\/(ui|logviewer)|teaching\/(topology-check|classroom))\//,
   /^src\/storm\/(stateful|coordination|flux)\//,
   /^src\/storm\/(cluster-state|drpc|executor|local|multilang|results|transport|worker)\//,
 ];

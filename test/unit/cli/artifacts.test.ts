@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { parseArtifactsOptions } from "../../../src/cli/commands/topology/jar-options.ts";
-import { buildPom, formatXml } from "../../../src/tools/index.ts";
+import { buildPom, formatXml } from "../../../src/software/index.ts";
 
 describe("--artifacts", () => {
   it("parses Maven coordinates and their exclusions", () => {

@@ -9,7 +9,7 @@ import { parsePom } from "../../../src/java/build/pom.ts";
 import { resolveArtifacts } from "../../../src/java/build/resolve-artifacts.ts";
 import { parseSourceFile } from "../../../src/java/build/source-file.ts";
 import { realFileSystem as fs, type Runtime } from "../../../src/runtime/index.ts";
-import { type Artifact, buildPom, isXmlProblem, parseXml } from "../../../src/tools/index.ts";
+import { type Artifact, buildPom, isXmlProblem, parseXml } from "../../../src/software/index.ts";
 import { createTemporaryDirectory, repositoryRoot } from "../../kit/index.ts";
 
 function formatArtifacts(artifacts: readonly Artifact[]): string[] {

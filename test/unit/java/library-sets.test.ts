@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { parsePom } from "../../../src/java/build/pom.ts";
-import { findLibrarySet, isXmlProblem, librarySets, parseXml } from "../../../src/tools/index.ts";
+import { findLibrarySet, isXmlProblem, librarySets, parseXml } from "../../../src/software/index.ts";
 import { assertEvery, repositoryRoot } from "../../kit/index.ts";
 
 async function readDependencies(lab: string) {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { ClassFile } from "../../../src/java/index.ts";
 import { planRewrite, rewrittenStormVersion, stormRewrites } from "../../../src/java/rewriter/storm-rewrites.ts";
-import { apacheStormVersion } from "../../../src/tools/index.ts";
+import { apacheStormVersion } from "../../../src/software/index.ts";
 
 /** A class `A` without members. */
 const emptyClass = new ClassFile(Buffer.from(`cafebabe0000003400030100014107000104210002${"00".repeat(10)}`, "hex"));

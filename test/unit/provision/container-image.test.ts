@@ -14,7 +14,7 @@ import {
   writeTar,
 } from "../../../src/platform/base/tar.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
-import { readFrom } from "../../../src/tools/index.ts";
+import { readFrom } from "../../../src/software/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 
 const block = 512;

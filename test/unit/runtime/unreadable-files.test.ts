@@ -1,7 +1,7 @@
 /** Checks that a file or a folder that cannot be read is an error. Only a missing one gives the default. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { findFiles } from "../../../src/extensions/connectors/index.ts";
+import { findFiles } from "../../../src/connectors/index.ts";
 import { isJavaSource } from "../../../src/java/build/index.ts";
 import {
   type FileSystem,

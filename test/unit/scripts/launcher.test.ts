@@ -15,7 +15,7 @@ import { machine } from "node:os";
 import { describe, it } from "node:test";
 import { wrapExecutable } from "../../../scripts/binary/wrap.ts";
 import { must } from "../../../src/platform/base/index.ts";
-import { parseExecutableHeader } from "../../../src/tools/index.ts";
+import { parseExecutableHeader } from "../../../src/software/index.ts";
 import {
   createTemporaryDirectory,
   linuxOnly,

@@ -3,8 +3,8 @@ import { hostExecutableError, isStormLabError, suggest } from "../../../platform
 import { basename, dirname, join } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
 import { getLabHome, getPackageFolder, isSingleFile, type Runtime, thisSystem } from "../../../runtime/index.ts";
-import { downloadPackages, findPackageSet } from "../../../tools/conda/index.ts";
-import { readProgramTarget, requireProgram } from "../../../tools/index.ts";
+import { downloadPackages, findPackageSet } from "../../../software/conda/index.ts";
+import { readProgramTarget, requireProgram } from "../../../software/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { createDownloadProgress } from "../shared/jdk-offer.ts";
 import { warn } from "../shared/texts.ts";

@@ -2,9 +2,9 @@
 
 import type { BuildEvent } from "../../../java/index.ts";
 import { escapeControls } from "../../../platform/base/index.ts";
+import type { StormInstallEvent } from "../../../software/index.ts";
+import { describeSoftwareStep, formatArtifact, storm1Version } from "../../../software/index.ts";
 import type { JavaEvent } from "../../../storm/java/index.ts";
-import type { StormInstallEvent } from "../../../tools/index.ts";
-import { describeSoftwareStep, formatArtifact, storm1Version } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { printSubmitEvent, renderBar } from "../topology/submit/submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";

@@ -3,8 +3,8 @@
 import { isStormLabError } from "../../../platform/base/index.ts";
 import type { Catalogue } from "../../../platform/i18n/index.ts";
 import { getLabHome, thisSystem } from "../../../runtime/index.ts";
-import { findJdkSet, listMissingPackages } from "../../../tools/conda/index.ts";
-import { getJdk, getUserJdksFolder } from "../../../tools/index.ts";
+import { findJdkSet, listMissingPackages } from "../../../software/conda/index.ts";
+import { getJdk, getUserJdksFolder } from "../../../software/index.ts";
 import { createAdviceTranslator } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import { canPromptAtKeyboard, confirm } from "../cluster/confirm.ts";

@@ -11,8 +11,8 @@ import {
 } from "../../../../provision/index.ts";
 import { defineError, exitCodes, type Hint } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import { javaMin } from "../../../software/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../../storm/client/index.ts";
-import { javaMin } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { canPromptAtKeyboard, confirm } from "../cluster/confirm.ts";
 import { createProvisionContext } from "../cluster/provision-context.ts";

@@ -191,7 +191,7 @@ function renderMark(context: CommandContext, status: Status): string {
 
 async function installStormForJava(context: CommandContext, runtime: Runtime): Promise<void> {
   const { cacheClassesForChecks, installStorm, resolveStorm } = await import("../../../java/toolchain.ts");
-  const { apacheStormVersion } = await import("../../../tools/index.ts");
+  const { apacheStormVersion } = await import("../../../software/index.ts");
   const { printBuildEvent } = await import("../shared/java-output.ts");
   const labHome = getLabHome();
   const software = resolveStorm(labHome, process.env.STORM_HOME || apacheStormVersion);

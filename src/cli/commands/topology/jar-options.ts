@@ -4,7 +4,7 @@
  */
 
 import { verbatim } from "../../../platform/base/index.ts";
-import type { Artifact, ArtifactRepository } from "../../../tools/index.ts";
+import type { Artifact, ArtifactRepository } from "../../../software/index.ts";
 import type { OptionSpec } from "../../command.ts";
 import { badOptionError, commaList } from "../shared/option-values.ts";
 

@@ -113,7 +113,7 @@ async function writeProject(context: CommandContext, name: string, language: "ja
   await createProject(realFileSystem, getPackageFolder(), { language, name, locale: context.globals.language });
   if (language === "typescript" && !isUserCommand()) {
     // Install the command in node_modules/.bin, where the project's npm scripts will find it.
-    const { addStormLabToPath } = await import("../../../tools/index.ts");
+    const { addStormLabToPath } = await import("../../../software/index.ts");
     await addStormLabToPath(context.openRuntime({ name: "new" }), join(name, "node_modules", ".bin"));
   }
   const first = language === "java" ? "storm-lab local ." : "storm-lab local topology.ts";

@@ -9,7 +9,7 @@ import {
   describeStormProcess,
   readLocalJavaFacts,
   requireJava,
-} from "../../../tools/index.ts";
+} from "../../../software/index.ts";
 import { readStormConf } from "../../conf/index.ts";
 
 /** `home` is Apache's folder, and `config` the daemon's zoo.cfg or storm.yaml. Both are absolute paths. */

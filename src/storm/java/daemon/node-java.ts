@@ -25,7 +25,7 @@ import {
   runTool,
   unpackSoftware,
   workerLibrary,
-} from "../../../tools/index.ts";
+} from "../../../software/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { createWorkerArchive } from "./worker-archive.ts";
 

@@ -5,7 +5,7 @@
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { pause, type Runtime, waitFor } from "../../../runtime/index.ts";
-import { type ClassArchive, openClassArchive, workerLibrary } from "../../../tools/index.ts";
+import { type ClassArchive, openClassArchive, workerLibrary } from "../../../software/index.ts";
 
 const wait = { what: "the first worker", intervalMs: 1000, timeoutMs: 120_000 };
 /** Gives the worker time to load the classes that it needs for its first tuples. */

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { loadSupportClasses, type Toolchain } from "../../../java/toolchain.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
-import { submitterLogging, workerLogging } from "../../../tools/index.ts";
+import { submitterLogging, workerLogging } from "../../../software/index.ts";
 import { loadExtensionFiles } from "../listening/extension-files.ts";
 
 /** Returns the file's path. `storm` is the folder of Apache Storm. */

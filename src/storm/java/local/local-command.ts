@@ -10,7 +10,7 @@ import {
   writeStandInJar,
 } from "../../../java/toolchain.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
-import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
+import { buildJarProcess, listStormJars } from "../../../software/index.ts";
 import { readMemoryLimitMb } from "../../conf/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";

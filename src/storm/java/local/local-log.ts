@@ -2,7 +2,7 @@
 
 import { findComponentInLog, formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
 import { ProgramOutput } from "../../../java/index.ts";
-import { lateTupleMessage, offsetResetPattern } from "../../../tools/apache/log-files.ts";
+import { lateTupleMessage, offsetResetPattern } from "../../../software/apache/log-files.ts";
 import { isJavaHeapFull } from "../../conf/index.ts";
 import { SubprocessLog } from "./subprocess-log.ts";
 

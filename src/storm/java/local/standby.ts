@@ -3,7 +3,7 @@
 import type { JarOptions, JavaContext } from "../../../java/index.ts";
 import { listJava8Options, resolveStorm } from "../../../java/toolchain.ts";
 import { must } from "../../../platform/base/index.ts";
-import { apacheStormVersion, isSoftwareInstalled, javaMin, readLocalJavaFacts } from "../../../tools/index.ts";
+import { apacheStormVersion, isSoftwareInstalled, javaMin, readLocalJavaFacts } from "../../../software/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { type LocalProgram, prepareLocalCommand } from "./local-command.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";

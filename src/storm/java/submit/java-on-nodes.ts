@@ -2,7 +2,7 @@
 
 import { type JavaContext, type JavaSource, noJavaOnNodesError } from "../../../java/index.ts";
 import { waitFor } from "../../../runtime/index.ts";
-import { readLocalJavaFacts, requireJava } from "../../../tools/index.ts";
+import { readLocalJavaFacts, requireJava } from "../../../software/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
 
 /** Long enough for a supervisor to detect Java, which it checks every 30 s, and to send its next heartbeat. */

@@ -19,7 +19,7 @@ import {
   type JarProcessOptions,
   listStormJars,
   workerLibrary,
-} from "../../../tools/index.ts";
+} from "../../../software/index.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 
 export interface ProgramContext extends JavaContext<ProgramEvent> {

@@ -5,7 +5,7 @@
 
 import { type JarOptions, type JavaSource, openProgram, submissionBrokenError } from "../../../java/index.ts";
 import { java8LocaleOption } from "../../../java/toolchain.ts";
-import { type ApacheSoftware, apacheStormVersion } from "../../../tools/index.ts";
+import { type ApacheSoftware, apacheStormVersion } from "../../../software/index.ts";
 import { ComponentNameCache, type NimbusClient } from "../../client/index.ts";
 import { ComponentNames } from "../../client/ui-snapshot.ts";
 import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";

@@ -3,7 +3,7 @@
 import type { JavaContext } from "../../../java/index.ts";
 import { installStorm, resolveStorm } from "../../../java/toolchain.ts";
 import { dirname } from "../../../platform/base/paths.ts";
-import { getStormBlobKey, packSoftware } from "../../../tools/index.ts";
+import { getStormBlobKey, packSoftware } from "../../../software/index.ts";
 import { keepBlob, type NimbusClient } from "../../client/index.ts";
 import type { JavaEvent } from "./events.ts";
 

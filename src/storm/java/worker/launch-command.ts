@@ -13,7 +13,7 @@ import {
   StormTopology,
 } from "../../../platform/wire/thrift/index.ts";
 import { listenHost, type Runtime, type SpawnOptions } from "../../../runtime/index.ts";
-import { type Environment, readHeapMb } from "../../../tools/apache/given-options.ts";
+import { type Environment, readHeapMb } from "../../../software/apache/given-options.ts";
 import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
 import {
   agentOptionsKey,

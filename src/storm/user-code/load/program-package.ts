@@ -13,10 +13,7 @@ const bundled = !import.meta.url.endsWith(".ts");
 /** The files that the package's specifiers resolve to. */
 const entryPoints = new Map<string, () => URL>([
   ["storm-lab", () => new URL(bundled ? "./index.js" : "../../../index.ts", import.meta.url)],
-  [
-    "storm-lab/trident",
-    () => new URL(bundled ? "./trident.js" : "../../../extensions/trident/index.ts", import.meta.url),
-  ],
+  ["storm-lab/trident", () => new URL(bundled ? "./trident.js" : "../../../trident/index.ts", import.meta.url)],
   ["storm-lab/lab", () => new URL(bundled ? "./lab.js" : "../../../lab.ts", import.meta.url)],
   ["storm-lab/zeromq", () => new URL(bundled ? "./zeromq.js" : "../../transport/zeromq/library.ts", import.meta.url)],
   [

@@ -18,7 +18,7 @@ import {
   type Runtime,
   systemFeatures,
 } from "../../../runtime/index.ts";
-import { executableFormat, findLocalJava } from "../../../tools/index.ts";
+import { executableFormat, findLocalJava } from "../../../software/index.ts";
 import { runLimited } from "../limited-run.ts";
 import type { Launcher } from "../run-check.ts";
 

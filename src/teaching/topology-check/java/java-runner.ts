@@ -21,10 +21,10 @@ import {
   waitForAbort,
   withTimeout,
 } from "../../../runtime/index.ts";
+import { formatStormOptions } from "../../../software/index.ts";
 import { nameComponents } from "../../../storm/client/index.ts";
 import { type Conf, isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import { unpackCode } from "../../../storm/user-code/index.ts";
-import { formatStormOptions } from "../../../tools/index.ts";
 import { assertCallsFit } from "../calls.ts";
 import { RunFiles } from "../files/run-files.ts";
 import { listSpouts, listUserComponents } from "../graph.ts";

@@ -1,5 +1,5 @@
 /** Reads the topics of a Java topology's Kafka spouts. The agent feeds the records to replacement spouts. */
-import { findRootCause } from "../../../extensions/connectors/index.ts";
+import { findRootCause } from "../../../connectors/index.ts";
 import { type Payload, toBytes } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import { openZooKeeper } from "../../../zookeeper/index.ts";

@@ -12,8 +12,8 @@ import { delimiter } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { RouteWarnings } from "../../../services/routes.ts";
+import { listStormJars } from "../../../software/index.ts";
 import { zipFiles } from "../../../storm/user-code/index.ts";
-import { listStormJars } from "../../../tools/index.ts";
 import { type JavaProcess, startJavaProcess } from "./java-process.ts";
 
 export interface PoolOptions {

@@ -1,5 +1,5 @@
 /** A fake Kafka client for a spout in one run. It serves prerecorded records, and stores its offsets in the run. */
-import { formatPartition, type KafkaReader, type Partition } from "../../../extensions/connectors/index.ts";
+import { formatPartition, type KafkaReader, type Partition } from "../../../connectors/index.ts";
 import { pause, type Timers } from "../../../runtime/index.ts";
 import type { RecordedPartition } from "./topic-recorder.ts";
 

@@ -1,5 +1,5 @@
 /** A fake Kafka for one run of a TypeScript topology. It runs outside the workers, so it survives their kills. */
-import type { ProducerRecord } from "../../../extensions/connectors/index.ts";
+import type { ProducerRecord } from "../../../connectors/index.ts";
 import { formatPayload } from "../../../platform/base/index.ts";
 import type { ResultObject, ResultValue } from "../../../storm/results/values.ts";
 import type { RecordedPartition, TopicRecorder, TopicSource } from "./topic-recorder.ts";

@@ -7,7 +7,7 @@ import {
   type KafkaRecord,
   oldFormatError,
   type Partition,
-} from "../../../extensions/connectors/index.ts";
+} from "../../../connectors/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { CheckOptions } from "../check.ts";
 import { limits } from "../limits.ts";

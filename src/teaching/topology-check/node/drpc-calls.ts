@@ -1,6 +1,5 @@
 /** Replaces the DRPC server and its clients: a spout emits the check's calls, and a bolt receives the responses. */
 
-import { CallSpout as BatchCallSpout } from "../../../extensions/trident/components.ts";
 import { DRPCSpout, ReturnResults } from "../../../storm/drpc/topology/index.ts";
 import {
   type AnyComponent,
@@ -12,6 +11,7 @@ import {
   type TopologyContext,
 } from "../../../storm/topology/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";
+import { CallSpout as BatchCallSpout } from "../../../trident/components.ts";
 import { assertCallsFit } from "../calls.ts";
 import type { ComponentNode, DrpcCall } from "../runner.ts";
 

@@ -1,5 +1,5 @@
 /** Wraps a user's bolt to record its calls and state, and to drop or delay tuples for a fault. */
-import { BatchBolt } from "../../../extensions/trident/components.ts";
+
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
 import { openTaskScope, type TaskContext, type TaskTuple } from "../../../storm/executor/index.ts";
@@ -16,6 +16,7 @@ import {
   type TopologyContext,
   type Tuple,
 } from "../../../storm/topology/index.ts";
+import { BatchBolt } from "../../../trident/components.ts";
 import { isInternalId } from "../graph.ts";
 import { type BatchRef, referenceSeed, type Scenario } from "../runner.ts";
 import { ChangedValues } from "./changed-values.ts";

@@ -1,7 +1,7 @@
 /** Wraps a user's spout to record its calls, stop it at the limit, and alter its tuples' values, order or timing. */
 
 import { isDeepStrictEqual } from "node:util";
-import { pacedByCallerKey } from "../../../extensions/connectors/index.ts";
+import { pacedByCallerKey } from "../../../connectors/index.ts";
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { type Runtime, SeededRandom } from "../../../runtime/index.ts";
 import { toResultValue } from "../../../storm/results/values.ts";

@@ -1,11 +1,7 @@
 /** Instruments Trident components for a check: records their tuples and DRPC responses, and injects commit failures. */
-import {
-  BatchBolt,
-  batchSizeKey,
-  type MasterBatchCoordinator,
-  ReturnStep,
-} from "../../../extensions/trident/components.ts";
+
 import { must } from "../../../platform/base/index.ts";
+import { BatchBolt, batchSizeKey, type MasterBatchCoordinator, ReturnStep } from "../../../trident/components.ts";
 import type { BatchRef, DrpcCall } from "../runner.ts";
 import type { TaskProbe } from "./task-probe.ts";
 

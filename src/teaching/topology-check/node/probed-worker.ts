@@ -1,11 +1,6 @@
 /** A real worker whose tasks are wrapped in probes. It runs the same in a simulated process and in a real one. */
 
-import { type KafkaClients, replaceKafkaClients } from "../../../extensions/connectors/index.ts";
-import {
-  BatchBolt,
-  CallSpout as BatchCallSpout,
-  MasterBatchCoordinator,
-} from "../../../extensions/trident/components.ts";
+import { type KafkaClients, replaceKafkaClients } from "../../../connectors/index.ts";
 import { must, type StormLabError } from "../../../platform/base/index.ts";
 import { type Database, databaseRefusedError, parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
 import type { FileListener } from "../../../runtime/real/foreign-code.ts";
@@ -14,6 +9,7 @@ import type { AnyComponent, BoltComponent, TransactionalState } from "../../../s
 import { createFrameTransport } from "../../../storm/transport/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";
 import { componentError, Worker } from "../../../storm/worker/index.ts";
+import { BatchBolt, CallSpout as BatchCallSpout, MasterBatchCoordinator } from "../../../trident/components.ts";
 import { createPythonEnvironment } from "../files/python-overlay.ts";
 import { isInternalId } from "../graph.ts";
 import { createRecordedReader } from "../kafka/recorded-reader.ts";

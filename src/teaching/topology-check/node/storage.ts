@@ -3,7 +3,7 @@
  * runs outside the workers, and leaves the user's real databases untouched.
  */
 
-import { findRootCause } from "../../../extensions/connectors/index.ts";
+import { findRootCause } from "../../../connectors/index.ts";
 import { type Database, parseDatabaseAddress, type Statement } from "../../../runtime/index.ts";
 import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
 import {

@@ -2,7 +2,7 @@
  * Finds the services and the topics in a serialized Java component. This code is pure.
  * Source of the fields: SubtopologyBolt, TridentSpoutExecutor and storm-kafka-client of Storm 2.8.
  */
-import type { LagSource } from "../../../extensions/connectors/index.ts";
+import type { LagSource } from "../../../connectors/index.ts";
 import {
   getField,
   type JavaValue,

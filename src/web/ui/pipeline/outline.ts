@@ -1,11 +1,6 @@
 /** Describes each component of a topology in the user's terms, and locates its Kafka offsets. */
 
-import {
-  type LagSource,
-  type OffsetReader,
-  readLagConf,
-  sinkAddressKey,
-} from "../../../extensions/connectors/index.ts";
+import { type LagSource, type OffsetReader, readLagConf, sinkAddressKey } from "../../../connectors/index.ts";
 import { getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
 import { parseRoute } from "../../../services/routes.ts";

@@ -1,5 +1,5 @@
 /** Collects the component names, lags and watermarks of topologies, and shares the results among all clients. */
-import { fetchKafkaLag, type KafkaLag } from "../../../extensions/connectors/index.ts";
+import { fetchKafkaLag, type KafkaLag } from "../../../connectors/index.ts";
 import { readJson } from "../../../platform/base/index.ts";
 import type { TopologyInfo } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";

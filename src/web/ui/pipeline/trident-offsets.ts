@@ -1,5 +1,5 @@
 /** Reads a Trident stream's committed Kafka offsets from ZooKeeper. */
-import { type BatchRanges, formatPartition, type Partition } from "../../../extensions/connectors/index.ts";
+import { type BatchRanges, formatPartition, type Partition } from "../../../connectors/index.ts";
 import type { TransactionalZnodes } from "../../../storm/cluster-state/index.ts";
 
 export type OffsetStore = Pick<TransactionalZnodes, "get" | "list">;

@@ -1,6 +1,6 @@
 /** The data sources of the REST API. */
 
-import type { KafkaLag } from "../../../extensions/connectors/index.ts";
+import type { KafkaLag } from "../../../connectors/index.ts";
 import type {
   ComponentNameCache,
   NimbusCalls,

@@ -14,7 +14,7 @@ export type Java = (runtime: Runtime, args: readonly string[]) => Promise<number
 
 export const jarOptions = { jar: "/app.jar", argv: ["a.Main", "first"], stormHome: "/storm" };
 
-const sources = `${getPackageFolder()}/src/jvm/src/main/java`;
+const sources = `${getPackageFolder()}/src/java/agent/src/main/java`;
 export const launcherSource = `${sources}/stormlab/launcher/Launcher.java`;
 
 /** An abstract class `A` without members. */

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Changelog } from "../../../../src/storm/stateful/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
-import { lowerChunkLimits, runSeed } from "../../extensions/trident/run-seed.ts";
+import { lowerChunkLimits, runSeed } from "../../trident/run-seed.ts";
 import { planKills, runCounted } from "./run-counted.ts";
 
 const smoke = 10;

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { it } from "node:test";
-import * as trident from "../../../../src/extensions/trident/index.ts";
 import * as storm from "../../../../src/index.ts";
+import * as trident from "../../../../src/trident/index.ts";
 import { repositoryRoot } from "../../../kit/index.ts";
 
 const usesByType: Record<string, (options: never) => unknown> = {

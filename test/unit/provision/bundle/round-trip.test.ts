@@ -5,7 +5,7 @@ import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { type BundleContext, exportBundle, importBundle } from "../../../../provision/bundle/index.ts";
 import { createRealRuntime, listFiles } from "../../../../src/runtime/index.ts";
-import { workerLibrary } from "../../../../src/tools/index.ts";
+import { workerLibrary } from "../../../../src/software/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 import { createBundleContext } from "./bundle-context.ts";
 

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { openClassArchive } from "../../../../src/software/index.ts";
 import { createWorkerArchive } from "../../../../src/storm/java/daemon/worker-archive.ts";
-import { openClassArchive } from "../../../../src/tools/index.ts";
 
 const executor = "org/apache/storm/executor/Executor\n";
 const readOption = (args: readonly string[], name: string) =>

@@ -1,15 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { FileSpout } from "../../../../src/extensions/connectors/index.ts";
-import {
-  Count,
-  DatabaseMapStateFactory,
-  FileBatchSpout,
-  type MapState,
-  MemoryMapStateFactory,
-  type StateFactory,
-  TridentTopology,
-} from "../../../../src/extensions/trident/index.ts";
+import { FileSpout } from "../../../../src/connectors/index.ts";
 import { formatEntries, type Section } from "../../../../src/storm/savepoint/index.ts";
 import {
   fitSections,
@@ -19,6 +10,15 @@ import {
 } from "../../../../src/storm/submit/savepoint/fit.ts";
 import { fitSavepoint } from "../../../../src/storm/submit/savepoint/fit-savepoint.ts";
 import { stateKeys, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
+import {
+  Count,
+  DatabaseMapStateFactory,
+  FileBatchSpout,
+  type MapState,
+  MemoryMapStateFactory,
+  type StateFactory,
+  TridentTopology,
+} from "../../../../src/trident/index.ts";
 import savedCounts from "../../../kit/saved-counts/topology.ts";
 
 type Factory = StateFactory<MapState<number>>;

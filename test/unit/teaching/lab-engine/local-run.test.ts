@@ -3,8 +3,8 @@ import { readdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { exitCodes } from "../../../../src/platform/base/index.ts";
 import { createRealRuntime, type Runtime } from "../../../../src/runtime/index.ts";
+import { recordLocalRun } from "../../../../src/software/index.ts";
 import { createLocalCheck } from "../../../../src/teaching/lab-engine/index.ts";
-import { recordLocalRun } from "../../../../src/tools/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const real = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });

@@ -3,6 +3,12 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { it } from "node:test";
 import { gunzipSync } from "node:zlib";
+import { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
+import type { NimbusCalls, UiTopologyMetrics } from "../../../../src/storm/client/index.ts";
+import { computeEdgeRates, Rates, toUserGraph } from "../../../../src/storm/client/ui-snapshot.ts";
+import { ResultsClient } from "../../../../src/storm/results/index.ts";
+import { type SystemContext, toSystemContext } from "../../../../src/storm/topology/index.ts";
+import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
 import {
   Count,
   DatabaseMapStateFactory,
@@ -10,13 +16,7 @@ import {
   KafkaTridentSpoutOpaque,
   MemoryMapStateFactory,
   TridentTopology,
-} from "../../../../src/extensions/trident/index.ts";
-import { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
-import type { NimbusCalls, UiTopologyMetrics } from "../../../../src/storm/client/index.ts";
-import { computeEdgeRates, Rates, toUserGraph } from "../../../../src/storm/client/ui-snapshot.ts";
-import { ResultsClient } from "../../../../src/storm/results/index.ts";
-import { type SystemContext, toSystemContext } from "../../../../src/storm/topology/index.ts";
-import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
+} from "../../../../src/trident/index.ts";
 import { outlineTopology } from "../../../../src/web/ui/pipeline/outline.ts";
 import { PipelineReader } from "../../../../src/web/ui/pipeline/pipeline-reader.ts";
 import type { OffsetStore } from "../../../../src/web/ui/pipeline/trident-offsets.ts";

@@ -5,6 +5,7 @@
 
 import { findErrorJson, pushAll } from "../../../../platform/base/index.ts";
 import { pause } from "../../../../runtime/index.ts";
+import { runTool } from "../../../../software/index.ts";
 import {
   type ClassFault,
   ClassMember,
@@ -18,7 +19,6 @@ import {
   readSession,
   type SentNote,
 } from "../../../../teaching/classroom/index.ts";
-import { runTool } from "../../../../tools/index.ts";
 import { adaptAdvice } from "../../../advice.ts";
 import { isInDashboard } from "../../../shell.ts";
 import { getComputer, openCurrentProgress } from "./current-student.ts";

@@ -16,6 +16,7 @@ import {
 } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
+import { requireProgram } from "../../../../software/index.ts";
 import type { Session } from "../../../../teaching/classroom/index.ts";
 import type { LabCatalog } from "../../../../teaching/homework/index.ts";
 import {
@@ -30,7 +31,6 @@ import {
   readLabTexts,
   toLabEnvironment,
 } from "../../../../teaching/lab-engine/index.ts";
-import { requireProgram } from "../../../../tools/index.ts";
 import { createAdviceTranslator } from "../../../advice.ts";
 import type { CommandContext } from "../../../command.ts";
 import { buildAlias, getProgramFile } from "../../../shell.ts";

@@ -131,6 +131,6 @@ function printDevEvent(context: CommandContext, event: DevEvent): void {
 
 /** Checks for a JDK in the parent process, because only the parent can prompt for a download. */
 async function requireJdk(runtime: Runtime): Promise<void> {
-  const { readLocalJavaFacts, requireJava } = await import("../../../../tools/index.ts");
+  const { readLocalJavaFacts, requireJava } = await import("../../../../software/index.ts");
   await requireJava(runtime, await readLocalJavaFacts(runtime, []));
 }

@@ -5,6 +5,7 @@ import { TraceFilter } from "../../../../java/index.ts";
 import { escapeControls, exitCodes } from "../../../../platform/base/index.ts";
 import { relative } from "../../../../platform/base/paths.ts";
 import { getLabHome } from "../../../../runtime/index.ts";
+import { labRunVariable, recordLocalRun } from "../../../../software/index.ts";
 import { parseOverrides } from "../../../../storm/conf/index.ts";
 import {
   debugLimit,
@@ -14,7 +15,6 @@ import {
   prepareLocalJar,
   startLocalStandby,
 } from "../../../../storm/java/local/index.ts";
-import { labRunVariable, recordLocalRun } from "../../../../tools/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { printBuildEvent } from "../../shared/java-output.ts";
 import { badOptionError } from "../../shared/option-values.ts";

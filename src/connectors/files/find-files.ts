@@ -1,0 +1,76 @@
+/** Finds files by a pattern: a folder, a path, or a path with `*` and `?`. */
+import { dirname, getRoot, join, toSlashes } from "../../platform/base/paths.ts";
+import { type FileHandle, type FileSystem, ignoreMissing, listFolderIfExists } from "../../runtime/index.ts";
+
+export interface FoundFile {
+  readonly path: string;
+  readonly inode: string;
+  readonly size: number;
+  readonly modifiedMs: number;
+}
+
+/** An unterminated last line is treated as complete once the file has not changed for this long. */
+export const quietMs = 5000;
+/** How long to keep following a renamed file, because its writer may not reopen the path immediately. */
+export const leftMs = 60_000;
+
+/** Compressed files are skipped: they are binary, and their lines were read before log rotation. */
+const compressed = /\.(gz|bz2|xz|zst|zip)$/;
+
+/**
+ * Returns each file once, the oldest first. For a folder, returns the files directly in it.
+ * Hidden files are found only by a pattern with the dot, and compressed files only by their own names.
+ */
+export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundFile[]> {
+  const isFolder = (await fs.stat(pattern))?.kind === "directory";
+  const paths = await expand(fs, isFolder ? join(pattern, "*") : pattern);
+  const found = new Map<string, FoundFile>();
+  for (const path of paths) {
+    const stat = await fs.stat(path);
+    if (stat?.kind !== "file") continue;
+    const { inode, size, modifiedMs } = stat;
+    found.set(inode, { path, inode, size, modifiedMs });
+  }
+  return [...found.values()].sort((a, b) => a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1));
+}
+
+/** Finds a renamed file, which is most likely still in its folder. */
+export async function findRenamed(fs: FileSystem, path: string, inode: string): Promise<FoundFile | undefined> {
+  const others = await findFiles(fs, dirname(path));
+  return others.find((other) => other.inode === inode);
+}
+
+/** Opens the file. Returns null if the path no longer exists or now refers to another file. */
+export async function openFound(
+  fs: FileSystem,
+  { path, inode }: Pick<FoundFile, "path" | "inode">,
+): Promise<FileHandle | null> {
+  const handle = await fs.open(path, "read").catch((error: unknown) => ignoreMissing(error, null));
+  if (handle === null || (await fs.stat(path))?.inode === inode) return handle;
+  await handle.close();
+  return null;
+}
+
+async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
+  const root = getRoot(pattern);
+  let paths = [root || "/"];
+  for (const part of toSlashes(pattern)
+    .slice(root.length)
+    .split("/")
+    .filter((each) => each !== "")) {
+    if (!/[*?]/.test(part)) {
+      paths = paths.map((path) => join(path, part));
+      continue;
+    }
+    const names = await Promise.all(paths.map(async (path) => ({ path, names: await listFolderIfExists(fs, path) })));
+    const matches = (name: string): boolean =>
+      globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !compressed.test(name);
+    paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => join(path, name)));
+  }
+  return paths;
+}
+
+function globToRegex(part: string): RegExp {
+  const escaped = part.replace(/[.+^${}()|[\]\\]/g, "\\$&");
+  return new RegExp(`^${escaped.replaceAll("*", ".*").replaceAll("?", ".")}$`, "s");
+}

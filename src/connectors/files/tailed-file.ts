@@ -1,0 +1,81 @@
+/** Follows a file that may still grow, even after it was renamed. */
+import type { FileHandle, Runtime } from "../../runtime/index.ts";
+import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
+import { type FoundFile, leftMs, openFound, quietMs } from "./find-files.ts";
+import { endOfLines, type Line, markAt, readLines } from "./lines.ts";
+
+export type PollResult =
+  | { readonly lines: readonly Line[] }
+  /** `pending`: no new data yet. `unended`: the last line may be incomplete. */
+  | "pending"
+  | "unended"
+  /** The file was truncated. */
+  | "emptied";
+
+export class TailedFile {
+  readonly inode: string;
+  path: string;
+  /** Whether the file was renamed or deleted, so that it no longer matches the pattern. */
+  isLeft = false;
+  readonly acked: AckedRanges;
+  readonly handle: FileHandle;
+  private readonly runtime: Runtime;
+  private position: number;
+  private mark: string;
+  /** When the file last changed, on the monotonic clock. */
+  private changedMs: number;
+  /** The size at the last check, or null before the first check. */
+  private size: number | null = null;
+
+  private constructor(runtime: Runtime, found: FoundFile, handle: FileHandle, acked: AckedRanges, mark: string) {
+    this.runtime = runtime;
+    this.inode = found.inode;
+    this.path = found.path;
+    this.handle = handle;
+    this.position = acked.position;
+    this.mark = mark;
+    this.acked = acked;
+    this.changedMs = runtime.clock.monotonicMs() - Math.max(0, runtime.clock.nowMs() - found.modifiedMs);
+  }
+
+  /** Opens the file, or returns null if it has been renamed. `before`: the previous reader's offset and mark. */
+  static async open(
+    runtime: Runtime,
+    found: FoundFile,
+    before: (AckedPosition & { readonly mark: string }) | null,
+  ): Promise<TailedFile | null> {
+    const handle = await openFound(runtime.fs, found);
+    if (handle === null) return null;
+    const isSame = before !== null && (await markAt(handle, before.position)) === before.mark;
+    const acked = new AckedRanges(isSame ? before : { position: 0 });
+    return new TailedFile(runtime, found, handle, acked, await markAt(handle, acked.position));
+  }
+
+  async poll(): Promise<PollResult> {
+    const size = await this.handle.size();
+    if (size < this.position) return "emptied";
+    const nowMs = this.runtime.clock.monotonicMs();
+    if (this.size !== null && size !== this.size) this.changedMs = nowMs;
+    this.size = size;
+    if (size === this.position) return "pending";
+    if ((await markAt(this.handle, this.position)) !== this.mark) return "emptied";
+    const isQuiet = nowMs - this.changedMs >= quietMs;
+    const end = await endOfLines(this.handle, this.position, { takesRest: isQuiet });
+    if (end === this.position) return "unended";
+    const lines = await readLines(this.handle, this.position, end);
+    this.position = end;
+    this.mark = await markAt(this.handle, end);
+    const unacked: Line[] = [];
+    for (const line of lines) {
+      if (this.acked.wasAcked(line.from, line.to)) this.acked.add(line.from, line.to);
+      else unacked.push(line);
+    }
+    return { lines: unacked };
+  }
+
+  /** Whether the file no longer matches the pattern, is fully acked, and has not changed for a while. */
+  get isDone(): boolean {
+    if (!this.isLeft || this.acked.position !== this.position || this.size !== this.position) return false;
+    return this.runtime.clock.monotonicMs() - this.changedMs >= leftMs;
+  }
+}

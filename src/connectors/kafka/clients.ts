@@ -1,0 +1,21 @@
+/** Provides the Kafka clients of spouts and bolts. `storm-lab check` replaces them with fakes that need no broker. */
+import type { Runtime } from "../../runtime/index.ts";
+import type { KafkaReader, KafkaReaderOptions } from "../../services/kafka/client/index.ts";
+import { type KafkaWriter, loadKafkaReader, loadKafkaWriter } from "../../services/kafka/client/index.ts";
+
+export interface KafkaClients {
+  openReader(options: KafkaReaderOptions): Promise<KafkaReader>;
+  openWriter(bootstrapServers: string, clientId: string): Promise<KafkaWriter>;
+}
+
+const realClients: KafkaClients = { openReader: loadKafkaReader, openWriter: loadKafkaWriter };
+const replaced = new WeakMap<Runtime, KafkaClients>();
+
+export function getKafkaClients(runtime: Runtime): KafkaClients {
+  return replaced.get(runtime) ?? realClients;
+}
+
+/** Makes all components on this runtime use the given clients. */
+export function replaceKafkaClients(runtime: Runtime, clients: KafkaClients): void {
+  replaced.set(runtime, clients);
+}

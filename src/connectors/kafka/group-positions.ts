@@ -1,0 +1,76 @@
+/**
+ * Stores and loads the positions of a KafkaSpout. The consumer group holds the first unacked offset. ZooKeeper holds
+ * the topic's id and the acked ranges after that offset (docs/design/connectors.md).
+ */
+
+import {
+  formatPartition,
+  isOtherTopic,
+  type KafkaReader,
+  type Partition,
+  type PartitionInfo,
+} from "../../services/kafka/client/index.ts";
+import {
+  getKafkaPositionsPath,
+  getStateGeneration,
+  resolveStatePath,
+  type SystemContext,
+  stateKeys,
+} from "../../storm/topology/index.ts";
+import { type AckedPosition, findFirstUnacked } from "../acked-ranges.ts";
+
+export interface KafkaPosition extends AckedPosition {
+  /** Absent if the broker does not support topic ids. */
+  readonly topicId?: string | undefined;
+}
+
+/** Positions keyed by the result of `formatPartition`. */
+export type KafkaPositions = ReadonlyMap<string, KafkaPosition>;
+
+export class GroupPositions {
+  readonly #context: SystemContext;
+  readonly #reader: KafkaReader;
+  readonly #folder: string;
+
+  constructor(context: SystemContext, reader: KafkaReader, groupId: string) {
+    this.#context = context;
+    this.#reader = reader;
+    const path = `${getKafkaPositionsPath(context.topologyName)}/group-${encodeURIComponent(groupId)}`;
+    this.#folder = resolveStatePath(context, path);
+  }
+
+  /**
+   * Loads the stored positions, except those that `submit --fresh` has discarded. A position may belong to a deleted
+   * topic of the same name.
+   */
+  async load(partitions: readonly PartitionInfo[]): Promise<KafkaPositions> {
+    const { transactional, conf } = this.#context;
+    const committed = await this.#reader.fetchCommitted(partitions);
+    const positions = new Map<string, KafkaPosition>();
+    for (const partition of partitions) {
+      const name = formatPartition(partition);
+      const text = await transactional.get(`${this.#folder}/${name}`);
+      const stored = text ? (JSON.parse(text) as KafkaPosition) : null;
+      // Ignore the group's offset, because it was committed before `--fresh`.
+      if (stored === null && conf[stateKeys.resetsOffsets] === true && getStateGeneration(conf) > 0) continue;
+      const offset = committed.get(name);
+      if (stored !== null && (isOtherTopic(stored.topicId, partition.topicId) || findFirstUnacked(stored) === offset))
+        positions.set(name, stored);
+      // An offset committed by another client takes precedence, as in Storm.
+      else if (offset !== undefined) positions.set(name, { position: offset });
+    }
+    return positions;
+  }
+
+  /**
+   * Stores the positions in Kafka and then in ZooKeeper. The order matters, because `load` takes the znode as proof
+   * that the group's offset belongs to this topic and was committed after the last `submit --fresh`.
+   */
+  async store(positions: readonly (readonly [Partition, KafkaPosition])[]): Promise<void> {
+    await this.#reader.commit(
+      positions.map(([{ topic, partition }, position]) => ({ topic, partition, offset: findFirstUnacked(position) })),
+    );
+    for (const [partition, position] of positions)
+      await this.#context.transactional.set(`${this.#folder}/${formatPartition(partition)}`, JSON.stringify(position));
+  }
+}

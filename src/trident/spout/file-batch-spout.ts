@@ -1,0 +1,104 @@
+/** Emits the lines of files in batches. A replayed batch has the same lines, so each line counts once. */
+
+import {
+  checkFileOptions,
+  FileOffsets,
+  type FileSpoutOptions,
+  type Line,
+  LineDecoder,
+  readLines,
+  reopenFile,
+  requireFilesHost,
+} from "../../connectors/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
+import {
+  type Conf,
+  type FieldList,
+  ReportedFailedException,
+  resolveStatePath,
+  type SystemContext,
+  stateKeys,
+  type TopologyContext,
+  toSystemContext,
+} from "../../storm/topology/index.ts";
+import type { TridentCollector } from "../operations.ts";
+import { FileBatches, type FileRange } from "./file-batches.ts";
+import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
+
+/**
+ * Emits `line` and `file` (the path) for each line of the files that match a pattern, like FileSpout. The files are
+ * divided among the tasks, so each task must see all of them. `storm-lab local` ends when every file is read. A batch
+ * is read again when it fails or its worker dies. So its files must exist until it is committed; they may be renamed.
+ *
+ * @example
+ * new TridentTopology().newStream("lines", new FileBatchSpout("/var/log/nginx/access.log*"));
+ */
+export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
+  readonly componentKind = "trident-spout";
+  readonly guarantee = "transactional";
+  private readonly pattern: string;
+  private readonly options: FileSpoutOptions;
+
+  /** A relative path is resolved against the folder where the topology is started or submitted. */
+  constructor(pattern: string, options: FileSpoutOptions = {}) {
+    checkFileOptions("FileBatchSpout", options);
+    this.options = options;
+    this.pattern = resolve(pattern);
+  }
+
+  /** Returns the field names of the spout's tuples. */
+  getOutputFields(): FieldList {
+    return ["line", "file"];
+  }
+
+  /** Returns the conf key that tells `submit` which files the spout reads. */
+  getComponentConfiguration(): Conf {
+    return { [stateKeys.files]: [this.pattern] };
+  }
+
+  getCoordinator(streamId: string, _conf: Conf, context: TopologyContext): BatchCoordinator<readonly FileRange[]> {
+    const system = toSystemContext(context);
+    return new FileBatches(
+      system,
+      this.pattern,
+      new FileOffsets(system.transactional, resolveStatePath(context, `${streamId}/files`), system.host),
+    );
+  }
+
+  getEmitter(_streamId: string, _conf: Conf, context: TopologyContext): Emitter<readonly FileRange[]> {
+    const { thisTaskIndex, thisComponentId } = context;
+    const tasks = context.getComponentTasks(thisComponentId).length;
+    const decoder = new LineDecoder(toSystemContext(context), this.options);
+    return {
+      emitBatch: async (_transaction, ranges, collector) => {
+        for (const [index, range] of ranges.entries())
+          if (index % tasks === thisTaskIndex) await emitRange(toSystemContext(context), range, decoder, collector);
+      },
+    };
+  }
+}
+
+async function emitRange(
+  context: SystemContext,
+  range: FileRange,
+  decoder: LineDecoder,
+  collector: TridentCollector,
+): Promise<void> {
+  const { path, from, to } = range;
+  const lines = await readRange(context.runtime.fs, range);
+  if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
+  if (lines === null)
+    throw new ReportedFailedException(`${path} is gone, and its lines from byte ${from} to ${to} were not counted yet`);
+  for (const line of lines) collector.emit([decoder.decode(line, path), path]);
+}
+
+/** Reads the lines of a range, or returns null if they no longer exist. */
+async function readRange(fs: SystemContext["runtime"]["fs"], range: FileRange): Promise<readonly Line[] | null> {
+  const file = await reopenFile(fs, { ...range, position: range.to });
+  if (file === null) return null;
+  try {
+    return await readLines(file, range.from, range.to);
+  } finally {
+    await file.close();
+  }
+}

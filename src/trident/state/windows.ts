@@ -1,0 +1,138 @@
+/**
+ * Windows over a stream of batches. Their tuples are kept in a state, so they survive a worker crash and count once. A
+ * window ends with the batch that completes it. Source: WindowTridentProcessor of Storm 2.8.
+ */
+import { windowError } from "../../platform/base/index.ts";
+import type { Duration } from "../../storm/stateful/index.ts";
+import type { Values } from "../../storm/topology/index.ts";
+
+/** A window's length and slide: both tuple counts, or both durations. The slide is at most the length. */
+export interface TridentWindow {
+  readonly length: number | Duration;
+  readonly slide: number | Duration;
+}
+
+/** The tuples of one batch. A part is written once, and never changes. */
+export interface WindowPart {
+  readonly rows: readonly Values[];
+  /** The arrival time of the tuples; 0 in count windows. */
+  readonly atMs: number;
+}
+
+/** The properties of a batch that determine which windows end. */
+export interface WindowBatch {
+  /** The number of tuples in the batch. */
+  readonly size: number;
+  /** The arrival time of the batch; 0 in count windows. */
+  readonly atMs: number;
+  /** Whether the batch also completes all open time windows. Incomplete count windows stay open. */
+  readonly isLast: boolean;
+  /** Before this batch: the number of tuples since the last window, or the time when the next window ends. */
+  readonly next: number;
+}
+
+export interface CompletedWindows {
+  readonly windows: readonly (readonly Values[])[];
+  /** The number of leading parts that no later window needs. */
+  readonly expiredParts: number;
+}
+
+/** Validates a window's length and slide. Throws SL-WINDOW. */
+export function checkWindow({ length, slide }: TridentWindow): void {
+  const lengthValue = typeof length === "number" ? length : length.value;
+  const slideValue = typeof slide === "number" ? slide : slide.value;
+  const areWhole = Number.isSafeInteger(lengthValue) && Number.isSafeInteger(slideValue);
+  if (typeof length === typeof slide && areWhole && slideValue > 0 && slideValue <= lengthValue) return;
+  const format = (size: number | Duration) => (typeof size === "number" ? String(size) : `${size.value} ms`);
+  throw windowError({
+    what: {
+      en: `a Trident window cannot have the length ${format(length)} and the slide ${format(slide)}`,
+      zh: `Trident 窗口的长度不能是 ${format(length)} 而滑动间隔是 ${format(slide)}`,
+    },
+    why: {
+      en: "both must be numbers of tuples above 0, or both durations; as in Storm, the slide must not exceed the length",
+      zh: "两者必须都是大于 0 的 tuple 个数，或都是时长；和 Storm 一样，滑动间隔不能超过长度",
+    },
+    hint: {
+      en: "give the window a length and a slide such as { length: 10, slide: 5 }",
+      zh: "给窗口一个长度和滑动间隔，例如 { length: 10, slide: 5 }",
+    },
+  });
+}
+
+/** Returns `next` for the batch after `last`. If `last` is null, that batch is the first, and arrives at `nowMs`. */
+export function computeNext({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): number {
+  if (typeof slide === "number") return last === null ? 0 : (last.next + last.size) % slide;
+  return last === null ? endAfter(nowMs, slide.value) : Math.max(last.next, endAfter(last.atMs, slide.value));
+}
+
+/** Returns true if the window slides with this batch, so that a result may be due and old tuples may expire. */
+export function isWindowDue({ slide }: TridentWindow, { size, atMs, isLast, next }: WindowBatch): boolean {
+  return typeof slide === "number" ? next + size >= slide : isLast || next <= atMs;
+}
+
+/** Returns the windows that are full or whose time is over. `parts`: all unexpired parts, including this batch's. */
+export function completeWindows(
+  { length, slide }: TridentWindow,
+  parts: readonly WindowPart[],
+  batch: WindowBatch,
+): CompletedWindows {
+  if (typeof length === "number" && typeof slide === "number") return completeByCount(length, slide, parts, batch);
+  return completeByTime((length as Duration).value, (slide as Duration).value, parts, batch);
+}
+
+function completeByCount(
+  length: number,
+  slide: number,
+  parts: readonly WindowPart[],
+  { size, next }: WindowBatch,
+): CompletedWindows {
+  const rows = joinRows(parts);
+  const windows: Values[][] = [];
+  // `next` can exceed `slide` if the topology previously ran with a longer slide, so take the remainder.
+  let end = rows.length - size + slide - (next % slide);
+  for (; end <= rows.length; end += slide) windows.push(rows.slice(Math.max(0, end - length), end));
+  let expiredRows = end - length;
+  let expiredParts = 0;
+  for (const part of parts) {
+    expiredRows -= part.rows.length;
+    if (expiredRows < 0) break;
+    expiredParts++;
+  }
+  return { windows, expiredParts };
+}
+
+function completeByTime(
+  lengthMs: number,
+  slideMs: number,
+  parts: readonly WindowPart[],
+  batch: WindowBatch,
+): CompletedWindows {
+  const untilMs = batch.isLast ? batch.atMs + lengthMs : batch.atMs;
+  const windows: Values[][] = [];
+  let endMs = batch.next;
+  while (endMs <= untilMs) {
+    const inside = parts.filter(({ atMs }) => atMs >= endMs - lengthMs && atMs < endMs);
+    if (inside.length > 0) {
+      windows.push(joinRows(inside));
+      endMs += slideMs;
+    } else {
+      // This window is empty. Skip ahead to the first window that may contain tuples.
+      const laterMs = parts.find(({ atMs }) => atMs >= endMs)?.atMs ?? untilMs;
+      endMs = endAfter(Math.min(laterMs, untilMs), slideMs);
+    }
+  }
+  const firstKept = batch.isLast ? -1 : parts.findIndex(({ atMs }) => atMs >= endMs - lengthMs);
+  return { windows, expiredParts: firstKept === -1 ? parts.length : firstKept };
+}
+
+function joinRows(parts: readonly WindowPart[]): Values[] {
+  const rows: Values[] = [];
+  for (const part of parts) for (const row of part.rows) rows.push(row);
+  return rows;
+}
+
+/** Returns the first window end after `atMs`. Windows end at multiples of the slide since the Unix epoch. */
+function endAfter(atMs: number, slideMs: number): number {
+  return (Math.floor(atMs / slideMs) + 1) * slideMs;
+}

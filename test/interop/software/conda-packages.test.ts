@@ -1,0 +1,40 @@
+/** Compares what storm-lab reads from each pinned package with what micromamba unpacks. */
+import assert from "node:assert/strict";
+import { lstat, readdir, readFile, readlink } from "node:fs/promises";
+import { join, relative } from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { describe, it } from "node:test";
+import { readTarStream } from "../../../src/platform/base/tar.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { downloadPackages, getPackagePath, pinnedSets } from "../../../src/software/conda/index.ts";
+import { decompressPackage } from "../../../src/software/conda/package-archive.ts";
+import { sharedLabHome } from "../../kit/conda.ts";
+import { createTemporaryDirectory, onlyWithProgram, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+
+const runtime = createRealRuntime({ name: "test", self: { command: [] } });
+const packages = new Map(pinnedSets.flatMap((set) => set.packages.map((one) => [one.file, { set, one }])));
+const skipMetadata = (path: string) => (path.startsWith("info/") ? null : path);
+
+describe("a pinned package has the files that micromamba finds", { skip: onlyWithProgram("micromamba") }, () => {
+  for (const { set, one } of packages.values())
+    it(one.file, async () => {
+      await downloadPackages(runtime, sharedLabHome, [{ ...set, packages: [one] }]);
+      const archive = getPackagePath(sharedLabHome, one);
+      await using folder = await createTemporaryDirectory();
+      await waitForOutput(startProcess("micromamba", ["package", "extract", archive, folder.path]), timeouts.job);
+      const paths: string[] = [];
+      for await (const { path, content } of readTarStream(decompressPackage(runtime, archive), skipMetadata)) {
+        paths.push(path);
+        const unpacked = folder.join(path);
+        if (content.kind === "file")
+          assert.ok((await buffer(Readable.from(content.bytes()))).equals(await readFile(unpacked)), path);
+        else if ((await lstat(unpacked)).isSymbolicLink())
+          assert.deepEqual(content, { kind: "link", to: await readlink(unpacked) });
+      }
+      const expected = (await readdir(folder.path, { recursive: true, withFileTypes: true }))
+        .filter((entry) => !entry.isDirectory())
+        .flatMap(({ parentPath, name }) => skipMetadata(relative(folder.path, join(parentPath, name))) ?? []);
+      assert.deepEqual(paths.sort(), expected.sort());
+    });
+});

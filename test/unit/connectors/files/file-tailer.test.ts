@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import type { FileOffsets } from "../../../../src/connectors/files/file-offsets.ts";
+import { FileTailer } from "../../../../src/connectors/files/file-tailer.ts";
+import { type FileSystem, FsError } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+
+it("reports an unreadable file once, reads the other files, and retries it", async ({ mock }) => {
+  const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+  const { runtime } = world.start({ host: "node1" });
+  const { fs } = runtime;
+  const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the disk answers" });
+  await finish(fs.makeDirectory("/logs"));
+  for (const path of ["/logs/a", "/logs/b"]) await finish(fs.writeFile(path, Buffer.from("line\n")));
+  const open = fs.open.bind(fs);
+  const deny: FileSystem["open"] = (path, mode) =>
+    path === "/logs/a" ? Promise.reject(new FsError("EACCES", path, "denied")) : open(path, mode);
+  const denial = mock.method(fs, "open", deny);
+  const errors: string[] = [];
+  mock.method(runtime.log, "error", (line: string) => errors.push(line));
+  const offsets = { has: () => true } as unknown as FileOffsets;
+  const tailer = new FileTailer({ runtime, pattern: "/logs", offsets, isMine: () => true, onFound: () => {} });
+  const readNext = async () => {
+    await world.run({ forMs: 3000 });
+    const next = await finish(tailer.next());
+    return typeof next === "string" ? next : next.file.path;
+  };
+  await finish(tailer.begin(new Map()));
+  assert.equal(await readNext(), "/logs/b");
+  assert.deepEqual(errors, ["/logs/a cannot be read: denied"]);
+  denial.mock.restore();
+  assert.equal(await readNext(), "/logs/a");
+});

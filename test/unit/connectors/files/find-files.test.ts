@@ -1,0 +1,40 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { findFiles } from "../../../../src/connectors/files/find-files.ts";
+import { bothSides } from "../../../contract/runtime/harness.ts";
+
+for (const side of bothSides.slice(-2)) {
+  describe(`files matching a pattern, ${side.name}`, () => {
+    it("are found by folder, path or glob, the oldest first", () =>
+      side.run(async ({ runtime, directory }) => {
+        const { fs, timers } = runtime;
+        for (const path of [
+          "b.log",
+          "a.log",
+          "c.log.1",
+          "c.log.2.gz",
+          ".hidden",
+          "in/x.log",
+          "in/deeper/x.log",
+          "(a+).log",
+        ]) {
+          await fs.makeDirectory(`${directory}/${path}`.replace(/\/[^/]*$/, ""));
+          await fs.writeFile(`${directory}/${path}`, new Uint8Array(1));
+          await new Promise<void>((resolve) => timers.after(15, resolve));
+        }
+        const find = async (pattern: string): Promise<string[]> =>
+          (await findFiles(fs, `${directory}${pattern}`)).map(({ path }) => path.slice(directory.length + 1));
+        assert.deepEqual(await find(""), ["b.log", "a.log", "c.log.1", "(a+).log"]);
+        assert.deepEqual(await find("/"), ["b.log", "a.log", "c.log.1", "(a+).log"]);
+        assert.deepEqual(await find("/*.log*"), ["b.log", "a.log", "c.log.1", "(a+).log"]);
+        assert.deepEqual(await find("/?.log"), ["b.log", "a.log"]);
+        assert.deepEqual(await find("/*/x.log"), ["in/x.log"]);
+        assert.deepEqual(await find("/i*/*/x*"), ["in/deeper/x.log"]);
+        assert.deepEqual(await find("/.h*"), [".hidden"]);
+        assert.deepEqual(await find("/c.log.2.gz"), ["c.log.2.gz"]);
+        assert.deepEqual(await find("/(a+).log"), ["(a+).log"]);
+        assert.deepEqual(await find("/none/*"), []);
+        assert.deepEqual(await find("/a.log/*"), []);
+      }));
+  });
+}
