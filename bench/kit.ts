@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
-import { describeCommit } from "../scripts/commit.ts";
+import { describeCommit } from "../scripts/release/commit.ts";
 
 /** The folder of the storm-lab that is measured. */
 export const checkout = fileURLToPath(new URL("../", import.meta.url));

@@ -17,12 +17,12 @@ import {
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { renderApiReference } from "./api-reference.ts";
 import { collectLicences, listPackageFolders } from "./binary/licences.ts";
+import { renderApiReference } from "./build/api-reference.ts";
+import { buildDeclarations, buildProjectTypes } from "./build/project-types.ts";
 import { buildPlayground } from "./playground/build.ts";
-import { buildInputsDigest } from "./prepare.mjs";
 import { buildProgram } from "./program/build.ts";
-import { buildDeclarations, buildProjectTypes } from "./project-types.ts";
+import { buildInputsDigest } from "./setup/prepare.mjs";
 
 /** How long old chunks are kept, because a running program may still load chunks of an earlier build. */
 const keepOldChunksMs = 24 * 60 * 60_000;

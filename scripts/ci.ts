@@ -17,9 +17,9 @@ import { parseArgs } from "node:util";
 import { FullRun, recordResult } from "./ci/full-run.ts";
 import { installMissing } from "./ci/packages.ts";
 import { runStep, type Step } from "./ci/steps.ts";
-import { describeCommit } from "./commit.ts";
-import { planTests } from "./test-plan.ts";
-import { formatDurations, readResults } from "./test-results.ts";
+import { describeCommit } from "./release/commit.ts";
+import { planTests } from "./test/plan.ts";
+import { formatDurations, readResults } from "./test/results.ts";
 
 /** Optional tests stop after this many minutes, leaving two of the 45 minutes for installation and cleanup. */
 const rotationEndMinutes = 43;

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { globSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { toSlashes } from "../src/platform/base/paths.ts";
-import { planTests } from "./test-plan.ts";
+import { planTests } from "./test/plan.ts";
 
 const root = join(import.meta.dirname, "..");
 const plan = planTests(globSync("test/**/*.test.ts", { cwd: root }).map(toSlashes), {

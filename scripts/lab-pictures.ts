@@ -7,7 +7,7 @@ import { createClusterHome } from "../test/e2e/cluster-processes.ts";
 import { doLab } from "../test/hosts/dashboard-student.ts";
 import { shareStorm } from "../test/interop/shared-storm.ts";
 import { openDashboard } from "../test/tui/dashboard-terminal.ts";
-import { renderScreen, savePictures } from "./terminal-picture.ts";
+import { renderScreen, savePictures } from "./docs/terminal-picture.ts";
 
 const [folder, ...choices] = process.argv.slice(2);
 if (folder === undefined) throw new Error("name a folder for the pictures");

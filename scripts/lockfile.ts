@@ -8,7 +8,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findAbsent, type Lockfile } from "./lockfile-gaps.ts";
+import { findAbsent, type Lockfile } from "./dependencies/lockfile-gaps.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const folder = mkdtempSync(join(tmpdir(), "storm-lab-lockfile-"));

@@ -12,7 +12,7 @@ import { SeededRandom } from "../src/runtime/index.ts";
 import { timeouts } from "../test/kit/timeouts.ts";
 import { applyMutant, findMutants, type Mutant } from "./mutation/mutants.ts";
 import { Workspace } from "./mutation/workspace.ts";
-import { findModuleFolder, planTests } from "./test-plan.ts";
+import { findModuleFolder, planTests } from "./test/plan.ts";
 
 const folders: Readonly<Record<string, string>> = {
   executor: "src/storm/executor",

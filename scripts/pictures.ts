@@ -8,7 +8,7 @@ import { createClusterHome } from "../test/e2e/cluster-processes.ts";
 import { repositoryRoot } from "../test/kit/index.ts";
 import { openDashboard } from "../test/tui/dashboard-terminal.ts";
 import { TestBrowser } from "../test/web/browser.ts";
-import { renderScreen, savePictures } from "./terminal-picture.ts";
+import { renderScreen, savePictures } from "./docs/terminal-picture.ts";
 
 const size = { columns: 120, rows: 34 };
 /** The curve shows three minutes, and the fault should be in its second half. */

@@ -17,8 +17,8 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { executableNames } from "../src/runtime/index.ts";
 import { runTool, withFolder } from "./binary/tools.ts";
-import { describeCommit } from "./commit.ts";
 import { checkExecutable, checkPlayground, checkTarball } from "./release/checks.ts";
+import { describeCommit } from "./release/commit.ts";
 import { findReleaseProblems, formatChecksums } from "./release/manifest.ts";
 
 const root = join(import.meta.dirname, "..");

@@ -5,7 +5,7 @@
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { relay } from "../bin/relay.mjs";
-import { prepare } from "./prepare.mjs";
+import { prepare } from "./setup/prepare.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const [name, ...args] = process.argv.slice(2);

@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { soaks } from "./soak-table.ts";
+import { soaks } from "./test/soak-table.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const [name = ""] = process.argv.slice(2);

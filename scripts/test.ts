@@ -1,5 +1,5 @@
 /**
- * Runs the tests and prints a summary. scripts/test-plan.ts chooses the files, and which of them share a process.
+ * Runs the tests and prints a summary. scripts/test/plan.ts chooses the files, and which of them share a process.
  *
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --long                         the other files that need nothing but Node
@@ -29,18 +29,18 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { toSlashes } from "../src/platform/base/paths.ts";
 import { detectLanguage } from "../src/platform/i18n/index.ts";
-import { describeCommit, listChanges } from "./commit.ts";
-import { measureTimeoutFactor } from "./machine-speed.ts";
-import { startReaper } from "./reaper.ts";
-import { Tally } from "./tally.ts";
-import { getJobName, planTests } from "./test-plan.ts";
-import { appendResults, readResults } from "./test-results.ts";
-import { readDurations, recordDuration } from "./testing/durations.ts";
-import { createJobs, type Job, selectShard } from "./testing/jobs.ts";
-import { appendRotation, orderRotation } from "./testing/rotation.ts";
-import { runInParallel } from "./testing/run-in-parallel.ts";
-import type { JobResult } from "./testing/run-job.ts";
-import { getTier } from "./testing/tiers.ts";
+import { describeCommit, listChanges } from "./release/commit.ts";
+import { readDurations, recordDuration } from "./test/durations.ts";
+import { createJobs, type Job, selectShard } from "./test/jobs.ts";
+import { measureTimeoutFactor } from "./test/machine-speed.ts";
+import { getJobName, planTests } from "./test/plan.ts";
+import { startReaper } from "./test/reaper.ts";
+import { appendResults, readResults } from "./test/results.ts";
+import { appendRotation, orderRotation } from "./test/rotation.ts";
+import { runInParallel } from "./test/run-in-parallel.ts";
+import type { JobResult } from "./test/run-job.ts";
+import { Tally } from "./test/tally.ts";
+import { getTier } from "./test/tiers.ts";
 
 const root = join(import.meta.dirname, "..");
 const { values, positionals } = parseArgs({
@@ -86,7 +86,7 @@ if (values.gate || values.full || values.all) process.env.STORM_LAB_INSTALL = "1
 process.env.STORM_LAB_TIMEOUT_FACTOR ||= String(measureTimeoutFactor());
 // Imported late, because the timeout table reads the factor on load.
 const { timeoutFactor, timeouts } = await import("../test/kit/timeouts.ts");
-const { runJob } = await import("./testing/run-job.ts");
+const { runJob } = await import("./test/run-job.ts");
 write(
   `Time limits are multiplied by ${timeoutFactor}. On a slow or busy machine, set STORM_LAB_TIMEOUT_FACTOR higher.\n`,
 );

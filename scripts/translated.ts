@@ -1,6 +1,6 @@
 /** `npm run translated -- PAGE.zh.md…` records that these translations are up to date with their originals. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { getOriginalPath, recordDigest } from "./translations.ts";
+import { getOriginalPath, recordDigest } from "./docs/translations.ts";
 
 const paths = process.argv.slice(2);
 const isTranslation = (path: string) =>

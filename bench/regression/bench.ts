@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { describeCommit } from "../../scripts/commit.ts";
+import { describeCommit } from "../../scripts/release/commit.ts";
 import { describeMachine, median, print } from "../kit.ts";
 import { buildCommit } from "./baseline.ts";
 import { judge, type Verdict } from "./judge.ts";

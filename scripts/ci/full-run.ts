@@ -1,7 +1,7 @@
 /** Stores the state for resuming an interrupted `ci:full` or `ci:release`, and writes the result to docs/soak.md. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { appendResults, readResults } from "../test-results.ts";
+import { appendResults, readResults } from "../test/results.ts";
 
 export interface FullRunState {
   /** The commits on which the run was started or resumed, in order. */

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
-import { appendResults, readResults } from "../test-results.ts";
+import { appendResults, readResults } from "../test/results.ts";
 
 export interface Step {
   readonly title: string;
@@ -16,7 +16,7 @@ export interface Step {
 
 export interface StepOptions {
   readonly cwd: string;
-  /** The results file (see scripts/test-results.ts). Anything recorded in it is not run again. */
+  /** The results file (see scripts/test/results.ts). Anything recorded in it is not run again. */
   readonly resultsFile: string;
   readonly write: (text: string) => void;
 }

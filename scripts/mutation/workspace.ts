@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { testExecArgv } from "../test-group.ts";
+import { testExecArgv } from "../test/run-group.ts";
 
 export type Outcome = "passed" | "failed" | "timeout";
 
@@ -27,7 +27,7 @@ export class Workspace implements Disposable {
   /** Runs the test files in one process, and kills it with its children at the first failure or after `timeoutMs`. */
   async runTests(files: readonly string[], timeoutMs: number): Promise<Outcome> {
     const flags = [...testExecArgv, `--max-old-space-size=${heapMbMax}`];
-    const runner = ["--test", "--test-isolation=none", "--test-reporter=./scripts/event-reporter.ts"];
+    const runner = ["--test", "--test-isolation=none", "--test-reporter=./scripts/test/event-reporter.ts"];
     const child = spawn(process.execPath, [...flags, ...runner, ...files], {
       cwd: this.folder,
       env: { ...process.env, HOME: this.#home, TMPDIR: this.#home, NODE_COMPILE_CACHE: join(this.folder, "compiled") },

@@ -8,7 +8,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runTool } from "../binary/tools.ts";
-import { withLock } from "../lock.mjs";
+import { withLock } from "../setup/lock.mjs";
 
 const root = join(import.meta.dirname, "..", "..");
 const jdkVersion = "17.0.18";

@@ -6,7 +6,7 @@ import { eventually, linuxOnly, readTextOrEmpty, startProcess, timeouts } from "
 
 const runner = `
   import { spawn } from "node:child_process";
-  import { startReaper } from "${import.meta.resolve("../../scripts/reaper.ts")}";
+  import { startReaper } from "${import.meta.resolve("../../scripts/test/reaper.ts")}";
   import { createTemporaryDirectory } from "${import.meta.resolve("../kit/temporary.ts")}";
   startReaper();
   const daemon = spawn("sleep", ["600"], { detached: true, stdio: "ignore" });

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { Tally } from "../../scripts/tally.ts";
-import { createCgroup } from "../../scripts/testing/cgroup.ts";
-import { type JobResult, runJob } from "../../scripts/testing/run-job.ts";
+import { createCgroup } from "../../scripts/test/cgroup.ts";
+import { type JobResult, runJob } from "../../scripts/test/run-job.ts";
+import { Tally } from "../../scripts/test/tally.ts";
 import { createTemporaryDirectory, timeouts } from "../kit/index.ts";
 
 // A test file cannot start a nested test run while this variable is set.

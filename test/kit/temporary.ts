@@ -15,7 +15,7 @@ export interface TemporaryDirectory extends AsyncDisposable {
  */
 export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
   const path = toSlashes(await mkdtemp(join(tmpdir(), "storm-lab-test-")));
-  // scripts/reaper.ts removes the folders of an interrupted run.
+  // scripts/test/reaper.ts removes the folders of an interrupted run.
   if (process.env.STORM_LAB_TEST_RUN !== undefined) await appendFile(process.env.STORM_LAB_TEST_RUN, `${path}\n`);
   return {
     path,

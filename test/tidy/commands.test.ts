@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import ts from "typescript";
-import { readExplanations } from "../../scripts/error-definitions.ts";
+import { readExplanations } from "../../scripts/docs/error-definitions.ts";
 import { type CommandSpec, commandTable, parseCommandLine, type Terminal } from "../../src/cli/index.ts";
 import { languages } from "../../src/platform/i18n/index.ts";
 import { repositoryRoot } from "../kit/index.ts";

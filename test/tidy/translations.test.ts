@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { findTranslationProblems, recordDigest, renderGeneratedPart } from "../../scripts/translations.ts";
+import { findTranslationProblems, recordDigest, renderGeneratedPart } from "../../scripts/docs/translations.ts";
 import { textFiles } from "./repository.ts";
 
 describe("the Chinese pages", () => {

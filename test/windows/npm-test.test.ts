@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "node:test";
-import { nodeKinds } from "../../scripts/test-plan.ts";
+import { nodeKinds } from "../../scripts/test/plan.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";
 import { startWindows, windowsNode, windowsSkipped } from "./windows.ts";
 

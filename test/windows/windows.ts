@@ -185,7 +185,7 @@ function copyClone(clone: string): void {
   const isCopied = (path: string) => !/\/(node_modules|\.git|dist\/storm-lab[^/]*)$/.test(path);
   cpSync(repositoryRoot, clone, { recursive: true, filter: (path) => path === repositoryRoot || isCopied(path) });
   execFileSync("cp", ["-al", installWindowsPackages(), join(clone, "node_modules")]);
-  // Wine has no npm. This tells scripts/prepare.mjs that the packages are those of the lockfile.
+  // Wine has no npm. This tells scripts/setup/prepare.mjs that the packages are those of the lockfile.
   const digest = createHash("sha256").update(readFileSync(join(clone, "package-lock.json")));
   writeFileSync(join(clone, "node_modules", ".storm-lab-installed"), digest.digest("hex"));
 }

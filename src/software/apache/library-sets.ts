@@ -18,7 +18,7 @@ const nativeNetty = ["netty-transport-native-epoll", "netty-tcnative-boringssl-s
 /** This jar of Guava has no classes. */
 const emptyJar = { group: "com.google.guava", artifact: "listenablefuture" };
 
-/** The pre-resolved dependency sets. scripts/pin-jars.ts generates their checksums. */
+/** The pre-resolved dependency sets. scripts/dependencies/pin-jars.ts generates their checksums. */
 export const librarySets = {
   curator: {
     declared: [

@@ -8,7 +8,7 @@ import { downloadPinnedJars, parseChecksums } from "./get-software.ts";
 import { libraryChecksums } from "./jar-checksums.ts";
 import type { LibrarySet } from "./library-sets.ts";
 
-/** The individually pinned libraries. scripts/pin-jars.ts generates their checksums. */
+/** The individually pinned libraries. scripts/dependencies/pin-jars.ts generates their checksums. */
 export const pinnedLibraries = {
   storm09: "org.apache.storm:storm-core:0.9.7",
   storm010: "org.apache.storm:storm-core:0.10.2",

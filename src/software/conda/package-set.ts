@@ -1,4 +1,4 @@
-/** Looks up the pinned packages, which scripts/pin-packages.ts writes. This code is pure. */
+/** Looks up the pinned packages, which scripts/dependencies/pin-packages.ts writes. This code is pure. */
 import pinned from "./pinned-packages.json" with { type: "json" };
 import type { PackageSetName } from "./select-files.ts";
 

@@ -4,8 +4,8 @@ import { appendFileSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { FullRun, recordResult } from "../../../scripts/ci/full-run.ts";
 import { runStep } from "../../../scripts/ci/steps.ts";
-import { soaks } from "../../../scripts/soak-table.ts";
-import { appendResults, formatDurations, readResults } from "../../../scripts/test-results.ts";
+import { appendResults, formatDurations, readResults } from "../../../scripts/test/results.ts";
+import { soaks } from "../../../scripts/test/soak-table.ts";
 import { join } from "../../../src/platform/base/paths.ts";
 import { createTemporaryDirectory, posixOnly, repositoryRoot } from "../../kit/index.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { extractExplanations } from "../../../scripts/error-definitions.ts";
+import { extractExplanations } from "../../../scripts/docs/error-definitions.ts";
 
 const extract = (hint: string) =>
   extractExplanations(

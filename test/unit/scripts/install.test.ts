@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
-import { isInstalled, listNeededPackages } from "../../../scripts/install.mjs";
+import { isInstalled, listNeededPackages } from "../../../scripts/setup/install.mjs";
 import { join } from "../../../src/platform/base/paths.ts";
 import {
   createTemporaryDirectory,
@@ -146,7 +146,7 @@ async function runInstall(
   fault?: "kill" | "fail",
   env = {},
 ): Promise<void> {
-  const module = pathToFileURL(join(repositoryRoot, "scripts/install.mjs")).href;
+  const module = pathToFileURL(join(repositoryRoot, "scripts/setup/install.mjs")).href;
   const code = `import(process.argv[1]).then(({ install }) => install(process.cwd(), process.argv.slice(2)))`;
   await using child = startProcess(process.execPath, ["-e", code, module, ...needed], {
     cwd: dir.path,

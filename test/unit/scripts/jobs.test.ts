@@ -5,9 +5,9 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { type Durations, readDurations, recordDuration } from "../../../scripts/testing/durations.ts";
-import { createJobs, type Job, selectShard } from "../../../scripts/testing/jobs.ts";
-import { appendRotation, orderRotation } from "../../../scripts/testing/rotation.ts";
+import { type Durations, readDurations, recordDuration } from "../../../scripts/test/durations.ts";
+import { createJobs, type Job, selectShard } from "../../../scripts/test/jobs.ts";
+import { appendRotation, orderRotation } from "../../../scripts/test/rotation.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 
 const toJobs = (durations: Durations) => createJobs(Object.keys(durations), durations);

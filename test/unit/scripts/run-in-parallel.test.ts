@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { describe, it } from "node:test";
-import type { Job } from "../../../scripts/testing/jobs.ts";
-import { runInParallel } from "../../../scripts/testing/run-in-parallel.ts";
+import type { Job } from "../../../scripts/test/jobs.ts";
+import { runInParallel } from "../../../scripts/test/run-in-parallel.ts";
 import { timeouts } from "../../kit/index.ts";
 
 const createJob = (name: string, cores = 1, seconds = 0): Job => ({ name, files: [name], cores, seconds });

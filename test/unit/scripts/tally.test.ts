@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it, run } from "node:test";
 import type { TestEvent } from "node:test/reporters";
-import { Tally } from "../../../scripts/tally.ts";
-import { testExecArgv as execArgv, runGroup } from "../../../scripts/test-group.ts";
+import { testExecArgv as execArgv, runGroup } from "../../../scripts/test/run-group.ts";
+import { Tally } from "../../../scripts/test/tally.ts";
 import { join } from "../../../src/platform/base/paths.ts";
 import {
   createTemporaryDirectory,

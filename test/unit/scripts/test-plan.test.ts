@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { describe, it } from "node:test";
-import { getJobName, planTests, type Selection } from "../../../scripts/test-plan.ts";
-import { getTier } from "../../../scripts/testing/tiers.ts";
+import { getJobName, planTests, type Selection } from "../../../scripts/test/plan.ts";
+import { getTier } from "../../../scripts/test/tiers.ts";
 import { toSlashes } from "../../../src/platform/base/paths.ts";
 import { assertEvery, repositoryRoot } from "../../kit/index.ts";
 
