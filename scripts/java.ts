@@ -1,5 +1,5 @@
 /**
- * `npm run java` checks the sources in src/java/agent with Maven: their format, the compiler's warnings, and their unit tests.
+ * `npm run java` checks src/java/agent with Maven: its format, the compiler's warnings, and its unit tests.
  * `npm run java -- --format` repairs the format first. It needs a JDK and Maven.
  */
 import { join } from "node:path";

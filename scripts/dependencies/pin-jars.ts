@@ -1,6 +1,6 @@
 /**
- * `node scripts/run.mjs scripts/dependencies/pin-jars.ts` asks Maven which jars the default Apache Storm and Kafka need,
- * and writes their sizes and checksums into src/software/apache/jar-checksums.ts.
+ * `node scripts/run.mjs scripts/dependencies/pin-jars.ts` asks Maven which jars the default Apache Storm and Kafka
+ * need, and writes their sizes and checksums into src/software/apache/jar-checksums.ts.
  * Run it after a change of `apacheStormVersion`, `kafkaVersion`, `pinnedLibraries` or `librarySets`.
  */
 import { createHash } from "node:crypto";
@@ -41,7 +41,7 @@ function formatJars(files: Readonly<Record<string, string>>): string {
 
 writeFileSync(
   new URL("../../src/software/apache/jar-checksums.ts", import.meta.url),
-  `/** Each line has the coordinates of a jar, its size in bytes and its SHA-256. scripts/dependencies/pin-jars.ts writes this file. */
+  `/** The coordinates, size in bytes and SHA-256 of each jar. scripts/dependencies/pin-jars.ts writes this file. */
 
 export const stormChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-storm", apacheStormVersion), []))};
 

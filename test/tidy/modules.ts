@@ -370,7 +370,9 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/lab-engine",
     job: "lab definitions, student progress, and checks against the live cluster; starts, resets and verifies labs",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision", "services"],
+    mayImport: [
+      "base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision", "services",
+    ],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   {

@@ -1,4 +1,4 @@
-/** Each line has the coordinates of a jar, its size in bytes and its SHA-256. scripts/dependencies/pin-jars.ts writes this file. */
+/** The coordinates, size in bytes and SHA-256 of each jar. scripts/dependencies/pin-jars.ts writes this file. */
 
 export const stormChecksums = `
 com.esotericsoftware:kryo:5.6.2 373885 4e8b1d2f4977187af8a51a957329722dc1cdc56a7c94fbb5a791e82897629cff

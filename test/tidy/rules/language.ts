@@ -13,7 +13,7 @@ const mayExportDefault = [
   /^labs\/24-pipeline\/starter\/(sales|exact)\.ts$/,
   /^test\/.*topolog[^/]*\.(ts|mjs)$/,
   /^test\/corpus\//,
-  /^scripts\/event-reporter\.ts$/,
+  /^scripts\/test\/event-reporter\.ts$/,
   /\.d\.ts$/,
 ];
 

@@ -171,7 +171,7 @@ async function findSqlFiles(runtime: Runtime, { sqlFiles = [], workingFolder }: 
 }
 
 /**
- * Redirects `Socket.getOutputStream` to `observer`, a class in `src/java/agent`. This reveals all writes of Jedis 2.1 to 5.1
+ * Redirects `Socket.getOutputStream` to `observer`, a class of our agent. This reveals all writes of Jedis 2.1 to 5.1
  * and of the JDBC drivers.
  */
 function observeWrites(observer: string): CallRedirects {
