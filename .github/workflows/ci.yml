@@ -5,7 +5,7 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
-  # These two run every test, so that no file of the rotation waits longer than a week.
+  # These two run every test.
   schedule:
     - cron: "17 2 * * 1"
   workflow_dispatch:
@@ -93,7 +93,7 @@ jobs:
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install micromamba, which fetches the JDK for Windows
         uses: mamba-org/setup-micromamba@v2
-      - run: npm run ci:release -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npm run test:all -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 
   release-files:
     if: github.event_name == 'push' && github.ref_type == 'tag'

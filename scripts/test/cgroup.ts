@@ -6,13 +6,13 @@ import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { removeCgroup } from "../../test/hosts/cgroups.ts";
-import type { Measurement } from "./durations.ts";
+import type { Duration } from "./durations.ts";
 
 /** Disposal kills what is left in the group, and removes it. */
 export interface Cgroup extends AsyncDisposable {
   /** The option with which a process of Node enters the group. */
   readonly nodeOption: string;
-  measure(): Omit<Measurement, "clockSecs">;
+  measure(): Omit<Duration, "clockSecs">;
 }
 
 /** Returns undefined if the system has no cgroups, or if this user may not create one. */

@@ -1,21 +1,12 @@
 /** Reads and writes test/durations.json. It holds only what was measured; scripts/test/jobs.ts has the defaults. */
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 
-export interface Measurement {
+export interface Duration {
   readonly clockSecs: number;
   /** The CPU time of all the job's processes, including daemons and containers. Absent without a cgroup. */
   readonly cpuSecs?: number;
   /** A lower bound on the part of `clockSecs` spent waiting for a core. Absent if the kernel does not report it. */
   readonly stalledSecs?: number;
-}
-
-/** The last run in which a job has passed. It has no times if that run did not keep them. */
-export interface Duration extends Partial<Measurement> {
-  /** When the job passed, in ISO 8601 format. */
-  readonly passedAt?: string;
-  readonly commit?: string;
-  /** The time after which a deadline stopped a later run: a lower bound on the job's duration. */
-  readonly stoppedAfterSecs?: number;
 }
 
 /** Durations by job name: a test file, or a folder whose files share a process. */

@@ -1,7 +1,7 @@
 /** Estimates what each process of a test run costs, and divides the processes among machines. */
 
 import type { Duration, Durations } from "./durations.ts";
-import { getJobName, getKind } from "./plan.ts";
+import { getJobName } from "./plan.ts";
 
 /** One process of test files. */
 export interface Job {
@@ -9,26 +9,19 @@ export interface Job {
   readonly files: readonly string[];
   /** The expected wall-clock time on idle cores. */
   readonly seconds: number;
-  /** The cores reserved for the job, from 0.5 to 1. */
+  /** The cores reserved for the job, in steps of 0.5. */
   readonly cores: number;
 }
 
-/** For a job without a measurement: about the mean of its kind on a busy machine. */
-const defaultSeconds: Readonly<Record<string, number>> = { interop: 130, hosts: 190, web: 190, windows: 190 };
-const otherDefaultSeconds = 60;
-/** The default share of a core. Cluster tests mostly wait, so three of them can share two cores. */
-const defaultCores = 0.65;
-/** The minimum share of a core, because even a job that mostly waits needs memory and bursts of CPU. */
-const coresMin = 0.5;
-/** No job reserves more than one core, because none keeps several cores busy all the time. */
-const coresMax = 1;
-/** If a deadline stopped a job, its duration is estimated as the time that it ran, multiplied by this factor. */
-const stoppedFactor = 1.5;
+/** Assumed for a job that was never measured. */
+const defaultDuration: Duration = { clockSecs: 60 };
+/** Cores are reserved in these steps. Even a job that mostly waits gets one step, for its bursts. */
+const coreStep = 0.5;
 
 /** Returns the jobs of `files`, longest first, so that no long job is left running alone at the end. */
 export function createJobs(files: readonly string[], durations: Durations, getName = getJobName): Job[] {
   return [...Map.groupBy(files, (file) => getName(file))]
-    .map(([name, own]) => ({ name, files: own, ...estimateCost(name, durations[name] ?? {}) }))
+    .map(([name, own]) => ({ name, files: own, ...estimateCost(durations[name] ?? defaultDuration) }))
     .sort((a, b) => b.seconds - a.seconds);
 }
 
@@ -45,21 +38,8 @@ export function selectShard(jobs: readonly Job[], shard: string): Job[] {
   });
 }
 
-function estimateCost(name: string, duration: Duration): Pick<Job, "seconds" | "cores"> {
-  const { clockSecs, cpuSecs, stalledSecs = 0, stoppedAfterSecs = 0 } = duration;
-  const assumed = defaultSeconds[getKind(name)] ?? otherDefaultSeconds;
-  const seconds = clockSecs === undefined ? assumed : Math.max(clockSecs - stalledSecs, 0.1);
-  const used = cpuSecs === undefined ? defaultCores : cpuSecs / seconds;
-  return {
-    seconds: Math.max(seconds, stoppedFactor * stoppedAfterSecs),
-    cores: startsJavaClusters(name) ? coresMax : Math.min(Math.max(used, coresMin), coresMax),
-  };
-}
-
-/** Returns whether a test starts Java clusters. These need more CPU: three of them on two cores time out. */
-function startsJavaClusters(file: string): boolean {
-  return (
-    /^test\/interop\/(access|differential|engines|kafka|labs|multilang|nimbus|services)\//.test(file) ||
-    /^test\/(windows\/(word-count|npm-test|kafka)|(windows|hosts)\/.*java)/.test(file)
-  );
+function estimateCost({ clockSecs, cpuSecs, stalledSecs = 0 }: Duration): Pick<Job, "seconds" | "cores"> {
+  const seconds = Math.max(clockSecs - stalledSecs, 0.1);
+  const usedCores = (cpuSecs ?? seconds) / seconds;
+  return { seconds, cores: Math.max(Math.round(usedCores / coreStep), 1) * coreStep };
 }

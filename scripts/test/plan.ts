@@ -7,11 +7,8 @@ export const nodeKinds = ["tidy", "unit", "scenarios", "differential", "e2e", "c
 const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 
 export interface Selection {
-  /**
-   * The files to run. `quick` and `gate` are tiers (see testing/tiers.ts). `long` is the remaining files that need only
-   * Node, and `full` is every tier except `release`. With `kinds` or `filters`, `quick` selects from every tier.
-   */
-  readonly set: "quick" | "long" | "gate" | "full" | "all";
+  /** A tier (see tiers.ts), or all files. With `kinds` or `filters`, `quick` selects from every tier. */
+  readonly set: "quick" | "gate" | "all";
   /** Kinds, separated by commas. Default: those of the set. */
   readonly kinds?: string | undefined;
   /** A file's path must contain one of these. One that begins with `test/` selects from every kind. */
@@ -31,7 +28,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   const missing = namedFiles.filter((file) => !allFiles.includes(file));
   if (missing.length > 0) throw new Error(`scripts/test/tiers.ts names files that are missing: ${missing.join(", ")}`);
   const known = [...nodeKinds, ...furtherKinds];
-  const requested = kinds?.split(",") ?? (set === "quick" || set === "long" ? nodeKinds : known);
+  const requested = kinds?.split(",") ?? (set === "quick" ? nodeKinds : known);
   const unknown = requested.filter((kind) => !known.includes(kind));
   if (unknown.length > 0) throw new Error(`no such kind: ${unknown.join(", ")}; there are ${known.join(", ")}`);
 
@@ -40,16 +37,14 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   const isNamed = kinds !== undefined || filters.length > 0;
   const sets = {
     quick: all.filter((file) => isNamed || getTier(file) === "quick"),
-    long: all.filter((file) => nodeKinds.includes(getKind(file)) && getTier(file) !== "quick"),
     gate: all.filter((file) => getTier(file) === "gate"),
-    full: all.filter((file) => getTier(file) !== "release"),
     all,
   };
   const files = sets[set]
     .filter((file) => reached.includes(getKind(file)))
     .filter((file) => filters.length === 0 || filters.some((filter) => file.includes(filter)));
   const enabledKinds = furtherKinds.filter((kind) => requested.includes(kind));
-  return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? sets.long.length : 0 };
+  return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? all.length - files.length : 0 };
 }
 
 /**

@@ -1,39 +1,22 @@
 /** Runs jobs side by side, so that tests that wait for a cluster run beside tests that compute. */
 import type { Job } from "./jobs.ts";
 
-/** The maximum factor by which parallel jobs slow each other down. */
-const slowdown = 1.25;
-
-export interface ParallelOptions {
-  readonly cores: number;
-  /** These jobs start only if they are expected to end in time, and their signal is aborted when the time is up. */
-  readonly optional?: readonly Job[];
-  /** The time for the optional jobs, from now. The other jobs always run to their end. Default: 0. */
-  readonly withinMs?: number;
-}
-
-/** Starts the jobs in their order, while the cores of those that run add up to at most `cores`. */
+/** Whenever some of the `cores` are free, starts the first job that fits. A job that needs more runs alone. */
 export async function runInParallel(
   jobs: readonly Job[],
-  run: (job: Job, signal?: AbortSignal) => Promise<void>,
-  { cores, optional = [], withinMs = 0 }: ParallelOptions,
+  run: (job: Job) => Promise<void>,
+  cores: number,
 ): Promise<void> {
-  const deadlineMs = performance.now() + withinMs;
-  const deadline = new AbortController();
-  const timer = setTimeout(() => deadline.abort(), Math.max(withinMs, 0));
-  const running = new Map<Promise<void>, Job>();
-  const countReservedCores = () => [...running.values()].reduce((sum, job) => sum + job.cores, 0);
-  try {
-    for (const job of jobs) {
-      const isOptional = optional.includes(job);
-      const isTooLate = () => isOptional && performance.now() + slowdown * job.seconds * 1000 > deadlineMs;
-      while (!isTooLate() && countReservedCores() + job.cores > cores) await Promise.race(running.keys());
-      if (isTooLate()) continue;
-      const ended = run(job, isOptional ? deadline.signal : undefined).finally(() => running.delete(ended));
-      running.set(ended, job);
+  const waiting = new Set(jobs);
+  const running = new Map<Job, Promise<void>>();
+  while (waiting.size + running.size > 0) {
+    for (const job of waiting) {
+      const reservedCores = [...running.keys()].reduce((sum, other) => sum + other.cores, 0);
+      if (running.size > 0 && reservedCores + job.cores > cores) continue;
+      waiting.delete(job);
+      const ended = run(job).finally(() => running.delete(job));
+      running.set(job, ended);
     }
-    await Promise.all(running.keys());
-  } finally {
-    clearTimeout(timer);
+    await Promise.race(running.values());
   }
 }

@@ -49,9 +49,8 @@ export class Tally {
     if (this.#running.size === 0) clearTimeout(this.#silence);
   }
 
-  getCounts(path: string): { readonly passed: number; readonly failed: number } {
-    const { passed, failed } = this.#getFile(path);
-    return { passed, failed };
+  hasFailed(path: string): boolean {
+    return this.#getFile(path).failed > 0;
   }
 
   add(event: TestEvent): void {

@@ -1,16 +1,14 @@
 /**
  * Defines how often each test file runs. A name is a path below test/ without `.test.ts`. A new file needs no entry:
- * the last rows match by test kind, and an unmatched file is in the tier `rotation`.
+ * the last rows match by test kind, and an unmatched file is in the tier `long`.
  */
 
 /**
  * - `quick`: in `npm test`, and so in all of the following.
  * - `gate`: in `.ci/run`.
- * - `full`: in each `npm run ci:full`.
- * - `rotation`: in `npm run ci:full` when its turn comes.
- * - `release`: only in `npm run ci:release`.
+ * - `long`: only in `npm run test:all`.
  */
-export type Tier = "quick" | "gate" | "full" | "rotation" | "release";
+export type Tier = "quick" | "gate" | "long";
 
 type Pattern = string | RegExp;
 
@@ -45,41 +43,15 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["gate", inFolder("e2e", "local-windows log-cleaner multilang-resources new-project path-command reaper roles")],
   ["gate", inFolder("e2e", "simulate-step submit-jar submit-to-apache worker-processes zookeeper-admin-hostile")],
 
-  // Tests of access control, lost states and the full wizard run in every `ci:full`.
-  ["full", [/^(e2e|hosts|interop)\/.*(access|allow-list|lost-state|state-loss)/]],
-  ["full", ["e2e/cluster-identity", "e2e/state-identity", "hosts/two-users", "hosts/ssh-login", "hosts/ssh-services"]],
-  ["full", ["hosts/own-servers", ...inFolder("interop/services", "own-servers users-data"), "e2e/made-up-service"]],
-  ["full", [/^hosts\/wizard-to-labs-java$/, "interop/storm/java/local-mode"]],
-  // One file for each other main behaviour. First migration, outages and kills.
-  ["full", ["interop/engines/migrate-states", "hosts/ssh-outages", "e2e/cluster-kills", "interop/kafka/pipeline"]],
-  // Labs, classes and `check`.
-  [
-    "full",
-    [
-      "interop/check/java-corpus",
-      ...inFolder("interop/labs", "java-forms java-homework"),
-      ...inFolder("e2e", "part-labs class check-command"),
-    ],
-  ],
-  // Local runs, the diagnosis and the daemons.
-  ["full", ["web/one-diagnosis", "sim/storm/health/healthy-cluster"]],
-  ["full", inFolder("e2e", "local-word-count doctor-topologies nimbus ui-daemon drpc-calls zookeeper-leader-kill")],
-
-  ["rotation", inFolder("sim/teaching/simulation", "cluster-seeds planted-bugs playground")],
-  ["rotation", inFolder("sim/zookeeper", "ensemble-seeds planted-bugs")],
-  ["rotation", inFolder("sim", "trident/exactly-once trident/event-time connectors/file-spout")],
-  ["rotation", inFolder("sim/storm", "drpc/topology-seeds drpc/calls-seeds cluster-state/leader-latch")],
-  ["rotation", inFolder("sim/storm/stateful", "checkpoints changelog")],
-  ["rotation", inFolder("contract", "zookeeper/ensemble storm/transport/zeromq-ipc services/unpack-debs")],
-  ["rotation", ["scenarios/teaching/scenarios/exercises"]],
-
-  // These begin on machines without Java, and take minutes to install everything.
-  ["release", ["hosts/java-student", "hosts/missing-programs", "interop/software/conda-packages"]],
-  // These repeat other tests on a different platform.
-  [
-    "release",
-    [/^(binary|windows)\//, "hosts/podman", "hosts/containers-earlier-version", "interop/engines/older-storm"],
-  ],
+  // These are too slow for the default tier of their kind.
+  ["long", ["sim/storm/health/healthy-cluster"]],
+  ["long", inFolder("sim/teaching/simulation", "cluster-seeds planted-bugs playground")],
+  ["long", inFolder("sim/zookeeper", "ensemble-seeds planted-bugs")],
+  ["long", inFolder("sim", "trident/exactly-once trident/event-time connectors/file-spout")],
+  ["long", inFolder("sim/storm", "drpc/topology-seeds drpc/calls-seeds cluster-state/leader-latch")],
+  ["long", inFolder("sim/storm/stateful", "checkpoints changelog")],
+  ["long", inFolder("contract", "zookeeper/ensemble storm/transport/zeromq-ipc services/unpack-debs")],
+  ["long", ["scenarios/teaching/scenarios/exercises"]],
 
   ["gate", [/^contract\//]],
   ["quick", [/^(unit|sim|scenarios|differential)\//]],
@@ -94,7 +66,7 @@ export const namedFiles: readonly string[] = tiers.flatMap(([, patterns]) =>
 export function getTier(file: string): Tier {
   const name = file.replace(/^test\/|\.test\.ts$/g, "");
   const matches = (pattern: Pattern) => (typeof pattern === "string" ? pattern === name : pattern.test(name));
-  return tiers.find(([, patterns]) => patterns.some(matches))?.[0] ?? "rotation";
+  return tiers.find(([, patterns]) => patterns.some(matches))?.[0] ?? "long";
 }
 
 /** `names` are separated by spaces. */

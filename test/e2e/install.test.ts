@@ -18,7 +18,7 @@ import {
 import { writeTopologyFile } from "./local-runs.ts";
 
 const skip =
-  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:release, or set STORM_LAB_INSTALL=1";
+  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run test:all, or set STORM_LAB_INSTALL=1";
 
 describe("a fresh clone", { skip }, () => {
   it("builds without the development tools, which the first npm test adds without reinstalling packages", async () => {

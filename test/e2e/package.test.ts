@@ -13,7 +13,7 @@ import {
 } from "../kit/index.ts";
 
 const skip =
-  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:release, or set STORM_LAB_INSTALL=1";
+  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run test:all, or set STORM_LAB_INSTALL=1";
 
 const tools = ["publint@0.3.25", "@arethetypeswrong/cli@0.18.5", "@types/node@24"];
 const compilerOptions = {

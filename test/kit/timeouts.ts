@@ -3,10 +3,7 @@
  * `test/tidy` rejects a limit of 10 s or more that is defined anywhere else.
  */
 
-/**
- * The multiplier for all timeouts on a slow or busy machine, from STORM_LAB_TIMEOUT_FACTOR. `npm test` measures the
- * machine and sets the variable, unless it is set already. Default: 1.
- */
+/** STORM_LAB_TIMEOUT_FACTOR multiplies all timeouts, for example under a debugger. Default: 1. */
 export const timeoutFactor = parseTimeoutFactor(process.env.STORM_LAB_TIMEOUT_FACTOR);
 
 /**
@@ -17,21 +14,21 @@ export const timeoutFactor = parseTimeoutFactor(process.env.STORM_LAB_TIMEOUT_FA
  */
 export const timeouts = {
   /** A command notices that a peer has died, or a process ends once it has nothing left to do. */
-  reaction: scaleSeconds(10),
+  reaction: scaleSeconds(30),
   /** An event in the test's own process, or a response over an open connection. */
-  response: scaleSeconds(20),
+  response: scaleSeconds(60),
   /** A Node process starts up, or does a small job and exits. */
-  process: scaleSeconds(30),
+  process: scaleSeconds(90),
   /** A command that talks to a cluster, a local run of a topology, or one start of Java. */
-  command: scaleSeconds(60),
+  command: scaleSeconds(180),
   /** A cluster starts or recovers, or a topology runs on it to its end. */
-  cluster: scaleSeconds(120),
+  cluster: scaleSeconds(360),
   /** Like `cluster`, but with Java daemons and workers, SSH hosts, containers, or hundreds of simulated nodes. */
-  largeCluster: scaleSeconds(180),
+  largeCluster: scaleSeconds(540),
   /** Work of many steps: an installation, a build, a migration, a whole lab. */
-  job: scaleSeconds(300),
+  job: scaleSeconds(900),
   /** One test from its start to its end. The runner gives each test this limit. */
-  test: scaleSeconds(600),
+  test: scaleSeconds(1800),
 } as const;
 
 /** Parses a timeout factor, which defaults to 1. Throws unless it is a number of at least 1. */

@@ -13,7 +13,7 @@ const plan = (selection: Partial<Selection>) => planTests(allFiles, { set: "quic
 const listKinds = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
 
 describe("the plan of a test run", () => {
-  it("has every test file in ci:release, with every kind enabled", () => {
+  it("has every test file in test:all, with every kind enabled", () => {
     const { files, enabledKinds } = plan({ set: "all" });
     assert.deepEqual(files, allFiles);
     assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "windows", "web", "tui"]);
@@ -24,36 +24,26 @@ describe("the plan of a test run", () => {
       "unit/access/new": "quick",
       "sim/new": "quick",
       "contract/runtime/new": "gate",
-      "hosts/wizard-to-labs": "gate",
-      "hosts/wizard-to-labs-java": "full",
-      "interop/access/new": "full",
-      "hosts/new-state-loss": "full",
-      "hosts/wizard-to-labs-new": "rotation",
-      "e2e/new": "rotation",
-      "windows/new": "release",
+      "hosts/new": "long",
+      "e2e/new": "long",
     };
     for (const [name, tier] of Object.entries(expected)) assert.equal(getTier(`test/${name}.test.ts`), tier, name);
   });
 
-  it("runs the quick unit tests and simulations in five processes, and each file of the rotation alone", () => {
+  it("runs the quick unit tests and simulations in five processes, and each long file alone", () => {
     const quick = plan({}).files.filter((file) => /^test\/(unit|sim)\//.test(file));
     assert.equal(new Set(quick.map(getJobName)).size, 5);
-    const rotation = allFiles.filter((file) => getTier(file) === "rotation");
-    assertEvery(rotation, (file) => getJobName(file) === file);
+    const long = allFiles.filter((file) => getTier(file) === "long");
+    assertEvery(long, (file) => getJobName(file) === file);
   });
 
   it("runs every kind of test in `npm test` or in the CI gate", () => {
     assert.deepEqual(listKinds([...plan({}).files, ...plan({ set: "gate" }).files]), listKinds(allFiles));
   });
 
-  it("splits the files that need only Node between `npm test` and `npm test -- --long`", () => {
-    const quick = plan({});
-    const long = plan({ set: "long" });
-    const needOnlyNode = allFiles.filter((file) =>
-      /^test\/(tidy|unit|scenarios|differential|e2e|contract|sim)\//.test(file),
-    );
-    assert.deepEqual([...quick.files, ...long.files].sort(), needOnlyNode);
-    assert.deepEqual([quick.enabledKinds, quick.leftOut], [[], long.files.length]);
+  it("enables no kind that needs more than Node in `npm test`, and counts the files left out", () => {
+    const { files, enabledKinds, leftOut } = plan({});
+    assert.deepEqual([enabledKinds, files.length + leftOut], [[], allFiles.length]);
   });
 
   it("selects a long file by its name, and another kind by its path or by --kinds", () => {
