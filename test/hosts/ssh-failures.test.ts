@@ -8,7 +8,7 @@ import { type ErrorCode, isStormLabError, must } from "../../src/platform/base/i
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { timeouts, withDeadline } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
+import { frequentRekeying, hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
 describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
   const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
@@ -17,7 +17,7 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
   let file: string;
 
   before(async () => {
-    lab = await startSshHosts(1);
+    lab = await startSshHosts(1, frequentRekeying);
     node1 = must(lab.hosts[0], "node1");
     file = join(lab.localHome, "file");
     writeFileSync(file, randomBytes(32 * 1024 * 1024));

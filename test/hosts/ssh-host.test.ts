@@ -3,12 +3,12 @@ import { openSshHost } from "../../provision/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { describeHostContract } from "./host-contract.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
+import { frequentRekeying, hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
 describe("a host over SSH", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
-    lab = await startSshHosts(1);
+    lab = await startSshHosts(1, frequentRekeying);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 

@@ -66,8 +66,10 @@ PermitRootLogin yes
 PasswordAuthentication yes
 KbdInteractiveAuthentication no
 MaxStartups 100
-RekeyLimit 1M
 `;
+
+/** Makes the hosts renew their session keys after each megabyte, so that an upload sees many renewals. */
+export const frequentRekeying: HostsOptions = { setUp: "echo RekeyLimit 1M >>/run/sshd_config" };
 
 export interface HostsOptions {
   /** Whether each host's /etc/hosts lists all hosts. Default: true. */

@@ -7,14 +7,14 @@ import { must } from "../../src/platform/base/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsHome, program, startKnownHosts } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { hostUser, type SshHosts } from "./ssh-hosts.ts";
+import { frequentRekeying, hostUser, type SshHosts } from "./ssh-hosts.ts";
 
 const ctrlC = "\u0003";
 
 describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
-    lab = await startKnownHosts();
+    lab = await startKnownHosts(frequentRekeying);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 

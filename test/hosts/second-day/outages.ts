@@ -14,8 +14,7 @@ import { type Machines, repairEmptyNode1, timers } from "./machines.ts";
 
 /** Gives each host a small disk for storm-lab's folder, which keeps its files when the host is switched off. */
 export const smallDisks = {
-  setUp: `sed -i /^RekeyLimit/d /run/sshd_config
-[ -e /opt/disk ] || { truncate -s 700M /opt/disk && mkfs.ext4 -q -m 0 -E root_owner=4711:4711 /opt/disk; }
+  setUp: `[ -e /opt/disk ] || { truncate -s 700M /opt/disk && mkfs.ext4 -q -m 0 -E root_owner=4711:4711 /opt/disk; }
 mkdir -p ${hostsHome} && flock /opt/disk true && mount -o loop /opt/disk ${hostsHome}`,
 };
 
