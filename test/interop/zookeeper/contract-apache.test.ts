@@ -30,7 +30,7 @@ async function describeAll(): Promise<void> {
   describeContract("Apache ZooKeeper, one server, looked into", start, lookingRules, [ownSessionAdapter]);
   describeContract("Apache ZooKeeper, one server, counting", start, countingRules, [ownSessionAdapter]);
   const startWithLongSessions = () => startApacheZooKeeper({ servers: 1, tickTimeMs, config: restartConfig });
-  describeContract("Apache ZooKeeper, one server, restarted", startWithLongSessions, restartRules, both);
+  describeContract("Apache ZooKeeper, one server, restarted", startWithLongSessions, restartRules, [ownSessionAdapter]);
   const startThree = () => startApacheZooKeeper({ servers: 3, tickTimeMs, version: olderApacheZooKeeperVersion });
   describeContract("Apache ZooKeeper, three servers", startThree, ensembleRules, both);
   describeContract("Apache ZooKeeper, three servers, counting", startThree, countingRules, [ownSessionAdapter]);

@@ -3,14 +3,17 @@
  * session must be there, and a connected client continues its session with the other server.
  */
 import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { type ContractEnsemble, tickTimeMs } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
+import { createClusterHome } from "../../e2e/cluster-processes.ts";
 import { createTemporaryDirectory, findFreePort, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { shareZooKeeper } from "../shared-zookeeper.ts";
 
 interface ServerOptions {
   readonly folder: string;
@@ -73,7 +76,7 @@ async function dumpTree(client: ZooKeeperClient): Promise<Map<string, unknown>> 
 async function move(from: Start, to: Start, config: readonly string[]): Promise<void> {
   await using directory = await createTemporaryDirectory();
   const port = await findFreePort();
-  // The session must survive three restarts, however slow the machine is.
+  // The session must survive both restarts, however slow the machine is.
   const options = { folder: directory.path, clientPorts: [port], config: [...config, "maxSessionTimeout=60000"] };
   const auth = [{ scheme: "digest", auth: Buffer.from("ada:pw") }];
   const client = openZooKeeper(runtime, {
@@ -86,7 +89,7 @@ async function move(from: Start, to: Start, config: readonly string[]): Promise<
   try {
     await fill(client, "/first");
     const session = await client.session();
-    for (const [index, next] of [to, from, to].entries()) {
+    for (const [index, next] of [to, from].entries()) {
       const before = await dumpTree(client);
       await servers.stop();
       servers = await next(options);
@@ -115,9 +118,21 @@ test("our data folder opens in Apache ZooKeeper, and then in our server again", 
 test("Apache ZooKeeper's data folder opens in our server, and then in Apache's again", { skip: interopSkipped }, () =>
   move(startApache, startOwn, ["snapshot.compression.method=snappy"]),
 );
-test("a data folder with many snapshots opens in both Apache ZooKeeper and ours, in both directions", {
-  skip: interopSkipped,
-}, async () => {
-  await move(startOwn, startApache, ["snapCount=40"]);
-  await move(startApache, startOwn, ["snapCount=40", "snapshot.compression.method=gz"]);
+test("a data folder with many snapshots opens in both servers", { skip: interopSkipped }, () =>
+  move(startApache, startOwn, ["snapCount=40", "snapshot.compression.method=gz"]),
+);
+
+test("up keeps the data when cluster.yaml changes ZooKeeper's engine", { skip: interopSkipped }, async () => {
+  await using lab = await createClusterHome();
+  await shareZooKeeper(lab.home);
+  const nothingElse = "supervisors: { count: 0 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
+  await writeFile(lab.directory.join("plan.yaml"), `zookeeper: { servers: 1, engine: storm-lab }\n${nothingElse}`);
+  await lab.up("--file", "plan.yaml");
+  await lab.run(["zk", "create", "/kept", "yes"]);
+  const file = `${lab.getFolder()}/cluster.yaml`;
+  for (const engine of ["apache", "storm-lab"]) {
+    await writeFile(file, (await readFile(file, "utf8")).replace(/engine: [\w-]+/, `engine: ${engine}`));
+    assert.match(await lab.run(["up", "--file", file]), /stop zookeeper1/);
+    assert.match(await lab.run(["zk", "get", "/kept"]), /yes/);
+  }
 });

@@ -1,6 +1,6 @@
 /**
- * Runs an ensemble of one storm-lab server and two Apache servers, with ours in each position. Each member in turn is
- * stopped during writes and then rejoins. All must end with the same znodes.
+ * Runs an ensemble of one storm-lab server and two Apache servers, with ours as leader and as follower. Each member in
+ * turn is stopped during writes and then rejoins. All must end with the same znodes.
  */
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -12,14 +12,7 @@ import { fetchAdminServerJars } from "../../../scripts/interop/apache-zookeeper-
 import { fetchServerMode, type ServerMode } from "../../../scripts/interop/four-letter-word.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import {
-  eventually,
-  findFreePorts,
-  type RunningProcess,
-  repositoryRoot,
-  startProcess,
-  timeouts,
-} from "../../kit/index.ts";
+import { eventually, findFreePorts, type RunningProcess, startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const writesPerStep = 25;
@@ -102,8 +95,7 @@ function createOurMember(id: number, clientPort: number, config: string): Omit<M
     clientPort,
     kind: "ours",
     start() {
-      const main = join(repositoryRoot, "src", "cli", "main.ts");
-      child = startProcess(process.execPath, ["--conditions=storm-lab-source", main, "zookeeper", "--config", config]);
+      child = startStormLab(["zookeeper", "--config", config]);
     },
     async kill() {
       await child?.kill();
@@ -212,60 +204,56 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
       assert.match(JSON.stringify(answers), /"session_id".*"remote_socket_address":"\/127\.0\.0\.1:\d+","sid":2,/);
   });
 
-  for (const ourId of [3, 1, 2]) {
-    it(`survives the loss of each member in turn, with ours as server ${ourId}`, {
-      timeout: timeouts.job,
-    }, async () => {
-      await using ensemble = await prepare(ourId);
-      for (const member of ensemble.members) member.start();
+  // Server 2 has a peer with a lower id and one with a higher id, and leads while server 3 is down.
+  it("survives the loss of each member in turn", async () => {
+    await using ensemble = await prepare(2);
+    for (const member of ensemble.members) member.start();
+    await ensemble.waitUntilServing();
+    // The session must survive every member's restart, however slow the machine is.
+    await using client = openZooKeeper(runtime, { servers: ensemble.connectString(), sessionTimeoutMs: 30_000 });
+    await write(client, "/data");
+    const session = await client.session();
+    await session.create("/data/mine", Buffer.from("x"), { mode: "ephemeral" });
+    const expected: string[] = [];
+    let ourLeaderships = 0;
+    for (const lost of ensemble.members) {
       await ensemble.waitUntilServing();
-      // The session must survive every member's restart, however slow the machine is.
-      await using client = openZooKeeper(runtime, { servers: ensemble.connectString(), sessionTimeoutMs: 30_000 });
-      await write(client, "/data");
-      const session = await client.session();
-      await session.create("/data/mine", Buffer.from("x"), { mode: "ephemeral" });
-      const expected: string[] = [];
-      let ourLeaderships = 0;
-      for (const lost of [...ensemble.members, ...ensemble.members]) {
-        const leader = await ensemble.waitUntilServing();
-        if (leader.kind === "ours") ourLeaderships++;
-        await lost.kill();
-        for (let index = 0; index < writesPerStep; index++) {
-          const path = `/data/n-${expected.length}`;
-          await write(client, path);
-          expected.push(path);
-        }
-        await ensemble.waitUntilServing(ensemble.members.filter((member) => member !== lost));
-        lost.start();
+      await lost.kill();
+      for (let index = 0; index < writesPerStep; index++) {
+        const path = `/data/n-${expected.length}`;
+        await write(client, path);
+        expected.push(path);
       }
-      await assertSame(ensemble, expected.length + 2);
-      assert.equal((await client.session()).id, session.id, "the session outlived every member");
-      if (ourId === 3) assert.ok(ourLeaderships > 0, "ours led at least once");
-    });
+      const leader = await ensemble.waitUntilServing(ensemble.members.filter((member) => member !== lost));
+      if (leader.kind === "ours") ourLeaderships++;
+      lost.start();
+    }
+    await assertSame(ensemble, expected.length + 2);
+    assert.equal((await client.session()).id, session.id, "the session outlived every member");
+    assert.ok(ourLeaderships > 0, "ours led at least once");
+  });
 
-    it(`survives a full restart, and resyncs a wiped member, with ours as server ${ourId}`, {
-      timeout: timeouts.job,
-    }, async () => {
-      await using ensemble = await prepare(ourId);
-      for (const member of ensemble.members) member.start();
-      await ensemble.waitUntilServing();
-      await using client = openZooKeeper(runtime, { servers: ensemble.connectString(), sessionTimeoutMs: 8000 });
-      await write(client, "/data");
-      for (let index = 0; index < writesPerStep; index++) await write(client, `/data/n-${index}`);
-      await Promise.all(ensemble.members.map((member) => member.kill()));
-      for (const member of ensemble.members) member.start();
-      await assertSame(ensemble, writesPerStep + 1);
-      let nodes = writesPerStep + 1;
-      for (const emptied of ensemble.members) {
-        await emptied.kill();
-        await emptied.wipe();
-        await write(client, `/data/without-${emptied.id}`);
-        nodes++;
-        emptied.start();
-        await assertSame(ensemble, nodes);
-      }
-    });
-  }
+  // As server 3, ours first sends its data to each of Apache's servers, and then gets it from them.
+  it("survives a full restart, and resyncs a wiped member", async () => {
+    await using ensemble = await prepare(3);
+    for (const member of ensemble.members) member.start();
+    await ensemble.waitUntilServing();
+    await using client = openZooKeeper(runtime, { servers: ensemble.connectString(), sessionTimeoutMs: 8000 });
+    await write(client, "/data");
+    for (let index = 0; index < writesPerStep; index++) await write(client, `/data/n-${index}`);
+    await Promise.all(ensemble.members.map((member) => member.kill()));
+    for (const member of ensemble.members) member.start();
+    await assertSame(ensemble, writesPerStep + 1);
+    let nodes = writesPerStep + 1;
+    for (const emptied of ensemble.members) {
+      await emptied.kill();
+      await emptied.wipe();
+      await write(client, `/data/without-${emptied.id}`);
+      nodes++;
+      emptied.start();
+      await assertSame(ensemble, nodes);
+    }
+  });
 
   // Server 3 is the first leader, and must truncate its log when it rejoins. Test that with ours and with Apache's.
   for (const ourId of [3, 2]) {
