@@ -29,7 +29,7 @@ test("Apache Storm's nimbus copies our topology's code, and becomes leader when 
   const options = {
     zooKeeperHosts: [host],
     zooKeeperPort: zookeeper.clientPort,
-    sessionTimeoutMs: 4000,
+    sessionTimeoutMs: 10_000,
     hostName: "localhost",
     thriftPort,
   };
@@ -57,10 +57,14 @@ test("Apache Storm's nimbus copies our topology's code, and becomes leader when 
 
   assert.equal((await withCalls(({ getLeader }) => getLeader())).port, ours.port, "it sees that ours leads");
   await ours.submit("wc", buildWordCountThrift(), { "topology.min.replication.count": 2 });
-  const [summary] = await ours.call(({ getTopologySummaries }) => getTopologySummaries());
-  assert.equal(summary?.replication_count, 2);
+  assert.doesNotMatch(first.stdout + first.stderr, /desired replication count/);
+  // The count may drop for a moment, because Apache's nimbus deletes its znode of a blob whenever it registers it.
+  // Source: StormClusterStateImpl.setupBlob.
+  const findReplicated = async () =>
+    (await ours.call((calls) => calls.getTopologySummaries())).find((each) => each.replication_count === 2);
+  const summary = await eventually(findReplicated, timeouts.command, "two copies of the code");
   const [seen] = await withCalls(({ getTopologySummaries }) => getTopologySummaries());
-  assert.deepEqual([seen?.id, seen?.name, seen?.status], [summary?.id, "wc", "ACTIVE"]);
+  assert.deepEqual([seen?.id, seen?.name, seen?.status], [summary.id, "wc", "ACTIVE"]);
   const both = await ours.call(({ getClusterInfo }) => getClusterInfo());
   assert.deepEqual(both.nimbuses.map(({ host: name, isLeader }) => [name, isLeader]).sort(), [
     [host, true],
