@@ -1,7 +1,7 @@
 /** A short form of the `sequences` soak that needs only Node. test/interop/engines/sequences.test.ts has the rest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseSequence, type Sequence, selectSequences } from "../kit/sequences/sequence.ts";
+import { parseSequence } from "../kit/sequences/sequence.ts";
 import { createLocalSite } from "./sequences/site.ts";
 import { testSequences } from "./sequences/test-sequences.ts";
 
@@ -13,14 +13,9 @@ const known = [
   "processes trident sqlite rows 1 scale:zookeeper stop:supervisor1 upgrade",
 ].map(parseSequence);
 
-test("the total is right after each command of a sequence", { concurrency: 3 }, async (context) => {
-  const drawn = selectSequences("1-50").filter((sequence) => !mayNeedRedis(sequence));
-  const outcomes = await testSequences(context, [...drawn.slice(0, 2), ...known], () => createLocalSite(null));
+test("the total is right after each command of a sequence", async (context) => {
+  const outcomes = await testSequences(context, known, () => createLocalSite(null));
   const seen = outcomes.map(({ name }) => name);
   for (const name of ["exact", "accepted loss", "SL-STATE-LOSS", "SL-STATE-MISMATCH"])
     assert.ok(seen.includes(name), name);
 });
-
-function mayNeedRedis({ program, steps }: Sequence): boolean {
-  return program.store === "redis" || steps.some((step) => /:(store|database)/.test(step));
-}

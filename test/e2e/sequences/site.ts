@@ -72,7 +72,6 @@ export async function writeClusterFile(folder: string, settings: Settings, storm
     ...settings,
     storm: {
       "topology.message.timeout.secs": messageTimeoutSecs,
-      // The daemons multiply these two timeouts by the timeout factor.
       "nimbus.task.timeout.secs": 10,
       "supervisor.worker.timeout.secs": 10,
       // Idle clusters would otherwise take half of the processor time.

@@ -1,7 +1,4 @@
-/**
- * Runs command sequences concurrently as tests. A failing sequence is shrunk to a shorter one while the others continue
- * (docs/design/code.md).
- */
+/** Runs command sequences as tests. A failing sequence is shrunk to a shorter one (docs/design/code.md). */
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import type { TestContext } from "node:test";
 import { timeouts } from "../../kit/index.ts";

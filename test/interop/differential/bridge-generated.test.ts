@@ -14,6 +14,7 @@ import { Oracle, type StormSide } from "../../differential/oracle.ts";
 import { formatSearchResult, searchDifferences } from "../../differential/search.ts";
 import { assertEvery, generateSeeds } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { useClassArchive } from "../shared-storm.ts";
 
 /** A topology costs seconds of processor time here, so the soak has fewer seeds than for Java. */
 const seedsMax = 500;
@@ -26,7 +27,7 @@ const [firstBatch = [], ...furtherBatches] = Map.groupBy(generateBridgeSeeds(), 
 
 function* generateBridgeSeeds(): Generator<number> {
   let count = 0;
-  for (const seed of generateSeeds({ smoke: 12 })) {
+  for (const seed of generateSeeds({ smoke: 2 })) {
     yield seed;
     if (++count === seedsMax) return;
   }
@@ -53,6 +54,7 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
     Promise.all([runOnStormLab(bridgeSuite, description), side.run(bridgeSuite, description)]);
 
   before(async () => {
+    await useClassArchive();
     side = await startSide(stack);
   });
   after(() => stack.disposeAsync());

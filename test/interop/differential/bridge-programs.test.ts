@@ -11,18 +11,21 @@ import type { Chain } from "../../differential/bridge/chain-topology.ts";
 import { Oracle } from "../../differential/oracle.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { useClassArchive } from "../shared-storm.ts";
 
 const timeoutSecs = Math.ceil(timeouts.reaction / 1000);
 const conf = { "topology.subprocess.timeout.secs": timeoutSecs, "topology.message.timeout.secs": timeoutSecs };
 /** A tuple fails after at most two message timeouts. */
 const longMs = 2.2 * timeoutSecs * 1000;
 
+// The cases mostly wait for timeouts.
 describe("TypeScript on Apache Storm", { skip: interopSkipped, concurrency: true }, () => {
   const stack = new AsyncDisposableStack();
   let bridge: Bridge;
   const run = async (chain: Chain): Promise<unknown> => Object.assign({}, ...(await bridge.run(chain)));
 
   before(async () => {
+    await useClassArchive();
     bridge = stack.use(await Bridge.open(stack.use(await Oracle.start()), "chain-topology.ts"));
   });
   after(() => stack.disposeAsync());

@@ -13,7 +13,7 @@ import { RedisServer } from "../databases/redis-server.ts";
 import { interopSkipped } from "../interop.ts";
 import { Engine, quickJava } from "./engine.ts";
 
-const plan = `pace: storm\nzookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\n${quickJava}`;
+const plan = `pace: storm\nzookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 3 }\ndrpc: { count: 0 }\n${quickJava}`;
 const words = 500;
 
 test("states in SQLite and in memory move to Apache Storm and back", {
@@ -29,14 +29,17 @@ test("states in SQLite and in memory move to Apache Storm and back", {
   const text = new CountedText(lab, "text.txt", words);
   const assertNextRound = async () => {
     await text.addRound();
-    for (const topology of [name, "in-memory"]) await text.assertCounted(topology);
+    for (const topology of [name, "in-memory", "changelog"]) await text.assertCounted(topology);
   };
   const migrate = (...args: string[]) =>
     engine.run(["migrate", ...args, "--zookeeper", "storm-lab"], { withinMs: timeouts.job });
   await text.addRound();
   const submit = ["submit", "-c", "topology.workers=1"];
-  const first = [...submit, savedCounts, text.path, "bolt", `sqlite:${engine.getPath("state.db")}`, "1"];
-  await engine.run(first);
+  const inSqlite = [
+    [...submit, savedCounts, text.path, "bolt", `sqlite:${engine.getPath("state.db")}`, "1"],
+    [...submit, "--name", "changelog", savedCounts, text.path, "changelog", `sqlite:${engine.getPath("log.db")}`, "1"],
+  ];
+  for (const args of inSqlite) await engine.run(args);
   await engine.run([...submit, "--name", "in-memory", savedCounts, text.path, "memory", "-", "1"]);
   await assertNextRound();
 
@@ -50,8 +53,8 @@ test("states in SQLite and in memory move to Apache Storm and back", {
   await migrate("apache-storm", "--state", address, "--yes");
   await assertNextRound();
   await migrate("storm-lab", "--yes");
-  // The first command still names SQLite.
-  await engine.run([...first, "--replace"]);
+  // The first commands still name SQLite.
+  for (const args of inSqlite) await engine.run([...args, "--replace"]);
   await assertNextRound();
 
   await assertNoBlobsLeft(lab);

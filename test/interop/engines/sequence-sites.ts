@@ -77,12 +77,8 @@ export class ContainerSites implements AsyncDisposable {
     await using stack = new AsyncDisposableStack();
     const lab = stack.use(await startContainerLab());
     await waitForOutput(lab.engine.startInside("ip", ["address", "add", redisHost, "dev", "lo"]), timeouts.process);
-    const sites = new ContainerSites(lab);
-    // Create one cluster first to build the image. Otherwise several concurrent clusters would each build it.
-    await using first = await sites.create();
-    await waitForOutput(first.start(["up", "--file", `${first.folder}/cluster.yaml`, "--yes"]), timeouts.job);
     stack.move();
-    return sites;
+    return new ContainerSites(lab);
   }
 
   async create(): Promise<SequenceSite> {

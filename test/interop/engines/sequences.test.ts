@@ -1,7 +1,7 @@
 /**
- * Checks that the total stays correct through random sequences of commands, with a real Redis: on processes, in
- * containers, through Apache Storm, and with Kafka as the source. STORM_LAB_SEQUENCES selects seeds, or repeats a
- * sequence that has failed (docs/hacking.md).
+ * Checks that the total stays correct through sequences of commands, with a real Redis: on processes, in containers,
+ * and with Kafka as the source. The soak draws random ones, also through Apache Storm. STORM_LAB_SEQUENCES selects
+ * seeds, or repeats a sequence that has failed (docs/hacking.md).
  */
 import { test } from "node:test";
 import { testSequences } from "../../e2e/sequences/test-sequences.ts";
@@ -17,19 +17,19 @@ const known = [
   "containers bolt sqlite rows 1 submit:replace:from:dead stop:nimbus1 scale:in",
   "containers trident sqlite rows 1 kill scale:in submit",
   "kafka bolt sqlite rows 1 submit:replace:fresh savepoint:kill submit",
-  "apache trident sqlite changelog 1 migrate:dead migrate:database migrate submit:replace",
 ];
 const { STORM_LAB_SEQUENCES: selection, STORM_LAB_SEEDS: seeds } = process.env;
-const sequences = selectSequences(selection ?? (seeds === undefined ? ["3-4", ...known].join() : `1-${seeds}`));
+const sequences = selectSequences(selection ?? (seeds === undefined ? known.join() : `1-${seeds}`));
 const listIn = (part: Part) => sequences.filter((sequence) => sequence.part === part);
 
+// `concurrency` matters only in the soak, whose many sequences mostly wait.
 if (listIn("processes").length > 0)
   test("the total stays correct on local processes", { skip: interopSkipped, concurrency: 8 }, async (context) => {
     await testSequences(context, listIn("processes"), createRedisSite);
   });
 
 if (listIn("containers").length > 0)
-  test("the total stays correct in containers", { skip: interopSkipped, concurrency: 4 }, async (context) => {
+  test("the total stays correct in containers", { skip: interopSkipped }, async (context) => {
     await using sites = await ContainerSites.start();
     await testSequences(context, listIn("containers"), () => sites.create());
   });
