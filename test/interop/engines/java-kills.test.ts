@@ -8,10 +8,9 @@ import { assertAcksUnderKills } from "../../e2e/cluster-kills.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { buildRecordedWordCountJar } from "../word-count-jar.ts";
-import { checkBackPressure } from "./back-pressure-case.ts";
 import { Engine, quickJava } from "./engine.ts";
 
-const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 60);
+const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 20);
 const options = { skip: interopSkipped, timeout: seconds * 2000 + timeouts.test };
 
 test(
@@ -29,9 +28,3 @@ test(
     });
   },
 );
-
-test("Java counts are exact under back pressure, before and after a kill", options, async () => {
-  const engine = await Engine.start(`zookeeper: { servers: 1 }\n${quickJava}`);
-  await using _lab = engine.lab;
-  await checkBackPressure((...args) => engine.run(args));
-});

@@ -25,7 +25,7 @@ describe("third-party multilang components on a cluster", { skip: interopSkipped
   let streamparse = "";
   before(async () => {
     [lab, streamparse] = await Promise.all([createClusterHome(), installStreamparse()]);
-    await lab.up();
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
   });
   after(() => lab[Symbol.asyncDispose]());
 
@@ -72,6 +72,8 @@ describe("third-party multilang components on a cluster", { skip: interopSkipped
     const readLogs = () => lab.run(["logs", "wordcount", "--grep", "counted \\[1,000\\]"]);
     const hasCounted = async () => /counted \[1,000\] words/.test(await readLogs()) || undefined;
     await eventually(hasCounted, timeouts.command, "a thousand words to be counted");
+    // The spout would keep a core busy.
+    await lab.run(["deactivate", "wordcount"]);
     // The command `sparse stats` first asks Leiningen for a version, so the test calls the function behind it.
     const views = '(), ("wordcount",), ("wordcount", "word_spout")';
     const script = `from streamparse.cli.stats import display_stats\nfor view in ${views}: display_stats("prod", *view)`;
