@@ -2,7 +2,7 @@
  * Lets the Java processes of all test files share Storm's jars, and start from one archive of their classes
  * (class data sharing).
  */
-import { mkdir, symlink } from "node:fs/promises";
+import { cp, mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { apacheStormVersion, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
@@ -51,6 +51,14 @@ export async function linkStorm(home: string): Promise<string> {
   for (const folder of ["lib", "lib-worker"]) await symlink(await fetchStormJars(), join(storm, folder));
   await shareSupportJars(home);
   return storm;
+}
+
+/** Like `linkStorm`, for a machine that uploads Storm to hosts, where links would lead nowhere. */
+export async function copyStorm(home: string): Promise<void> {
+  const storm = join(home, "apache", `apache-storm-${apacheStormVersion}`);
+  await cp(await fetchStormJars(), join(storm, "lib"), { recursive: true });
+  await symlink("lib", join(storm, "lib-worker"));
+  await shareSupportJars(home);
 }
 
 /** Lets the tests compile the Java classes of storm-lab only once. */

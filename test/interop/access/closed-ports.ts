@@ -27,17 +27,16 @@ export interface OpenSocket {
 const nodes = ["node1", "node2", "node3"];
 const sshPort = 22;
 
-/** Submits a topology in TypeScript with two workers, and one that answers DRPC. */
-export async function startTopologies({ run }: ClosedCluster): Promise<void> {
-  await run("submit", join(repositoryRoot, "labs/02-word-count/solution/topology.ts"));
-  await run("submit", join(repositoryRoot, "labs/06-drpc/solution/exclamation.ts"), "exclamation");
+/** Submits a topology in TypeScript with two workers, which answers DRPC. */
+export async function startDrpcTopology({ run }: ClosedCluster): Promise<void> {
+  await run("submit", join(repositoryRoot, "labs/06-drpc/solution/exclamation.ts"), "exclamation", "2");
 }
 
 /**
- * Waits until all workers listen. Then returns every socket on the three nodes that another machine can reach, as their
- * kernels list them.
+ * Waits until `workerCount` workers listen. Then returns every socket on the three nodes that another machine can
+ * reach, as their kernels list them.
  */
-export function listOpenSockets({ run }: ClosedCluster): Promise<OpenSocket[]> {
+export function listOpenSockets({ run }: ClosedCluster, workerCount: number): Promise<OpenSocket[]> {
   const list = async (): Promise<OpenSocket[] | undefined> => {
     const workers = (JSON.parse(await run("ps", "-o", "json")) as Row[]).filter(({ role }) => role === "worker");
     const isOn = (row: Row, node: string, port: number) => row.node === node && row.ports.includes(port);
@@ -53,8 +52,7 @@ export function listOpenSockets({ run }: ClosedCluster): Promise<OpenSocket[]> {
       ),
     );
     const areListening = workers.every((row) => sockets.some(({ node, port }) => isOn(row, node, port)));
-    const javaCount = sockets.filter(({ isJava }) => isJava).length;
-    return areListening && javaCount === 2 && workers.length - javaCount >= 3 ? sockets : undefined;
+    return areListening && workers.length === workerCount ? sockets : undefined;
   };
   return eventually(list, timeouts.largeCluster, "all workers to listen");
 }

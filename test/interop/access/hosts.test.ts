@@ -10,15 +10,16 @@ import { runZooKeeperMain } from "../../../scripts/interop/zoo-keeper-main.ts";
 import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
 import type { SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
-import { quickHosts } from "../engines/engine.ts";
+import { quickJava } from "../engines/engine.ts";
 import { interopSkipped } from "../interop.ts";
+import { copyStorm, useClassArchive } from "../shared-storm.ts";
 import { buildWordCountJar } from "../word-count-jar.ts";
 import {
   assertRefused,
   type ClosedCluster,
   listOpenSockets,
   type OpenSocket,
-  startTopologies,
+  startDrpcTopology,
 } from "./closed-ports.ts";
 
 describe("a cluster on three hosts", { skip: interopSkipped }, () => {
@@ -31,14 +32,16 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
   const countWords = (name: string) => ["WordCount", name, "/tmp", "50", "100"];
 
   before(async () => {
-    lab = await startKnownHosts(quickHosts);
+    lab = await startKnownHosts();
     await preinstallProgram(lab);
-    await writeClusterFile(lab, "pace: storm\n");
+    await writeClusterFile(lab, `pace: storm\n${quickJava}`);
+    await useClassArchive();
+    await copyStorm(join(lab.localHome, ".storm-lab"));
     jar = await buildWordCountJar(lab.localHome);
     await run("up", "--yes");
-    await run("submit", "-c", "topology.workers=2", jar, ...countWords("java-words"));
-    await startTopologies(cluster);
-    sockets = await listOpenSockets(cluster);
+    await run("submit", "-c", "topology.workers=1", jar, ...countWords("java-words"));
+    await startDrpcTopology(cluster);
+    sockets = await listOpenSockets(cluster, 3);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
