@@ -236,6 +236,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: process.env.STORM_LAB_SEQUENCES ?? "seeds 1 to 240",
     env: { STORM_LAB_SEEDS: "240" },
   },
+  "apache-labs": {
+    what: "the engine contract and the solutions of the labs on Apache Storm, in both languages",
+    kind: "interop",
+    tests: "interop/engines/apache-storm",
+    measure: "every solution that needs only Storm",
+    env: { STORM_LAB_EVERY_LAB: "1" },
+  },
   outgrow: {
     what: "three word counts on three hosts move to Apache Storm and Redis, lose workers and a host there, and come back",
     kind: "interop",

@@ -1,94 +1,132 @@
 /**
- * Runs Apache's own programs on hosts that have only Java.
- * This machine downloads the programs, and gives each host what its daemons need.
+ * Runs Apache's own programs on two hosts that have only Java, with a nimbus on each. Apache's daemons ignore the allow
+ * list, so the hosts' firewalls apply it, which needs a login as root.
  */
 import assert from "node:assert/strict";
-import { readdir } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
-import { hostUser, type SshHosts } from "../../hosts/ssh-hosts.ts";
-import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
+import { olderApacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
+import { exitCodes, must } from "../../../src/platform/base/index.ts";
+import { wordCount } from "../../e2e/lost-code.ts";
+import { runtime } from "../../e2e/zookeeper-process.ts";
+import { startKnownHosts, startStormLab } from "../../hosts/control-machine.ts";
+import type { SshHosts } from "../../hosts/ssh-hosts.ts";
+import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { quickHosts, quickJava } from "./engine.ts";
+import { quickJava, waitForCountedWords } from "./engine.ts";
 
-const wordCount = join(repositoryRoot, "labs/02-word-count/solution/topology.ts");
-/** A classroom's timeouts are too short for Java on a machine that runs all hosts at once. */
-const plan = `pace: storm
+/** The other tests start the default version of Apache Storm. */
+const plan = `name: two
+target: ssh
+home: /opt/lab
+pace: storm
 engine: apache-storm
+apache: { storm: "${olderApacheStormVersion}" }
 zookeeper: { servers: 1, engine: apache }
-supervisors: { slots: 1 }
+nimbus: { count: 2 }
+supervisors: { count: 1 }
 ${quickJava}`;
 
-/** Prints what the bolts of the newest topology have published on a host. */
-const lastResults =
-  'cat "$(ls -d clusters/three/node*/logs/workers-artifacts/* | tail -1)"/*/results*.json 2>/dev/null || :';
+let lab: SshHosts;
+let address: string;
+const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.job);
+const isOpen = (host: string, port: number) =>
+  runtime.net.connect({ host, port, timeoutMs: timeouts.process }).then(
+    (socket) => {
+      socket.destroy();
+      return true;
+    },
+    () => false,
+  );
+const listOpen = () => Promise.all([isOpen(address, 6627), isOpen(lab.toIpv6(address), 6627), isOpen(address, 2181)]);
 
-describe("Apache's daemons on three hosts over SSH", { skip: interopSkipped }, () => {
-  let lab: SshHosts;
-  before(async () => {
-    lab = await startKnownHosts(quickHosts);
-    await writeClusterFile(lab, plan);
-  });
+async function readAllowWarnings(): Promise<string> {
+  await using command = startStormLab(lab, "allow");
+  await command.assertExit(0, timeouts.job);
+  return command.stderr;
+}
+
+/** Returns `nimbus1`, `nimbus2`, or undefined if neither leads. */
+const findLeader = async (): Promise<string | undefined> => {
+  const [, address] = /nimbus: ([\d.]+):\d+ leads/.exec(await run("status")) ?? [];
+  const index = lab.hosts.findIndex((host) => host.address === address);
+  return index === -1 ? undefined : `nimbus${index + 1}`;
+};
+
+async function startHosts(): Promise<void> {
+  lab = await startKnownHosts({}, 2);
+  address = must(lab.hosts[0], "node1").address;
+  const hosts = lab.hosts.map((host) => `{ host: ${host.address}, user: root }`);
+  await writeFile(join(lab.localHome, "cluster.yaml"), `hosts: [${hosts}]\n${plan}`);
+}
+
+describe("Apache's daemons on hosts", { skip: interopSkipped }, () => {
+  let upOutput: string;
+  before(startHosts);
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.job);
-
   it("are downloaded on this machine, and each host receives only what its daemons need", async () => {
-    const text = await run("up", "--yes");
-    assert.match(text, /✓ get Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n/);
-    const given = [...text.matchAll(/✓ (node\d): put (Apache \w+)/g)].map(([, node, what]) => `${node} ${what}`);
-    assert.deepEqual(given.sort(), [
-      "node1 Apache Storm",
-      "node1 Apache ZooKeeper",
-      "node2 Apache Storm",
-      "node3 Apache Storm",
-    ]);
+    upOutput = await run("up", "--yes");
+    assert.ok(upOutput.includes(`✓ get Apache Storm ${olderApacheStormVersion} from Maven Central`), upOutput);
+    const given = [...upOutput.matchAll(/✓ (node\d): put (Apache \w+)/g)].map(([, node, what]) => `${node} ${what}`);
+    assert.deepEqual(given.sort(), ["node1 Apache Storm", "node1 Apache ZooKeeper", "node2 Apache Storm"]);
+    // `up` waits for a leader only. The other nimbus may still be starting.
+    const isReady = async () => /leads, 1 more can take over/.test(await run("status")) || undefined;
+    await eventually(isReady, timeouts.largeCluster, "a nimbus that can take over");
+    assert.match(await run("status", "--exit-code"), /✓ supervisors: 1 of 1/);
     assert.match(await run("up", "--yes"), /nothing to do\n/);
   });
 
-  /** Checks the topology that was submitted last. */
-  const assertCounts = async () => {
-    const listNodes = async () => {
-      const rows = JSON.parse(await run("ps", "-o", "json")) as { id: string; node: string }[];
-      return rows.flatMap(({ id, node }) => (id.startsWith("worker") ? [node] : [])).sort();
-    };
-    await eventually(
-      async () => (await listNodes()).join() === "node2,node3" || undefined,
-      timeouts.job,
-      "both workers",
-    );
-    const hasCounted = async () => {
-      const texts = await Promise.all(["node2", "node3"].map((node) => run("ssh", node, lastResults)));
-      return texts.every((text) => text.includes('"counts":[{"')) || undefined;
-    };
-    await eventually(hasCounted, timeouts.job, "words that both have counted");
-  };
-
-  it("run one topology on two hosts", async () => {
-    await run("submit", wordCount);
-    await assertCounts();
-    assert.match(await run("logs", "word-count"), /\[INFO\]/);
+  it("stay open until the user accepts the firewall rules that up offers, and work behind them", async () => {
     assert.match(
-      await run("results", "word-count"),
-      /^The results of .+ cannot be shown\. .+\n\S*storm-lab logs word-count /,
+      upOutput,
+      /^Apache's programs ignore the allow list: anybody who can connect to port 2181, .*6627-6628, 6700-6703 can/m,
     );
+    assert.deepEqual(await listOpen(), [true, true, true]);
+    assert.match(await readAllowWarnings(), /Apache's programs ignore the allow list/);
+    const [, command = ""] = /storm-lab (allow --firewall --cluster two) /.exec(upOutput) ?? [];
+    await run(...command.split(" "), "--yes");
+    assert.deepEqual(await listOpen(), [false, false, false]);
+    assert.equal(await readAllowWarnings(), "");
+    await run("restart", "supervisor1");
+    assert.match(await run("up", "--yes"), /The firewall lines in \/opt\/lab\/clusters\/two\/firewall.sh are in force/);
   });
 
-  it("are replaced by storm-lab's on migrate, and the topology keeps running", async () => {
-    const text = await run("migrate", "storm-lab", "--yes", "-w", "1");
-    assert.match(text, /✓ node1: stop zookeeper1 .+: its configuration changes\n[\s\S]*✓ submit word-count again\n/);
-    assert.match(await run("list"), /word-count +ACTIVE/);
-    await assertCounts();
-    assert.match(await run("up", "--yes"), /nothing to do\n/);
+  it("follow the allow list", async () => {
+    await run("allow", lab.ownAddress, "--service", "nimbus");
+    assert.deepEqual(await listOpen(), [true, false, false]);
   });
 
-  it("are removed by down, and leave no files on the hosts", async () => {
+  it("fail over right after a submit; commands wait for the new leader, or report that there is none", async (context) => {
+    await run("submit", "--no-wait", "-c", "topology.workers=1", wordCount);
+    const first = await findLeader();
+    await run("fault", "kill", String(first));
+    const isListed = async () => {
+      await using list = startStormLab(lab, "list");
+      const { code } = await list.exit(timeouts.largeCluster);
+      context.diagnostic(`list: ${code} ${list.stderr}`);
+      if (code === 0) return /^five-minutes +ACTIVE/m.test(list.stdout) || undefined;
+      assert.equal(code, exitCodes.noCluster, list.stderr);
+      assert.match(list.stderr, /SL-NIMBUS-LEADER-NOT-FOUND/);
+      return undefined;
+    };
+    await eventually(isListed, timeouts.largeCluster, "the list by the other nimbus");
+    assert.notEqual(await findLeader(), first);
+  });
+
+  it("run a topology that the new leader was given", async () => {
+    await run("submit", "--name", "second", "-c", "topology.workers=1", wordCount);
+    await waitForCountedWords((command) => run("ssh", "node2", command), "second");
+    assert.match(await run("logs", "second"), /\[INFO\]/);
+    assert.match(await run("results", "second"), /^The results of .+ cannot be shown\. .+\n\S*storm-lab logs second /);
+  });
+
+  it("leave no rule after down", async () => {
+    const listRules = () =>
+      waitForOutput(must(lab.hosts[0], "node1").startInside("iptables", ["-S"]), timeouts.command);
+    assert.match(await listRules(), /storm-lab/);
     await run("down", "--yes");
-    const left = await Promise.all(lab.hosts.map(({ disk }) => readdir(join(disk, "home", hostUser.name))));
-    assert.deepEqual(
-      left.flat().filter((name) => name !== ".ssh"),
-      [],
-    );
+    assert.doesNotMatch(await listRules(), /storm-lab/);
   });
 });

@@ -5,11 +5,19 @@ import { must } from "../../../src/platform/base/index.ts";
 import { preinstallProgram, startNamedHosts, startStormLab } from "../../hosts/control-machine.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { quickHosts } from "./engine.ts";
+import { shareZooKeeper } from "../shared-zookeeper.ts";
+
+const version = "3.9.7";
+const plan = `zookeeper: apache
+apache: { zookeeper: "${version}" }
+drpc: { count: 0 }
+ui: { count: 0 }
+`;
 
 test("up restarts the Apache ZooKeeper of a host with a new address", { skip: interopSkipped }, async () => {
-  await using lab = await startNamedHosts(quickHosts, 'zookeeper: apache\napache: { zookeeper: "3.9.7" }\n');
+  await using lab = await startNamedHosts({}, plan);
   await preinstallProgram(lab);
+  await shareZooKeeper(`${lab.localHome}/.storm-lab`, version);
   const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.job);
   await run("up", "--yes");
   must(lab.hosts[1], "node2").changeAddress();

@@ -1,6 +1,9 @@
 /** Checks that Apache Storm on Apache ZooKeeper satisfies the engine contract, as described in docs/engines.md. */
+import { checkLostCode, checkScripts } from "./apache-daemon-cases.ts";
 import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
+import { checkFeatures, checkLackingFeature } from "./feature-cases.ts";
+import { listSolutionCases } from "./solution-cases.ts";
 import { checkFailedStart } from "./state-cases.ts";
 
 /** Overrides the Apache Storm to test: a version, an archive or a folder, as for `apache.storm` in cluster.yaml. */
@@ -10,4 +13,9 @@ const plan = `engine: apache-storm\n${storm}zookeeper: { engine: apache, servers
 
 describeEngine("Apache Storm", `${plan}${quickJava}  topology.component.resources.onheap.memory.mb: 64\n`, {
   "a submit fails with the error of a bolt that cannot start": checkFailedStart,
+  "every feature that docs/engines.md lists as supported works": checkFeatures,
+  "an unsupported feature is refused at submit with SL-ENGINE-LACKS": checkLackingFeature,
+  ...(await listSolutionCases()),
+  "nimbus gets lost code back from the supervisor": checkLostCode,
+  "the cluster's scripts stop and start it with its topology": checkScripts,
 });

@@ -12,7 +12,10 @@ import { checkEventTime, checkKeysAndOffsets, checkTrident } from "./state-cases
 import { checkEndsAfterWait, checkSurvivesKills, isRebalanced } from "./tracked-cases.ts";
 import { checkWordCount } from "./word-count-case.ts";
 
-const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
+/** Cases by their titles. They run one after another on one cluster. */
+export type EngineCases = Readonly<Record<string, (engine: Engine) => Promise<void>>>;
+
+const cases: EngineCases = {
   "the word count counts each word, in one task": checkWordCount,
   "each grouping of lab 3 sends its tuples to the right tasks": checkLabGroupings,
   "the other groupings work too, and unsupported ones are refused": checkFurtherGroupings,
@@ -27,7 +30,7 @@ const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
 };
 
 /** Runs all tests on one cluster. `plan` is its cluster.yaml. `further`: engine-specific cases. */
-export function describeEngine(name: string, plan: string, further: typeof cases = {}): void {
+export function describeEngine(name: string, plan: string, further: EngineCases): void {
   describe(name, { skip: interopSkipped }, () => {
     let engine: Engine;
     before(async () => {

@@ -1,11 +1,13 @@
 /** A cluster for the engine contract. storm-lab's own commands create, manage and inspect it, on either engine. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
+import { parse } from "yaml";
 import { smallWorkers } from "../../../scripts/interop/apache-storm.ts";
 import { type Feature, features } from "../../../src/storm/user-code/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { shareStorm } from "../shared-storm.ts";
+import { shareZooKeeper } from "../shared-zookeeper.ts";
 
 /** Lines of cluster.yaml that tune Java for startup time, because many JVMs share a small machine. */
 export const quickJava = Object.entries({
@@ -18,12 +20,6 @@ export const quickJava = Object.entries({
   "executor.metrics.frequency.secs": 2,
   "task.refresh.poll.secs": 2,
 }).reduce((lines, [key, value]) => `${lines}  ${key}: ${value}\n`, "storm:\n");
-
-/**
- * Turns off the test hosts' SSH rekeying after each megabyte, which would slow down the upload of Apache's large
- * programs. test/hosts covers rekeying.
- */
-export const quickHosts = { setUp: "sed -i /^RekeyLimit/d /run/sshd_config" };
 
 export interface Listed {
   readonly name: string;
@@ -56,6 +52,7 @@ export class Engine {
     const engine = new Engine(lab, plan.includes("engine: apache-storm"));
     try {
       if (!getsStorm) await shareStorm(lab.home);
+      if (parse(plan).zookeeper?.engine === "apache") await shareZooKeeper(lab.home);
       await writeFile(engine.getPath("plan.yaml"), plan);
       await engine.run(["up", "--file", engine.getPath("plan.yaml"), "--ports", "free"], {
         withinMs: timeouts.largeCluster,
@@ -106,8 +103,12 @@ export class Engine {
   /** Kills topologies, and waits until their workers have ended. */
   async killTopologies(...names: readonly string[]): Promise<void> {
     await this.run(["kill", ...names, "-w", "0"]);
+    await this.waitForNoWorkers();
+  }
+
+  async waitForNoWorkers(): Promise<void> {
     const isGone = async () => (await this.listWorkerPids()).length === 0 || undefined;
-    await eventually(isGone, timeouts.largeCluster, `the end of the workers of ${names.join(" and ")}`);
+    await eventually(isGone, timeouts.largeCluster, "the end of all workers");
   }
 
   /** Prints everything that is written into any log from now on. */
@@ -123,6 +124,28 @@ export function listLogLines({ stdout }: RunningProcess, topology: string): LogL
     .split("\n")
     .slice(0, -1);
   return rows.map((row) => JSON.parse(row) as LogLine).filter(({ log }) => log.includes(` ${topology}-`));
+}
+
+/** Waits until a bolt of `topology` has published counts on a node with Apache Storm, where each task has a file. */
+export async function waitForCountedWords(
+  runOnNode: (command: string) => Promise<string>,
+  topology: string,
+): Promise<void> {
+  const print = `cat clusters/*/*/logs/workers-artifacts/${topology}-*/*/results-*.json 2>/dev/null || :`;
+  const hasCounted = async () => (await runOnNode(print)).includes('"counts":[{"') || undefined;
+  await eventually(hasCounted, timeouts.job, `words that ${topology} has counted`);
+}
+
+/** Waits until `look` returns no missing items. On timeout, the error lists those still missing. */
+export async function waitUntilComplete(look: () => Promise<readonly string[]>, what: string): Promise<void> {
+  let missing: readonly string[] = [];
+  const isComplete = async () => {
+    missing = await look();
+    return missing.length === 0 || undefined;
+  };
+  await eventually(isComplete, timeouts.cluster, what).catch((error: Error) =>
+    assert.fail(`${error.message}: ${missing}`),
+  );
 }
 
 /** Sends SIGKILL to a process. Fails if the pid is missing. */

@@ -1,30 +1,32 @@
 /**
- * Three word counts on three hosts move to Apache Storm with a real Redis, lose workers and a host there, and come
- * back. With STORM_LAB_EVERY_STEP=1, both migrations are interrupted at each step, and each topology loses a worker.
+ * Three word counts on three hosts move to Apache Storm with a real Redis, and come back. With STORM_LAB_EVERY_STEP=1,
+ * both migrations are interrupted at each step, and the topologies lose workers and a host on Apache Storm.
  */
 import assert from "node:assert/strict";
-import { mkdir } from "node:fs/promises";
+import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { exitCodes, must } from "../../../src/platform/base/index.ts";
 import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
-import type { SshHosts } from "../../hosts/ssh-hosts.ts";
+import { hostUser, type SshHosts } from "../../hosts/ssh-hosts.ts";
 import { eventually, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";
 import { readAccount } from "../../kit/recorded-word-count/account.ts";
 import { RedisServer } from "../databases/redis-server.ts";
 import { interopSkipped } from "../interop.ts";
+import { copyStorm } from "../shared-storm.ts";
+import { shareZooKeeper } from "../shared-zookeeper.ts";
 import { buildRecordedWordCountJar } from "../word-count-jar.ts";
-import { quickHosts, quickJava } from "./engine.ts";
+import { quickJava } from "./engine.ts";
 import { atEachStep, duringRestore, migrateWithInterruptions } from "./outgrow/interruptions.ts";
 import { names, WordCounts } from "./outgrow/word-counts.ts";
 
 const isFull = process.env.STORM_LAB_EVERY_STEP === "1";
 /** One host has slots for all workers. */
-const workers = 5;
+const workers = 4;
 /** A killed worker must start again before nimbus moves its tasks, also on a slow machine. */
 const taskTimeout = `  nimbus.task.timeout.secs: ${Math.ceil(timeouts.process / 1000)}\n`;
-const plan = `pace: storm\nzookeeper: { servers: 1 }\nsupervisors: { slots: ${workers} }\n${quickJava}${taskTimeout}`;
+const plan = `pace: storm\nzookeeper: { servers: 1 }\nsupervisors: { slots: ${workers} }\ndrpc: { count: 0 }\n${quickJava}${taskTimeout}`;
 
 let lab: SshHosts;
 let redis: RedisServer;
@@ -41,9 +43,11 @@ async function listWorkers(): Promise<ProcessRow[]> {
 }
 
 async function startCluster(): Promise<void> {
-  lab = await startKnownHosts(quickHosts);
+  lab = await startKnownHosts();
   await preinstallProgram(lab);
   await writeClusterFile(lab, plan);
+  await copyStorm(join(lab.localHome, ".storm-lab"));
+  await shareZooKeeper(join(lab.localHome, ".storm-lab"));
   const folder = join(lab.localHome, "redis");
   await mkdir(folder);
   redis = new RedisServer(folder, await findFreePort());
@@ -55,9 +59,9 @@ async function startCluster(): Promise<void> {
   });
 }
 
-async function killWorkers(topologies: readonly string[]): Promise<void> {
+async function killWorkers(): Promise<void> {
   const rows = await listWorkers();
-  for (const name of topologies) {
+  for (const name of Object.values(names)) {
     const { node, pid } = must(
       rows.find(({ topology }) => topology?.startsWith(name)),
       `a worker of ${name}`,
@@ -100,23 +104,25 @@ describe("three word counts on three hosts", { skip: interopSkipped }, () => {
     context.diagnostic(`on Apache Storm: ${counts.describe()}`);
   });
 
-  it("lose no word when their workers die on Apache Storm", async (context) => {
-    await counts.countDuringFault("kills", () => killWorkers(isFull ? Object.values(names) : [names.trident]));
-    context.diagnostic(`after kill -9: ${counts.describe()}`);
-  });
+  if (isFull) {
+    it("lose no word when their workers die on Apache Storm", async (context) => {
+      await counts.countDuringFault("kills", killWorkers);
+      context.diagnostic(`after kill -9: ${counts.describe()}`);
+    });
 
-  it("lose no word when a host fails on Apache Storm", async (context) => {
-    const rows = await listWorkers();
-    const listOn = (node: string) => rows.filter((row) => row.node === node).map(({ topology }) => topology);
-    const host = must(
-      lab.hosts.find(({ name }) => listOn(name).length > workers / 2),
-      "the host with most of the workers",
-    );
-    await counts.countDuringFault("outage", () => host.powerOff());
-    context.diagnostic(`without ${host.name} and its ${listOn(host.name).length} workers: ${counts.describe()}`);
-    await host.powerOn();
-    await run("up", "--yes");
-  });
+    it("lose no word when a host fails on Apache Storm", async (context) => {
+      const rows = await listWorkers();
+      const listOn = (node: string) => rows.filter((row) => row.node === node).map(({ topology }) => topology);
+      const host = must(
+        lab.hosts.find(({ name }) => listOn(name).length >= workers / 2),
+        "a host with at least half of the workers",
+      );
+      await counts.countDuringFault("outage", () => host.powerOff());
+      context.diagnostic(`without ${host.name} and its ${listOn(host.name).length} workers: ${counts.describe()}`);
+      await host.powerOn();
+      await run("up", "--yes");
+    });
+  }
 
   it("come back to storm-lab, and count each new word once", async (context) => {
     await counts.countDuring("back", () => migrateWithInterruptions(lab, ["storm-lab"], isFull ? atEachStep : []));
@@ -130,5 +136,16 @@ describe("three word counts on three hosts", { skip: interopSkipped }, () => {
     await eventually(isGone, timeouts.cluster, "the end of the Java worker");
     const { sentences, replays, surplus } = await readAccount(counts.records);
     context.diagnostic(`Java: ${sentences} sentences acked; ${replays} replays counted ${surplus} words more`);
+  });
+
+  it("are removed by down, which leaves none of Apache's files on the hosts", async () => {
+    await run("down", "--yes", "--accept-state-loss");
+    const left = await Promise.all(
+      lab.hosts.map(({ disk }) => readdir(join(disk, "home", hostUser.name), { recursive: true })),
+    );
+    assert.deepEqual(
+      left.flat().filter((path) => path.includes("apache")),
+      [],
+    );
   });
 });

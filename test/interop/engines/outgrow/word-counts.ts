@@ -61,11 +61,12 @@ export class WordCounts {
     const submitOn = (index: number, name: string) => {
       return [...submit, "-c", `storm-lab.topology.host=${this.#lab.hosts[index]?.address}`, "--name", name];
     };
+    const oneWorker = ["-c", "topology.workers=1"];
     const text = ["--folder", this.records, "--sentences", "1000000", "--rate", `${linesPerSecond}`];
     return [
       [...submitOn(1, names.stateful), statefulTopology, this.#input, this.#totals],
-      [...submitOn(2, names.trident), savedCounts, this.#input, "rows", `sqlite:${tridentFile}`, "2"],
-      [...submit, "-c", "topology.workers=1", jar, "RecordedWordCount", ...text],
+      [...submitOn(2, names.trident), ...oneWorker, savedCounts, this.#input, "rows", `sqlite:${tridentFile}`, "1"],
+      [...submit, ...oneWorker, jar, "RecordedWordCount", ...text],
     ];
   }
 

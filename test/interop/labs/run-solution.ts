@@ -1,16 +1,14 @@
-/** Runs each topology of the labs' solutions on storm-lab and on Apache Storm. Both must publish the same results. */
+/** Finds the topologies of the labs' solutions, and compares their results on a cluster with those of a local run. */
 import assert from "node:assert/strict";
 import { basename, join } from "node:path";
-import { after, before, describe, it } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { labFolders, labTable } from "../../../labs/lab-table.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import type { TopologyResults } from "../../../src/storm/results/index.ts";
 import { LabCatalog } from "../../../src/teaching/homework/index.ts";
 import { getLabFolderName, installFiles, readLabFiles } from "../../../src/teaching/lab-engine/index.ts";
-import { eventually, type RunningProcess, repositoryRoot, timeouts } from "../../kit/index.ts";
-import { Engine, quickJava } from "../engines/engine.ts";
-import { interopSkipped } from "../interop.ts";
+import { assertEvery, eventually, type RunningProcess, repositoryRoot, timeouts } from "../../kit/index.ts";
+import type { Engine } from "../engines/engine.ts";
 import { comparisons, uncompared, type Values } from "./solution-table.ts";
 
 interface Program {
@@ -27,14 +25,10 @@ interface Program {
 const steadyMs = 3000;
 /** Use one acker, as `local` does. Some results contain task ids, which depend on the number of ackers. */
 const oneAcker = ["-c", "topology.acker.executors=1"];
-const cluster =
-  "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 8 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
-const apacheCluster = `engine: apache-storm\n${cluster}${quickJava}  topology.component.resources.onheap.memory.mb: 64\n`;
-
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-const programs = await findPrograms();
 
-async function findPrograms(): Promise<Program[]> {
+/** Returns the programs that can be compared. Fails if solution-table.ts names one that does not exist. */
+export async function findPrograms(): Promise<Program[]> {
   const root = join(repositoryRoot, "labs");
   const shipped = new Map(labFolders.map((name) => [Number.parseInt(name, 10), join(root, name)]));
   const catalog = await LabCatalog.open(runtime, { compiled: labTable, shipped, home: join(root, "none") });
@@ -48,7 +42,8 @@ async function findPrograms(): Promise<Program[]> {
       if (name.endsWith(".ts") && buildsTopology) found.push({ id: `${getLabFolderName(lab)}/${name}`, files });
     }
   }
-  return found;
+  assertEvery(Object.keys({ ...comparisons, ...uncompared }), (named) => found.some(({ id }) => id === named));
+  return found.filter(({ id }) => !(id in uncompared));
 }
 
 /** Runs the command in a folder of its own with the student's files. The program and its arguments follow `args`. */
@@ -82,7 +77,8 @@ function readLastResults({ stdout }: RunningProcess): Partial<TopologyResults> {
   return JSON.parse(stdout.split("\n").at(-2) ?? "{}") as Partial<TopologyResults>;
 }
 
-async function assertResults(engine: Engine, program: Program, expected: unknown): Promise<void> {
+export async function assertSolution(engine: Engine, program: Program): Promise<void> {
+  const expected = comparisons[program.id]?.expected ?? (await runLocally(engine, program));
   const name = toTopologyName(program.id);
   await runInFolder(engine, program, ["submit", "--no-wait", "--name", name]);
   await using watch = engine.lab.start(["results", name, "--watch", "-o", "json"]);
@@ -98,35 +94,6 @@ async function assertResults(engine: Engine, program: Program, expected: unknown
     const { engine: where, errors } = readLastResults(watch);
     assert.fail(`${error} on ${where}: ${JSON.stringify({ found: readSummary(), expected, errors })}`);
   } finally {
-    await engine.run(["kill", name, "-w", "0"]);
+    await engine.killTopologies(name);
   }
 }
-
-describe("the table of the labs' solutions", () => {
-  it("names only programs that exist", () => {
-    const ids = programs.map(({ id }) => id);
-    const named = [...Object.keys(comparisons), ...Object.keys(uncompared)];
-    assert.deepEqual(
-      named.filter((id) => !ids.includes(id)),
-      [],
-    );
-  });
-});
-
-// A topology mostly waits for its workers, so two run at a time.
-describe("a lab's solution gives the same results on both engines", { skip: interopSkipped, concurrency: 2 }, () => {
-  let own: Engine;
-  let apache: Engine;
-  before(async () => {
-    own = await Engine.start(cluster, { getsStorm: true });
-    apache = await Engine.start(apacheCluster);
-  });
-  after(() => Promise.all([own, apache].map((engine) => engine?.lab[Symbol.asyncDispose]())));
-
-  for (const program of programs.filter(({ id }) => !(id in uncompared))) {
-    it(program.id, async () => {
-      const expected = comparisons[program.id]?.expected ?? (await runLocally(own, program));
-      await Promise.all([own, apache].map((engine) => assertResults(engine, program, expected)));
-    });
-  }
-});
