@@ -1,6 +1,7 @@
 /**
  * Writes src/software/conda/pinned-packages.json with the newest packages that run on glibc 2.17. It needs micromamba.
  * `node scripts/run.mjs scripts/dependencies/pin-packages.ts [SET…]` renews only the named sets.
+ * Afterwards, run `npm run soak -- pinned-packages`.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";

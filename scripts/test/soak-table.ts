@@ -243,6 +243,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "every solution that needs only Storm",
     env: { STORM_LAB_EVERY_LAB: "1" },
   },
+  "pinned-packages": {
+    what: "storm-lab and micromamba unpack the same files from conda's packages",
+    kind: "interop",
+    tests: "interop/software/conda-packages",
+    measure: "every pinned package",
+    env: { STORM_LAB_EVERY_PACKAGE: "1" },
+  },
   outgrow: {
     what: "three word counts on three hosts move to Apache Storm and Redis, lose workers and a host there, and come back",
     kind: "interop",

@@ -1,4 +1,7 @@
-/** Compares what storm-lab reads from each pinned package with what micromamba unpacks. */
+/**
+ * Compares what storm-lab reads from pinned packages with what micromamba unpacks. STORM_LAB_EVERY_PACKAGE=1 compares
+ * all of them.
+ */
 import assert from "node:assert/strict";
 import { lstat, readdir, readFile, readlink } from "node:fs/promises";
 import { join, relative } from "node:path";
@@ -14,10 +17,12 @@ import { createTemporaryDirectory, onlyWithProgram, startProcess, timeouts, wait
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] } });
 const packages = new Map(pinnedSets.flatMap((set) => set.packages.map((one) => [one.file, { set, one }])));
+/** By default: a package with many links, one with large files, and one for Windows. */
+const selection = process.env.STORM_LAB_EVERY_PACKAGE === "1" ? /./ : /\/(ncurses|redis-server|vc14_runtime)-/;
 const skipMetadata = (path: string) => (path.startsWith("info/") ? null : path);
 
 describe("a pinned package has the files that micromamba finds", { skip: onlyWithProgram("micromamba") }, () => {
-  for (const { set, one } of packages.values())
+  for (const { set, one } of [...packages.values()].filter(({ one }) => selection.test(one.file)))
     it(one.file, async () => {
       await downloadPackages(runtime, sharedLabHome, [{ ...set, packages: [one] }]);
       const archive = getPackagePath(sharedLabHome, one);
