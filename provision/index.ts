@@ -69,9 +69,9 @@ export { findBusyPort } from "./operations/busy-ports.ts";
 export { changeAllowList, readAllowList } from "./operations/change-allow-list.ts";
 export {
   type ClusterRequest,
-  createScale,
   ensureUp,
   type ScaleChange,
+  scaleCluster,
   up,
   upgrade,
   useDefaultScheduler,

@@ -175,7 +175,7 @@ async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<E
       zh: `${expectedWorkers} 个 worker 中有 ${now.length} 个在运行${addresses === "" ? "" : `：${addresses}`}`,
     },
     where: "storm-lab ps",
-    ...(met ? { reality: isWhereItWas ? "2" : "3" } : {}),
+    ...(met ? { actual: isWhereItWas ? "2" : "3" } : {}),
   };
 }
 

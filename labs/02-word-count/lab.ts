@@ -127,7 +127,7 @@ async function checkFileMissing({ cluster }: CheckContext): Promise<Evidence> {
         ? `${topology} 的状态是 ${running.status}，没有错误`
         : `${topology} 的状态是 ${running.status}：${error}`,
   };
-  return { met, expected, seen, where, ...(met ? { reality: "2" } : {}) };
+  return { met, expected, seen, where, ...(met ? { actual: "2" } : {}) };
 }
 
 async function checkCounting(context: CheckContext): Promise<Evidence> {
@@ -191,7 +191,7 @@ async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
       zh: `数出 ${total} 个单词，文本里有 ${words} 个${often.zh}`,
     },
     where: whereToLook,
-    ...(total === words * 2 ? { reality: "2" } : {}),
+    ...(total === words * 2 ? { actual: "2" } : {}),
   };
 }
 
@@ -226,7 +226,7 @@ async function checkFieldsGrouping(context: CheckContext): Promise<Evidence> {
       zh: `${words.size} 个单词中有 ${torn.length} 个在两处计数${example}；grouping 是 ${grouping}${advice.zh}`,
     },
     where: whereToLook,
-    ...(torn.length > 0 ? { reality: "3" } : {}),
+    ...(torn.length > 0 ? { actual: "3" } : {}),
   };
 }
 

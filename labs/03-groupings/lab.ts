@@ -93,7 +93,7 @@ export const groupingsLab: Lab = {
           const found = findReader(readers, "shuffle");
           if (found === undefined) return { met: false, seen: describeNoReader("shuffle") };
           const met = countTuples(found) > 0 && countTuples(found) === emitted[found.stream];
-          return { met, seen: describeSpread(found), reality: countWorkersReached(found) === 1 ? "2" : "1" };
+          return { met, seen: describeSpread(found), actual: countWorkersReached(found) === 1 ? "2" : "1" };
         },
       ),
       reveals: "guess-shuffle",
@@ -138,7 +138,7 @@ export const groupingsLab: Lab = {
           return {
             met: countTuples(found) > 0 && countTuples(found) === emitted[found.stream] && !isScattered && !isAlone,
             seen: advise(advise(describeBaskets(found), isScattered, advice.byKind), isAlone, advice.moreTasks),
-            reality: found.tasks.some(({ got }) => got === 0) ? "2" : "1",
+            actual: found.tasks.some(({ got }) => got === 0) ? "2" : "1",
           };
         },
       ),
@@ -205,7 +205,7 @@ export const groupingsLab: Lab = {
           const one = readers.find((reader) => reader.stream === "default" && isAllInOneTask(reader, emitted));
           return one === undefined
             ? { met, seen: describeSpread(named) }
-            : { met, seen: describeSpread(one, named), reality: "2" };
+            : { met, seen: describeSpread(one, named), actual: "2" };
         },
       ),
       reveals: "guess-stream",

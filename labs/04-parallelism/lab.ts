@@ -49,7 +49,7 @@ export const workersExecutorsTasks: Lab = {
           return {
             met: workersTotal > 0,
             seen: { en: `${parts} = ${tasksTotal} tasks`, zh: `${parts} = ${tasksTotal} 个 task` },
-            reality: others > 0 ? "3" : "2",
+            actual: others > 0 ? "3" : "2",
           };
         },
       ),
@@ -105,7 +105,7 @@ export const workersExecutorsTasks: Lab = {
                 `work has done ${done}, ${before?.done ?? 0} when the step began`,
               zh: `parallelism 处于 ${status}，有 ${workersTotal} 个 worker；work 做了 ${done} 个，这一步开始时是 ${before?.done ?? 0} 个`,
             },
-            reality: kept === 0 ? "2" : "3",
+            actual: kept === 0 ? "2" : "3",
           };
         },
       ),
@@ -165,7 +165,7 @@ async function checkEightRequested(context: CheckContext): Promise<Evidence> {
       zh: `要求 ${wanted ?? 0} 个 executor；${now.zh}`,
     },
     where: `storm-lab zk get ${path}`,
-    ...(wanted === expectedTasks ? { reality: executors === tasks ? "3" : "2" } : {}),
+    ...(wanted === expectedTasks ? { actual: executors === tasks ? "3" : "2" } : {}),
   };
 }
 
@@ -223,7 +223,7 @@ async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {
       zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why.zh}`,
     },
     where: whereToLook,
-    ...(met ? { reality: "3" } : {}),
+    ...(met ? { actual: "3" } : {}),
   };
 }
 

@@ -41,7 +41,7 @@ export const atLeastOnce: Lab = {
         { en: "one order has failed, and its mail is missing", zh: "有一个订单失败了，它的邮件没有发出" },
         (stats) => {
           const met = stats.failed === 1 && stats.acked === orders - 1 && countOrders(stats.mails) === orders - 1;
-          return { met, seen: describeStats(stats), ...(met ? { reality: "3" } : {}) };
+          return { met, seen: describeStats(stats), ...(met ? { actual: "3" } : {}) };
         },
       ),
       reveals: "guess-fail",
@@ -60,7 +60,7 @@ export const atLeastOnce: Lab = {
           const isTwice = Object.values(stats.bookings).some((count) => count > 1);
           const met = stats.failed > 0 && countOrders(stats.mails) === orders && stats.waiting === 0;
           if (met && stats.acked < orders) return { met: false, seen: describeUntracked(stats) };
-          return { met, seen: describeStats(stats), ...(isTwice ? { reality: "2" } : {}) };
+          return { met, seen: describeStats(stats), ...(isTwice ? { actual: "2" } : {}) };
         },
       ),
       reveals: "guess-again",
@@ -103,7 +103,7 @@ export const atLeastOnce: Lab = {
               en: `order ${order} failed after ${seconds.toFixed(1)} s; the time-out is ${timeoutSecs} s`,
               zh: `订单 ${order} 在 ${seconds.toFixed(1)} 秒后失败；超时设为 ${timeoutSecs} 秒`,
             },
-            reality: seconds > timeoutSecs * 1.1 ? "3" : "2",
+            actual: seconds > timeoutSecs * 1.1 ? "3" : "2",
           };
         },
       ),
@@ -127,7 +127,7 @@ export const atLeastOnce: Lab = {
         (stats) => {
           const hasTimedOut = Object.values(stats.failures).some((seconds) => seconds >= stats.timeoutSecs * 0.9);
           const met = hasTimedOut && stats.waiting === 1 && countOrders(stats.bookings) < orders;
-          return { met, seen: describeStats(stats), ...(met ? { reality: "3" } : {}) };
+          return { met, seen: describeStats(stats), ...(met ? { actual: "3" } : {}) };
         },
       ),
       reveals: "guess-pending",

@@ -127,7 +127,7 @@ async function callWaits({ cluster }: CheckContext): Promise<Evidence> {
     expected: { en: "a call of exclamation that waits", zh: "有一个对 exclamation 的调用在等待" },
     seen: { en: `calls of exclamation that wait: ${waiting}`, zh: `有 ${waiting} 个对 exclamation 的调用在等待` },
     where: "storm-lab drpc call exclamation hello",
-    ...(met ? { reality: "2" } : {}),
+    ...(met ? { actual: "2" } : {}),
   };
 }
 
@@ -175,7 +175,7 @@ async function checkShared(context: CheckContext): Promise<Evidence> {
       zh: `${counted.length} 个 task 中有 ${busy.length} 个参与了计数${met ? `，各收到粉丝 ${busy.join("、")} 个` : ""}`,
     },
     where,
-    ...(met ? { reality: "3" } : {}),
+    ...(met ? { actual: "3" } : {}),
   };
 }
 
@@ -267,5 +267,5 @@ export async function checkOutlivesWorkers(
       isUnfinished: true,
       seen: describe(". No new worker has answered yet", "。新的 worker 还没有回答"),
     };
-  return { ...unmet, met: true, seen: describe(), reality: failed > 0 ? "3" : "2" };
+  return { ...unmet, met: true, seen: describe(), actual: failed > 0 ? "3" : "2" };
 }

@@ -41,7 +41,7 @@ export async function checkStandalone(context: FolderCheckContext): Promise<Evid
     expected: { en: "a ZooKeeper server that serves clients", zh: "一个为客户端服务的 ZooKeeper 服务器" },
     seen: mistake === null ? { en, zh } : { en: `${mistake.en}; ${en}`, zh: `${mistake.zh}；${zh}` },
     where: formatFourLetterCommand("srvr", port),
-    ...(before?.refused === true && before.noFile ? { reality: "2" } : {}),
+    ...(before?.refused === true && before.noFile ? { actual: "2" } : {}),
   };
 }
 

@@ -51,7 +51,7 @@ async function checkAlone(context: FolderCheckContext, expected: Evidence["expec
   const { statuses, ...observation } = await observeEnsemble(context);
   const running = statuses.filter(({ mode }) => mode !== "silent");
   const met = running.length === 1 && running[0]?.mode === "waits";
-  return { ...observation, met, expected, ...(met ? { reality: "2" } : {}) };
+  return { ...observation, met, expected, ...(met ? { actual: "2" } : {}) };
 }
 
 export async function checkLeader(context: FolderCheckContext): Promise<Evidence> {
@@ -61,7 +61,7 @@ export async function checkLeader(context: FolderCheckContext): Promise<Evidence
     ...observation,
     met: leader !== undefined,
     expected: { en: "a leader", zh: "选出一个 leader" },
-    ...(leader === undefined ? {} : { reality: String(leader.id) }),
+    ...(leader === undefined ? {} : { actual: String(leader.id) }),
   };
 }
 
@@ -73,7 +73,7 @@ export async function checkFollower(context: FolderCheckContext): Promise<Eviden
     ...observation,
     met,
     expected: { en: "three servers, one of them leads", zh: "三个服务器，其中一个是 leader" },
-    ...(met ? { reality: statuses.at(-1)?.mode === "leader" ? "1" : "2" } : {}),
+    ...(met ? { actual: statuses.at(-1)?.mode === "leader" ? "1" : "2" } : {}),
   };
 }
 

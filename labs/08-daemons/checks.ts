@@ -117,7 +117,7 @@ async function checkStillCounting(
     met,
     seen: isBroken ? { en: `${life.en}; ${en}`, zh: `${life.zh}；${zh}` } : life,
     where: "storm-lab ps   storm-lab logs words",
-    ...(met ? { reality: "2" } : {}),
+    ...(met ? { actual: "2" } : {}),
   };
 }
 
@@ -144,7 +144,7 @@ export async function checkKnownAgain({ cluster, baselines }: CheckContext): Pro
       zh: `${known.id} 的状态是 ${known.status}，${before.length} 个 worker 中有 ${same} 个还是原来的进程`,
     },
     where,
-    ...(met ? { reality: same === before.length ? "3" : "2" } : {}),
+    ...(met ? { actual: same === before.length ? "3" : "2" } : {}),
   };
 }
 
@@ -175,7 +175,7 @@ export async function checkWorkersMoved({ cluster, baselines }: CheckContext): P
           zh: `还没有 worker 搬走；正在运行：${addresses || "无"}${advice.zh}`,
         },
     where: "storm-lab ps",
-    ...(met ? { reality: "3" } : {}),
+    ...(met ? { actual: "3" } : {}),
   };
 }
 

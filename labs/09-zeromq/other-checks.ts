@@ -28,7 +28,7 @@ export const checkPubSub = createSocketCheck({
         en: `this check subscribed late: it first got news ${number}, and missed the ${number - 1} before`,
         zh: `检查来晚了：收到的第一条是 news ${number}，之前的 ${number - 1} 条已经没有了`,
       };
-      return { met: number > 1, seen, reality: "2" };
+      return { met: number > 1, seen, actual: "2" };
     }),
 });
 
@@ -58,7 +58,7 @@ export const checkRequestReply = createSocketCheck({
         en: `apple? ${answer[0]} And pear? left ${leftAtOnce ? "at once" : "only when that answer was read"}`,
         zh: `问 apple?，答 ${answer[0]}；第二个问题 pear? ${leftAtOnce ? "马上就发出去了" : "等读完这个答案才发出去"}`,
       };
-      return { met: true, seen, reality: leftAtOnce ? "1" : "2" };
+      return { met: true, seen, actual: leftAtOnce ? "1" : "2" };
     }),
 });
 
@@ -81,7 +81,7 @@ export const usesOtherTransport = createSocketCheck({
       en: `task ${task} came by ${transport}. ZeroMQ ${version} says that it was built ${hasMulticast ? "with" : "without"} multicast`,
       zh: `通过 ${transport} 收到了 task ${task}。ZeroMQ ${version} 说自己编译时${hasMulticast ? "带有" : "不带"}多播`,
     };
-    return { met: true, seen, reality: hasMulticast ? "3" : "2" };
+    return { met: true, seen, actual: hasMulticast ? "3" : "2" };
   },
 });
 

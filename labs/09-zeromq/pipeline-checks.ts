@@ -36,7 +36,7 @@ export const pushWaits = createSocketCheck({
       return { met: false, seen };
     }
     const seen = { en: "task 1 came when this check pulled", zh: "检查一来 pull，task 1 就到了" };
-    return { met: true, seen, reality: "2" };
+    return { met: true, seen, actual: "2" };
   },
 });
 
@@ -56,7 +56,7 @@ export const sharesTasks = createSocketCheck({
       en: `${others} other program${others === 1 ? " pulls" : "s pull"}: after task ${first} this check got task ${second}`,
       zh: `另外有 ${others} 个程序在 pull：检查收到 task ${first} 之后，下一个是 task ${second}`,
     };
-    return { met, seen, ...(met ? { reality: "2" } : {}) };
+    return { met, seen, ...(met ? { actual: "2" } : {}) };
   },
 });
 
@@ -92,7 +92,7 @@ function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly n
     en: `it stopped for ${stillMs} ms after task ${number}, because this check took no tasks`,
     zh: `在 task ${number} 之后停了 ${stillMs} 毫秒，因为检查没有取任务`,
   };
-  return { met: true, seen, reality: "2" };
+  return { met: true, seen, actual: "2" };
 }
 
 /** Returns the numbers of the next `count` tasks, or fewer after a timeout. */

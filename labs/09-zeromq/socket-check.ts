@@ -3,7 +3,7 @@ import { relative, resolve } from "node:path";
 import type { Check, Evidence, FolderCheckContext } from "storm-lab/lab";
 
 export type Library = typeof import("storm-lab/zeromq");
-export type Observation = Pick<Evidence, "met" | "seen" | "reality">;
+export type Observation = Pick<Evidence, "met" | "seen" | "actual">;
 
 interface SocketProbe {
   /** The address's name in `places.ts`. */

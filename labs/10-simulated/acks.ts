@@ -13,13 +13,13 @@ export async function checkAcked(context: FolderCheckContext): Promise<Evidence>
   if (walked?.scene.name !== "ack") return createMissingFileEvidence(file, expected, where);
   const { acked, failed } = walked.scene.view;
   const met = acked > 0 && failed === 0;
-  const isZeroWhenAcked = walked.news.some((each) => each.news === "told" && each.ledger === null);
+  const isZeroWhenAcked = walked.events.some((each) => each.type === "acker-updated" && each.ackValue === null);
   return {
     met,
     expected,
     seen: describeCalls(acked, failed),
     where,
-    ...(met && isZeroWhenAcked ? { reality: zeroOnAckChoice } : {}),
+    ...(met && isZeroWhenAcked ? { actual: zeroOnAckChoice } : {}),
   };
 }
 
@@ -48,7 +48,7 @@ export async function checkCountedTwice(context: FolderCheckContext): Promise<Ev
     };
     return { met: false, expected, seen: word, where };
   }
-  return { met, expected, seen, where, ...(met ? { reality: "2" } : {}) };
+  return { met, expected, seen, where, ...(met ? { actual: "2" } : {}) };
 }
 
 function describeCalls(acked: number, failed: number): Evidence["seen"] {

@@ -28,10 +28,10 @@ async function checkLeader(
   const walked = await walkIn(context, file, "election");
   if (walked?.scene.name !== "election") return createMissingFileEvidence(file, expected, where);
   const { servers } = walked.scene.view;
-  const serving = servers.filter(({ serves }) => serves);
-  const leading = serving.find(({ standing }) => standing?.state === "LEADING");
+  const serving = servers.filter(({ isServing }) => isServing);
+  const leading = serving.find(({ status }) => status?.state === "LEADING");
   const describeStates = (down: string) =>
-    servers.map(({ name, standing }) => `${name} ${standing?.state ?? down}`).join(", ");
+    servers.map(({ name, status }) => `${name} ${status?.state ?? down}`).join(", ");
   const met = leading !== undefined && serving.length >= serverCount && (leader === null || leading.name === leader);
   return {
     met,
@@ -41,6 +41,6 @@ async function checkLeader(
       zh: `${describeStates("已停止")}；${serving.length} 个在服务客户端`,
     },
     where,
-    ...(met ? { reality: leading.name.slice(2) } : {}),
+    ...(met ? { actual: leading.name.slice(2) } : {}),
   };
 }

@@ -23,7 +23,7 @@ export function memoize<Answer>(name: string, text: string, ask: () => Promise<A
 export interface WalkResult {
   readonly scene: Walk["scene"];
   /** The events of all steps. */
-  readonly news: readonly Walk["scene"]["news"][number][];
+  readonly events: readonly Walk["scene"]["events"][number][];
 }
 
 /** Replays the steps saved in a file. Returns null if there are none yet. */
@@ -36,9 +36,9 @@ export async function walkIn(
   if (text === null) return null;
   return memoize(name, text, async () => {
     const { readRecord, Walk } = await import("../../src/teaching/simulation/index.ts");
-    const news: WalkResult["news"][number][] = [];
-    const walk = await Walk.replay(readRecord(text, name, scene), (each) => news.push(...each.scene.news));
-    return { scene: walk.scene, news };
+    const events: WalkResult["events"][number][] = [];
+    const walk = await Walk.replay(readRecord(text, name, scene), (each) => events.push(...each.scene.events));
+    return { scene: walk.scene, events };
   });
 }
 

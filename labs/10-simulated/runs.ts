@@ -48,7 +48,7 @@ export async function checkTakeoverFound(context: FolderCheckContext): Promise<E
     };
     return { met: false, expected, seen, where };
   }
-  const leaders = again.events.filter(({ event }) => event === "nimbus-leader").map(({ who }) => who);
+  const leaders = again.events.filter(({ event }) => event === "nimbus-leader").map(({ actor }) => actor);
   const { seed } = again.run;
   const names = leaders.join(", ");
   const seen = { en: `with seed ${seed}: ${names}`, zh: `种子 ${seed}：${names}` };

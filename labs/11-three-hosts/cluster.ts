@@ -65,7 +65,7 @@ export async function checkFileMissing({ runtime }: FolderCheckContext): Promise
     expected: { en: "the spout's error: no such file", zh: "spout 报错：没有这个文件（no such file）" },
     seen: running === null ? notRunningText : seenWhileRunning,
     where: `storm-lab get-errors ${topology} --config storm.yaml`,
-    ...(met ? { reality: "2" } : {}),
+    ...(met ? { actual: "2" } : {}),
   };
 }
 
@@ -116,7 +116,7 @@ export async function checkFailover({ runtime }: FolderCheckContext): Promise<Ev
     expected: { en: "node3 is off, both workers run on node2", zh: "node3 已关机，两个 worker 都在 node2 上" },
     seen: { en: `${life.en}; workers on ${hosts.join(", ")}`, zh: `${life.zh}；worker 在 ${hosts.join("、")}` },
     where: "storm-lab ps --cluster three",
-    ...(met ? { reality: "2" } : {}),
+    ...(met ? { actual: "2" } : {}),
   };
 }
 

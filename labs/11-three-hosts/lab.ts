@@ -53,7 +53,7 @@ export const threeHosts: FolderLab = {
         fails: /^this machine knows no node1/,
         solution: [
           {
-            hands: {
+            manual: {
               en: "write node1, node2 and node3 with their addresses into /etc/hosts",
               zh: "把 node1、node2、node3 和它们的地址写进 /etc/hosts",
             },
@@ -145,7 +145,7 @@ export const threeHosts: FolderLab = {
       reveals: "guess-off",
       proof: {
         fails: /^node3 is on; workers on node2, node3/,
-        solution: [{ hands: { en: "switch node3 off", zh: "关掉 node3 的电源" } }],
+        solution: [{ manual: { en: "switch node3 off", zh: "关掉 node3 的电源" } }],
       },
     },
     {
@@ -155,7 +155,7 @@ export const threeHosts: FolderLab = {
       proof: {
         fails: /^2 ZooKeeper servers, nimbus, 1 supervisor\b/,
         solution: [
-          { hands: { en: "switch node3 on", zh: "打开 node3 的电源" } },
+          { manual: { en: "switch node3 on", zh: "打开 node3 的电源" } },
           { shell: "until ssh -o ConnectTimeout=3 node3 true; do sleep 1; done" },
           ["up", "--yes"],
         ],

@@ -94,7 +94,7 @@ export const mistakes: Mistakes = {
     {
       name: "only switches it on",
       actions: [
-        { hands: { en: "switch node3 on", zh: "打开 node3 的电源" } },
+        { manual: { en: "switch node3 on", zh: "打开 node3 的电源" } },
         { shell: "until ssh -o ConnectTimeout=3 node3 true; do sleep 1; done" },
       ],
       fails: /^2 ZooKeeper servers, nimbus, 1 supervisor\b/,

@@ -106,7 +106,7 @@ async function checkSubprocess({ cluster }: CheckContext): Promise<Evidence> {
   }
   const { worker, pid } = splitter;
   const seen = { en: `worker ${worker}, and Python process ${pid}`, zh: `worker ${worker}，以及 Python 进程 ${pid}` };
-  return { met: true, expected, seen, where: log, reality: "2" };
+  return { met: true, expected, seen, where: log, actual: "2" };
 }
 
 async function checkWordsCounted({ cluster }: CheckContext): Promise<Evidence> {
@@ -158,5 +158,5 @@ async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evi
     en: `process ${before.pid} of worker ${before.worker} has died; now ${now.pid} splits, in worker ${now.worker}`,
     zh: `worker ${before.worker} 的进程 ${before.pid} 崩溃了；现在是 worker ${now.worker} 的进程 ${now.pid} 在拆分`,
   };
-  return { met: isCounting, expected, seen, where: log, reality: now.worker === before.worker ? "3" : "2" };
+  return { met: isCounting, expected, seen, where: log, actual: now.worker === before.worker ? "3" : "2" };
 }

@@ -51,7 +51,7 @@ export const realThing: ClusterLab = {
       kind: "do",
       check: async ({ cluster }) => {
         const evidence = await checkEngine(cluster, "apache-storm");
-        return { ...evidence, ...(evidence.met ? { reality: "2" } : {}) };
+        return { ...evidence, ...(evidence.met ? { actual: "2" } : {}) };
       },
       reveals: "guess-code",
       proof: { fails: /^engine storm-lab;/, solution: [["migrate", "apache-storm", "--yes", "-w", "1"]] },
@@ -138,7 +138,7 @@ async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evi
       ? { en: `workers ${old} have ended; now there are ${fresh}`, zh: `worker ${old} 结束了；现在是 ${fresh}` }
       : { en: `the workers are still ${fresh}`, zh: `worker 还是 ${fresh}` },
     where: "storm-lab ps",
-    ...(met ? { reality: "2" } : {}),
+    ...(met ? { actual: "2" } : {}),
   };
 }
 

@@ -92,6 +92,6 @@ function createPlacementCheck(shouldFail: boolean, expected: Evidence["expected"
       en: `placed runs on ${slots.join(", ")}; the scheduler ${fault === null ? "works" : `fails: ${fault}`}`,
       zh: `placed 运行在 ${slots.join("、")}；调度器${fault === null ? "正常" : `出错：${fault}`}`,
     };
-    return { ...fail(seen), met: (fault !== null) === shouldFail, ...(fault === null ? {} : { reality: "3" }) };
+    return { ...fail(seen), met: (fault !== null) === shouldFail, ...(fault === null ? {} : { actual: "3" }) };
   };
 }

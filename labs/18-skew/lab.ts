@@ -26,7 +26,7 @@ export const ownGrouping: ClusterLab = {
       kind: "do",
       check: createBoltsCheck(["fields"], { en: "the whole text is counted", zh: "整段文本都数完了" }, ([fields]) => ({
         met: true,
-        reality: fields?.isEven === true ? "1" : "2",
+        actual: fields?.isEven === true ? "1" : "2",
       })),
       reveals: "guess-fields",
       proof: { fails: /^no topology skew runs/, solution: [submit] },
@@ -44,7 +44,7 @@ export const ownGrouping: ClusterLab = {
         },
         ([yours, partial]) => ({
           met: yours?.isEven === true && yours.split === 0,
-          reality: partial?.split === 0 ? "1" : "2",
+          actual: partial?.split === 0 ? "1" : "2",
         }),
       ),
       reveals: "guess-partial",
@@ -75,7 +75,7 @@ function summarizeCounts({ bolt, tasks }: Reader) {
 function createBoltsCheck(
   names: readonly string[],
   expected: Evidence["expected"],
-  judge: (bolts: readonly ReturnType<typeof summarizeCounts>[]) => Pick<Evidence, "met" | "reality">,
+  judge: (bolts: readonly ReturnType<typeof summarizeCounts>[]) => Pick<Evidence, "met" | "actual">,
 ): Check {
   return async ({ cluster }) => {
     const where = "storm-lab open";

@@ -2,7 +2,7 @@
 import type { Evidence, Text } from "storm-lab/lab";
 import type { LockState, Place, Turn } from "./lock-state.ts";
 
-export type Verdict = Pick<Evidence, "met" | "seen" | "reality">;
+export type Verdict = Pick<Evidence, "met" | "seen" | "actual">;
 
 /** The lock implementation that the sellers use, passed as the shop's argument. */
 export type LockKind = "hand" | "curator" | "mixed";
@@ -21,7 +21,7 @@ export function judgeRace(state: LockState): Verdict {
   const unfinished = describeUnfinished(state);
   if (unfinished !== null) return fail(unfinished);
   const seen = describeStock(state);
-  return Number(state.stock) > 0 ? { met: true, seen, reality: "2" } : fail(seen);
+  return Number(state.stock) > 0 ? { met: true, seen, actual: "2" } : fail(seen);
 }
 
 export function judgeSales(state: LockState, kind: LockKind): Verdict {
@@ -56,7 +56,7 @@ export function judgeWaiterGone(state: LockState): Verdict {
   const fault = describeStuck(state.queue) ?? describeWaiting(state);
   if (fault !== null) return fail(fault);
   const hasGap = getNumber(second.name) - getNumber(first.name) > 1;
-  if (hasGap && state.changedZxid > second.createdZxid) return { met: true, seen: describeQueue(state), reality: "2" };
+  if (hasGap && state.changedZxid > second.createdZxid) return { met: true, seen: describeQueue(state), actual: "2" };
   return fail({
     en: `no node has left between ${first.name} and ${second.name}`,
     zh: `${first.name} 和 ${second.name} 之间还没有节点离开`,
@@ -81,7 +81,7 @@ export function judgeTakeover({ queue, turns }: LockState): Verdict {
     en: `${last.seller} got the lock ${seconds} seconds after the last sign of life of ${before.seller}`,
     zh: `${before.seller} 最后一次活动之后 ${seconds} 秒，${last.seller} 获得了锁`,
   };
-  if (waitedMs >= expiryMinMs) return { met: true, seen, reality: "2" };
+  if (waitedMs >= expiryMinMs) return { met: true, seen, actual: "2" };
   return fail({ en: `${seen.en}, so no session has expired`, zh: `${seen.zh}，可见不是因为会话过期` });
 }
 

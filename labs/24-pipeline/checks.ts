@@ -4,7 +4,7 @@ import type { UiTopology } from "../../src/storm/client/index.ts";
 import { listSilentServices, readOrders, readStored, topic } from "./services.ts";
 import { countForgotten, describeDifference, type Stored, sumOrders, type Totals } from "./totals.ts";
 
-type Verdict = Pick<Evidence, "met" | "seen" | "reality">;
+type Verdict = Pick<Evidence, "met" | "seen" | "actual">;
 
 interface Pipeline extends Stored {
   readonly running: UiTopology;
@@ -75,7 +75,7 @@ export const checkForgotten = createCheck(
       en: `Kafka has orders for ${sum(right)} cups, and Redis has only ${sum(totals)}`,
       zh: `Kafka 里的订单共 ${sum(right)} 杯，Redis 里却只有 ${sum(totals)} 杯`,
     };
-    return { met: true, seen, reality: "3" };
+    return { met: true, seen, actual: "3" };
   },
 );
 

@@ -11,7 +11,7 @@ export async function listSilentServices(cluster: Cluster) {
   return (await cluster.openServices()).findSilent(["kafka", "redis"]);
 }
 
-/** Returns all records of the topic, and none if it is missing. Throws SL-KAFKA-AWAY and SL-LAB-UNFINISHED. */
+/** Returns all records of the topic, and none if it is missing. Throws SL-KAFKA-UNREACHABLE and SL-LAB-UNFINISHED. */
 export async function readOrders(cluster: Cluster): Promise<string[]> {
   const services = await cluster.openServices();
   const lines: string[] = [];
@@ -24,7 +24,7 @@ export async function readOrders(cluster: Cluster): Promise<string[]> {
   return lines;
 }
 
-/** Reads the totals stored under `key` in Redis. Throws SL-DATABASE-AWAY. */
+/** Reads the totals stored under `key` in Redis. Throws SL-DATABASE-UNREACHABLE. */
 export async function readStored(cluster: Cluster, key: string): Promise<Stored> {
   const { isHash, entries } = await (await cluster.openServices()).readRedis(key);
   return isHash ? parseHash(Object.fromEntries(entries)) : parseState(key, new Map(entries));

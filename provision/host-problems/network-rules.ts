@@ -52,7 +52,7 @@ export function reportBlockedLinks(hosts: readonly ProbedHost[], links: readonly
       ...reportGroup("SL-DOCTOR-HOST-FIREWALL", group),
       advice: buildFirewallAdvice(kind, ips),
     })),
-    ...[...away.values()].map((group) => reportGroup("SL-DOCTOR-HOST-AWAY", group)),
+    ...[...away.values()].map((group) => reportGroup("SL-DOCTOR-HOST-UNREACHABLE", group)),
   ];
 }
 

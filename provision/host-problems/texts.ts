@@ -16,7 +16,7 @@ export const hostProblemTexts = {
       zh: "在消息指出的每台主机上，用 root 运行消息里的命令",
     },
   },
-  "SL-DOCTOR-HOST-AWAY": {
+  "SL-DOCTOR-HOST-UNREACHABLE": {
     what: {
       en: "cannot be reached from {sources} (port {ports}: {reason})",
       zh: "从 {sources} 连不上它（端口 {ports}：{reason}）",

@@ -24,7 +24,7 @@ export interface ApplyOnHostsOptions {
  */
 export async function applyOnHosts(
   context: ProvisionContext,
-  { do: what, parts }: Extract<Action, { readonly kind: "hosts" }>,
+  { operation: what, parts }: Extract<Action, { readonly kind: "hosts" }>,
   options: ApplyOnHostsOptions,
 ): Promise<void> {
   const lacking = parts.find(({ actions }) => actions.some(({ kind }) => kind === "install"));
@@ -75,7 +75,11 @@ async function applyPart(
     else if (action === own[0]) {
       const plan = { summary: { en: "", zh: "" }, actions: own };
       const onStep = (step: PlanStep) => steps.report({ ...step, text: onHost(part, step.text) });
-      await callNode(await openPartHost(context, part), { do: what, layout: part.layout, plan }, { onStep, signal });
+      await callNode(
+        await openPartHost(context, part),
+        { operation: what, layout: part.layout, plan },
+        { onStep, signal },
+      );
     } else if (action.kind === "service") {
       const trouble = await changeService(await openPartHost(context, part), action);
       if (trouble === null) steps.reportDone(text);
@@ -108,7 +112,7 @@ export class StepReporter {
   /** Starts a step, and returns a callback for reporting its progress. */
   begin(text: Text): (done: number, all: number) => void {
     this.report({ state: "begin", text });
-    return trackPercent((percent) => this.report({ state: "going", text, percent }));
+    return trackPercent((percent) => this.report({ state: "progress", text, percent }));
   }
 
   reportDone(text: Text): void {

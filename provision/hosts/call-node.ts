@@ -23,7 +23,7 @@ export async function callNode<R extends NodeRequest>(
   host: Host,
   request: R,
   { onStep, onRecord, signal }: CallOptions = {},
-): Promise<NodeResponses[R["do"]]> {
+): Promise<NodeResponses[R["operation"]]> {
   let last: NodeLine | null = null;
   const { code, stderr } = await host.run(withProgram(host, request.layout, 'exec "$@" node'), {
     input: writeJson(request),
@@ -38,7 +38,7 @@ export async function callNode<R extends NodeRequest>(
   });
   const end = last as NodeLine | null;
   if (end !== null && "error" in end) throw fromErrorData(end.error);
-  if (end !== null && "answer" in end) return end.answer as NodeResponses[R["do"]];
+  if (end !== null && "answer" in end) return end.answer as NodeResponses[R["operation"]];
   throw noResponseError(host, code, stderr);
 }
 

@@ -36,7 +36,7 @@ export async function planDownOnHosts(
     keepData,
     isIdle,
   );
-  return { ...own, actions: [{ kind: "hosts", do: "down", parts }, ...own.actions] };
+  return { ...own, actions: [{ kind: "hosts", operation: "down", parts }, ...own.actions] };
 }
 
 /** Returns null when the host cannot be reached. */
@@ -49,7 +49,9 @@ export async function planPartDown(
   try {
     const host = await openPartHost(context, part);
     if (!(await hasProgram(host, layout))) return { ...part, actions: [] };
-    const observed = deserializeObserved(await callNode(host, { do: "observe", layout, files: [], folders: [] }));
+    const observed = deserializeObserved(
+      await callNode(host, { operation: "observe", layout, files: [], folders: [] }),
+    );
     const { actions } = planDown(layout.spec.name, layout.folder, observed, keepData);
     return { ...part, actions: [...(await planService(host, layout, "gone")), ...actions] };
   } catch (error) {

@@ -21,7 +21,7 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
   const getHost = () => hosts.getHost(spec, 1);
   const bind = <Method extends keyof ServiceCalls>(method: Method) =>
     (async (...args: unknown[]) =>
-      callNode(await getHost(), { do: "service", layout, method, args })) as ServiceCalls[Method];
+      callNode(await getHost(), { operation: "service", layout, method, args })) as ServiceCalls[Method];
   return {
     // A service that cluster.yaml does not list counts as unresponsive, because other nodes cannot reach it.
     findSilent: async (services) => {
@@ -43,13 +43,13 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
     sendLines: async (input, { signal, ...options }) => {
       let sent = 0;
       for await (const lines of regroup(input))
-        sent += await callNode(await getHost(), { do: "send", layout, lines, ...options }, { signal });
+        sent += await callNode(await getHost(), { operation: "send", layout, lines, ...options }, { signal });
       return sent;
     },
     readRecords: async ({ signal, ...options }, onRecords) => {
       await callNode(
         await getHost(),
-        { do: "read", layout, ...options },
+        { operation: "read", layout, ...options },
         { signal, onRecord: (record) => onRecords([record]) },
       );
     },

@@ -72,7 +72,7 @@ export class HostSite implements Site {
 
   /** Verifies the cluster from the first node, because this machine may be unable to reach the nodes' ports. */
   async verify(interrupted: AbortSignal): Promise<void> {
-    const request = { do: "verify", layout: toInternalLayout(this.#layout), isUnchanged: true } as const;
+    const request = { operation: "verify", layout: toInternalLayout(this.#layout), isUnchanged: true } as const;
     await callNode(await this.#context.hosts.getHost(this.#layout.spec, 1), request, { signal: interrupted });
   }
 
@@ -91,7 +91,7 @@ export class HostSite implements Site {
     return this.#onParts(async (part) => {
       const host = openPartHost(this.#context, part);
       try {
-        return await callNode(await host, { do: "list", layout: part.layout });
+        return await callNode(await host, { operation: "list", layout: part.layout });
       } catch (error) {
         if (isStormLabError(error, "SL-HOST-INTERRUPTED")) throw error;
         const isOff = getTraits(part.spec).createsMachines && isStormLabError(error, "SL-HOST-LOST");
@@ -112,7 +112,7 @@ export class HostSite implements Site {
 
   examineNodes(withFiles: boolean): Promise<{ readonly host: string; readonly answer: unknown }[]> {
     return this.#onParts(async (part) => {
-      const request = { do: "examine", withFiles, layout: part.layout } as const;
+      const request = { operation: "examine", withFiles, layout: part.layout } as const;
       const host = getHostName(part);
       try {
         return [{ host, answer: await callNode(await openPartHost(this.#context, part), request) }];
@@ -130,13 +130,22 @@ export class HostSite implements Site {
     // Somebody may have started a further supervisor by hand.
     if (part === undefined)
       return (await import("../processes/probe-data.ts")).probeDataFromClient(this.#context.runtime, address, request);
-    return callNode(await openPartHost(this.#context, part), { do: "probe", address, request, layout: part.layout });
+    return callNode(await openPartHost(this.#context, part), {
+      operation: "probe",
+      address,
+      request,
+      layout: part.layout,
+    });
   }
 
   readResults(topologyId: string): Promise<WorkerReport[]> {
     return this.#onParts(async (part) => {
       if (!part.layout.daemons.some(({ role }) => role === "supervisor")) return [];
-      return callNode(await openPartHost(this.#context, part), { do: "results", topologyId, layout: part.layout });
+      return callNode(await openPartHost(this.#context, part), {
+        operation: "results",
+        topologyId,
+        layout: part.layout,
+      });
     });
   }
 
@@ -148,15 +157,15 @@ export class HostSite implements Site {
     const parts = listClusterParts(this.#layout).filter(({ name }) => rows.some(({ node }) => node === name));
     if (getTraits(this.#layout.spec).createsMachines)
       await Promise.all(parts.map(({ spec, number }) => this.#context.hosts.wake(spec, number)));
-    return this.#change(rows, { do: "start" });
+    return this.#change(rows, { operation: "start" });
   }
 
   stop(rows: readonly ProcessRow[]): Promise<string[]> {
-    return this.#change(rows, { do: "stop" });
+    return this.#change(rows, { operation: "stop" });
   }
 
   signal(rows: readonly ProcessRow[], signal: Signal): Promise<string[]> {
-    return this.#change(rows, { do: "signal", signal });
+    return this.#change(rows, { operation: "signal", signal });
   }
 
   async setFaults(faults: readonly NetworkFault[]): Promise<ReadonlySet<string>> {
@@ -180,7 +189,7 @@ export class HostSite implements Site {
   async changeEngine(engine: ClusterSpec["engine"]): Promise<void> {
     const { name } = this.#layout.spec;
     await this.#onParts(async (part) => {
-      await callNode(await openPartHost(this.#context, part), { do: "engine", layout: part.layout, engine });
+      await callNode(await openPartHost(this.#context, part), { operation: "engine", layout: part.layout, engine });
       return [];
     });
     const specs = (await readFormerSpecs(this.#context, name)).map((spec) => ({ ...spec, engine }));
@@ -227,7 +236,7 @@ export class HostSite implements Site {
   /** Sends each host the request for its own processes. Rejects with SL-HOST-LEFT if only some hosts succeed. */
   async #change(
     rows: readonly ProcessRow[],
-    change: { readonly do: "start" | "stop" } | { readonly do: "signal"; readonly signal: Signal },
+    change: { readonly operation: "start" | "stop" } | { readonly operation: "signal"; readonly signal: Signal },
   ): Promise<string[]> {
     const failures: { readonly host: string; readonly error: unknown }[] = [];
     const ids = await this.#onParts(async (part) => {

@@ -51,7 +51,7 @@ export async function planJavaOnNodes(context: ProvisionContext, layout: Cluster
   const parts: HostPart[] = (await Promise.all(planned)).filter(({ actions }) => actions.length > 0);
   const equipped = nodes.filter(({ inventory }) => hasNeededJava(inventory.java));
   const downloads = await planDownloads(context, listPackageSets(parts));
-  const uploads = { kind: "hosts", do: "up", parts } as const;
+  const uploads = { kind: "hosts", operation: "up", parts } as const;
   const summary = { en: "give the nodes a JDK for Java topologies", zh: "给节点安装 JDK，以便运行 Java topology" };
   const plan = { summary, actions: parts.length === 0 ? [] : [...downloads, uploads] };
   return {

@@ -16,19 +16,24 @@ import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
 /** A request to a node. `layout` is the node's part of the cluster or, for `verify`, the whole cluster. */
 export type NodeRequest = { readonly layout: ClusterLayout } & (
-  | { readonly do: "observe"; readonly files: readonly DesiredFile[]; readonly folders: readonly string[] }
-  | { readonly do: "up" | "down"; readonly plan: Plan }
-  | { readonly do: "verify"; readonly isUnchanged?: boolean }
-  | { readonly do: "list" }
-  | { readonly do: "results"; readonly topologyId: string }
-  | { readonly do: "examine"; readonly withFiles: boolean }
-  | { readonly do: "probe"; readonly address: string; readonly request: ProbeRequest }
-  | { readonly do: "service"; readonly method: keyof ServiceCalls; readonly args: readonly unknown[] }
-  | { readonly do: "send"; readonly topic: string; readonly rate: number | null; readonly lines: readonly string[] }
-  | { readonly do: "read"; readonly topic: string; readonly follow: boolean }
-  | { readonly do: "engine"; readonly engine: ClusterSpec["engine"] }
-  | { readonly do: "start" | "stop"; readonly rows: readonly ProcessRow[] }
-  | { readonly do: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
+  | { readonly operation: "observe"; readonly files: readonly DesiredFile[]; readonly folders: readonly string[] }
+  | { readonly operation: "up" | "down"; readonly plan: Plan }
+  | { readonly operation: "verify"; readonly isUnchanged?: boolean }
+  | { readonly operation: "list" }
+  | { readonly operation: "results"; readonly topologyId: string }
+  | { readonly operation: "examine"; readonly withFiles: boolean }
+  | { readonly operation: "probe"; readonly address: string; readonly request: ProbeRequest }
+  | { readonly operation: "service"; readonly method: keyof ServiceCalls; readonly args: readonly unknown[] }
+  | {
+      readonly operation: "send";
+      readonly topic: string;
+      readonly rate: number | null;
+      readonly lines: readonly string[];
+    }
+  | { readonly operation: "read"; readonly topic: string; readonly follow: boolean }
+  | { readonly operation: "engine"; readonly engine: ClusterSpec["engine"] }
+  | { readonly operation: "start" | "stop"; readonly rows: readonly ProcessRow[] }
+  | { readonly operation: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
 );
 
 export interface NodeResponses {

@@ -32,12 +32,12 @@ export async function serveNode(options: NodeServiceOptions, text: string): Prom
 async function handleRequest(
   options: NodeServiceOptions,
   request: NodeRequest,
-): Promise<NodeResponses[NodeRequest["do"]]> {
+): Promise<NodeResponses[NodeRequest["operation"]]> {
   const { context, interrupted, write } = options;
   const { layout } = request;
   const site = new LocalSite(context, layout);
   const onStep = (step: PlanStep) => write({ step });
-  switch (request.do) {
+  switch (request.operation) {
     case "observe":
       return serializeObserved(await observe(context.runtime, layout, request.files, request.folders));
     case "up":

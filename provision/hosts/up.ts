@@ -79,14 +79,14 @@ export async function planUpOnHosts(
   const program = await getProgram();
   const verify: Action = { kind: "verify", what: verifyText(layout) };
   const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
-  const upgrade = (part: HostPart): Action => ({ kind: "hosts", do: "up", parts: [part] });
+  const upgrade = (part: HostPart): Action => ({ kind: "hosts", operation: "up", parts: [part] });
   const actions: Action[] = [
     ...(await planDownloads(context, [...missing.flatMap(({ packages }) => packages), ...listPackageSets(parts)])),
     ...(await planSoftwareHere(context, parts)),
     ...files.actions,
-    { kind: "hosts", do: "down", parts: await Promise.all(leaving) },
+    { kind: "hosts", operation: "down", parts: await Promise.all(leaving) },
     ...allowLists,
-    { kind: "hosts", do: "up", parts: parts.filter(({ isUpgrade }) => !isUpgrade) },
+    { kind: "hosts", operation: "up", parts: parts.filter(({ isUpgrade }) => !isUpgrade) },
     // The cluster can be verified only when all its daemons run.
     ...upgrades.filter(({ hasStoppedDaemons }) => hasStoppedDaemons).map(upgrade),
   ];
@@ -120,7 +120,7 @@ function separateAllowLists(planned: readonly PlannedPart[]): { allowLists: Acti
     .map((part) => ({ ...part, actions: part.actions.filter((action) => comesFirst(part, action)) }))
     .filter(({ actions }) => actions.length > 0);
   return {
-    allowLists: first.length === 0 ? [] : [{ kind: "hosts", do: "up", parts: first }],
+    allowLists: first.length === 0 ? [] : [{ kind: "hosts", operation: "up", parts: first }],
     parts: planned.map((part) => ({ ...part, actions: part.actions.filter((action) => !comesFirst(part, action)) })),
   };
 }
@@ -166,7 +166,7 @@ async function planNode(
   /** Observes the host, which may have a different version of storm-lab installed and running. */
   const observeHost = async (): Promise<Observed> =>
     (await hasProgram(host, layout))
-      ? deserializeObserved(await callNode(host, { do: "observe", layout, files, folders }))
+      ? deserializeObserved(await callNode(host, { operation: "observe", layout, files, folders }))
       : emptyObserved;
   const [isThere, observed, software, service] = await Promise.all([
     hasSameProgram(host, getProgram()),
@@ -235,10 +235,10 @@ export async function applyUpOnHosts(
   let left: readonly ClusterPart[] = [];
   for (const action of fullPlan.actions) {
     if (action.kind === "hosts") await applyOnHosts(context, action, { steps, software, signal: interrupted });
-    if (action.kind === "hosts" && action.do === "down") left = await cleanUpFormerHosts(context, action.parts);
+    if (action.kind === "hosts" && action.operation === "down") left = await cleanUpFormerHosts(context, action.parts);
     if (action.kind !== "verify") continue;
     // Verify from a node, because this machine may be unable to reach the nodes' ports.
-    const request = { do: "verify", layout: toInternalLayout(layout) } as const;
+    const request = { operation: "verify", layout: toInternalLayout(layout) } as const;
     steps.begin(action.what);
     await callNode(await context.hosts.getHost(spec, 1), request, { signal: interrupted });
     steps.reportDone(action.what);

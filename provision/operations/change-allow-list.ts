@@ -157,7 +157,7 @@ function withEntries({ text }: ClusterFile, entries: readonly AllowEntry[]): str
 function selectWrites(actions: readonly Action[], layout: ClusterLayout): Action[] {
   const paths = [getAllowListPath, getNodePartPath, getFirewallScriptPath].map((getPath) => getPath(layout.folder));
   return actions.flatMap((action): Action[] => {
-    if (action.kind === "hosts" && action.do === "up")
+    if (action.kind === "hosts" && action.operation === "up")
       return [
         { ...action, parts: action.parts.map((part) => ({ ...part, actions: selectWrites(part.actions, layout) })) },
       ];

@@ -111,7 +111,7 @@ export interface ScaleChange {
  * Writes new counts into an existing cluster's file, and applies it.
  * Rejects with SL-CLUSTER-NONE, and with the file's errors.
  */
-export function createScale(
+export function scaleCluster(
   context: ProvisionContext,
   name: string,
   changes: readonly ScaleChange[],

@@ -19,7 +19,9 @@ import { queryClusterTransactional } from "./stored-state.ts";
 
 /** Adds the losses to a plan that changes the cluster to `after`. A plan that only adds things needs no queries. */
 export async function withUpLosses(context: ProvisionContext, plan: Plan, after: ClusterLayout): Promise<Plan> {
-  const isLeaving = plan.actions.some((each) => each.kind === "hosts" && each.do === "down" && each.parts.length > 0);
+  const isLeaving = plan.actions.some(
+    (each) => each.kind === "hosts" && each.operation === "down" && each.parts.length > 0,
+  );
   if (listDestructiveSteps(plan).all.length === 0 && !isLeaving) return plan;
   const before = (await loadDeployedLayout(context, after.spec.name)) ?? after;
   const isCalled = !getTraits(after.spec).sharesMachine || hasStops(plan);
@@ -70,8 +72,10 @@ async function fetchLosses(
   const spared = getTraits(before.spec).createsMachines ? await listNodesWithoutVolume(context, before) : [];
   const paths = await findRemovedDatabases(context, plan);
   const losses = [
-    ...found.filter((loss) => !(loss.kind === "unknown" && loss.place === "container" && spared.includes(loss.name))),
-    ...paths.map((name): Loss => ({ kind: "unknown", place: "path", name, topology: null })),
+    ...found.filter(
+      (loss) => !(loss.kind === "unknown" && loss.location === "container" && spared.includes(loss.name)),
+    ),
+    ...paths.map((name): Loss => ({ kind: "unknown", location: "path", name, topology: null })),
   ];
   return losses.some(needsConsent) || ofServices.length > 0 ? [...losses, ...ofServices] : null;
 }

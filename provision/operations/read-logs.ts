@@ -4,7 +4,7 @@
  */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
-import { pause } from "../../src/runtime/index.ts";
+import { pause, waitFor } from "../../src/runtime/index.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { toNodeName } from "../cluster/node-part.ts";
@@ -58,9 +58,9 @@ export async function readLogs(
   query: LogQuery,
   onEntry: OnLogEntry,
 ): Promise<LogsResult> {
-  for (let tries = 1; ; tries++) {
-    const mayWait = async () =>
-      tries * pollMs < firstLogSecs * 1000 && (await wasJustSubmitted(context, layout, query));
+  let notFound: unknown;
+  const wait = { what: "the topology's first log", intervalMs: pollMs, timeoutMs: firstLogSecs * 1000 };
+  const found = await waitFor(context.runtime, { ...wait, signal: query.signal }, async () => {
     try {
       const site = createSite(context, layout);
       const source = site.localLayout === null ? await resolveTopologyName(context, layout, query) : query.source;
@@ -68,10 +68,14 @@ export async function readLogs(
       if (result === null) await readLocally(context, layout, query, onEntry);
       return result ?? { lostHosts: [], failures: [] };
     } catch (error) {
-      if (!isStormLabError(error, "SL-CLUSTER-TARGET") || !(await mayWait())) throw error;
+      if (!isStormLabError(error, "SL-CLUSTER-TARGET") || !(await wasJustSubmitted(context, layout, query)))
+        throw error;
+      notFound = error;
+      return null;
     }
-    await pause(context.runtime.timers, pollMs, query.signal);
-  }
+  });
+  if (found === undefined) throw notFound;
+  return found;
 }
 
 /**

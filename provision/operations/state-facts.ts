@@ -73,7 +73,7 @@ export async function fetchWorkerLosses(
     const name = parseTopologyName(id);
     const code = await readCode(context, layout, node, id).catch(() => null);
     const components = code === null ? null : listKeptComponents(code.topology, code.conf).inMemory;
-    if (components === null) losses.set(id, { kind: "unknown", place: "workers", name, topology: null });
+    if (components === null) losses.set(id, { kind: "unknown", location: "workers", name, topology: null });
     else if (components.length > 0) losses.set(id, { kind: "memory", topology: name, components });
   }
   if (losses.size === 0) return [];

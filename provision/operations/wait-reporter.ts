@@ -33,7 +33,7 @@ export class WaitReporter {
   }
 
   track({ state, text }: PlanStep): void {
-    if (state === "begin" || state === "going") this.#running.set(text.en, text);
+    if (state === "begin" || state === "progress") this.#running.set(text.en, text);
     else this.#running.delete(text.en);
   }
 }

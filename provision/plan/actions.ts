@@ -26,12 +26,12 @@ export type Action =
   | { readonly kind: "software"; readonly software: ApacheSoftware }
   /** Downloads the set's missing packages, `bytes` in total, to this machine. */
   | { readonly kind: "download"; readonly set: PackageSet; readonly bytes: number; readonly labHome: string }
-  /** Stops a process, permanently if `isForGood`. `workers` keep running while their supervisor restarts. */
+  /** Stops a process, permanently if `isPermanent`. `workers` keep running while their supervisor restarts. */
   | {
       readonly kind: "stop";
       readonly process: ManagedProcess;
       readonly why: Text;
-      readonly isForGood?: boolean;
+      readonly isPermanent?: boolean;
       readonly workers?: readonly ManagedProcess[];
     }
   /** Starts the daemons in parallel. */
@@ -40,7 +40,7 @@ export type Action =
   | { readonly kind: "workers"; readonly node: Pick<Node, "name" | "folder">; readonly count: number }
   | { readonly kind: "verify"; readonly what: Text }
   /** Applies each host's part in parallel. `down` removes the cluster from these hosts. */
-  | { readonly kind: "hosts"; readonly do: "up" | "down"; readonly parts: readonly HostPart[] }
+  | { readonly kind: "hosts"; readonly operation: "up" | "down"; readonly parts: readonly HostPart[] }
   /** Creates or starts a node's machine. The node's other actions can be planned only afterwards. */
   | { readonly kind: "machine"; readonly what: Text; readonly isReplaced: boolean }
   /** Installs the program on the host. */
@@ -107,7 +107,7 @@ export function listStartedDaemons(actions: readonly Action[]): Daemon[] {
 export function listDestructiveSteps(plan: Plan): Readonly<Record<"all" | "permanent", readonly PlannedStep[]>> {
   const steps = listSteps(plan);
   const permanent = steps.filter(
-    ({ action }) => action.kind === "remove" || (action.kind === "stop" && action.isForGood === true),
+    ({ action }) => action.kind === "remove" || (action.kind === "stop" && action.isPermanent === true),
   );
   const all = steps.filter(
     ({ action }) =>
@@ -121,7 +121,7 @@ export interface PlanStep {
   /** Counted from 1. */
   readonly step: number;
   readonly total: number;
-  readonly state: "begin" | "going" | "done" | "undone" | "left";
+  readonly state: "begin" | "progress" | "done" | "undone" | "left";
   readonly text: Text;
   /** How much of the current step is done. */
   readonly percent?: number;

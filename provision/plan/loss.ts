@@ -34,7 +34,7 @@ export interface ServiceLoss {
 /** A location that the plan deletes or abandons, and that could not be checked for state. */
 export interface UnknownLoss {
   readonly kind: "unknown";
-  readonly place: "workers" | "container" | "host" | "path";
+  readonly location: "workers" | "container" | "host" | "path";
   /** The topology name, node name, host name or path that identifies the location. */
   readonly name: string;
   readonly topology: null;
@@ -118,8 +118,8 @@ function describeUsers({ usedBy }: ServiceLoss): Text {
   return { en: `; it is used by ${usedBy.join(", ")}`, zh: `；${usedBy.join("、")} 在使用它` };
 }
 
-function describeUnknownLoss({ place, name }: UnknownLoss): Text {
-  switch (place) {
+function describeUnknownLoss({ location, name }: UnknownLoss): Text {
+  switch (location) {
     case "workers":
       return {
         en: `the workers of ${name} stop, and may have a state in memory`,

@@ -88,8 +88,8 @@ function findUnknownMachines(change: ClusterChange): Loss[] {
   return toInternalLayout(before).nodes.flatMap(({ address: name }): Loss[] => {
     const isRemoved = !hasHost(after, name) || listReplacedHosts(change).includes(name);
     if (getTraits(before.spec).createsMachines && isRemoved)
-      return [{ kind: "unknown", place: "container", name, topology: null }];
-    return isLeft(name, change) ? [{ kind: "unknown", place: "host", name, topology: null }] : [];
+      return [{ kind: "unknown", location: "container", name, topology: null }];
+    return isLeft(name, change) ? [{ kind: "unknown", location: "host", name, topology: null }] : [];
   });
 }
 
@@ -103,7 +103,7 @@ function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss
   if (ends && !keepsPositions && withPosition.length > 0)
     losses.push({ kind: "position", topology, components: withPosition });
   if (!ends && !stopsWorker(states, change)) return losses;
-  if (states.isUnknown === true) losses.push({ kind: "unknown", place: "workers", name: topology, topology: null });
+  if (states.isUnknown === true) losses.push({ kind: "unknown", location: "workers", name: topology, topology: null });
   if (inMemory.length > 0) losses.push({ kind: "memory", topology, components: inMemory });
   return losses;
 }
@@ -171,7 +171,7 @@ function isMounted(path: string, { spec }: ClusterLayout): boolean {
 
 function isTakenDown(node: string, { actions }: Plan): boolean {
   return actions.some(
-    (each) => each.kind === "hosts" && each.do === "down" && each.parts.some(({ name }) => name === node),
+    (each) => each.kind === "hosts" && each.operation === "down" && each.parts.some(({ name }) => name === node),
   );
 }
 

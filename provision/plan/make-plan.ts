@@ -61,7 +61,7 @@ export function planUp(
   const stops = [...observed.running.values()].flatMap((process) => {
     const daemon = desiredDaemons.get(process.id);
     if (daemon === undefined)
-      return stopWithWorkers(observed, process, reasons.gone).map((action) => ({ ...action, isForGood: true }));
+      return stopWithWorkers(observed, process, reasons.gone).map((action) => ({ ...action, isPermanent: true }));
     if (program === "other") return stopWithWorkers(observed, process, reasons.program);
     if (replaced.includes(daemon)) return stopWithWorkers(observed, process, describeReplacement(layout, daemon));
     if (observed.atOldAddress?.includes(process.id) === true) return [stop(process, reasons.address)];

@@ -41,7 +41,7 @@ export async function applyPlan(runtime: Runtime, plan: Plan, options: ApplyOpti
       const files = action.kind === "folder" || action.kind === "file";
       options.onStep?.({ step, total, state: "begin", text, files });
       const onProgress = trackPercent((percent) =>
-        options.onStep?.({ step, total, state: "going", text, files, percent }),
+        options.onStep?.({ step, total, state: "progress", text, files, percent }),
       );
       await executeAction(runtime, action, { ...options, onProgress }, (undone, undo) =>
         undos.push({ step, total, text: undone, files, undo }),

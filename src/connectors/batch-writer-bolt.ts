@@ -45,7 +45,8 @@ export abstract class BatchWriterBolt<T> extends BaseRichBolt {
   protected abstract write(batch: readonly Entry<T>[]): Promise<void>;
 
   /**
-   * Opens the connection. A bolt for a database throws SL-DATABASE-ADDRESS, SL-DATABASE-AWAY and SL-DATABASE-REFUSED.
+   * Opens the connection. A bolt for a database throws SL-DATABASE-ADDRESS, SL-DATABASE-UNREACHABLE and
+   * SL-DATABASE-REFUSED.
    */
   override async prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.context = toSystemContext(context);

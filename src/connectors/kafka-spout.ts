@@ -107,7 +107,9 @@ export class KafkaSpout extends BaseRichSpout {
     return { ...createLagConf(this.config), ...createKafkaSourceConf(this.config), [stateKeys.kind]: "kafka" };
   }
 
-  /** Connects to Kafka. Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */
+  /**
+   * Connects to Kafka. Throws SL-KAFKA-UNREACHABLE, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists.
+   */
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;

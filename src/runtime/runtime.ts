@@ -287,7 +287,7 @@ export class FsError extends Error {
 
 /**
  * Databases of keys and values, both text, that outlive the process. Every rejection is a `StormLabError`:
- * `SL-DATABASE-ADDRESS`, `SL-DATABASE-AWAY` (it may work later), `SL-DATABASE-REFUSED` or `SL-DATABASE-CLOSED`.
+ * `SL-DATABASE-ADDRESS`, `SL-DATABASE-UNREACHABLE` (it may work later), `SL-DATABASE-REFUSED` or `SL-DATABASE-CLOSED`.
  */
 export interface Databases {
   /**
@@ -306,8 +306,8 @@ export interface Database {
   get(keys: readonly string[]): Promise<readonly (string | undefined)[]>;
   /**
    * Applies the changes atomically; undefined removes a key. The changes are durable when it resolves; a Redis needs
-   * `appendonly yes` and `appendfsync always` for that. When it rejects with `SL-DATABASE-AWAY`, the changes may have
-   * been made, or may still be made until a later call has resolved.
+   * `appendonly yes` and `appendfsync always` for that. When it rejects with `SL-DATABASE-UNREACHABLE`, the changes may
+   * have been made, or may still be made until a later call has resolved.
    */
   write(changes: ReadonlyMap<string, string | undefined>): Promise<void>;
   /**

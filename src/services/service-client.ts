@@ -45,7 +45,7 @@ export interface ServiceCalls {
   hasDatabase(name: string): Promise<boolean>;
   hasTables(database: string): Promise<boolean>;
   loadSql(file: SqlFile, database: string | null): Promise<readonly string[]>;
-  /** Returns up to 100,000 entries, with 200 characters of each value. Throws SL-DATABASE-AWAY. */
+  /** Returns up to 100,000 entries, with 200 characters of each value. Throws SL-DATABASE-UNREACHABLE. */
   readRedis(key: string): Promise<RedisEntries>;
 }
 

@@ -65,7 +65,7 @@ type Phase = "processing" | "processed" | "committing";
 
 interface ActiveBatch extends TransactionAttempt {
   phase: Phase;
-  readonly begunMs: number;
+  readonly startedMs: number;
 }
 
 interface Source extends CoordinatedSource {
@@ -181,7 +181,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     this.active.delete(batch.txid);
     this.committed = batch;
     const plan = this.transactions.getPlan(batch.txid);
-    this.sizer.onCommit(countLargestSource(plan), this.nowMs - batch.begunMs, isFull(plan));
+    this.sizer.onCommit(countLargestSource(plan), this.nowMs - batch.startedMs, isFull(plan));
   }
 
   /** Replays this batch and all later ones, since they build on it. */
@@ -189,9 +189,9 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     const batch = messageId as ActiveBatch;
     if (this.active.get(batch.txid) !== batch) return;
     for (const txid of this.active.keys()) if (txid >= batch.txid) this.active.delete(txid);
-    this.sizer.onFailure(countLargestSource(this.transactions.getPlan(batch.txid)), this.nowMs - batch.begunMs);
+    this.sizer.onFailure(countLargestSource(this.transactions.getPlan(batch.txid)), this.nowMs - batch.startedMs);
     // Delay the replay, so that a batch that always fails does not cause a busy loop.
-    this.dueMs = Math.max(this.dueMs, batch.begunMs + (this.conf[emitIntervalKey] as number));
+    this.dueMs = Math.max(this.dueMs, batch.startedMs + (this.conf[emitIntervalKey] as number));
   }
 
   override async close(): Promise<void> {
@@ -296,9 +296,9 @@ export class MasterBatchCoordinator extends BaseRichSpout {
       txid,
       attempt: transaction?.attempt ?? 0,
       phase: "processing",
-      begunMs: this.nowMs,
+      startedMs: this.nowMs,
     };
-    this.dueMs = batch.begunMs + getIntervalMs(this.transactions.getPlan(txid), this.conf);
+    this.dueMs = batch.startedMs + getIntervalMs(this.transactions.getPlan(txid), this.conf);
     this.active.set(txid, batch);
     const metadata = transaction?.empty === undefined ? transaction?.metadata : null;
     this.collector.emit(groupStreams(this.group).batch, [txid, batch.attempt, metadata], batch);

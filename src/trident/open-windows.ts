@@ -31,7 +31,7 @@ export class OpenWindows implements TupleHolder {
   #needsLastBatch = false;
   /** The time after which an empty batch closes the windows of the next window operation in the chain. */
   #dueMs = 0;
-  #begunMs = 0;
+  #startedMs = 0;
   #restingSinceMs: number | null = null;
   #isReleased = false;
   /** The processing times at which a partition may become idle. */
@@ -59,7 +59,7 @@ export class OpenWindows implements TupleHolder {
     const nowMs = this.#clock.monotonicMs();
     this.#restingSinceMs ??= nowMs;
     if (nowMs - this.#restingSinceMs < restMs) return null;
-    this.#begunMs = nowMs;
+    this.#startedMs = nowMs;
     return "empty";
   }
 
@@ -70,7 +70,7 @@ export class OpenWindows implements TupleHolder {
         ? this.#passed.idleTimeoutsMs.map((timeoutMs) => processingMs + timeoutMs)
         : this.#idleDueMs.filter((dueMs) => dueMs > processingMs);
     this.#restingSinceMs = null;
-    if (kind === "empty" && this.#begunMs < this.#dueMs) return;
+    if (kind === "empty" && this.#startedMs < this.#dueMs) return;
     this.#dueMs = this.#clock.monotonicMs() + this.#longestMs;
     if (kind === "empty") {
       this.#timed = Math.max(0, this.#timed - 1);

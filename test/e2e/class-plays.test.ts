@@ -122,7 +122,7 @@ describe("a class that works through a lab", () => {
       "-o",
       "json",
     ]);
-    const [, joinCode = ""] = await serve.waitForLine(/"class-open","word":"([^"]+)"/, timeouts.command);
+    const [, joinCode = ""] = await serve.waitForLine(/"class-open","joinCode":"([^"]+)"/, timeouts.command);
     const players = ["anna", "ben", "cleo"].map((name) => new Player(lab, name));
     for (const player of players) {
       await player.setUp(lab);

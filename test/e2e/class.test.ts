@@ -45,7 +45,7 @@ describe("a class", () => {
         name: "Li Wei",
         pinProof: "0".repeat(64),
         isShared: true,
-        takesFaults: null,
+        allowsFaults: null,
         workingDirectory: folder,
         confirmOwnWork: async () => false,
         confirmUnsent: async () => true,

@@ -158,9 +158,9 @@ describe("the doctor's checks of configuration files", () => {
       const found = await readFindings(startStormLab(["doctor", file, "-o", "json"]), exitCode);
       return found.map(({ severity, code }) => `${severity} ${code}`);
     };
-    assert.deepEqual(await list(0), ["warning SL-DOCTOR-FILE-MISTAKE", "warning SL-DOCTOR-ZK-AWAY"]);
+    assert.deepEqual(await list(0), ["warning SL-DOCTOR-FILE-MISTAKE", "warning SL-DOCTOR-ZK-UNREACHABLE"]);
     await mkdir(directory.join("nimbus"));
-    assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", "error SL-DOCTOR-ZK-AWAY"]);
+    assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", "error SL-DOCTOR-ZK-UNREACHABLE"]);
   });
 
   it("mention a precondition or a template placeholder in the verdict, and give each finding its own reason", async () => {
@@ -208,7 +208,7 @@ describe("the doctor's checks of configuration files", () => {
       "LOOPBACK-DEFAULT",
       "NAME",
       "YAML-KEY",
-      "ZK-AWAY",
+      "ZK-UNREACHABLE",
     ]);
 
     await using _server = await zooKeeper.waitUntilServing();

@@ -71,7 +71,7 @@ describe("homework", () => {
     const address = ["--address", "127.0.0.1", "--port", String(await findFreePort())];
     await using serve = startAs("teacher", "class", "serve", "--lab", "orders", ...address, "-o", "json");
     const [, code = "", fingerprint = ""] = await serve.waitForLine(
-      /"word":"([^"]+)".*"fingerprint":"([^"]+)"/,
+      /"joinCode":"([^"]+)".*"fingerprint":"([^"]+)"/,
       timeouts.job,
     );
     assert.match(

@@ -47,7 +47,7 @@ async function createThreeHosts() {
     const done: string[] = [];
     const prepared = await prepareUp(context, await parseClusterFile(text, "cluster.yaml"), text);
     await createSite(context, prepared.layout).applyUp(prepared, {
-      onStep: (step) => !["begin", "going"].includes(step.state) && !step.files && done.push(step.text.en),
+      onStep: (step) => !["begin", "progress"].includes(step.state) && !step.files && done.push(step.text.en),
       interrupted: new AbortController().signal,
       retain: false,
     });

@@ -39,7 +39,7 @@ export async function assertSecretNotLeaked(lab: ClusterHome, url: string, paths
   for await (const path of glob("**/*.{log,out,err}", { cwd: lab.getFolder() })) outputs.set(path, await lab.log(path));
   assert.match([...outputs].find(([path]) => path.endsWith("nimbus.log"))?.[1] ?? "", /"database.password":"\*{5}"/);
   await using events = await EventReader.open(`${url}${apiRoot}events`);
-  await events.waitFor("picture");
+  await events.waitFor("snapshot");
   outputs.set("events", JSON.stringify(events.all));
   await lab.run(["doctor", "--report", "report.zip"]);
   const report = unzipSync(await readFile(lab.directory.join("report.zip")));

@@ -39,9 +39,9 @@ describe("storm-lab simulate", () => {
     const args = ["--duration", "5", "--topologies", "1"];
     const { events, ...report } = JSON.parse(await runSimulate([...args, "--output", "json"])) as {
       readonly events: readonly { readonly event: string }[];
-      readonly well: boolean;
+      readonly passed: boolean;
     };
-    assert.equal(report.well, true);
+    assert.equal(report.passed, true);
     const lines = (await runSimulate([...args, "--output", "ndjson"])).trimEnd().split("\n");
     assert.deepEqual(
       lines.map((line) => JSON.parse(line) as unknown),

@@ -82,7 +82,7 @@ describe("the ui daemon", () => {
     }
     const own = [
       "storm-lab/ensemble",
-      "storm-lab/happenings",
+      "storm-lab/events",
       "storm-lab/logs",
       "storm-lab/nodes",
       "storm-lab/health",
@@ -122,18 +122,18 @@ describe("the ui daemon", () => {
     await lab.up();
     const { url, get } = await connectUi(lab);
     await using events = await EventReader.open(`${url}${apiRoot}events`);
-    await events.waitFor("picture");
+    await events.waitFor("snapshot");
     const client = new UiClient({ runtime: createRealRuntime({ name: "client", self: { command: [] } }), url });
     const received: string[] = [];
     const end = Promise.withResolvers<void>();
     await using _following = client.subscribe("events", {
       onEvent: (name, data) => {
-        received.push(name === "picture" ? name : (data as UiClusterEvent).event);
+        received.push(name === "snapshot" ? name : (data as UiClusterEvent).event);
         if (received.at(-1) === "worker-ended") end.resolve();
       },
     });
     await lab.run(["submit", wordCount]);
-    const { data } = await events.waitFor("happening", ({ event }) => event === "worker-started");
+    const { data } = await events.waitFor("change", ({ event }) => event === "worker-started");
     assert.match(String(data.id), /^word-count-1-/);
     const eventNames = events.all.map((each) => each.data.event);
     assert.ok(
@@ -151,13 +151,13 @@ describe("the ui daemon", () => {
     );
     const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
-    const ended = await events.waitFor("happening", ({ event }) => event === "worker-ended");
+    const ended = await events.waitFor("change", ({ event }) => event === "worker-ended");
     await withDeadline(end.promise, timeouts.command, "the end of a worker, told to the client");
-    assert.deepEqual([received[0], received.includes("worker-started")], ["picture", true]);
+    assert.deepEqual([received[0], received.includes("worker-started")], ["snapshot", true]);
     await checkClient(client, String(data.id));
     await using again = await EventReader.open(`${url}${apiRoot}events`, ended.id);
-    await again.waitFor("happening", ({ event }) => event === "worker-started");
-    assertEvery(again.all, ({ event }) => event === "happening", "what was missed, and no picture");
+    await again.waitFor("change", ({ event }) => event === "worker-started");
+    assertEvery(again.all, ({ event }) => event === "change", "what was missed, and no snapshot");
   });
 
   it("traces the tuples of a topology in debug mode, and reads what its event logger wrote", async () => {
@@ -167,7 +167,7 @@ describe("the ui daemon", () => {
     await using events = await EventReader.open(`${url}${apiRoot}events`);
     const args = ["--folder", lab.directory.path, "--sentences", "1000000", "--rate", "50"];
     await lab.run(["submit", steady, ...args, "--conf", "topology.eventlogger.executors=1"]);
-    const { data } = await events.waitFor("happening", ({ event }) => event === "worker-started");
+    const { data } = await events.waitFor("change", ({ event }) => event === "worker-started");
     const id = String(data.id);
     const before = (await get(`storm-lab/topology/${id}/tuples`)) as unknown as TracedTuples;
     assert.deepEqual(before.trees, [], "nothing is followed before somebody asks");
@@ -195,7 +195,7 @@ describe("the ui daemon", () => {
       "every word of the sentence is in the tree",
     );
     assertEvery(tree.tuples, ({ worker }) => worker !== null);
-    await events.waitFor("happening", ({ event, id: of }) => event === "tuple-sampled" && of === id);
+    await events.waitFor("change", ({ event, id: of }) => event === "tuple-sampled" && of === id);
     const { eventLogLink } = (await get(`topology/${id}/component/split`)) as { eventLogLink?: string };
     const logUrl = new URL(eventLogLink ?? "", url);
     const line = await eventually(

@@ -14,7 +14,7 @@ describe("the class board", { skip: tuiSkipped }, () => {
     await using lab = await createClusterHome();
     const serve = ["class", "serve", "--address", "127.0.0.1", "--port", String(await findFreePort()), "-o", "json"];
     await using server = lab.start(serve);
-    const [, joinCode = ""] = await server.waitForLine(/"class-open","word":"([^"]+)"/, timeouts.command);
+    const [, joinCode = ""] = await server.waitForLine(/"class-open","joinCode":"([^"]+)"/, timeouts.command);
     const commandLine = [...getStormLabCommand(), "class", "board"];
     await using terminal = new TestTerminal(commandLine, { STORM_LAB_HOME: lab.home, STORM_LAB_LANG: "en" });
     await terminal.waitFor(new RegExp(`Nobody has joined yet: storm-lab class join ${joinCode}`));
@@ -49,7 +49,7 @@ describe("the class board", { skip: tuiSkipped }, () => {
     await using anna = await createClusterHome();
     const port = String(await findFreePort());
     await using server = teacher.start(["class", "serve", "--address", "127.0.0.1", "--port", port, "-o", "json"]);
-    const [, joinCode = ""] = await server.waitForLine(/"class-open","word":"([^"]+)"/, timeouts.command);
+    const [, joinCode = ""] = await server.waitForLine(/"class-open","joinCode":"([^"]+)"/, timeouts.command);
     const env = { STORM_LAB_HOME: teacher.home, STORM_LAB_LANG: "zh" };
     await using board = new TestTerminal([...getStormLabCommand(), "class", "board"], env, large);
     await anna.up("--zookeeper", "1");

@@ -165,7 +165,7 @@ async function checkStormYamls(
     ...problems.map((problem) => toFinding(problem, clusterOption, facts.file)),
   ];
   // Nothing is broken if nobody has started the cluster yet.
-  const isUnstarted = services.memory.state === "away" && !isInUse;
+  const isUnstarted = services.memory.state === "unreachable" && !isInUse;
   return [...ofYamls, ...ofServices.map((one): Finding => (isUnstarted ? { ...one, severity: "warning" } : one))];
 }
 

@@ -12,7 +12,7 @@ import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
  */
 export function checkServices({ memory, unreadable, leader, silent }: ServiceFacts, clusterOption: string): Finding[] {
   const { servers, root, state } = memory;
-  if (state === "away") return [error("SL-DOCTOR-ZK-AWAY", { servers }, servers)];
+  if (state === "unreachable") return [error("SL-DOCTOR-ZK-UNREACHABLE", { servers }, servers)];
   if (state === "refused") return [error("SL-DOCTOR-ZK-ROOT-REFUSED", { root, servers }, root)];
   return [
     ...(state === "missing" ? [error("SL-DOCTOR-ZK-ROOT", { root, servers }, root)] : checkClocks(memory)),

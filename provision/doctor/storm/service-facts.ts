@@ -36,7 +36,7 @@ export interface ZooKeeperFacts {
   readonly servers: string;
   readonly root: string;
   /** `missing`: the root does not exist. `refused`: it cannot be read or written. */
-  readonly state: "reached" | "away" | "missing" | "refused";
+  readonly state: "reached" | "unreachable" | "missing" | "refused";
   /** How far this machine's clock is ahead of the clock of ZooKeeper's leader. */
   readonly aheadMs: number;
   readonly clocks: readonly SupervisorClock[];
@@ -72,7 +72,7 @@ export async function gatherServiceFacts(runtime: Runtime, conf: StormConf): Pro
 async function gatherZooKeeperFacts(runtime: Runtime, conf: StormConf): Promise<ZooKeeperFacts> {
   const servers = getConnectString(conf);
   const root = conf.getString("storm.zookeeper.root");
-  const away = { servers, root, clocks: [], state: "away", aheadMs: 0 } as const;
+  const away = { servers, root, clocks: [], state: "unreachable", aheadMs: 0 } as const;
   return withTimeout(runtime.timers, memoryMs, queryZooKeeper(runtime, conf, root), () => away).catch(() => away);
 }
 
@@ -115,7 +115,7 @@ async function probeZooKeeper(
     // ZooKeeper read its clock at some point between the request and the response.
     return { state: "reached", aheadMs: (before + clock.nowMs()) / 2 - leaderMs };
   } catch (error) {
-    return { state: isStormLabError(error, "SL-ZK-NO-AUTH") ? "refused" : "away", aheadMs: 0 };
+    return { state: isStormLabError(error, "SL-ZK-NO-AUTH") ? "refused" : "unreachable", aheadMs: 0 };
   }
 }
 

@@ -130,7 +130,7 @@ without them calls wait until they time out`,
       zh: "加上这个配置项，写那台机器在网络里的名字或地址",
     },
   },
-  "SL-DOCTOR-ZK-AWAY": {
+  "SL-DOCTOR-ZK-UNREACHABLE": {
     what: { en: "no ZooKeeper answers at {servers}", zh: "{servers} 上没有 ZooKeeper 应答" },
     why: {
       en: "it was not started, or no majority of its servers runs, or storm.zookeeper.servers has another address",

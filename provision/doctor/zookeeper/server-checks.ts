@@ -85,7 +85,7 @@ function checkShared(servers: readonly ConfiguredServer[]): Finding[] {
   return found;
 }
 
-const modes = new Set<string>(["leader", "follower", "observer", "standalone", "mute"]);
+const modes = new Set<string>(["leader", "follower", "observer", "standalone", "restricted"]);
 
 function checkServing(servers: readonly ConfiguredServer[]): Finding[] {
   const members = Math.max(servers.length, ...servers.map(({ config }) => config.servers.length));

@@ -55,7 +55,7 @@ export interface ServerResponse {
    * but never responds. `closed`: it closes them without a response. `looking`: it runs but does not serve. `mute`: the
    * four-letter word is disabled.
    */
-  readonly state: "absent" | "silent" | "closed" | "looking" | "mute" | ServingMode;
+  readonly state: "absent" | "silent" | "closed" | "looking" | "restricted" | ServingMode;
   /** The counters from `mntr`, or null if they are unavailable. */
   readonly counters: ReadonlyMap<string, number> | null;
 }
@@ -166,7 +166,7 @@ async function queryServer(runtime: Runtime, host: { host: string; port: number 
   }
   if (text === "") return { state: "closed", counters: null };
   const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(text)?.[1];
-  if (mode === undefined) return { state: text.includes("whitelist") ? "mute" : "looking", counters: null };
+  if (mode === undefined) return { state: text.includes("whitelist") ? "restricted" : "looking", counters: null };
   const monitored = await sendFourLetterWord(runtime, host, "mntr", responseTimeoutMs).catch(() => "");
   const lines = [...monitored.matchAll(/^zk_(\w+)\t(-?[\d.]+)$/gm)];
   return {

@@ -27,7 +27,7 @@ async function drawAcking(say: Say, language: Language): Promise<string> {
     if (message === undefined) break;
     const { from, to, kind, xor } = message;
     await walk.take(`deliver ${from} ${to}`);
-    const { tree, ledger } = must(getView(), "view");
+    const { tree, ackValue } = must(getView(), "view");
     const ids = tree.map(({ id }) => id);
     const name = (value: string) =>
       must(findXorIds(value, ids), "ids")
@@ -36,7 +36,7 @@ async function drawAcking(say: Say, language: Language): Promise<string> {
     let words = say("the tree is complete", "整棵树已完成");
     if (kind === "tuple") words = `tuple ${name(xor)}: "${message.text}"`;
     if (to === "acker")
-      words = `${kind} ${name(xor)}${say("; the number is", "；这个数变为")} ${ledger === null ? 0 : name(ledger)}`;
+      words = `${kind} ${name(xor)}${say("; the number is", "；这个数变为")} ${ackValue === null ? 0 : name(ackValue)}`;
     rows.push({ kind: "message", from, to, text: words });
   }
   return renderSvg({ processes: ["spout", "split", "count", "acker"], rows }, "", language);
@@ -51,8 +51,8 @@ async function drawElection(say: Say, language: Language): Promise<string> {
   for (let step = 0; step < stepsMax && settled < servers.length; step++) {
     await walk.take("next");
     const [, from = "", to = ""] = walk.record.choices.at(-1)?.split(" ") ?? [];
-    for (const event of walk.scene.name === "election" ? walk.scene.news : []) {
-      if (event.news === "changed-vote") {
+    for (const event of walk.scene.name === "election" ? walk.scene.events : []) {
+      if (event.type === "changed-vote") {
         const why = event.by === "id" ? say("higher id", "id 更大") : say("higher zxid", "zxid 更大");
         rows.push({
           kind: "message",
@@ -60,10 +60,10 @@ async function drawElection(say: Say, language: Language): Promise<string> {
           to,
           text: say(`${to} now votes for ${event.leader}: ${why}`, `${to} 改投 ${event.leader}：${why}`),
         });
-      } else if (event.news === "decides-soon")
+      } else if (event.type === "about-to-decide")
         rows.push({ kind: "note", at: event.server, text: `${event.server} ${t("decides")}` });
-      else if (event.news === "leading" || event.news === "following") {
-        rows.push({ kind: "note", at: event.server, text: `${event.server}: ${event.news.toUpperCase()}` });
+      else if (event.type === "leading" || event.type === "following") {
+        rows.push({ kind: "note", at: event.server, text: `${event.server}: ${event.type.toUpperCase()}` });
         settled++;
       }
     }

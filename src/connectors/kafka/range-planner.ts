@@ -62,7 +62,7 @@ export class RangePlanner {
     this.#sizes = new RecordSizes(reader, context.runtime.clock);
   }
 
-  /** Fetches the partitions. Throws SL-KAFKA-AWAY, and SL-KAFKA-TOPIC if no topic exists. */
+  /** Fetches the partitions. Throws SL-KAFKA-UNREACHABLE, and SL-KAFKA-TOPIC if no topic exists. */
   async open(): Promise<void> {
     await this.#partitions.fetchFirst(this.#reader).catch((error: unknown) => {
       throw isStormLabError(error) ? error : kafkaUnreachableError(this.#config.bootstrapServers, error);

@@ -46,7 +46,7 @@ export interface LinkedJars extends AsyncDisposable {
   /** The paths to use instead of `jars`, in the same order. */
   readonly paths: readonly string[];
   /** These jars must come before `paths` on the class path. Workers do not need them. */
-  readonly front: readonly string[];
+  readonly priorityJars: readonly string[];
   /** True if the program was built for Java 8 or older, as all code for Storm 0.x and 1.x was. */
   readonly isForJava8: boolean;
 }
@@ -75,7 +75,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const [first] = jars;
   // Skip linking if the Storm installation is broken; the JVM will report the problem.
   if (first === undefined || !storm.some(hasStorm))
-    return { paths: options.jars, front: flux, isForJava8: false, [Symbol.asyncDispose]: async () => {} };
+    return { paths: options.jars, priorityJars: flux, isForJava8: false, [Symbol.asyncDispose]: async () => {} };
   const addShaded = async () => storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
   if (jars.some(hasStorm)) await addShaded();
   const programs = jars.map((jar) => readProgramJar(jar, storm));
@@ -108,7 +108,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   );
   const copies = await writeCopies(context, [...own, ...adapted.slice(count)]);
   const isForJava8 = isOld || isJarForJava8(first, options.release ?? null, builtFor);
-  return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count), isForJava8 };
+  return { ...copies, paths: copies.paths.slice(0, count), priorityJars: copies.paths.slice(count), isForJava8 };
 }
 
 /** Lets the program use its own version of a library, if Storm's version is incompatible. */
@@ -166,7 +166,7 @@ export function isLibrary(className: string, mainClass: string): boolean {
 async function writeCopies(
   { runtime: { fs, random } }: LinkContext,
   adapted: readonly AdaptedJar[],
-): Promise<Omit<LinkedJars, "front" | "isForJava8">> {
+): Promise<Omit<LinkedJars, "priorityJars" | "isForJava8">> {
   const folder = `${fs.temporaryDirectory}/storm-lab-jars-${random.uint32().toString(16)}`;
   const paths: string[] = [];
   try {

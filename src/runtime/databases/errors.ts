@@ -42,7 +42,7 @@ export const databaseAddressError = defineError({
 });
 
 const databaseAwayError = defineError({
-  code: "SL-DATABASE-AWAY",
+  code: "SL-DATABASE-UNREACHABLE",
   meaning: {
     en:
       "A database did not respond for ten seconds, or disconnected: it is not running, cannot be reached, " +

@@ -81,7 +81,7 @@ export async function sendLines(
   }
 }
 
-/** Reads a topic from the beginning. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY. */
+/** Reads a topic from the beginning. It commits no offset, so no spout misses a record. Throws SL-KAFKA-UNREACHABLE. */
 export function readRecords(
   endpoint: Endpoint,
   { topic, follow, signal }: ReadOptions,
@@ -111,7 +111,7 @@ export function readRecords(
   });
 }
 
-/** Returns a summary of each topic. Throws SL-KAFKA-AWAY. */
+/** Returns a summary of each topic. Throws SL-KAFKA-UNREACHABLE. */
 export async function summarizeTopics(endpoint: Endpoint, topics: readonly string[]): Promise<TopicSummary[]> {
   if (topics.length === 0) return [];
   const byTopic = Map.groupBy(await withReader(endpoint, topics, listRanges), ({ topic }) => topic);

@@ -18,7 +18,7 @@ export function isTopicName(name: string): boolean {
   return /^(?!\.\.?$)[\w.-]{1,249}$/.test(name);
 }
 
-/** Returns the sorted names. Throws SL-KAFKA-NONE and SL-KAFKA-AWAY. */
+/** Returns the sorted names. Throws SL-KAFKA-NONE and SL-KAFKA-UNREACHABLE. */
 export function listTopics(runtime: Runtime, endpoint: Endpoint): Promise<readonly string[]> {
   return withAdmin(runtime, endpoint, (admin) => admin.listTopics());
 }
@@ -32,7 +32,7 @@ export async function requireTopic(runtime: Runtime, endpoint: Endpoint, topic: 
 /**
  * Creates the missing topics, and returns their names when they can be used.
  * Each gets one partition, so its records keep their order. Names that Kafka does not allow are left out.
- * Throws SL-COMMAND-VALUE, SL-KAFKA-NONE and SL-KAFKA-AWAY.
+ * Throws SL-COMMAND-VALUE, SL-KAFKA-NONE and SL-KAFKA-UNREACHABLE.
  */
 export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: readonly string[]): Promise<string[]> {
   const wanted = [...new Set(topics)].filter(isTopicName);

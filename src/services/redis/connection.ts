@@ -3,7 +3,7 @@ import type { Database, Runtime } from "../../runtime/index.ts";
 import { formatEndpoint } from "../endpoint.ts";
 import type { Endpoint } from "../service-definition.ts";
 
-/** Connects to Redis, runs the callback, and disconnects. Throws SL-DATABASE-AWAY and SL-DATABASE-REFUSED. */
+/** Connects to Redis, runs the callback, and disconnects. Throws SL-DATABASE-UNREACHABLE and SL-DATABASE-REFUSED. */
 export async function withRedis<T>(
   { databases }: Runtime,
   endpoint: Endpoint,

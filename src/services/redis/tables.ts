@@ -48,7 +48,7 @@ const columnsByType: Readonly<Record<RedisType, readonly StoredColumn[]>> = {
 
 /**
  * Returns one table for each key. A long list keeps its first items, and a sorted set its highest scores.
- * The connection is in database 0 afterwards. Throws SL-DATABASE-AWAY and SL-DATABASE-REFUSED.
+ * The connection is in database 0 afterwards. Throws SL-DATABASE-UNREACHABLE and SL-DATABASE-REFUSED.
  *
  * @example
  * await readRedisTables(redis, { tables: 20, rows: 100, cellLength: 200 }, { prefix: "sales:" });

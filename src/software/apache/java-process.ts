@@ -65,7 +65,7 @@ export interface JarProcessOptions {
   /** Jars whose classes replace Storm's own. Default: none. */
   readonly replacements?: readonly string[];
   /** Jars that come before the program's on the class path, and are not uploaded. Default: none. */
-  readonly front?: readonly string[];
+  readonly priorityJars?: readonly string[];
   /** The folder with the launcher's class. */
   readonly launcher: string;
   readonly jar: string;
@@ -92,7 +92,9 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
   const args = [
     ...[
       "-cp",
-      [...storm, ...(rest.front ?? []), jar, ...jars, ...Object.values(artifacts), rest.launcher].join(delimiter),
+      [...storm, ...(rest.priorityJars ?? []), jar, ...jars, ...Object.values(artifacts), rest.launcher].join(
+        delimiter,
+      ),
     ],
     `-Dstorm.home=${home}`,
     `-Dstorm.conf.file=${rest.config ?? ""}`,

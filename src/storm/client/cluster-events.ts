@@ -5,24 +5,24 @@ import { parseTopologyName } from "../topology/topology-id.ts";
 import type { UiClusterEvent } from "./ui-responses.ts";
 
 export const clusterEventTexts = {
-  "nimbus-joined": { en: "nimbus {place} joined", zh: "nimbus {place} 加入" },
-  "nimbus-lost": { en: "nimbus {place} is gone", zh: "nimbus {place} 离线" },
-  "leader-elected": { en: "nimbus {place} is the leader", zh: "nimbus {place} 成为 leader" },
-  "leader-lost": { en: "nimbus {place} is no longer the leader", zh: "nimbus {place} 不再是 leader" },
+  "nimbus-joined": { en: "nimbus {address} joined", zh: "nimbus {address} 加入" },
+  "nimbus-lost": { en: "nimbus {address} is gone", zh: "nimbus {address} 离线" },
+  "leader-elected": { en: "nimbus {address} is the leader", zh: "nimbus {address} 成为 leader" },
+  "leader-lost": { en: "nimbus {address} is no longer the leader", zh: "nimbus {address} 不再是 leader" },
   "supervisor-joined": {
-    en: "supervisor {place} joined with {slots|slot}",
-    zh: "supervisor {place} 加入，有 {slots} 个 slot",
+    en: "supervisor {address} joined with {slots|slot}",
+    zh: "supervisor {address} 加入，有 {slots} 个 slot",
   },
-  "supervisor-lost": { en: "supervisor {place} is gone", zh: "supervisor {place} 离线" },
+  "supervisor-lost": { en: "supervisor {address} is gone", zh: "supervisor {address} 离线" },
   "topology-submitted": { en: "{name} was submitted", zh: "{name} 已提交" },
   "topology-status": { en: "{name}: {from} to {status}", zh: "{name}：{from} 变为 {status}" },
   "topology-removed": { en: "{name} was removed", zh: "{name} 已移除" },
   "topology-scheduled": {
-    en: "{name} was scheduled; slots given: {given}, taken: {taken}",
-    zh: "{name} 已调度：得到 {given} 个 slot，收回 {taken} 个",
+    en: "{name} was scheduled; slots given: {addedSlots}, taken: {removedSlots}",
+    zh: "{name} 已调度：得到 {addedSlots} 个 slot，收回 {removedSlots} 个",
   },
-  "worker-started": { en: "{name}: a worker started on {place}", zh: "{name}：{place} 上的 worker 启动" },
-  "worker-ended": { en: "{name}: the worker on {place} ended", zh: "{name}：{place} 上的 worker 结束" },
+  "worker-started": { en: "{name}: a worker started on {address}", zh: "{name}：{address} 上的 worker 启动" },
+  "worker-ended": { en: "{name}: the worker on {address} ended", zh: "{name}：{address} 上的 worker 结束" },
   "tuple-sampled": {
     en: "{name}: {component} emitted {values}, which is being traced",
     zh: "{name}：{component} 发出 {values}，正在跟踪",
@@ -42,10 +42,10 @@ export function formatClusterEvent(
   ) => string,
   formatAddress: (host: string, port: number | null) => string,
 ): string {
-  const { event, id = "", name = parseTopologyName(id), given = [], taken = [] } = clusterEvent;
+  const { event, id = "", name = parseTopologyName(id), addedSlots = [], removedSlots = [] } = clusterEvent;
   if (!Object.hasOwn(clusterEventTexts, event)) return event;
   const { slots = 0, from = "", status = "", component = "", error = "", values = "" } = clusterEvent;
-  const { host = "", port = null } = clusterEvent.place ?? clusterEvent;
+  const { host = "", port = null } = clusterEvent.slot ?? clusterEvent;
   const fields = {
     name,
     slots,
@@ -54,8 +54,8 @@ export function formatClusterEvent(
     component: clusterEvent.componentName ?? component,
     error,
     values,
-    given: given.length,
-    taken: taken.length,
+    addedSlots: addedSlots.length,
+    removedSlots: removedSlots.length,
   };
-  return t(event as keyof typeof clusterEventTexts, { ...fields, place: formatAddress(host, port) });
+  return t(event as keyof typeof clusterEventTexts, { ...fields, address: formatAddress(host, port) });
 }

@@ -80,8 +80,8 @@ export class UiClient {
   }
 
   /**
-   * Fetches a path under `/api/v1/`. Rejects with SL-UI-AWAY if the daemon does not respond, and with SL-UI-REFUSED if
-   * it returns an error, for example because there is no leader nimbus.
+   * Fetches a path under `/api/v1/`. Rejects with SL-UI-UNREACHABLE if the daemon does not respond, and with
+   * SL-UI-REFUSED if it returns an error, for example because there is no leader nimbus.
    */
   async get<P extends keyof UiResponses>(path: P, options?: UiRequestOptions): Promise<UiResponses[P]> {
     return (await this.getPath(path, options)) as UiResponses[P];
@@ -224,8 +224,8 @@ function buildTarget(path: string, query: Readonly<Record<string, string>>): str
   return `${apiRoot}${path}${queryString === "" ? "" : `?${queryString}`}`;
 }
 
-const uiAwayError = defineError({
-  code: "SL-UI-AWAY",
+const unreachableError = defineError({
+  code: "SL-UI-UNREACHABLE",
   meaning: {
     en: "The ui daemon did not answer: none runs there, or it is busy or frozen.",
     zh: "UI 守护进程没有应答：它没有运行、太忙，或被冻结了。",
@@ -237,7 +237,7 @@ const uiAwayError = defineError({
 });
 
 function uiUnreachableError(url: string, reason: string, cause?: unknown): StormLabError {
-  return uiAwayError({
+  return unreachableError({
     what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
     why: {
       en: "it is not running or is busy, or another program uses its port",
@@ -283,7 +283,7 @@ const requestAbortedError = defineError({
 });
 
 function notHttpError(url: string): StormLabError {
-  return uiAwayError({
+  return unreachableError({
     what: { en: `${url} is not an address of a ui daemon`, zh: `${url} 不是 ui 守护进程的地址` },
     why: { en: "the address must begin with http:", zh: "地址必须以 http: 开头" },
     hint: suggest({ en: "{0}   shows the right address", zh: "{0}   显示正确的地址" }, "storm-lab open --print"),

@@ -34,7 +34,7 @@ export interface UiResponses {
   readonly "storm-lab/sessions": UiSessions;
   readonly "storm-lab/logs": ShapeType<typeof logsShape>;
   readonly "storm-lab/znode": ShapeType<typeof znodeShape>;
-  readonly "storm-lab/happenings": { readonly happenings: readonly UiClusterEvent[] };
+  readonly "storm-lab/events": { readonly events: readonly UiClusterEvent[] };
 }
 
 export type UiClusterSummary = ShapeType<typeof clusterSummaryShape>;
@@ -115,7 +115,7 @@ export type UiClusterEvent = {
   readonly messageId?: string;
   readonly values?: string;
   readonly root?: string;
-  readonly place?: UiAddress | null;
-  readonly given?: readonly UiAddress[];
-  readonly taken?: readonly UiAddress[];
+  readonly slot?: UiAddress | null;
+  readonly addedSlots?: readonly UiAddress[];
+  readonly removedSlots?: readonly UiAddress[];
 };

@@ -20,7 +20,7 @@ export interface UiSnapshotTopology {
   /** The slots that the topology is assigned to. */
   readonly slots: readonly UiAddress[];
   /** The slots whose workers send heartbeats. */
-  readonly beating: readonly UiAddress[];
+  readonly liveWorkers: readonly UiAddress[];
 }
 
 export interface UiSnapshot {
@@ -57,7 +57,7 @@ export function applyClusterEvent(snapshot: UiSnapshot, clusterEvent: UiClusterE
     case "topology-submitted": {
       const { name = id, status = "" } = clusterEvent;
       const others = snapshot.topologies.filter((each) => each.id !== id);
-      return { ...snapshot, topologies: [...others, { id, name, status, slots: [], beating: [] }] };
+      return { ...snapshot, topologies: [...others, { id, name, status, slots: [], liveWorkers: [] }] };
     }
     case "topology-removed":
       return { ...snapshot, topologies: snapshot.topologies.filter((each) => each.id !== id) };
@@ -71,16 +71,17 @@ export function applyClusterEvent(snapshot: UiSnapshot, clusterEvent: UiClusterE
 
 function applyTopologyEvent(
   topology: UiSnapshotTopology,
-  { event, status, place, given = [], taken = [] }: UiClusterEvent,
+  { event, status, slot, addedSlots = [], removedSlots = [] }: UiClusterEvent,
 ): UiSnapshotTopology {
-  const { slots, beating } = topology;
+  const { slots, liveWorkers } = topology;
   if (event === "topology-status") return { ...topology, status: status ?? topology.status };
   if (event === "topology-scheduled") {
-    const kept = slots.filter((slot) => ![...given, ...taken].some((each) => isSame(each, slot)));
-    return { ...topology, slots: [...given, ...kept] };
+    const kept = slots.filter((old) => ![...addedSlots, ...removedSlots].some((each) => isSame(each, old)));
+    return { ...topology, slots: [...addedSlots, ...kept] };
   }
-  if (event === "worker-started" && place) return { ...topology, beating: [...removeAddress(beating, place), place] };
-  if (event === "worker-ended" && place) return { ...topology, beating: removeAddress(beating, place) };
+  if (event === "worker-started" && slot)
+    return { ...topology, liveWorkers: [...removeAddress(liveWorkers, slot), slot] };
+  if (event === "worker-ended" && slot) return { ...topology, liveWorkers: removeAddress(liveWorkers, slot) };
   return topology;
 }
 

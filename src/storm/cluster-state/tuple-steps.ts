@@ -16,9 +16,9 @@ const examples: Readonly<Record<TupleStep["step"], Readonly<Record<string, unkno
   executed: ofTuple,
   acked: ofTuple,
   failed: ofTuple,
-  rooted: ofRoot,
+  "tree-started": ofRoot,
   completed: ofRoot,
-  "given-up": ofRoot,
+  "tree-failed": ofRoot,
 };
 
 /** Returns null if the line is not a valid step, for example because it is incomplete. */

@@ -34,8 +34,8 @@ export class IdleCheck {
   }
 
   /** True if no tuples are being processed, although components may be buffering some. */
-  get resting(): boolean {
-    return this.#checkAll((executor) => executor.resting);
+  get isAtRest(): boolean {
+    return this.#checkAll((executor) => executor.isAtRest);
   }
 
   /** The smallest depth (distance from the spouts) of a component that buffers tuples, or null if there is none. */

@@ -18,7 +18,7 @@ interface Pending {
   readonly period: number;
 }
 
-type Outcome = "completed" | "given-up" | "timed-out";
+type Outcome = "completed" | "tree-failed" | "timed-out";
 
 /** A tuple tree that completed or failed while `nextTuple` was in progress. */
 interface Deferred {
@@ -158,7 +158,7 @@ export class SpoutTask {
         this.#onEnded(this.#pending.take(hi, lo), hi, lo, "completed");
         return;
       case ackFail:
-        this.#onEnded(this.#pending.take(hi, lo), hi, lo, "given-up");
+        this.#onEnded(this.#pending.take(hi, lo), hi, lo, "tree-failed");
         return;
       case ackResetTimeout:
         this.#pending.renew(hi, lo);
@@ -247,7 +247,7 @@ export class SpoutTask {
     const { thisTaskId } = this.context;
     const hi = tracer === null ? ids.hi : tracer.markRoot(ids.hi, thisTaskId, this.tracePercent);
     const root = new Root(hi, acks.chooseLowHalf(hi, ids.lo));
-    if (tracer !== null) tracer.traceRoot("rooted", root.hi, root.lo, thisTaskId, messageId);
+    if (tracer !== null) tracer.traceRoot("tree-started", root.hi, root.lo, thisTaskId, messageId);
     const startUs = this.sampler.shouldSample() || this.context.hooks.length > 0 ? nowUs(this.#environment) : 0;
     this.#pending.set(root.hi, root.lo, { messageId, out, startUs, period: this.#period });
     acks.start(root, thisTaskId);

@@ -23,7 +23,7 @@ const clockStepMs = 2;
 /** The maximum number of trees whose steps are counted. */
 const treesMax = 256;
 
-type RootStep = "rooted" | "completed" | "given-up" | "timed-out";
+type RootStep = "tree-started" | "completed" | "tree-failed" | "timed-out";
 
 interface Tree {
   readonly root: string;
@@ -100,7 +100,7 @@ export class TupleTracer {
   #traceRoot(step: RootStep, hi: number, lo: number, taskId: number, messageId: unknown): void {
     const { id: component } = getComponent(this.#options.plan, taskId);
     const event = {
-      step: step === "timed-out" ? "given-up" : step,
+      step: step === "timed-out" ? "tree-failed" : step,
       root: formatId(hi, lo),
       component,
       task: taskId,
@@ -108,7 +108,7 @@ export class TupleTracer {
       timeMs: this.#nowMs(),
     } as const;
     this.#options.onStep(step === "timed-out" ? { ...event, timedOut: true } : event);
-    if (step !== "rooted") this.#trees.delete(toTreeKey(hi, lo));
+    if (step !== "tree-started") this.#trees.delete(toTreeKey(hi, lo));
   }
 
   traceEmit(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {

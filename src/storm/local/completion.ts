@@ -40,7 +40,7 @@ export class Completion {
 function computeState(progress: readonly LocalProgress[], sendsLastTicks: boolean): CompletionState | null {
   const sent = progress.reduce((sum, worker) => sum + worker.sent, 0);
   const received = progress.reduce((sum, worker) => sum + worker.received, 0);
-  if (sent !== received || !progress.every((worker) => worker.resting)) return null;
+  if (sent !== received || !progress.every((worker) => worker.isAtRest)) return null;
   const isQuiet = progress.every((worker) => worker.quiet);
   const keptAt = findMin(progress.flatMap((worker) => worker.keptAt ?? []));
   const tickAt = findMin(progress.flatMap((worker) => worker.tickAt ?? []));

@@ -14,7 +14,7 @@ const taskIdMax = 2000;
 
 /**
  * Returns an error to report if the store is a Redis in which storm-redis has a state for a bolt of this name.
- * Throws SL-DATABASE-AWAY.
+ * Throws SL-DATABASE-UNREACHABLE.
  */
 export async function checkStormRedisState(
   conf: Conf,

@@ -56,12 +56,12 @@ export interface SlotTimes {
 }
 
 export type SlotAction =
-  | { readonly do: "fetch code"; readonly assignment: LocalAssignment }
-  | { readonly do: "launch"; readonly assignment: LocalAssignment }
-  | { readonly do: "terminate"; readonly worker: SlotWorker; readonly reason: KillReason; readonly why: string }
-  | { readonly do: "kill"; readonly worker: SlotWorker }
+  | { readonly operation: "fetch code"; readonly assignment: LocalAssignment }
+  | { readonly operation: "launch"; readonly assignment: LocalAssignment }
+  | { readonly operation: "terminate"; readonly worker: SlotWorker; readonly reason: KillReason; readonly why: string }
+  | { readonly operation: "kill"; readonly worker: SlotWorker }
   /** The worker's process has exited, so its files can be removed. */
-  | { readonly do: "bury"; readonly worker: SlotWorker; readonly failed: boolean };
+  | { readonly operation: "bury"; readonly worker: SlotWorker; readonly failed: boolean };
 
 export interface SlotStep {
   readonly state: SlotState;
@@ -113,12 +113,12 @@ function startLocalization(assignment: LocalAssignment, facts: SlotFacts): SlotS
   if (facts.code === "present") return startLaunch(assignment, facts);
   const state: SlotState = { name: "WAITING_FOR_BLOB_LOCALIZATION", assignment };
   const fetches = facts.code === "absent" && facts.nowMs >= facts.notBeforeMs;
-  return { state, actions: fetches ? [{ do: "fetch code", assignment }] : [] };
+  return { state, actions: fetches ? [{ operation: "fetch code", assignment }] : [] };
 }
 
 function startLaunch(assignment: LocalAssignment, facts: SlotFacts): SlotStep {
   const state: SlotState = { name: "WAITING_FOR_BLOB_LOCALIZATION", assignment };
-  return { state, actions: facts.nowMs >= facts.notBeforeMs ? [{ do: "launch", assignment }] : [] };
+  return { state, actions: facts.nowMs >= facts.notBeforeMs ? [{ operation: "launch", assignment }] : [] };
 }
 
 function handleLocalization(
@@ -162,7 +162,7 @@ const stale: KillCause = { reason: "blob-changed", why: "the conf or the code of
 /** Returns the step that kills a dead or unwanted worker, or null if the worker should keep running. */
 function findKillStep(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
   const stays = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
-  if (!facts.alive) return { state: empty, actions: [{ do: "bury", worker, failed: stays }] };
+  if (!facts.alive) return { state: empty, actions: [{ operation: "bury", worker, failed: stays }] };
   if (stays) return null;
   const why = facts.desired === null ? "its slot must be empty" : "its slot has another assignment";
   return startKill("KILL", worker, facts, { reason: "assignment-changed", why });
@@ -174,7 +174,10 @@ function startKill(
   { nowMs }: SlotFacts,
   cause: KillCause,
 ): SlotStep {
-  return { state: { name, worker, sinceMs: nowMs, forced: false }, actions: [{ do: "terminate", worker, ...cause }] };
+  return {
+    state: { name, worker, sinceMs: nowMs, forced: false },
+    actions: [{ operation: "terminate", worker, ...cause }],
+  };
 }
 
 function handleKill(
@@ -184,7 +187,7 @@ function handleKill(
 ): SlotStep {
   const { worker } = state;
   if (!facts.alive)
-    return { state: empty, actions: [{ do: "bury", worker, failed: state.name === "KILL_AND_RELAUNCH" }] };
+    return { state: empty, actions: [{ operation: "bury", worker, failed: state.name === "KILL_AND_RELAUNCH" }] };
   if (state.forced || facts.nowMs - state.sinceMs < times.shutdownMs) return { state, actions: [] };
-  return { state: { ...state, forced: true }, actions: [{ do: "kill", worker }] };
+  return { state: { ...state, forced: true }, actions: [{ operation: "kill", worker }] };
 }

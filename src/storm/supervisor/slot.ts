@@ -194,10 +194,10 @@ export class Slot {
   #count({ name }: SlotState, action: SlotAction): void {
     const { counts } = this.#context;
     const isKilled = name === "KILL" || name === "KILL_AND_RELAUNCH";
-    if (action.do === "terminate") counts.recordKill(action.reason);
-    else if (action.do === "kill") counts.forceKilled++;
-    else if (action.do === "bury" && !isKilled) counts.recordKill("process-exit");
-    const isHung = action.do === "terminate" && action.reason === "hb-timeout";
+    if (action.operation === "terminate") counts.recordKill(action.reason);
+    else if (action.operation === "kill") counts.forceKilled++;
+    else if (action.operation === "bury" && !isKilled) counts.recordKill("process-exit");
+    const isHung = action.operation === "terminate" && action.reason === "hb-timeout";
     if (isHung && name === "WAITING_FOR_WORKER_START") counts.startTimedOut++;
   }
 
@@ -263,7 +263,7 @@ export class Slot {
 
   async #perform(action: SlotAction): Promise<void> {
     const { runtime, launcher } = this.#context;
-    switch (action.do) {
+    switch (action.operation) {
       case "fetch code":
         return this.#context.scope.spawn(() => this.#fetch(action.assignment.topology_id));
       case "launch":

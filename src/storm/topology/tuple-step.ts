@@ -36,12 +36,12 @@ export type TupleStep =
       readonly timeMs: number;
     }
   | {
-      readonly step: "rooted" | "completed" | "given-up";
+      readonly step: "tree-started" | "completed" | "tree-failed";
       readonly root: string;
       readonly component: string;
       readonly task: number;
       readonly messageId: string;
-      /** Only for `given-up`: set if the tree timed out rather than being failed by a bolt. */
+      /** Only for `tree-failed`: set if the tree timed out rather than being failed by a bolt. */
       readonly timedOut?: true;
       readonly timeMs: number;
     };

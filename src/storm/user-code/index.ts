@@ -53,9 +53,5 @@ export async function zipFiles(files: ReadonlyMap<string, Uint8Array>): Promise<
   return (await import("./archive/zip.ts")).zip(files);
 }
 
-/** Returns one file of a trusted zip archive, or null if it has no such file. The first call loads the packer. */
-export async function readZipEntry(archive: Uint8Array, path: string): Promise<Uint8Array | null> {
-  return (await import("./archive/zip.ts")).unzipEntry(archive, path);
-}
 export { getLocalSubmissionReceiver, receiveLocalSubmissions } from "./submit/submission-receiver.ts";
 export { groupingToThrift } from "./thrift/grouping.ts";

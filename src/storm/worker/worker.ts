@@ -98,7 +98,7 @@ export interface WorkerProgress {
 /** The progress of a local run, which ends when all workers are idle and no component is buffering tuples. */
 export interface LocalProgress extends WorkerProgress {
   /** True if the worker is idle, except that components may be buffering tuples. */
-  readonly resting: boolean;
+  readonly isAtRest: boolean;
   /** The smallest depth of a component that holds tuples. Null means that none does. */
   readonly keptAt: number | null;
   /** The smallest depth of a bolt whose last tick is due, or null if there is none. */
@@ -279,7 +279,7 @@ export class Worker {
    */
   get localProgress(): LocalProgress {
     const progress = this.#readProgress();
-    return this.#threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
+    return this.#threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, isAtRest: false } : progress;
   }
 
   /**
@@ -357,11 +357,11 @@ export class Worker {
   }
 
   #readProgress(): LocalProgress {
-    const { quiet, resting, keptAt, tickAt, waitsForTick } = this.runner.idleCheck;
+    const { quiet, isAtRest, keptAt, tickAt, waitsForTick } = this.runner.idleCheck;
     const stats = this.#endpoint?.stats();
     const own = {
       quiet,
-      resting,
+      isAtRest,
       keptAt,
       tickAt,
       waitsForTick,

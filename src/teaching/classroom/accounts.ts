@@ -62,8 +62,8 @@ export class Accounts {
     if (store.countLines(id) >= 2 * linesMax) return "quota";
     const key = generateId(this.#runtime, keyBytes);
     const atMs = this.#runtime.clock.nowMs();
-    const takesFaults = request.takesFaults ?? student?.login?.takesFaults ?? false;
-    const shown = { name, takesFaults, note: store.notes.length };
+    const allowsFaults = request.allowsFaults ?? student?.login?.allowsFaults ?? false;
+    const shown = { name, allowsFaults, note: store.notes.length };
     const hashes = { pinHash: hashSecret(request.pinProof), keyHash: hashSecret(key) };
     try {
       await store.add(id, [

@@ -22,7 +22,7 @@ export class Attendance {
   async markHeard({ id, silentSinceMs }: Student): Promise<void> {
     const { clock } = this.#runtime;
     this.#lastSeenMs.set(id, clock.monotonicMs());
-    if (silentSinceMs !== null) await this.#store.add(id, [{ v: 1, line: "heard", atMs: clock.nowMs() }]);
+    if (silentSinceMs !== null) await this.#store.add(id, [{ v: 1, line: "reconnected", atMs: clock.nowMs() }]);
   }
 
   async markSilent(): Promise<void> {

@@ -126,7 +126,7 @@ function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOpti
   const current = progress?.steps.get(lab.steps[index]?.id ?? "");
   const isAtIt = current !== undefined && current.doneMs === null && !student.hasLeft;
   // Count from the latest sign-in at the earliest, so that the time between lessons is not included.
-  const sinceMs = Math.max(current?.begunMs ?? 0, student.login?.atMs ?? 0);
+  const sinceMs = Math.max(current?.startedMs ?? 0, student.login?.atMs ?? 0);
   const atStepMs = isAtIt ? Math.max(0, nowMs - sinceMs) : null;
   const isStuck = atStepMs !== null && atStepMs > stuckMs;
   const steps = lab.steps.map(({ id }) => progress?.steps.get(id));
@@ -170,8 +170,8 @@ function findProgress({ progress }: Student, { id }: BoardLab): LabProgress | un
 }
 
 function getStepDurations(progress: LabProgress | undefined, step: string): number[] {
-  const { begunMs = 0, doneMs = null } = progress?.steps.get(step) ?? {};
-  return doneMs === null ? [] : [Math.max(0, doneMs - begunMs)];
+  const { startedMs = 0, doneMs = null } = progress?.steps.get(step) ?? {};
+  return doneMs === null ? [] : [Math.max(0, doneMs - startedMs)];
 }
 
 /** Returns the median. For an even count, that is the lower of the two middle values. */

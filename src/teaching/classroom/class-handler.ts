@@ -47,8 +47,7 @@ export class ClassHandler {
   async answer(frame: Uint8Array, from: string): Promise<Uint8Array> {
     const request = parseJson(classRequest, new TextDecoder().decode(frame));
     const reply = request === null ? "unreadable" : await this.#run(() => this.#handle(request, from));
-    // Refusals keep the form of version 1, so that an old client can report the version mismatch.
-    return Buffer.from(JSON.stringify(typeof reply === "string" ? { v: 1, said: "refused", why: reply } : reply));
+    return Buffer.from(JSON.stringify(typeof reply === "string" ? { status: "refused", reason: reply } : reply));
   }
 
   /** Deletes removed students and marks silent ones. The server calls this every few seconds. */
@@ -72,9 +71,9 @@ export class ClassHandler {
 
   async #handle(request: ClassRequest, from: string): Promise<object | RefusalReason> {
     const store = this.#store;
-    if (request.ask === "lookup") return this.#accounts.lookUp(request);
+    if (request.method === "lookup") return this.#accounts.lookUp(request);
     if (request.classId !== store.info.id) return "other-class";
-    if (request.ask === "join") {
+    if (request.method === "join") {
       const reply = await this.#accounts.join(request, from);
       if (typeof reply !== "string") this.#options.onJoin?.({ number: request.number, name: reply.name });
       return reply;
@@ -83,7 +82,7 @@ export class ClassHandler {
     if (student === null) return "signed-out";
     await this.#attendance.markHeard(student);
     const atMs = this.#runtime.clock.nowMs();
-    switch (request.ask) {
+    switch (request.method) {
       case "events":
         return this.#receiveEvents(student, request);
       case "upload":

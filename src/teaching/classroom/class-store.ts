@@ -19,7 +19,7 @@ const classInfo = z.object({
   /** When the class was last opened. */
   startedMs: time,
   /** The join codes that were last shown. */
-  words: z.array(token),
+  joinCodes: z.array(token),
   /** The pid and identity of the process that last served the class. */
   server: z.string(),
   /** Null means that any number may join. */
@@ -86,7 +86,7 @@ export class ClassStore {
   }
 
   static async create(runtime: Runtime, folder: string, port: number): Promise<ClassStore> {
-    const info = { id: generateId(runtime), port, startedMs: runtime.clock.nowMs(), words: [], server: "" };
+    const info = { id: generateId(runtime), port, startedMs: runtime.clock.nowMs(), joinCodes: [], server: "" };
     await makeDurableDirectory(runtime.fs, `${folder}/students`);
     const store = new ClassStore(runtime, folder, classInfo.parse(info));
     await store.update({});

@@ -5,7 +5,15 @@ import { refusedError, unreachableError } from "./errors.ts";
 import { parseJson } from "./fields.ts";
 import { pieceBytes } from "./handout.ts";
 import type { ClassAddress } from "./join-code.ts";
-import { type Ask, messageBytes, protocolVersion, type ReplyTo, type RequestOf, refusal, replies } from "./messages.ts";
+import {
+  type Method,
+  messageBytes,
+  protocolVersion,
+  type ReplyTo,
+  type RequestOf,
+  refusal,
+  replies,
+} from "./messages.ts";
 import type { Session } from "./session.ts";
 
 /** The timeout is generous, because a whole class joins in the same minute and the teacher's disk may be slow. */
@@ -30,21 +38,21 @@ export class ClassConnection implements AsyncDisposable {
     this.#timeoutMs = stretchTimeout(runtime.timers, timeoutMs);
   }
 
-  /** Sends a request and returns the reply. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
-  async call<A extends Ask>(
-    ask: A,
-    body: Omit<RequestOf<A>, "v" | "ask" | "classId" | "id" | "key">,
-  ): Promise<ReplyTo<A>> {
+  /** Sends a request and returns the reply. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
+  async call<M extends Method>(
+    method: M,
+    body: Omit<RequestOf<M>, "v" | "method" | "classId" | "id" | "key">,
+  ): Promise<ReplyTo<M>> {
     const { host, port } = this.#address;
     this.#link ??= this.#runtime.links.request(`tcp://${host}:${port}`, messageBytes);
-    const request = JSON.stringify({ v: protocolVersion, ask, ...this.#credentials, ...body });
+    const request = JSON.stringify({ v: protocolVersion, method, ...this.#credentials, ...body });
     const frame = await this.#link.call(Buffer.from(request), this.#timeoutMs);
     if (frame === null) throw unreachableError(this.#address);
     const text = new TextDecoder().decode(frame);
-    const why = parseJson(refusal, text)?.why;
-    const reply = why === undefined ? parseJson(replies[ask] as z.ZodType, text) : null;
-    if (reply === null) throw refusedError(why ?? "unreadable");
-    return reply as ReplyTo<A>;
+    const reason = parseJson(refusal, text)?.reason;
+    const reply = reason === undefined ? parseJson(replies[method] as z.ZodType, text) : null;
+    if (reply === null) throw refusedError(reason ?? "unreadable");
+    return reply as ReplyTo<M>;
   }
 
   /** Downloads a zip in pieces, stopping once it has `size` bytes. The caller must verify it. Throws like `call`. */

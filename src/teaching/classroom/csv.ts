@@ -22,14 +22,14 @@ const head = [
   "lab",
   "step",
   "step_title",
-  "begun",
+  "started",
   "done",
   "seconds",
   "checks",
   "hints",
   "solution_shown",
   "prediction",
-  "reality",
+  "actual",
   "last_seen",
 ];
 
@@ -67,11 +67,11 @@ export function formatStepsCsv({ students, labs, isAnonymous }: TableInput): str
       lab.steps.flatMap(({ id, title }) => {
         const step = student.progress.labs.get(lab.id)?.steps.get(id);
         if (step === undefined) return [];
-        const { begunMs, doneMs, checks, prediction, reality, seen } = step;
+        const { startedMs, doneMs, checks, prediction, actual, seen } = step;
         const { hints, solutionShown } = student.help.get(`${lab.id}/${id}`) ?? step;
-        const seconds = doneMs === null ? "" : Math.round((doneMs - begunMs) / 1000);
-        const times = [begunMs, doneMs].map((ms) => (ms === null ? "" : new Date(ms).toISOString()));
-        const rest = [checks, hints, solutionShown ? "yes" : "no", prediction ?? "", reality ?? "", seen ?? ""];
+        const seconds = doneMs === null ? "" : Math.round((doneMs - startedMs) / 1000);
+        const times = [startedMs, doneMs].map((ms) => (ms === null ? "" : new Date(ms).toISOString()));
+        const rest = [checks, hints, solutionShown ? "yes" : "no", prediction ?? "", actual ?? "", seen ?? ""];
         return [[...identify(student, index, isAnonymous), lab.id, id, title, ...times, seconds, ...rest]];
       }),
     ),
@@ -88,7 +88,7 @@ function listColumns(id: string, lab: BoardLab | undefined, graded: LabMarks | u
     student.progress.labs.has(id) ? Math.round(measure(student).reduce((total, each) => total + each, 0)) : "";
   const sumHelp = (kind: keyof StepHelp) =>
     sum(({ help }) => [...help].map(([key, used]) => (key.startsWith(`${id}/`) ? Number(used[kind]) : 0)));
-  const getMinutes = ({ begunMs, doneMs }: StepProgress) => Math.max(0, (doneMs ?? begunMs) - begunMs) / 60_000;
+  const getMinutes = ({ startedMs, doneMs }: StepProgress) => Math.max(0, (doneMs ?? startedMs) - startedMs) / 60_000;
   const getHandInTime = ({ receipts }: Student) => {
     const receipt = receipts.findLast((each) => each.lab === id);
     return receipt === undefined ? "" : formatLocalTime(receipt.atMs);

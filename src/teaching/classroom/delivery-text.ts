@@ -62,7 +62,7 @@ export function describeDelivery(student: StudentName, delivery: Delivery, langu
   const isComplete = parts.length === 0;
   const sentences = [isComplete ? t("complete", { who }) : t("missing", { who, parts: parts.join(t("and")) })];
   const latest = receipts.toSorted((a, b) => a.atMs - b.atMs).at(-1);
-  if (failure === "away") sentences.push(t("away"));
+  if (failure === "unreachable") sentences.push(t("away"));
   else if (failure === "signed-out" || failure === "other-class") sentences.push(t("signedOut"));
   else if (failure !== null) sentences.push(t("refused", { reason: describeRefusal(failure)[language] }));
   else if (isComplete && latest !== undefined) sentences.push(t("latest", { time: formatLocalTime(latest.atMs) }));

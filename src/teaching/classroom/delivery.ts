@@ -12,7 +12,7 @@ import { getLatestReceipts } from "./student.ts";
 /** Which parts of a student's work the teacher has received, and which are still unsent. */
 export interface Delivery {
   /** Why sending failed, or null if it did not fail. */
-  readonly failure: RefusalReason | "away" | null;
+  readonly failure: RefusalReason | "unreachable" | null;
   /** The ids of the labs with progress that the class has not confirmed. */
   readonly unsentSteps: readonly string[];
   /** The ids of the labs whose files differ from their latest receipt. */

@@ -5,7 +5,7 @@ import type { ClassAddress } from "./join-code.ts";
 import type { RefusalReason } from "./messages.ts";
 
 export const unreachableError = defineError({
-  code: "SL-CLASS-AWAY",
+  code: "SL-CLASS-UNREACHABLE",
   meaning: {
     en: "The teacher's computer does not answer. Your work is saved on this computer, and is sent later.",
     zh: "老师的电脑没有应答。你的实验已保存在本机，之后会补发。",
@@ -123,9 +123,9 @@ export const refusedError = defineError({
 });
 
 /** Returns why a request failed. Rethrows any error that is not from a request. */
-export function toFailure(error: unknown): RefusalReason | "away" {
+export function toFailure(error: unknown): RefusalReason | "unreachable" {
   if (refusedError.is(error)) return error.details?.reason as RefusalReason;
-  if (unreachableError.is(error)) return "away";
+  if (unreachableError.is(error)) return "unreachable";
   throw error;
 }
 

@@ -53,7 +53,7 @@ export function toJoinCode({ host, port }: ClassAddress): string | null {
   return formatGroups(code);
 }
 
-/** Parses a join code, an address such as `192.168.1.20:7800`, or a host name. Throws SL-CLASS-WORD. */
+/** Parses a join code, an address such as `192.168.1.20:7800`, or a host name. Throws SL-CLASS-JOIN-CODE. */
 export function parseClassAddress(typed: string): ClassAddress {
   const [, host, port] = /^([\w.-]+\.[\w.-]+|localhost)(?::(\d{1,5}))?$/.exec(typed.trim()) ?? [];
   if (host !== undefined) return { host, port: port === undefined ? usualPort : Number(port) };
@@ -102,7 +102,7 @@ function toBits(value: number, width: number): string {
 }
 
 const invalidJoinCodeError = defineError({
-  code: "SL-CLASS-WORD",
+  code: "SL-CLASS-JOIN-CODE",
   meaning: {
     en: "You typed a wrong join code: a letter is wrong, missing or out of order.",
     zh: "输入的不是课堂口令：有字母写错、漏掉或换了位置。",

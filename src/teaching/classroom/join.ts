@@ -22,7 +22,7 @@ import {
 /** What the class says about a student number before the PIN is entered. */
 export type Lookup = ReplyTo<"lookup"> & { readonly address: ClassAddress };
 
-export interface JoinOptions extends Pick<RequestOf<"join">, "name" | "pinProof" | "isShared" | "takesFaults"> {
+export interface JoinOptions extends Pick<RequestOf<"join">, "name" | "pinProof" | "isShared" | "allowsFaults"> {
   /** The student's folder is created here, unless this computer has one already. */
   readonly workingDirectory: string;
   /** Asks whether these lab folders, which belong to nobody in the class, are the student's own work. */
@@ -42,7 +42,7 @@ export interface JoinResult {
 
 /**
  * Asks the class about a student number. If a different student is signed in on this shared computer, they are signed
- * out first. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
+ * out first. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
  */
 export async function lookUpStudent(computer: Computer, address: ClassAddress, number: string): Promise<Lookup> {
   const previous = await readSession(computer);
@@ -54,14 +54,14 @@ export async function lookUpStudent(computer: Computer, address: ClassAddress, n
 
 /**
  * Signs the student in and restores their labs. The session is saved only after the restore, so a half-restored folder
- * is never handed in. An interrupted join can be repeated. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
+ * is never handed in. An interrupted join can be repeated. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
  */
 export async function joinClass(computer: Computer, lookup: Lookup, options: JoinOptions): Promise<JoinResult> {
   const { runtime } = computer;
   const { address, classId, className, number } = lookup;
-  const { name, pinProof, isShared, takesFaults } = options;
+  const { name, pinProof, isShared, allowsFaults } = options;
   await using connection = new ClassConnection(runtime, { address, classId });
-  const { note, nowMs, ...account } = await connection.call("join", { number, name, pinProof, isShared, takesFaults });
+  const { note, nowMs, ...account } = await connection.call("join", { number, name, pinProof, isShared, allowsFaults });
   const joinedMs = runtime.clock.nowMs();
   const previous = await readSession(computer);
   if (previous !== null) await writeSession(computer, { ...previous, key: null });

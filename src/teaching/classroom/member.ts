@@ -64,7 +64,7 @@ export class ClassMember implements AsyncDisposable {
     return { failure, ...compareWork(work, await readSyncState(runtime, this.profile)) };
   }
 
-  /** Sends the unconfirmed events, and returns the last reply. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /** Sends the unconfirmed events, and returns the last reply. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
   async sendEvents(file: ProgressFile, worst?: SharedProblem | null): Promise<ReplyTo<"events">> {
     const { runtime, home } = this.computer;
     const { lines } = file;
@@ -102,7 +102,7 @@ export class ClassMember implements AsyncDisposable {
     await updateSyncState(runtime, this.profile, { receipts: [...getLatestReceipts([...receipts, receipt]).values()] });
   }
 
-  /** Returns the class's records of this student, line by line. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /** Returns the class's records of this student, line by line. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
   async fetchData(): Promise<string[]> {
     const lines: string[] = [];
     for (let from: number | null = 0; from !== null; ) {
@@ -113,12 +113,12 @@ export class ClassMember implements AsyncDisposable {
     return lines;
   }
 
-  /** Returns the labs that the class hands out. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /** Returns the labs that the class hands out. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
   async fetchOffers(): Promise<LabOffer[]> {
     return (await this.connection.call("offers", {})).offers;
   }
 
-  /** Returns the zip of an offered lab. Throws SL-CLASS-AWAY, SL-CLASS-REFUSED and SL-CLASS-LAB. */
+  /** Returns the zip of an offered lab. Throws SL-CLASS-UNREACHABLE, SL-CLASS-REFUSED and SL-CLASS-LAB. */
   async fetchLab(offer: LabOffer): Promise<Uint8Array> {
     return verifyOffer(offer, await this.connection.download(offer.digest, offer.size));
   }
@@ -131,7 +131,7 @@ export class ClassMember implements AsyncDisposable {
     return delivery;
   }
 
-  /** Asks the class to delete the student's records and files. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /** Asks the class to delete the student's records and files. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
   async forget(pinProof: string): Promise<void> {
     await this.connection.call("forget", { pinProof });
     await updateSyncState(this.computer.runtime, this.profile, { sent: 0, receipts: [] });
@@ -153,7 +153,7 @@ export class ClassMember implements AsyncDisposable {
     return this.connection[Symbol.asyncDispose]();
   }
 
-  /** Sends new events and changed files. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /** Sends new events and changed files. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
   async send({ file, labs }: LocalWork, problem?: SharedProblem | null): Promise<void> {
     const { receipts } = await this.sendEvents(file, problem);
     await updateSyncState(this.computer.runtime, this.profile, { receipts });

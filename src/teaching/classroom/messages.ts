@@ -16,23 +16,23 @@ export const eventsPerRequest = 100;
 const v = z.literal(protocolVersion);
 const signed = { v, classId: id, id, key: token };
 
-export const classRequest = z.discriminatedUnion("ask", [
+export const classRequest = z.discriminatedUnion("method", [
   // `previous` is the id of the student who last used the computer.
-  z.object({ v, ask: z.literal("lookup"), number: studentNumber, previous: id.nullable() }),
+  z.object({ v, method: z.literal("lookup"), number: studentNumber, previous: id.nullable() }),
   z.object({
     v,
-    ask: z.literal("join"),
+    method: z.literal("join"),
     classId: id,
     number: studentNumber,
     name,
     pinProof: digest,
     isShared: z.boolean(),
     /** Null keeps the student's earlier answer. */
-    takesFaults: z.boolean().nullable(),
+    allowsFaults: z.boolean().nullable(),
   }),
   z.object({
     ...signed,
-    ask: z.literal("events"),
+    method: z.literal("events"),
     nowMs: time,
     events: z.array(z.object({ id, event: sharedEvent })).max(eventsPerRequest),
     /** The number of the last note that the student has received. */
@@ -41,14 +41,14 @@ export const classRequest = z.discriminatedUnion("ask", [
     problem: sharedProblem.nullish(),
   }),
   // One piece of a zip of `size` bytes. `digest` identifies the files in the zip.
-  z.object({ ...signed, ask: z.literal("upload"), lab: labId, digest, size: count, from: count, piece: z.string() }),
+  z.object({ ...signed, method: z.literal("upload"), lab: labId, digest, size: count, from: count, piece: z.string() }),
   // One piece of a lab that the teacher hands out, or of a version of the student's own files.
-  z.object({ ...signed, ask: z.literal("download"), digest, from: count }),
-  z.object({ ...signed, ask: z.literal("progress"), lab: labId }),
-  z.object({ ...signed, ask: z.literal("data"), from: count }),
-  z.object({ ...signed, ask: z.literal("offers") }),
-  z.object({ ...signed, ask: z.literal("leave") }),
-  z.object({ ...signed, ask: z.literal("forget"), pinProof: digest }),
+  z.object({ ...signed, method: z.literal("download"), digest, from: count }),
+  z.object({ ...signed, method: z.literal("progress"), lab: labId }),
+  z.object({ ...signed, method: z.literal("data"), from: count }),
+  z.object({ ...signed, method: z.literal("offers") }),
+  z.object({ ...signed, method: z.literal("leave") }),
+  z.object({ ...signed, method: z.literal("forget"), pinProof: digest }),
 ]);
 
 export const replies = {
@@ -63,7 +63,7 @@ export const replies = {
     state: z.enum(["new", "claimed", "reset"]),
     knowsPrevious: z.boolean(),
   }),
-  join: z.object({ id, key: token, name, takesFaults: z.boolean(), note: count, nowMs: time }),
+  join: z.object({ id, key: token, name, allowsFaults: z.boolean(), note: count, nowMs: time }),
   events: z.object({
     note: count,
     notes: z.array(sentNote),
@@ -85,15 +85,15 @@ export const replies = {
 };
 
 export const refusal = z.object({
-  said: z.literal("refused"),
-  why: z.enum([
+  status: z.literal("refused"),
+  reason: z.enum([
     ...(["unreadable", "other-class", "signed-out", "not-listed", "name", "pin", "locked", "reset-expired"] as const),
     ...(["full", "address", "quota", "disk", "files", "missing"] as const),
   ]),
 });
 
 export type ClassRequest = z.infer<typeof classRequest>;
-export type Ask = ClassRequest["ask"];
-export type RequestOf<A extends Ask> = Extract<ClassRequest, { readonly ask: A }>;
-export type ReplyTo<A extends Ask> = z.infer<(typeof replies)[A]>;
-export type RefusalReason = z.infer<typeof refusal>["why"];
+export type Method = ClassRequest["method"];
+export type RequestOf<M extends Method> = Extract<ClassRequest, { readonly method: M }>;
+export type ReplyTo<M extends Method> = z.infer<(typeof replies)[M]>;
+export type RefusalReason = z.infer<typeof refusal>["reason"];

@@ -23,7 +23,7 @@ export interface Starter {
 
 export interface RestoreOptions {
   /** Returns null if this computer does not have the lab. */
-  readonly findStarter: (lab: string, form: Pick<LabProgress, "isJava" | "move">) => Promise<Starter | null>;
+  readonly findStarter: (lab: string, form: Pick<LabProgress, "isJava" | "portOffset">) => Promise<Starter | null>;
   /** The teacher's clock minus this computer's. */
   readonly skewMs: number;
 }
@@ -38,7 +38,7 @@ export interface RestoredLab {
   readonly backup: string | null;
 }
 
-/** Restores all of the student's labs from the class. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+/** Restores all of the student's labs from the class. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
 export async function restoreLabs(member: ClassMember, options: RestoreOptions): Promise<RestoredLab[]> {
   const { runtime } = member.computer;
   const file = await ProgressFile.open(runtime, member.profile);

@@ -52,7 +52,7 @@ export interface ClassAccess {
   readonly joinCodes: readonly string[];
   readonly port: number;
   /** True means that this machine has no network, so nobody else can join. */
-  readonly isAlone: boolean;
+  readonly isLoopbackOnly: boolean;
   /** True means that students have joined with a code that no longer works. */
   readonly hasMoved: boolean;
 }
@@ -80,10 +80,19 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
       const [first = ""] = joinCodes;
       if (first === announced) continue;
       announced = first;
-      const isAlone = address === null && isLoopback(hosts[0] ?? "");
-      const hasMoved = store.students.length > 0 && !store.info.words.includes(first);
-      await store.update({ words: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
-      options.onOpen({ name, studentCount: store.rows.length, labs, otherClasses, joinCodes, port, isAlone, hasMoved });
+      const isLoopbackOnly = address === null && isLoopback(hosts[0] ?? "");
+      const hasMoved = store.students.length > 0 && !store.info.joinCodes.includes(first);
+      await store.update({ joinCodes: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
+      options.onOpen({
+        name,
+        studentCount: store.rows.length,
+        labs,
+        otherClasses,
+        joinCodes,
+        port,
+        isLoopbackOnly,
+        hasMoved,
+      });
     }
   } finally {
     await link.close();

@@ -27,7 +27,7 @@ const sessionRecord = z.object({
   key: token.nullable(),
   /** True means that other people use this computer too. */
   isShared: z.boolean(),
-  takesFaults: z.boolean(),
+  allowsFaults: z.boolean(),
   /** When the student joined, according to this computer's clock. */
   joinedMs: time,
   /** The folder in which the student's labs are created and restored. */

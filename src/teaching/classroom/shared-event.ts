@@ -15,12 +15,12 @@ const folder = z.literal("").catch("");
 const withheld = z.null().catch(null);
 
 const savedStep = z.object({
-  begunMs: time,
+  startedMs: time,
   doneMs: time.nullable(),
   hints: count,
   checks: count,
   prediction: token.nullable(),
-  reality: token.nullable(),
+  actual: token.nullable(),
   seen: seen.nullable(),
   seenZh: seen.nullable(),
   broken: token.nullable(),
@@ -34,8 +34,8 @@ export const restoredEvent = z.object({
   language: language.nullable(),
   unlocked: z.array(token).max(stepsMax),
   saved: z.object({
-    content: token,
-    move: count,
+    contentHash: token,
+    portOffset: count,
     isJava: z.boolean(),
     startedMs: time,
     finishedMs: time.nullable(),
@@ -51,13 +51,13 @@ export const sharedEvent: z.ZodType<LabEvent> = z.discriminatedUnion("event", [
     event: z.literal("started"),
     folder,
     cluster: withheld,
-    content: token,
-    move: count.exactOptional(),
+    contentHash: token,
+    portOffset: count.exactOptional(),
     in: language.exactOptional(),
     isChosen: z.boolean().exactOptional(),
   }),
   z.object({ ...head, event: z.enum(["lab-reset", "finished"]) }),
-  z.object({ ...stepHead, event: z.enum(["step-begun", "step-done", "solution-shown", "step-reset", "unlocked"]) }),
+  z.object({ ...stepHead, event: z.enum(["step-started", "step-done", "solution-shown", "step-reset", "unlocked"]) }),
   z.object({ ...stepHead, event: z.literal("predicted"), answer: token }),
   z.object({ ...stepHead, event: z.literal("hinted"), hint: count }),
   z.object({
@@ -66,7 +66,7 @@ export const sharedEvent: z.ZodType<LabEvent> = z.discriminatedUnion("event", [
     met: z.boolean(),
     seen,
     seenZh: seen.exactOptional(),
-    reality: text(64).exactOptional(),
+    actual: text(64).exactOptional(),
     broken: text(64).exactOptional(),
   }),
 ]);

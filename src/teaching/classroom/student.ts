@@ -22,13 +22,13 @@ export const studentLine = z.discriminatedUnion("line", [
     isShared: z.boolean().default(false),
     /** The number of teacher's notes at the time of joining. Only a later note can end this session. */
     note: count.default(0),
-    takesFaults: z.boolean(),
+    allowsFaults: z.boolean(),
     from: token.default(""),
   }),
   z.object({ v, line: z.literal("event"), id: token.default(""), event: sharedEvent }),
   z.object({ v, line: z.literal("receipt"), receipt }),
   z.object({ v, line: z.literal("problem"), problem: sharedProblem.nullable() }),
-  z.object({ v, line: z.enum(["left", "silent", "heard", "wrong-pin"]), atMs: time }),
+  z.object({ v, line: z.enum(["left", "silent", "reconnected", "wrong-pin"]), atMs: time }),
   z.object({ v, line: z.literal("log") }),
 ]);
 export type StudentLine = z.infer<typeof studentLine>;
@@ -88,7 +88,7 @@ export function applyStudentLine(id: string, student: Student | null, line: Stud
       return { ...student, hasLeft: true };
     case "silent":
       return { ...student, silentSinceMs: line.atMs, problem: null };
-    case "heard":
+    case "reconnected":
       return { ...student, silentSinceMs: null };
     case "event": {
       const lastMs = Math.max(student.lastMs, line.event.atMs);
@@ -136,7 +136,9 @@ function mergeEvent(progress: Progress, event: LabEvent): Progress {
   if (next.labs.size > labsMax || next.unlocked.size > labsMax * stepsMax) return progress;
   if (before === undefined || after === undefined) return next;
   if (after.steps.size > stepsMax) return progress;
-  const isLate = [...before.steps.values()].some(({ begunMs, doneMs }) => (doneMs ?? begunMs) > event.atMs + lateMs);
+  const isLate = [...before.steps.values()].some(
+    ({ startedMs, doneMs }) => (doneMs ?? startedMs) > event.atMs + lateMs,
+  );
   if (!isLate) return next;
   if (["started", "lab-reset", "step-reset"].includes(event.event)) return progress;
   return { ...next, labs: new Map(next.labs).set(event.lab, { ...after, step: before.step }) };

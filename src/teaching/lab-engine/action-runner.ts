@@ -21,7 +21,7 @@ export interface ActionContext {
   /** Environment variables that tell the commands which cluster they use. */
   readonly env: Readonly<Record<string, string>>;
   /** The offset added to the lab's ports. */
-  readonly move: number;
+  readonly portOffset: number;
   readonly open: OpenCluster;
   /** Called when a step needs a manual action. */
   readonly onManualStep: (what: Text) => void;
@@ -49,7 +49,7 @@ export class ActionRunner implements AsyncDisposable {
     else if ("edit" in action) await this.#edit(action);
     else if ("shell" in action) await this.#runInShell(action.shell);
     else if ("kill" in action) await this.#kill(action);
-    else if ("hands" in action) this.#context.onManualStep(action.hands);
+    else if ("manual" in action) this.#context.onManualStep(action.manual);
     else await this.#finish(["storm-lab", ...action]);
   }
 
@@ -71,15 +71,15 @@ export class ActionRunner implements AsyncDisposable {
   }
 
   async #listWritten(action: Action): Promise<string[]> {
-    const { runtime, root, lab, move } = this.#context;
-    if (typeof action === "string") return [...(await readLabFiles(runtime, root, lab, action, move)).keys()];
+    const { runtime, root, lab, portOffset } = this.#context;
+    if (typeof action === "string") return [...(await readLabFiles(runtime, root, lab, action, portOffset)).keys()];
     if ("write" in action) return [this.#movePorts(action.write)];
     return "edit" in action ? [this.#movePorts(action.edit)] : [];
   }
 
   async #installFiles(which: "starter" | "solution"): Promise<void> {
-    const { runtime, root, lab, folder, move } = this.#context;
-    await installFiles(runtime, await readLabFiles(runtime, root, lab, which, move), folder);
+    const { runtime, root, lab, folder, portOffset } = this.#context;
+    await installFiles(runtime, await readLabFiles(runtime, root, lab, which, portOffset), folder);
   }
 
   async #write(name: string, text: string): Promise<void> {
@@ -157,7 +157,7 @@ export class ActionRunner implements AsyncDisposable {
   }
 
   #movePorts(text: string): string {
-    return movePorts(text, this.#context.lab, this.#context.move);
+    return movePorts(text, this.#context.lab, this.#context.portOffset);
   }
 
   /** Returns null on timeout. */

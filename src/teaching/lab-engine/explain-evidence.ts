@@ -27,7 +27,7 @@ export function toErrorEvidence({ needs }: Lab, { code, message, messages, hint,
   const expected =
     needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
   const seen =
-    code === "SL-UI-AWAY"
+    code === "SL-UI-UNREACHABLE"
       ? {
           en: `${message}; is the cluster restarting?`,
           zh: `集群没有应答，可能正在重启（${localize("zh", messages.what)}）`,

@@ -24,19 +24,19 @@ import { readTypeFiles, typeFileNames, writeMissingFiles } from "./project-types
 export type LabTexts = Readonly<Record<Language, LabText>>;
 
 /**
- * Reads a lab's texts. `root` is the `labs/` folder of the installed package. `move` is the offset added to the lab's
- * ports.
+ * Reads a lab's texts. `root` is the `labs/` folder of the installed package. `portOffset` is the offset added to the
+ * lab's ports.
  */
 export async function readLabTexts(
   runtime: Runtime,
   root: string,
   lab: Lab,
-  move = 0,
+  portOffset = 0,
   environment?: LabEnvironment,
 ): Promise<LabTexts> {
   const read = async (language: Language) => {
     const bytes = await readTextFile(runtime, root, lab, language);
-    const markdown = new TextDecoder().decode(withMovedPorts(bytes, lab, move));
+    const markdown = new TextDecoder().decode(withMovedPorts(bytes, lab, portOffset));
     return [language, parseLabText(selectLabText(markdown, shellKind, lab.in, environment))] as const;
   };
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
@@ -60,7 +60,7 @@ export async function readLabFiles(
   root: string,
   lab: Lab,
   which: "starter" | "solution",
-  move = 0,
+  portOffset = 0,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
   const edits = which === "solution" ? lab.edits : undefined;
@@ -68,7 +68,8 @@ export async function readLabFiles(
     const path = `${from}/${name}`;
     const kind = (await fs.stat(path))?.kind;
     if (kind === "directory") for (const each of await fs.list(path)) await add(from, `${name}/${each}`);
-    else if (kind === "file") files.set(movePorts(name, lab, move), withMovedPorts(await fs.readFile(path), lab, move));
+    else if (kind === "file")
+      files.set(movePorts(name, lab, portOffset), withMovedPorts(await fs.readFile(path), lab, portOffset));
   };
   const base = lab.folder ?? root;
   const getFolder = (kind: typeof which) =>
@@ -87,8 +88,10 @@ export async function readLabFiles(
   return files;
 }
 
-function withMovedPorts(bytes: Uint8Array, lab: Lab, move: number): Uint8Array {
-  return move === 0 ? bytes : new TextEncoder().encode(movePorts(new TextDecoder().decode(bytes), lab, move));
+function withMovedPorts(bytes: Uint8Array, lab: Lab, portOffset: number): Uint8Array {
+  return portOffset === 0
+    ? bytes
+    : new TextEncoder().encode(movePorts(new TextDecoder().decode(bytes), lab, portOffset));
 }
 
 /** Returns a hash of everything that a student sees of the lab, to tell its versions apart. */

@@ -151,7 +151,7 @@ export interface Evidence {
   /** True if the check timed out or got no response, which is no verdict. `met` is false, and the check is retried. */
   readonly isUnfinished?: boolean;
   /** The right answer of the predict step. */
-  readonly reality?: string;
+  readonly actual?: string;
   /** The violated invariant, as a key of the step's `promises`. */
   readonly broken?: string;
   /** The checker's diagram of the failing run. */
@@ -229,7 +229,7 @@ export interface KillAction {
 
 /** Asks for a manual action, such as pressing a switch. The check waits for it. */
 export interface ManualAction {
-  readonly hands: Text;
+  readonly manual: Text;
 }
 
 /** A run of the student's program, as the lab report shows it. */

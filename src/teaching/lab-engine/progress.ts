@@ -7,14 +7,14 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       readonly folder: string;
       readonly cluster: string | null;
       /** A hash of the lab's texts and code. */
-      readonly content: string;
+      readonly contentHash: string;
       /** The offset added to the lab's ports. */
-      readonly move?: number;
+      readonly portOffset?: number;
       readonly in?: LabLanguage;
       /** True if the student chose this language explicitly, which makes it the default for later labs. */
       readonly isChosen?: boolean;
     }
-  | { readonly event: "step-begun"; readonly step: string; readonly baseline?: unknown }
+  | { readonly event: "step-started"; readonly step: string; readonly baseline?: unknown }
   /** A baseline that was taken late, because the cluster was unreachable when the step began. */
   | { readonly event: "baseline-taken"; readonly step: string; readonly baseline: unknown }
   | {
@@ -24,7 +24,7 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       readonly seen: string;
       /** The Chinese version of `seen`. Default: `seen`. */
       readonly seenZh?: string;
-      readonly reality?: string;
+      readonly actual?: string;
       readonly broken?: string;
     }
   | { readonly event: "step-done"; readonly step: string }
@@ -62,8 +62,8 @@ export interface Progress {
 export interface LabProgress {
   readonly folder: string;
   readonly cluster: string | null;
-  readonly content: string;
-  readonly move: number;
+  readonly contentHash: string;
+  readonly portOffset: number;
   readonly isJava: boolean;
   readonly startedMs: number;
   readonly finishedMs: number | null;
@@ -73,14 +73,14 @@ export interface LabProgress {
 }
 
 export interface StepProgress {
-  readonly begunMs: number;
+  readonly startedMs: number;
   /** Undefined if the step has no baseline, or if the cluster was unreachable. */
   readonly baseline: unknown;
   /** When the step's check first succeeded, or the step was read or answered. */
   readonly doneMs: number | null;
   readonly hints: number;
   readonly prediction: string | null;
-  readonly reality: string | null;
+  readonly actual: string | null;
   /** The number of times that the check's result changed. */
   readonly checks: number;
   readonly seen: string | null;
@@ -96,9 +96,9 @@ export function applyEvent(progress: Progress, event: LabEvent): Progress {
   const { lab } = event;
   const before = progress.labs.get(lab);
   if (event.event === "started") {
-    const { folder, cluster, content, move = 0, atMs } = event;
+    const { folder, cluster, contentHash, portOffset = 0, atMs } = event;
     const fresh = { startedMs: atMs, finishedMs: null, step: null, steps: new Map() };
-    const begun = { folder, cluster, content, move, isJava: event.in === "java" };
+    const begun = { folder, cluster, contentHash, portOffset, isJava: event.in === "java" };
     const language = (event.isChosen === true ? event.in : undefined) ?? progress.language;
     return withLab({ ...progress, current: lab, language }, lab, { ...(before ?? fresh), ...begun });
   }
@@ -150,7 +150,7 @@ function applyLabEvent(lab: LabProgress, event: LabEvent): LabProgress {
       return { ...lab, finishedMs: lab.finishedMs ?? event.atMs };
     case "lab-reset":
       return { ...lab, startedMs: event.atMs, finishedMs: null, step: null, steps: new Map() };
-    case "step-begun": {
+    case "step-started": {
       const { step, atMs, baseline } = event;
       return withStep({ ...lab, step }, step, { ...(lab.steps.get(step) ?? createStep(atMs)), baseline });
     }
@@ -166,12 +166,12 @@ function applyLabEvent(lab: LabProgress, event: LabEvent): LabProgress {
 function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
   switch (event.event) {
     case "checked": {
-      const { met, seen, seenZh = seen, reality = step.reality, broken = null, atMs } = event;
+      const { met, seen, seenZh = seen, actual = step.actual, broken = null, atMs } = event;
       return {
         ...step,
         seen,
         seenZh,
-        reality,
+        actual,
         broken,
         checks: step.checks + 1,
         doneMs: step.doneMs ?? (met ? atMs : null),
@@ -192,17 +192,17 @@ function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
   }
 }
 
-function createStep(begunMs: number): StepProgress {
+function createStep(startedMs: number): StepProgress {
   const nothing = {
     baseline: undefined,
     doneMs: null,
     prediction: null,
-    reality: null,
+    actual: null,
     seen: null,
     seenZh: null,
     broken: null,
   };
-  return { begunMs, ...nothing, hints: 0, checks: 0, solutionShown: false };
+  return { startedMs, ...nothing, hints: 0, checks: 0, solutionShown: false };
 }
 
 function withLab(progress: Progress, id: string, lab: LabProgress): Progress {

@@ -37,12 +37,12 @@ export interface ResetResult {
 
 export async function resetLab(runtime: Runtime, session: LabSession, options: ResetOptions): Promise<ResetResult> {
   const { lab, progress } = session;
-  const { folder = "", move = 0 } = progress ?? {};
+  const { folder = "", portOffset = 0 } = progress ?? {};
   const isFullReset = options.scope === "lab";
   const healed = await healCluster(lab, options.openCluster);
   const killed = isFullReset ? await killOwn(lab, options.openCluster) : [];
   const schedulerRemoved = isFullReset && (await removeScheduler(runtime, lab, folder, options));
-  const files = await readLabFiles(runtime, options.root, lab, "starter", move);
+  const files = await readLabFiles(runtime, options.root, lab, "starter", portOffset);
   const added = isFullReset ? await clearFolder(runtime, files, folder) : [];
   const kept = [...added, ...(await installFiles(runtime, files, folder))];
   await installTypes(runtime, options.root, files, folder);
@@ -78,7 +78,7 @@ export function healCluster(lab: Lab, open: OpenCluster): Promise<string[]> {
 function killOwn(lab: Lab, open: OpenCluster): Promise<string[]> {
   return onCluster(lab, open, [], (cluster, lab) =>
     killTopologies(lab, cluster).catch((error: unknown) => {
-      if (isStormLabError(error, "SL-UI-AWAY")) return [];
+      if (isStormLabError(error, "SL-UI-UNREACHABLE")) return [];
       throw error;
     }),
   );

@@ -80,7 +80,7 @@ export class LabSession {
   }
 
   async start(
-    begun: Pick<LabProgress, "folder" | "cluster" | "content" | "move"> & { readonly isChosen?: boolean },
+    begun: Pick<LabProgress, "folder" | "cluster" | "contentHash" | "portOffset"> & { readonly isChosen?: boolean },
   ): Promise<void> {
     await this.#file.add({ lab: this.lab.id, event: "started", ...begun, ...(this.lab.in && { in: this.lab.in }) });
     if (this.progress?.step == null) await this.#begin(this.step);
@@ -91,13 +91,13 @@ export class LabSession {
     const { step } = this;
     if (step.check === undefined) return null;
     const evidence = await this.#checkNewestFiles(step);
-    const { met, reality, broken } = evidence;
+    const { met, actual, broken } = evidence;
     const { en: seen, zh: seenZh } = evidence.seen;
     const before = this.stepProgress;
     // Checks run every two seconds, so an unchanged result is not recorded again.
     if (before?.seen === seen && (before.doneMs !== null || !met)) return evidence;
     const optionalFields = {
-      ...(reality === undefined ? {} : { reality }),
+      ...(actual === undefined ? {} : { actual }),
       ...(broken === undefined ? {} : { broken }),
     };
     // Save the record first, so that Ctrl-C cannot leave a finished step without one.
@@ -150,11 +150,11 @@ export class LabSession {
    * The student's prediction and the right answer.
    * Null means that there was no prediction, or the answer is not known yet.
    */
-  get prediction(): { readonly answer: string; readonly reality: string } | null {
+  get prediction(): { readonly answer: string; readonly actual: string } | null {
     const { reveals } = this.step;
     const answer = reveals === undefined ? null : (this.progress?.steps.get(reveals)?.prediction ?? null);
-    const reality = this.stepProgress?.reality ?? null;
-    return answer === null || reality === null ? null : { answer, reality };
+    const actual = this.stepProgress?.actual ?? null;
+    return answer === null || actual === null ? null : { answer, actual };
   }
 
   async #saveRecord({ id }: LabStep, { met, seen, runs }: Evidence): Promise<void> {
@@ -176,7 +176,7 @@ export class LabSession {
 
   async #begin(step: LabStep): Promise<void> {
     const baseline = await this.#readBaseline(step);
-    await this.#file.add({ lab: this.lab.id, event: "step-begun", step: step.id, ...baseline });
+    await this.#file.add({ lab: this.lab.id, event: "step-started", step: step.id, ...baseline });
   }
 
   /** Takes a step's baseline. If the cluster is unreachable, returns none, and a later check takes it instead. */
@@ -197,7 +197,7 @@ export class LabSession {
       const editMs = await findEditMs();
       const evidence = await this.#runCheck(step);
       // The observed outcome of a prediction remains valid after an edit.
-      const isFinal = evidence.met || evidence.reality !== undefined;
+      const isFinal = evidence.met || evidence.actual !== undefined;
       if (isFinal || tries === checkTriesMax || editMs === (await findEditMs())) return evidence;
     }
   }

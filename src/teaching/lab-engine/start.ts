@@ -52,14 +52,14 @@ export async function startLab(
   if (!resumed) await requireEmpty(runtime, folder, lab);
   const cluster = await options.prepareCluster();
   // Keep the offset when resuming, because the lab's own processes may be using the ports.
-  const move = resumed ? (session.progress?.move ?? 0) : await findPortOffset(runtime, lab);
+  const portOffset = resumed ? (session.progress?.portOffset ?? 0) : await findPortOffset(runtime, lab);
   if (!resumed) {
-    const starter = await readLabFiles(runtime, root, lab, "starter", move);
+    const starter = await readLabFiles(runtime, root, lab, "starter", portOffset);
     await installFiles(runtime, starter, folder);
     await installTypes(runtime, root, starter, folder);
   }
   if (session.isFinished || (!resumed && session.progress !== null)) await session.resetLab();
-  await session.start({ folder, cluster, content: await hashLabContent(runtime, root, lab), move, isChosen });
+  await session.start({ folder, cluster, contentHash: await hashLabContent(runtime, root, lab), portOffset, isChosen });
   return { resumed };
 }
 

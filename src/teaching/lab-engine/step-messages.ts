@@ -13,7 +13,7 @@ export const stepMessages = {
     zh: "你的预测：{answer}。已记下，答案由集群给出。",
   },
   compared: {
-    en: "You predicted {answer}. The right answer is {reality}.",
-    zh: "你预测的是 {answer}，实际发生的是 {reality}。",
+    en: "You predicted {answer}. The right answer is {actual}.",
+    zh: "你预测的是 {answer}，实际发生的是 {actual}。",
   },
 } as const satisfies Catalogue;

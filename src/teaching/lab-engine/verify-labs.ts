@@ -145,9 +145,9 @@ async function solveLab(
     ...(lab.machines === undefined ? {} : { STORM_LAB_EXECUTABLE: await requireProgram(context) }),
   };
   const open = async () => new LabCluster(context, await loadCluster(context, cluster), interrupted);
-  const move = await findRandomPortOffset(runtime, lab.ports ?? []);
+  const portOffset = await findRandomPortOffset(runtime, lab.ports ?? []);
   const cleanUp = async () => lab.needs !== null && (await killTopologies(lab, await open()));
-  const run = { runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onManualStep };
+  const run = { runtime, lab, root, folder: work.path, env, portOffset, open, interrupted, onStage, onManualStep };
   const isRemote = lab.needs !== null && !getTraits((await open()).layout.spec).sharesMachine;
   const ok = await verifyLab(isRemote ? { ...run, intervalMs: remoteIntervalMs } : run).catch(
     async (error: unknown) => {

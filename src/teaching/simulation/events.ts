@@ -13,7 +13,7 @@ export interface SlotAddress {
 
 export type EventBody =
   | {
-      readonly event: "begun";
+      readonly event: "started";
       readonly nodes: number;
       readonly nimbuses: number;
       readonly zooKeepers: number;
@@ -25,23 +25,23 @@ export type EventBody =
   | { readonly event: "supervisor-joined" }
   | { readonly event: "supervisor-lost" }
   | { readonly event: "submit"; readonly name: string; readonly workers: number }
-  | { readonly event: "no-room" }
+  | { readonly event: "no-free-slots" }
   | { readonly event: "kill"; readonly name: string; readonly waitSecs: number }
   | { readonly event: "rebalance"; readonly name: string; readonly workers: number }
-  | { readonly event: "asks-again"; readonly name: string; readonly why: string }
+  | { readonly event: "request-retried"; readonly name: string; readonly why: string }
   | { readonly event: "topology-created"; readonly id: string }
   | { readonly event: "topology-status"; readonly id: string; readonly status: string }
   | { readonly event: "topology-removed"; readonly id: string }
-  | { readonly event: "assigned"; readonly id: string; readonly places: readonly SlotAddress[] }
+  | { readonly event: "assigned"; readonly id: string; readonly slots: readonly SlotAddress[] }
   | {
       readonly event: "reassigned";
       readonly id: string;
-      readonly given: readonly SlotAddress[];
-      readonly taken: readonly SlotAddress[];
+      readonly addedSlots: readonly SlotAddress[];
+      readonly removedSlots: readonly SlotAddress[];
       readonly workers: number;
     }
-  | { readonly event: "workers-started"; readonly id: string; readonly places: readonly SlotAddress[] }
-  | { readonly event: "workers-ended"; readonly id: string; readonly places: readonly SlotAddress[] }
+  | { readonly event: "workers-started"; readonly id: string; readonly slots: readonly SlotAddress[] }
+  | { readonly event: "workers-ended"; readonly id: string; readonly slots: readonly SlotAddress[] }
   | { readonly event: "tuples-flow"; readonly id: string }
   | {
       readonly event: "fault";
@@ -54,20 +54,20 @@ export type EventBody =
       readonly skewMs?: number;
       readonly port?: number;
     }
-  | { readonly event: "fault-over"; readonly fault: FaultKind; readonly victim: Victim }
-  | { readonly event: "faults-cease" }
+  | { readonly event: "fault-ended"; readonly fault: FaultKind; readonly victim: Victim }
+  | { readonly event: "faults-stopped" }
   | { readonly event: "healed"; readonly tookMs: number }
-  | { readonly event: "swept"; readonly topologies: number }
+  | { readonly event: "cleaned-up"; readonly topologies: number }
   | { readonly event: "violation"; readonly what: string };
 
-/** `atMs`: virtual time since the beginning. `who`: a host, `cluster` or `student`. */
-export type SimulationEvent = { readonly atMs: number; readonly who: string } & EventBody;
+/** `atMs`: virtual time since the beginning. `actor`: a host, `cluster` or `student`. */
+export type SimulationEvent = { readonly atMs: number; readonly actor: string } & EventBody;
 
 /** A check, with the number of times that it was evaluated. */
 export type Check =
   | { readonly check: "converged"; readonly holds: boolean; readonly tookMs: number; readonly withinMs: number }
-  | { readonly check: "one-owner-a-slot"; readonly holds: boolean; readonly assignments: number }
-  | { readonly check: "killed-is-killed"; readonly holds: boolean; readonly topologies: number }
+  | { readonly check: "one-owner-per-slot"; readonly holds: boolean; readonly assignments: number }
+  | { readonly check: "killed-stays-killed"; readonly holds: boolean; readonly topologies: number }
   | { readonly check: "nothing-left"; readonly holds: boolean; readonly topologies: number }
   | {
       readonly check: "one-writer";
@@ -76,14 +76,14 @@ export type Check =
       readonly leaders: number;
       readonly transactions: number;
     }
-  | { readonly check: "as-told"; readonly holds: boolean; readonly answers: number }
+  | { readonly check: "responses-match-state"; readonly holds: boolean; readonly answers: number }
   | { readonly check: "tuples"; readonly holds: boolean; readonly acked: number };
 
 export interface SimulationReport {
   readonly nodes: number;
   readonly seed: number;
   /** Whether every check held. */
-  readonly well: boolean;
+  readonly passed: boolean;
   readonly checks: readonly Check[];
   readonly violations: readonly string[];
   /** How many faults of each kind there were. */

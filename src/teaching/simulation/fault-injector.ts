@@ -4,7 +4,7 @@ import type { EventBody, FaultKind, Victim } from "./events.ts";
 import type { PlannedFault } from "./faults.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 
-type EventReporter = (who: string, event: EventBody) => void;
+type EventReporter = (actor: string, event: EventBody) => void;
 
 interface Target {
   readonly host: string;
@@ -73,7 +73,7 @@ export class FaultInjector {
       if (!this.#lasting.delete(number)) return;
       undo();
       this.#lastMs.set(target.host, world.nowMs);
-      this.#report(target.host, { event: "fault-over", fault, victim });
+      this.#report(target.host, { event: "fault-ended", fault, victim });
     });
   }
 
@@ -117,7 +117,7 @@ export class FaultInjector {
       this.#lasting.delete(number);
       undo();
       this.#lastMs.set(host, world.nowMs);
-      this.#report(host, { event: "fault-over", fault: manual.fault, victim: manual.victim });
+      this.#report(host, { event: "fault-ended", fault: manual.fault, victim: manual.victim });
     }
     // Reapply other hosts' partitions that involve this host.
     for (const other of this.#lasting.values())

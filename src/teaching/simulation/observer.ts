@@ -14,7 +14,7 @@ const reportEachMax = 20;
 interface WorkerEventBatch {
   readonly event: "workers-started" | "workers-ended";
   readonly id: string;
-  readonly places: SlotAddress[];
+  readonly slots: SlotAddress[];
 }
 
 export class Observer {
@@ -28,7 +28,7 @@ export class Observer {
   afterPoll: (() => void) | null = null;
   readonly #cluster: SimulatedCluster;
   readonly #injector: FaultInjector;
-  readonly #report: (who: string, event: EventBody) => void;
+  readonly #report: (actor: string, event: EventBody) => void;
   readonly #removedMs = new Map<string, number>();
   readonly #gathered = new Map<string, WorkerEventBatch>();
   #joined = 0;
@@ -43,7 +43,7 @@ export class Observer {
   readonly #reportedRoles = new WeakSet<object>();
   #workersMs = 0;
 
-  constructor(cluster: SimulatedCluster, disturber: FaultInjector, report: (who: string, event: EventBody) => void) {
+  constructor(cluster: SimulatedCluster, disturber: FaultInjector, report: (actor: string, event: EventBody) => void) {
     this.#cluster = cluster;
     this.#injector = disturber;
     this.#report = report;
@@ -130,7 +130,7 @@ export class Observer {
       const slot = `${host}:${port}`;
       const other = owners.get(slot);
       if (other !== undefined)
-        this.reportViolation(`two workers run on ${slot}, of ${other} and of ${topologyId}`, "one-owner-a-slot");
+        this.reportViolation(`two workers run on ${slot}, of ${other} and of ${topologyId}`, "one-owner-per-slot");
       owners.set(slot, topologyId);
       const removedMs = this.#removedMs.get(topologyId);
       if (removedMs === undefined) continue;
@@ -138,7 +138,7 @@ export class Observer {
       if (sinceMs > timing.goneMsMax)
         this.reportViolation(
           `a worker on ${slot} runs ${topologyId}, which was killed ${Math.round(sinceMs / 1000)} s ago`,
-          "killed-is-killed",
+          "killed-stays-killed",
         );
     }
   }
@@ -163,12 +163,12 @@ export class Observer {
     const has = listSlots(after);
     const toAddresses = (slots: Iterable<string>) => [...slots].map((slot) => this.#toAddress(slot)).sort(compareSlots);
     if (before === null || before.executor_node_port.length === 0) {
-      this.#report("nimbus", { event: "assigned", id, places: toAddresses(has) });
+      this.#report("nimbus", { event: "assigned", id, slots: toAddresses(has) });
       return;
     }
-    const given = toAddresses([...has].filter((slot) => !had.has(slot)));
-    const taken = toAddresses([...had].filter((slot) => !has.has(slot)));
-    this.#report("nimbus", { event: "reassigned", id, given, taken, workers: has.size });
+    const addedSlots = toAddresses([...has].filter((slot) => !had.has(slot)));
+    const removedSlots = toAddresses([...had].filter((slot) => !has.has(slot)));
+    this.#report("nimbus", { event: "reassigned", id, addedSlots, removedSlots, workers: has.size });
   }
 
   #toAddress(slot: string): SlotAddress {
@@ -180,20 +180,20 @@ export class Observer {
   #reportWorker(event: WorkerEventBatch["event"], { topologyId: id, host, port }: WorkerProcess): void {
     const { world, supervisorHosts } = this.#cluster;
     if (supervisorHosts.length <= reportEachMax) {
-      this.#report(host, { event, id, places: [{ host, port }] });
+      this.#report(host, { event, id, slots: [{ host, port }] });
       return;
     }
     const name = `${event} ${id}`;
     const known = this.#gathered.get(name);
     if (known !== undefined) {
-      known.places.push({ host, port });
+      known.slots.push({ host, port });
       return;
     }
-    const gathered: WorkerEventBatch = { event, id, places: [{ host, port }] };
+    const gathered: WorkerEventBatch = { event, id, slots: [{ host, port }] };
     this.#gathered.set(name, gathered);
     world.at(world.nowMs + gatherMs, () => {
       this.#gathered.delete(name);
-      this.#report("nodes", { ...gathered, places: gathered.places.sort(compareSlots) });
+      this.#report("nodes", { ...gathered, slots: gathered.slots.sort(compareSlots) });
     });
   }
 

@@ -67,7 +67,7 @@ export class Simulation {
       ...{ seed, nodes, nimbuses, zooKeepers, timing },
       ...(log === undefined ? {} : { log: (line, process) => log(this.cluster.world.nowMs, line, process) }),
     });
-    const report = (who: string, event: EventBody) => this.#report(who, event);
+    const report = (actor: string, event: EventBody) => this.#report(actor, event);
     this.injector = new FaultInjector(this.cluster, report);
     this.observer = new Observer(this.cluster, this.injector, report);
     this.#student = new Student({
@@ -95,7 +95,7 @@ export class Simulation {
     return {
       nodes: this.#options.nodes,
       seed: this.#options.seed,
-      well: checks.every(({ holds }) => holds) && this.observer.violations.size === 0,
+      passed: checks.every(({ holds }) => holds) && this.observer.violations.size === 0,
       checks,
       violations: [...this.observer.violations],
       faults: Object.fromEntries(this.injector.counts),
@@ -107,7 +107,7 @@ export class Simulation {
   async #startCluster(): Promise<void> {
     const { world, zooKeeper, nimbusHosts, supervisorHosts } = this.cluster;
     const { nodes, seed } = this.#options;
-    this.#report("cluster", { event: "begun", nodes, nimbuses, zooKeepers, seed });
+    this.#report("cluster", { event: "started", nodes, nimbuses, zooKeepers, seed });
     await zooKeeper.waitUntilHealthy();
     for (const host of nimbusHosts) this.cluster.start(host);
     for (const [index, host] of supervisorHosts.entries())
@@ -136,7 +136,7 @@ export class Simulation {
     this.observer.afterPoll = null;
     this.injector.healAll();
     this.#student.stopRetrying();
-    this.#report("cluster", { event: "faults-cease" });
+    this.#report("cluster", { event: "faults-stopped" });
     this.observer.forgetAcks();
     const ceasedMs = world.nowMs;
     const calls = submits.length === 0 ? using : Promise.all([using, ...submits]);
@@ -182,7 +182,7 @@ export class Simulation {
     const within = `${timing.convergeMsMax / 1000} s without faults`;
     if (last !== null || rightMs - ceasedMs > timing.convergeMsMax) {
       if (last !== null && last === findBrokenAnswer(this.observer, this.#student))
-        this.observer.failedChecks.add("as-told");
+        this.observer.failedChecks.add("responses-match-state");
       this.observer.reportViolation(`after ${within}: ${last ?? "it had only just converged"}`);
       return;
     }
@@ -190,7 +190,7 @@ export class Simulation {
     this.#report("cluster", { event: "healed", tookMs: Math.round(this.#convergedMs) });
     for (const path of this.#left) this.observer.reportViolation(`after ${within} this is left: ${path}`);
     if (this.#left.length === 0 && removed.size > 0)
-      this.#report("nimbus", { event: "swept", topologies: removed.size });
+      this.#report("nimbus", { event: "cleaned-up", topologies: removed.size });
   }
 
   #findDivergence(): string | null {
@@ -205,20 +205,24 @@ export class Simulation {
     const tookMs = converged ? Math.round(this.#convergedMs) : withinMs;
     return [
       { check: "converged", holds: converged, tookMs, withinMs },
-      { check: "one-owner-a-slot", holds: !failedChecks.has("one-owner-a-slot"), assignments },
-      { check: "killed-is-killed", holds: !failedChecks.has("killed-is-killed"), topologies: removed.size },
+      { check: "one-owner-per-slot", holds: !failedChecks.has("one-owner-per-slot"), assignments },
+      { check: "killed-stays-killed", holds: !failedChecks.has("killed-stays-killed"), topologies: removed.size },
       { check: "nothing-left", holds: this.#left.length === 0 && converged, topologies: removed.size },
       {
         ...{ check: "one-writer", holds: !failedChecks.has("one-writer"), writes },
         ...{ leaders: leaders.size, transactions },
       },
-      { check: "as-told", holds: !failedChecks.has("as-told"), answers: this.#student.responseCount },
+      {
+        check: "responses-match-state",
+        holds: !failedChecks.has("responses-match-state"),
+        answers: this.#student.responseCount,
+      },
       { check: "tuples", holds: converged && (ackedInAll > 0 || assignments === 0), acked: ackedInAll },
     ];
   }
 
-  #report(who: string, event: EventBody): void {
-    this.#options.onEvent?.({ atMs: Math.round(this.cluster.world.nowMs), who, ...event });
+  #report(actor: string, event: EventBody): void {
+    this.#options.onEvent?.({ atMs: Math.round(this.cluster.world.nowMs), actor, ...event });
   }
 
   /** Runs the simulation until `condition` holds. Reaching the deadline is an error, unless `lenient` is set. */

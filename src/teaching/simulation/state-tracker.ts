@@ -119,7 +119,7 @@ export class StateTracker {
         else this.assignments.set(name, gzipThrift(Assignment).decode(data));
         this.assignmentWrites++;
         if (data !== null && !this.topologies.has(name))
-          this.#listener.onViolation(`${name} has an assignment but no longer exists`, "killed-is-killed");
+          this.#listener.onViolation(`${name} has an assignment but no longer exists`, "killed-stays-killed");
     }
   }
 
@@ -164,7 +164,7 @@ export class StateTracker {
       for (const slot of listSlots(assignment)) {
         const other = owners.get(slot);
         if (other !== undefined)
-          this.#listener.onViolation(`${slot} is given to ${other} and to ${id}`, "one-owner-a-slot");
+          this.#listener.onViolation(`${slot} is given to ${other} and to ${id}`, "one-owner-per-slot");
         owners.set(slot, id);
       }
     }

@@ -55,7 +55,7 @@ export class Student {
   /** Submits one more topology after the earlier submissions have completed. */
   submitAnother(): Promise<void> {
     const { topologies, workers, slots, report } = this.#options;
-    if ((topologies + this.#further + 1) * workers > slots) report({ event: "no-room" });
+    if ((topologies + this.#further + 1) * workers > slots) report({ event: "no-free-slots" });
     else {
       const name = getTopologyName(topologies + ++this.#further);
       this.#submitting = this.#submitting.then(() => this.#submit(name));
@@ -131,7 +131,7 @@ export class Student {
         this.#unsure.add(name);
         if (answered) this.responseCount++;
         if (answered || tries >= triesMax || !this.#retries) return "unsure";
-        if (tries === 1) this.#options.report({ event: "asks-again", name, why: getErrorMessage(error) });
+        if (tries === 1) this.#options.report({ event: "request-retried", name, why: getErrorMessage(error) });
         await this.#wait(retryDelayMs);
       }
     }

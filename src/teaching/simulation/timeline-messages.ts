@@ -7,9 +7,9 @@ import type { Check, EventBody, FaultKind, SimulationEvent, SimulationReport, Sl
 /** Returns one line of the timeline: when, who, what. */
 export function formatEventLine(event: SimulationEvent, language: Language): string {
   const time = describeSeconds(event.atMs)[language];
-  const who = actorNames[event.who]?.[language] ?? event.who;
+  const actor = actorNames[event.actor]?.[language] ?? event.actor;
   const describe = eventMessages[event.event] as (event: EventBody) => Text;
-  return `${time.padStart(timeWidth)}  ${padEnd(who, actorWidth)} ${describe(event)[language]}`.trimEnd();
+  return `${time.padStart(timeWidth)}  ${padEnd(actor, actorWidth)} ${describe(event)[language]}`.trimEnd();
 }
 
 export function describeCheck(check: Check): Text {
@@ -17,7 +17,7 @@ export function describeCheck(check: Check): Text {
   return describe(check);
 }
 
-export function describeVerdict({ well, checks, faults, nodes, seed, virtualMs }: SimulationReport): Text {
+export function describeVerdict({ passed, checks, faults, nodes, seed, virtualMs }: SimulationReport): Text {
   const count = Object.values(faults).reduce((sum, each) => sum + each, 0);
   const time = describeSeconds(virtualMs);
   const run = {
@@ -25,7 +25,7 @@ export function describeVerdict({ well, checks, faults, nodes, seed, virtualMs }
     zh: `${nodes} 个节点，虚拟时间 ${time.zh}，${count} 个故障（种子 ${seed}）`,
   };
   const held = checks.filter(({ holds }) => holds).length;
-  if (well) return { en: `All ${held} promises held: ${run.en}`, zh: `${held} 条保证全部守住：${run.zh}` };
+  if (passed) return { en: `All ${held} promises held: ${run.en}`, zh: `${held} 条保证全部守住：${run.zh}` };
   return {
     en: `${held} of ${checks.length} promises held: ${run.en}`,
     zh: `${checks.length} 条保证守住了 ${held} 条：${run.zh}`,
@@ -46,7 +46,7 @@ const actorNames: Readonly<Record<string, Text>> = {
 const slotsMax = 6;
 
 const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<EventBody, "event", E>) => Text } = {
-  begun: ({ nodes, nimbuses, zooKeepers, seed }) => ({
+  started: ({ nodes, nimbuses, zooKeepers, seed }) => ({
     en: `${zooKeepers} ZooKeeper servers, ${nimbuses} nimbuses, ${pluralize(nodes, "supervisor")}; seed ${seed}`,
     zh: `${zooKeepers} 个 ZooKeeper 服务器，${nimbuses} 个 nimbus，${nodes} 个 supervisor；种子 ${seed}`,
   }),
@@ -68,36 +68,36 @@ const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<Event
     en: `storm-lab submit: ${name}, ${pluralize(workers, "worker")}`,
     zh: `storm-lab submit：${name}，${workers} 个 worker`,
   }),
-  "no-room": () => ({
+  "no-free-slots": () => ({
     en: "submits nothing: another topology would not get all its slots",
     zh: "没有提交：剩下的 slot 不够再运行一个 topology",
   }),
   kill: ({ name, waitSecs }) => verbatim(`storm-lab kill ${name} -w ${waitSecs}`),
   rebalance: ({ name, workers }) => verbatim(`storm-lab rebalance ${name} -n ${workers}`),
-  "asks-again": ({ why }) => ({ en: `no response yet, retrying: ${why}`, zh: `还没有应答，再问一次：${why}` }),
+  "request-retried": ({ why }) => ({ en: `no response yet, retrying: ${why}`, zh: `还没有应答，再问一次：${why}` }),
   "topology-created": ({ id }) => ({ en: `activates ${id}`, zh: `激活 ${id}` }),
   "topology-status": ({ id, status }) => ({ en: `${id} is ${status}`, zh: `${id} 的状态是 ${status}` }),
   "topology-removed": ({ id }) => ({ en: `killed ${id}: its slots are free again`, zh: `已结束 ${id}：收回它的 slot` }),
-  assigned: ({ id, places }) => ({
-    en: `assigns ${id} to ${describeSlots(places).en}`,
-    zh: `把 ${id} 分配到 ${describeSlots(places).zh}`,
+  assigned: ({ id, slots }) => ({
+    en: `assigns ${id} to ${describeSlots(slots).en}`,
+    zh: `把 ${id} 分配到 ${describeSlots(slots).zh}`,
   }),
-  reassigned: ({ id, given, taken, workers }) => ({
-    en: `reassigns ${id}: ${describeMove(given, taken).en}; ${pluralize(workers, "worker")} now`,
-    zh: `重新分配 ${id}：${describeMove(given, taken).zh}；现在有 ${workers} 个 worker`,
+  reassigned: ({ id, addedSlots, removedSlots, workers }) => ({
+    en: `reassigns ${id}: ${describeMove(addedSlots, removedSlots).en}; ${pluralize(workers, "worker")} now`,
+    zh: `重新分配 ${id}：${describeMove(addedSlots, removedSlots).zh}；现在有 ${workers} 个 worker`,
   }),
-  "workers-started": ({ id, places }) => describeWorkers(id, places, { en: "start", zh: "启动" }),
-  "workers-ended": ({ id, places }) => describeWorkers(id, places, { en: "end", zh: "结束" }),
+  "workers-started": ({ id, slots }) => describeWorkers(id, slots, { en: "start", zh: "启动" }),
+  "workers-ended": ({ id, slots }) => describeWorkers(id, slots, { en: "end", zh: "结束" }),
   "tuples-flow": ({ id }) => ({
     en: `a sentence of ${id} was acked: tuples flow`,
     zh: `${id} 有一个句子被 ack：tuple 在流动`,
   }),
   fault: describeFault,
-  "fault-over": ({ fault, victim }) => {
+  "fault-ended": ({ fault, victim }) => {
     const { en, zh } = recoveryMessages[fault](victim);
     return { en: `  ${en}`, zh: `  ${zh}` };
   },
-  "faults-cease": () => ({
+  "faults-stopped": () => ({
     en: "the faults end: all machines are on, connected, and have the right time",
     zh: "故障已全部解除：所有机器都已开机、联网，时间准确",
   }),
@@ -105,7 +105,7 @@ const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<Event
     en: `the cluster works again ${describeSeconds(tookMs).en} after the last fault, and keeps working`,
     zh: `最后一个故障之后 ${describeSeconds(tookMs).zh}，一切恢复正常，并保持下去`,
   }),
-  swept: ({ topologies }) => ({
+  "cleaned-up": ({ topologies }) => ({
     en: `ZooKeeper has no data of ${pluralize(topologies, "killed topology", "killed topologies")} any more`,
     zh: `${topologies} 个已结束的 topology 在 ZooKeeper 里没有留下任何东西`,
   }),
@@ -117,11 +117,11 @@ const checkMessages: { readonly [C in Check["check"]]: (check: Variant<Check, "c
     en: `the cluster works again within ${describeSeconds(withinMs).en} after the last fault (it took ${describeSeconds(tookMs).en})`,
     zh: `最后一个故障之后 ${describeSeconds(withinMs).zh}内集群恢复正常（用了 ${describeSeconds(tookMs).zh}）`,
   }),
-  "one-owner-a-slot": ({ assignments }) => ({
+  "one-owner-per-slot": ({ assignments }) => ({
     en: `each slot has one owner in ${assignments === 1 ? "the only assignment" : `all ${assignments} assignments`}`,
     zh: `每个 slot 只属于一个 topology，${assignments} 次分配都是如此`,
   }),
-  "killed-is-killed": ({ topologies }) => ({
+  "killed-stays-killed": ({ topologies }) => ({
     en: `no worker runs a topology that was killed (${pluralize(topologies, "topology was", "topologies were")} killed)`,
     zh: `没有 worker 还在运行已结束的 topology（结束了 ${topologies} 个）`,
   }),
@@ -133,7 +133,7 @@ const checkMessages: { readonly [C in Check["check"]]: (check: Variant<Check, "c
     en: `only the nimbus that leads writes: ${writes} writes under ${pluralize(leaders, "leadership")}, of ${transactions} transactions`,
     zh: `只有当选 leader 的 nimbus 写入：${leaders} 任 leader 写了 ${writes} 次，共 ${transactions} 个事务`,
   }),
-  "as-told": ({ answers }) => ({
+  "responses-match-state": ({ answers }) => ({
     en: `nimbus gave only true answers: ${pluralize(answers, "answer")}`,
     zh: `nimbus 的回答都属实：共 ${answers} 个`,
   }),
@@ -200,20 +200,20 @@ function describeWorkers(id: string, slots: readonly SlotAddress[], verb: Text):
       en: `worker ${verb.en}s on port ${only.port}: ${id}`,
       zh: `端口 ${only.port} 的 worker ${verb.zh}：${id}`,
     };
-  const places = describeSlots(slots);
+  const where = describeSlots(slots);
   return {
-    en: `${slots.length} workers ${verb.en} of ${id}: ${places.en}`,
-    zh: `${id} 的 ${slots.length} 个 worker ${verb.zh}：${places.zh}`,
+    en: `${slots.length} workers ${verb.en} of ${id}: ${where.en}`,
+    zh: `${id} 的 ${slots.length} 个 worker ${verb.zh}：${where.zh}`,
   };
 }
 
-function describeMove(given: readonly SlotAddress[], taken: readonly SlotAddress[]): Text {
-  const from = describeSlots(taken);
-  const to = describeSlots(given);
-  if (given.length === 0 && taken.length === 0)
+function describeMove(addedSlots: readonly SlotAddress[], removedSlots: readonly SlotAddress[]): Text {
+  const from = describeSlots(removedSlots);
+  const to = describeSlots(addedSlots);
+  if (addedSlots.length === 0 && removedSlots.length === 0)
     return { en: "the same slots, other executors", zh: "slot 不变，executor 换了" };
-  if (given.length === 0) return { en: `without ${from.en}`, zh: `去掉 ${from.zh}` };
-  if (taken.length === 0) return { en: `also on ${to.en}`, zh: `增加 ${to.zh}` };
+  if (addedSlots.length === 0) return { en: `without ${from.en}`, zh: `去掉 ${from.zh}` };
+  if (removedSlots.length === 0) return { en: `also on ${to.en}`, zh: `增加 ${to.zh}` };
   return { en: `from ${from.en} to ${to.en}`, zh: `从 ${from.zh} 换到 ${to.zh}` };
 }
 

@@ -9,11 +9,12 @@ import type { MapState } from "./state.ts";
 import { toTaskKey } from "./state-key.ts";
 import {
   completeWindows,
-  computeNext,
+  computePosition,
   isWindowDue,
   type TridentWindow,
   type WindowBatch,
   type WindowPart,
+  type WindowPosition,
 } from "./windows.ts";
 
 /** Describes the last batch, and which parts (the stored tuples of one batch each) exist. */
@@ -101,15 +102,22 @@ export class WindowStore {
 function advanceHead(
   window: TridentWindow,
   last: WindowHead | undefined,
-  batch: Omit<WindowBatch, "next">,
+  batch: Omit<WindowBatch, keyof WindowPosition>,
   addedParts: number,
 ): WindowHead {
   if (last === undefined) {
-    const next = computeNext(window, null, batch.atMs);
-    return { batch: { ...batch, next }, firstRemoved: 0, first: 0, firstKept: 0, firstAdded: 0, end: addedParts };
+    const position = computePosition(window, null, batch.atMs);
+    return {
+      batch: { ...batch, ...position },
+      firstRemoved: 0,
+      first: 0,
+      firstKept: 0,
+      firstAdded: 0,
+      end: addedParts,
+    };
   }
   return {
-    batch: { ...batch, next: computeNext(window, last.batch, batch.atMs) },
+    batch: { ...batch, ...computePosition(window, last.batch, batch.atMs) },
     firstRemoved: last.first,
     first: last.firstKept,
     firstKept: last.firstKept,

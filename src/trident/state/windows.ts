@@ -20,15 +20,21 @@ export interface WindowPart {
 }
 
 /** The properties of a batch that determine which windows end. */
-export interface WindowBatch {
+export interface WindowBatch extends WindowPosition {
   /** The number of tuples in the batch. */
   readonly size: number;
   /** The arrival time of the batch; 0 in count windows. */
   readonly atMs: number;
   /** Whether the batch also completes all open time windows. Incomplete count windows stay open. */
   readonly isLast: boolean;
-  /** Before this batch: the number of tuples since the last window, or the time when the next window ends. */
-  readonly next: number;
+}
+
+/** The position of a batch among the windows. */
+export interface WindowPosition {
+  /** The number of tuples between the end of the last window and the batch; 0 in time windows. */
+  readonly tuplesSinceWindow: number;
+  /** The end of the first window that was still open before the batch; 0 in count windows. */
+  readonly nextEndMs: number;
 }
 
 export interface CompletedWindows {
@@ -60,15 +66,20 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   });
 }
 
-/** Returns `next` for the batch after `last`. If `last` is null, that batch is the first, and arrives at `nowMs`. */
-export function computeNext({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): number {
-  if (typeof slide === "number") return last === null ? 0 : (last.next + last.size) % slide;
-  return last === null ? endAfter(nowMs, slide.value) : Math.max(last.next, endAfter(last.atMs, slide.value));
+/** Returns the position of the batch after `last`. If `last` is null, that is the first, and arrives at `nowMs`. */
+export function computePosition({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): WindowPosition {
+  if (typeof slide === "number")
+    return { tuplesSinceWindow: last === null ? 0 : (last.tuplesSinceWindow + last.size) % slide, nextEndMs: 0 };
+  const nextEndMs =
+    last === null ? endAfter(nowMs, slide.value) : Math.max(last.nextEndMs, endAfter(last.atMs, slide.value));
+  return { tuplesSinceWindow: 0, nextEndMs };
 }
 
 /** Returns true if the window slides with this batch, so that a result may be due and old tuples may expire. */
-export function isWindowDue({ slide }: TridentWindow, { size, atMs, isLast, next }: WindowBatch): boolean {
-  return typeof slide === "number" ? next + size >= slide : isLast || next <= atMs;
+export function isWindowDue({ slide }: TridentWindow, batch: WindowBatch): boolean {
+  return typeof slide === "number"
+    ? batch.tuplesSinceWindow + batch.size >= slide
+    : batch.isLast || batch.nextEndMs <= batch.atMs;
 }
 
 /** Returns the windows that are full or whose time is over. `parts`: all unexpired parts, including this batch's. */
@@ -85,12 +96,12 @@ function completeByCount(
   length: number,
   slide: number,
   parts: readonly WindowPart[],
-  { size, next }: WindowBatch,
+  { size, tuplesSinceWindow }: WindowBatch,
 ): CompletedWindows {
   const rows = joinRows(parts);
   const windows: Values[][] = [];
-  // `next` can exceed `slide` if the topology previously ran with a longer slide, so take the remainder.
-  let end = rows.length - size + slide - (next % slide);
+  // The count can exceed `slide` if the topology previously ran with a longer slide, so take the remainder.
+  let end = rows.length - size + slide - (tuplesSinceWindow % slide);
   for (; end <= rows.length; end += slide) windows.push(rows.slice(Math.max(0, end - length), end));
   let expiredRows = end - length;
   let expiredParts = 0;
@@ -110,7 +121,7 @@ function completeByTime(
 ): CompletedWindows {
   const untilMs = batch.isLast ? batch.atMs + lengthMs : batch.atMs;
   const windows: Values[][] = [];
-  let endMs = batch.next;
+  let endMs = batch.nextEndMs;
   while (endMs <= untilMs) {
     const inside = parts.filter(({ atMs }) => atMs >= endMs - lengthMs && atMs < endMs);
     if (inside.length > 0) {

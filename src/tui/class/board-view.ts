@@ -74,17 +74,17 @@ export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName, sn
   const rows = lab.steps.map(({ id, title }, index): Row => {
     const step = progress?.steps.get(id);
     const [mark, style] = marks[row.cells[index] ?? "new"];
-    const { begunMs = 0, doneMs = null, hints = 0, prediction = null, reality = null } = step ?? {};
+    const { startedMs = 0, doneMs = null, hints = 0, prediction = null, actual = null } = step ?? {};
     const seen = t.language === "zh" ? step?.seenZh : step?.seen;
     const soFarMs = index === row.step ? row.atStepMs : null;
-    const tookMs = doneMs === null ? soFarMs : doneMs - begunMs;
+    const tookMs = doneMs === null ? soFarMs : doneMs - startedMs;
     return {
       cells: [
         cell(`${mark} ${index + 1} ${title}`, style),
         cell(tookMs === null ? "" : formatMinutes(tookMs, t)),
         cell(hints === 0 ? "" : hints),
         cell(prediction ?? ""),
-        cell(reality ?? ""),
+        cell(actual ?? ""),
         cell(seen ?? ""),
       ],
     };

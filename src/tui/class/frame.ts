@@ -87,7 +87,7 @@ function renderOpenMenu(
   { students }: ClassSnapshot,
   t: BoardTranslator,
 ): Line[] {
-  const count = students.filter(({ login, hasLeft }) => login?.takesFaults && !hasLeft).length;
+  const count = students.filter(({ login, hasLeft }) => login?.allowsFaults && !hasLeft).length;
   const title = kind === "fault" ? t("faultFor", { count }) : t("toEveryone");
   return renderMenu(
     title,

@@ -63,7 +63,7 @@ export function takeClassSnapshot(
   nowMs: number,
 ): ClassSnapshot {
   const { name, rows: students, info, isServed } = store;
-  return { name, students, labs, joinCode: info.words[0] ?? "", isServed, nowMs, stuckMs };
+  return { name, students, labs, joinCode: info.joinCodes[0] ?? "", isServed, nowMs, stuckMs };
 }
 
 export function computeBoard({ students, labs, nowMs, stuckMs }: ClassSnapshot, { lab: id, order }: BoardState): Board {

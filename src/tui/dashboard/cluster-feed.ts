@@ -94,10 +94,10 @@ export class ClusterFeed {
 
   #onEvent(name: string, data: unknown): void {
     const lastReceivedMs = this.#runtime.clock.nowMs();
-    if (name === "picture") {
+    if (name === "snapshot") {
       this.patch({ snapshot: data as UiSnapshot, lastReceivedMs });
       void this.#loadPastEvents();
-    } else if (name === "happening") {
+    } else if (name === "change") {
       const clusterEvent = data as UiClusterEvent;
       const events = [clusterEvent, ...this.#model.events].slice(0, eventsMax);
       this.patch({ snapshot: applyClusterEvent(this.#model.snapshot, clusterEvent), events, lastReceivedMs });
@@ -106,10 +106,10 @@ export class ClusterFeed {
 
   /** Reads the events from before the dashboard was opened. */
   async #loadPastEvents(): Promise<void> {
-    const answer = await this.#client.get("storm-lab/happenings").catch(() => null);
+    const answer = await this.#client.get("storm-lab/events").catch(() => null);
     if (answer === null) return;
     const known = new Set(this.#model.events.map(({ seq, atMs }) => `${seq} ${atMs}`));
-    const more = answer.happenings.filter(({ seq, atMs }) => !known.has(`${seq} ${atMs}`));
+    const more = answer.events.filter(({ seq, atMs }) => !known.has(`${seq} ${atMs}`));
     const all = [...this.#model.events, ...more].sort((a, b) => b.atMs - a.atMs || b.seq - a.seq);
     this.patch({ events: all.slice(0, eventsMax) });
   }
@@ -121,7 +121,7 @@ export class ClusterFeed {
     } catch (error) {
       const failure = describeFailedRequest(error);
       // An unreachable daemon is shown as the connection state, not as a request error.
-      this.patch(isStormLabError(error, "SL-UI-AWAY") ? { connection: "away", failure } : { failure });
+      this.patch(isStormLabError(error, "SL-UI-UNREACHABLE") ? { connection: "away", failure } : { failure });
     }
   }
 

@@ -99,7 +99,7 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
   if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
   if (model.failure !== null) return wrapLine([span(`✗ ${escapeControls(model.failure[t.language])}`, "bad")], width);
   const lab = state.view === "lab" ? model.lab : null;
-  const sinceMs = lab?.activeLab?.stepBegunMs ?? lab?.lastFinishedMs ?? 0;
+  const sinceMs = lab?.activeLab?.stepStartedMs ?? lab?.lastFinishedMs ?? 0;
   const last = model.commands.find(
     (run) => run.exitCode === null || (run.atMs >= sinceMs && (lab === null || !isLabCommand(run) || hasFailed(run))),
   );

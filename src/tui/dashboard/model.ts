@@ -99,7 +99,7 @@ export interface ClusterModel {
   /** The chart data of the selected topology. */
   readonly curves: UiCurves | null;
   /** The topology's threads, and its bolts that are limited by a single core. Undefined until requested. */
-  readonly cores?: Pick<UiTopologyMetrics, "threads" | "heldBack">;
+  readonly cores?: Pick<UiTopologyMetrics, "threads" | "bottlenecks">;
   /** The selected topology's results. Undefined until requested; null if there is no topology. */
   readonly results?: UiResults | null | undefined;
   readonly component: UiComponent | null;

@@ -70,12 +70,12 @@ export function renderTopologies(model: ClusterModel, isAll: boolean, t: Dashboa
   if (topologies.length === 0) return [[span(t("noTopology"))]];
   const shown = isAll ? topologies : topologies.slice(0, topologiesShown);
   const more = topologies.length - shown.length;
-  const rows = shown.map(({ id, name, status, beating, slots }) => {
+  const rows = shown.map(({ id, name, status, liveWorkers, slots }) => {
     const [mark, style] = getTopologyMark(model, { name, status });
     const { latencyMs = null, busiest = null } = model.loads.get(id) ?? {};
     return [
       cell(`${mark} ${escapeControls(name)}${status === "ACTIVE" ? "" : ` ${status}`}`, style),
-      cell(`${beating.length}/${slots.length}`, beating.length < slots.length ? style : "plain"),
+      cell(`${liveWorkers.length}/${slots.length}`, liveWorkers.length < slots.length ? style : "plain"),
       cell(latencyMs ?? ""),
       cell(
         busiest === null ? "" : `${escapeControls(busiest.bolt)} ${busiest.capacity.toFixed(3)}`,
@@ -131,13 +131,13 @@ export function renderSlotsCell(model: ClusterModel, host: string): Span {
 export function listSlots({ snapshot, health }: ClusterModel, host: string) {
   const total = snapshot.supervisors.filter((each) => each.host === host).reduce((sum, { slots }) => sum + slots, 0);
   const getSilentMark = (topology: string) => (findSeverity(health.problems, { topology }) === "error" ? "✗" : "◐");
-  const used = snapshot.topologies.flatMap(({ name: topology, slots, beating }) =>
+  const used = snapshot.topologies.flatMap(({ name: topology, slots, liveWorkers }) =>
     slots
       .filter((slot) => slot.host === host)
       .map(({ port }) => ({
         port,
         topology,
-        mark: beating.some((each) => each.host === host && each.port === port) ? "■" : getSilentMark(topology),
+        mark: liveWorkers.some((each) => each.host === host && each.port === port) ? "■" : getSilentMark(topology),
       })),
   );
   return { used: used.sort((a, b) => a.port - b.port), free: Math.max(0, total - used.length) };

@@ -35,8 +35,8 @@ export function getTopologyMark(
   model: ClusterModel,
   { name, status }: Pick<UiSnapshotTopology, "name" | "status">,
 ): Mark {
-  const { beating = [], slots = [] } = model.snapshot.topologies.find((each) => each.name === name) ?? {};
-  const runs = status === "ACTIVE" && slots.length > 0 && beating.length === slots.length;
+  const { liveWorkers = [], slots = [] } = model.snapshot.topologies.find((each) => each.name === name) ?? {};
+  const runs = status === "ACTIVE" && slots.length > 0 && liveWorkers.length === slots.length;
   return findProblemMark(model, { topology: name }) ?? (runs ? ["●", "good"] : ["◐", "warn"]);
 }
 

@@ -124,7 +124,7 @@ class Dashboard implements Disposable {
       openLabs: options.openLabs,
       onSnapshot: (lab) => {
         const before = this.#feed.model.lab?.activeLab;
-        if (before?.stepBegunMs !== lab.activeLab?.stepBegunMs) this.#state = releaseLabRow(this.#state);
+        if (before?.stepStartedMs !== lab.activeLab?.stepStartedMs) this.#state = releaseLabRow(this.#state);
         if (lab.activeLab?.isDone === true && this.#state.message === this.#t("stepOpen"))
           this.#updateState({ message: "" });
         this.#feed.patch({ lab });

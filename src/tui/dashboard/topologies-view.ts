@@ -10,7 +10,7 @@ export function buildTopologiesView(model: ClusterModel, t: DashboardTranslator)
   const titles = ["name", "status", "workers", "executors", "tasks", "uptime", "scheduling"] as const;
   const rows = (topologies ?? []).map((each): Row => {
     const seen = snapshot.topologies.find(({ id }) => id === each.id);
-    const beating = seen?.beating.length ?? each.workersTotal;
+    const liveWorkers = seen?.liveWorkers.length ?? each.workersTotal;
     const slots = seen?.slots.length ?? each.workersTotal;
     const [mark, style] = getTopologyMark(model, each);
     return {
@@ -19,7 +19,7 @@ export function buildTopologiesView(model: ClusterModel, t: DashboardTranslator)
       cells: [
         cell(escapeControls(each.name), "bold"),
         cell(`${mark} ${each.status}`, style),
-        cell(`${beating}/${slots}`, beating < slots ? style : "plain"),
+        cell(`${liveWorkers}/${slots}`, liveWorkers < slots ? style : "plain"),
         cell(each.executorsTotal),
         cell(each.tasksTotal),
         cell(formatUptime(each.uptime)),

@@ -87,7 +87,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
       ? describeGrouping(pipeline, from, grouping, t.language)
       : `${stream}: ${grouping}`;
   const seen = snapshot.topologies.find(({ id }) => id === topology.id);
-  const beating = seen?.beating.length ?? topology.workersTotal;
+  const liveWorkers = seen?.liveWorkers.length ?? topology.workersTotal;
   const slots = seen?.slots.length ?? topology.workersTotal;
   const [mark, style] = getTopologyMark(model, topology);
   const facts = [
@@ -103,8 +103,8 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
       span(escapeControls(topology.name), "heading"),
       span(`  ${mark} ${topology.status}`, style),
       span(
-        `  ${beating}/${slots} ${t("workers")}${topology.isJava ? " (Java)" : ""}`,
-        beating < slots ? style : "plain",
+        `  ${liveWorkers}/${slots} ${t("workers")}${topology.isJava ? " (Java)" : ""}`,
+        liveWorkers < slots ? style : "plain",
       ),
     ],
     facts: [span(facts.join("  "))],
@@ -172,7 +172,7 @@ function summarizeInputs(
 function renderAdvice(model: ClusterModel, id: string, t: DashboardTranslator): Line[] {
   return [
     ...(findPipeline(model, id)?.problems ?? []).map((text) => [span(`? ${escapeControls(text[t.language])}`, "warn")]),
-    ...(model.cores?.heldBack ?? []).slice(0, 1).flatMap(({ component, command }): Line[] => [
+    ...(model.cores?.bottlenecks ?? []).slice(0, 1).flatMap(({ component, command }): Line[] => [
       [
         span(
           t(command === null ? "needsTasks" : "heldBack", {

@@ -56,7 +56,7 @@ export interface ReportedStep {
   readonly solutionShown: boolean;
   readonly prediction: string | null;
   /** The correct answer to the prediction. Null means that it is not known yet. */
-  readonly reality: string | null;
+  readonly actual: string | null;
   /** What the check observed when it first passed, or else most recently. */
   readonly seen: string | null;
   readonly runs: readonly RecordedRun[];
@@ -83,7 +83,7 @@ export async function collectLabReport(runtime: Runtime, options: ReportOptions)
     finishedMs: progress.finishedMs,
     steps: await Promise.all(lab.steps.map((step) => collectStep(runtime, options, step))),
     changes: await collectChanges(runtime, options),
-    isOtherVersion: progress.content !== (await hashLabContent(runtime, root, lab)),
+    isOtherVersion: progress.contentHash !== (await hashLabContent(runtime, root, lab)),
     summary: summary === null ? "" : decodeText(summary).trim(),
   };
 }
@@ -104,11 +104,11 @@ async function collectStep(
     id,
     title,
     done,
-    seconds: step?.doneMs == null ? null : Math.max(0, Math.round((step.doneMs - step.begunMs) / 1000)),
+    seconds: step?.doneMs == null ? null : Math.max(0, Math.round((step.doneMs - step.startedMs) / 1000)),
     hints: step?.hints ?? 0,
     solutionShown: step?.solutionShown ?? false,
     prediction: describeChoice(body, step?.prediction),
-    reality: describeChoice(body, progress.steps.get(revealing?.id ?? "")?.reality),
+    actual: describeChoice(body, progress.steps.get(revealing?.id ?? "")?.actual),
     seen: record?.seen[language] ?? (language === "zh" ? step?.seenZh : step?.seen) ?? null,
     runs: record?.runs ?? [],
     recordedMs: record?.atMs ?? null,
@@ -124,7 +124,7 @@ function describeChoice(body: string, choice: string | null = null): string | nu
 
 async function collectChanges(runtime: Runtime, { root, lab, progress }: ReportOptions): Promise<FileChange[] | null> {
   if ((await runtime.fs.stat(progress.folder)) === null) return null;
-  const starter = await readLabFiles(runtime, root, lab, "starter", progress.move);
+  const starter = await readLabFiles(runtime, root, lab, "starter", progress.portOffset);
   const { files, skipped } = await readSources(runtime.fs, progress.folder);
   const select = (all: typeof files) =>
     new Map([...all].filter(([path]) => isSourcePath(path) && !isReportPath(path) && !skipped.includes(path)));

@@ -86,7 +86,7 @@ function renderStep(
   step: ReportedStep,
   figures: readonly Figure[],
 ): string {
-  const { title, seconds, hints, solutionShown, prediction, reality, seen, recordedMs } = step;
+  const { title, seconds, hints, solutionShown, prediction, actual, seen, recordedMs } = step;
   const index = steps.indexOf(step);
   const status = joinParts(
     describeDuration(t, seconds),
@@ -95,7 +95,7 @@ function renderStep(
   );
   const outcome = [
     prediction !== null && t("prediction", { answer: prediction }),
-    reality !== null && t("reality", { answer: reality }),
+    actual !== null && t("actual", { answer: actual }),
     seen !== null && t("seen", { seen }),
   ].map((line) => (line === false ? "" : `<p>${renderMarkdown(line)}</p>`));
   const runs = step.runs.map((run) => {

@@ -30,7 +30,7 @@ export const texts = {
   hints: { en: "{count|hint}", zh: "看过 {count} 条提示" },
   solutionShown: { en: "solution viewed", zh: "看过答案" },
   prediction: { en: "Prediction: {answer}", zh: "预测：{answer}" },
-  reality: { en: "Actual outcome: {answer}", zh: "实际结果：{answer}" },
+  actual: { en: "Actual outcome: {answer}", zh: "实际结果：{answer}" },
   seen: { en: "Observed: {seen}", zh: "检查结果：{seen}" },
   sameOutput: { en: "same output as in step {step}", zh: "输出与步骤 {step} 相同" },
   legend: {

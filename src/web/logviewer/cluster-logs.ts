@@ -1,5 +1,5 @@
 /** Finds and opens the logs of all nodes: in the folders of this machine, and on other machines. */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, type StormLabError, verbatim } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { LogHandle } from "./log-bytes.ts";
 import { type LogFile, type LogFolders, LogLocator } from "./log-locator.ts";
@@ -23,12 +23,23 @@ export interface FoundLog extends Pick<LogFile, "host" | "name" | "size"> {
 }
 
 /** Thrown when a node is unreachable, so that it is unknown whether the log exists. */
-export class UnreachableNodeError extends Error {
-  constructor(host: string, cause?: unknown) {
-    const reason = cause === undefined ? "" : ` (${getErrorMessage(cause)})`;
-    super(`No storm-lab supervisor responds on ${host}${reason}. Use storm-lab logs instead.`, { cause });
-  }
-}
+export const unreachableNodeError = defineError({
+  code: "SL-LOGS-UNREACHABLE",
+  meaning: {
+    en: "The UI cannot read a node's logs, because no storm-lab supervisor responds there.",
+    zh: "UI 读不到某个节点的日志，因为那里没有 storm-lab 的 supervisor 应答。",
+  },
+  hint: { en: "Use `storm-lab logs` instead.", zh: "请改用 storm-lab logs。" },
+  exitCode: exitCodes.noCluster,
+  describe: (host: string, cause?: unknown) => ({
+    what: { en: `no storm-lab supervisor responds on ${host}`, zh: `${host} 上没有 storm-lab 的 supervisor 应答` },
+    why:
+      cause === undefined
+        ? { en: "it is stopped, or the host is unreachable", zh: "它已停止，或者连不上这台主机" }
+        : verbatim(getErrorMessage(cause)),
+    cause,
+  }),
+});
 
 export class ClusterLogs {
   readonly #runtime: Runtime;
@@ -57,18 +68,18 @@ export class ClusterLogs {
     return { logs: logs.filter(({ host }) => onlyHost === null || host === onlyHost), unreachable: unreachable.sort() };
   }
 
-  /** Returns null if no node has the log. Rejects with `UnreachableNodeError` if it may be on an unreachable node. */
+  /** Returns null if no node has the log. Rejects with SL-LOGS-UNREACHABLE if it may be on an unreachable node. */
   async find(name: string, isDaemon: boolean, onlyHost: string | null): Promise<FoundLog | null> {
     const own = await this.#locator.find(name, isDaemon, onlyHost);
     if (own !== null) return { ...own, name, open: () => this.#runtime.fs.open(own.path, "read") };
-    let failure: UnreachableNodeError | null = null;
+    let failure: StormLabError | null = null;
     for (const [host, node] of await this.#selectNodes(onlyHost)) {
       const read = (position: number, length: number) => node.readLog({ name, isDaemon, position, length });
       try {
         const { size } = await read(0, 0);
         if (size !== undefined) return { host, name, size, open: () => Promise.resolve(openRemoteLog(size, read)) };
       } catch (error) {
-        failure ??= new UnreachableNodeError(host, error);
+        failure ??= unreachableNodeError(host, error);
       }
     }
     if (failure !== null) throw failure;

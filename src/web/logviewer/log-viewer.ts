@@ -7,7 +7,7 @@
 import { errorResponse, type HttpBytes, type HttpResponse } from "../../network/http/index.ts";
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { ClusterLogs, type FoundLog, type LogListing, type LogSources, UnreachableNodeError } from "./cluster-logs.ts";
+import { ClusterLogs, type FoundLog, type LogListing, type LogSources, unreachableNodeError } from "./cluster-logs.ts";
 import { type LogBytes, openLog, readAt } from "./log-bytes.ts";
 import type { LogFile } from "./log-locator.ts";
 import { grep, pageBytes, pageBytesMax, readPage } from "./pages.ts";
@@ -48,7 +48,8 @@ export class LogViewer {
       return await run(query);
     } catch (error) {
       if (error instanceof BadQueryError) return errorResponse(400, error.message, "400 Bad Request");
-      if (error instanceof UnreachableNodeError) return errorResponse(503, error.message, "503 Service Unavailable");
+      if (unreachableNodeError.is(error))
+        return errorResponse(503, `${error.message} (${error.why}). ${error.hint}`, "503 Service Unavailable");
       return errorResponse(500, isStormLabError(error) ? error.message : getErrorMessage(error), "500 Server Error");
     }
   }
@@ -84,7 +85,7 @@ export class LogViewer {
   /** Returns the worker logs, optionally filtered by topology, port or host. Rejects if a node is unreachable. */
   async listWorkerLogs(topologyId?: string, port?: string, host?: string): Promise<LogFile[]> {
     const { logs, unreachable } = await this.#logs.list(topologyId, host ?? null);
-    if (unreachable.length > 0) throw new UnreachableNodeError(unreachable.join(", "));
+    if (unreachable.length > 0) throw unreachableNodeError(unreachable.join(", "));
     return logs.filter(({ name, isDaemon }) => !isDaemon && (port === undefined || name.split("/")[1] === port));
   }
 

@@ -140,17 +140,17 @@ export function useLive(): LiveState {
     };
     source.onopen = () => patch(() => ({ isConnected: true }));
     source.onerror = () => patch(() => ({ isConnected: false }));
-    source.addEventListener("picture", (event) => {
+    source.addEventListener("snapshot", (event) => {
       const snapshot = JSON.parse((event as MessageEvent<string>).data) as UiSnapshot;
       // The snapshot already contains all earlier events.
       window.clearTimeout(timer);
       flush();
       patch(() => ({ snapshot }));
-      fetchJson<{ happenings: readonly UiClusterEvent[] }>("storm-lab/happenings", {})
-        .then(({ happenings }) => patch((before) => ({ events: mergeEvents(before.events, happenings) })))
+      fetchJson<{ events: readonly UiClusterEvent[] }>("storm-lab/events", {})
+        .then(({ events }) => patch((before) => ({ events: mergeEvents(before.events, events) })))
         .catch(() => {});
     });
-    source.addEventListener("happening", (event) => {
+    source.addEventListener("change", (event) => {
       waiting.push(JSON.parse((event as MessageEvent<string>).data) as UiClusterEvent);
       if (timer === 0) timer = window.setTimeout(flush, batchDelayMs);
     });

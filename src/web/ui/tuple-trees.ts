@@ -30,10 +30,10 @@ export function buildTrees(all: readonly WorkerSteps[]): UiTupleTree[] {
 
 function buildTree(all: readonly { readonly worker: string; readonly step: TupleStep }[]): UiTupleTree | null {
   const findStep = (...kinds: TupleStep["step"][]) => all.find(({ step }) => kinds.includes(step.step));
-  const first = findStep("rooted");
-  if (first === undefined || first.step.step !== "rooted") return null;
-  const last = findStep("completed", "given-up")?.step;
-  const end = last?.step === "completed" || last?.step === "given-up" ? last.step : null;
+  const first = findStep("tree-started");
+  if (first === undefined || first.step.step !== "tree-started") return null;
+  const last = findStep("completed", "tree-failed")?.step;
+  const end = last?.step === "completed" || last?.step === "tree-failed" ? last.step : null;
   const endsById = new Map<string, { worker: string; step: TupleStep }[]>();
   for (const each of all) {
     const { step } = each;

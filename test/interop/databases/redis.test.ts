@@ -55,19 +55,19 @@ describe("Redis", { skip: interopSkipped }, () => {
       await database.close();
     }));
 
-  it("fails requests with SL-DATABASE-AWAY after ten seconds when it is killed or paused", () =>
+  it("fails requests with SL-DATABASE-UNREACHABLE after ten seconds when it is killed or paused", () =>
     withRedis(async (server, open, clock) => {
       const database = await open();
       server.signal("SIGSTOP");
       const startedMs = clock.monotonicMs();
       await assert.rejects(database.write(new Map([["a", "1"]])), {
-        code: "SL-DATABASE-AWAY",
+        code: "SL-DATABASE-UNREACHABLE",
         message: /127\.0\.0\.1/,
       });
       const waitedMs = clock.monotonicMs() - startedMs;
       assert.ok(waitedMs >= 9_900 && waitedMs < 15_000, `${waitedMs} ms`);
       await server.kill();
-      await assert.rejects(database.get(["a"]), { code: "SL-DATABASE-AWAY", message: /ECONNREFUSED/ });
+      await assert.rejects(database.get(["a"]), { code: "SL-DATABASE-UNREACHABLE", message: /ECONNREFUSED/ });
       await database.close();
     }));
 
@@ -128,7 +128,7 @@ describe("Redis", { skip: interopSkipped }, () => {
           const given = database.write(new Map([["a", "old"]]));
           await proxy.held;
           proxy.cut();
-          assert.equal(await getErrorCode(given), "SL-DATABASE-AWAY");
+          assert.equal(await getErrorCode(given), "SL-DATABASE-UNREACHABLE");
           await database.write(new Map([["a", "new"]]));
           await proxy.release();
           assert.deepEqual(await database.scan("a"), new Map([["a", "new"]]));
@@ -153,7 +153,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       const database = await open();
       await database.write(new Map([["a", "1"]]));
       await server.call("REPLICAOF", "127.0.0.1", 1);
-      const expected = { code: "SL-DATABASE-AWAY", message: /is a replica.*READONLY/ };
+      const expected = { code: "SL-DATABASE-UNREACHABLE", message: /is a replica.*READONLY/ };
       await assert.rejects(database.write(new Map([["a", "2"]])), expected);
       await server.call("REPLICAOF", "NO", "ONE");
       await database.write(new Map([["a", "3"]]));

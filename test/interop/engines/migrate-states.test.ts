@@ -46,7 +46,7 @@ test("states in SQLite and in memory move to Apache Storm and back", {
   const nowhere = `redis://127.0.0.1:${await findFreePort()}/0`;
   assert.match(
     await lab.run(["migrate", "apache-storm", "--yes", "--state", nowhere], exitCodes.refused),
-    /SL-DATABASE-AWAY.*nothing was changed/s,
+    /SL-DATABASE-UNREACHABLE.*nothing was changed/s,
   );
   const planned = await migrate("apache-storm", "--state", address, "--dry-run");
   assert.match(planned, /move the state of saved-counts from \S+state\.db on \S+ to redis:/);

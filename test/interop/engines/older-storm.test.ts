@@ -64,7 +64,7 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped },
   });
   after(() => stack.disposeAsync());
 
-  const waitForEvent = (event: string) => events.waitFor("happening", (data) => data.event === event);
+  const waitForEvent = (event: string) => events.waitFor("change", (data) => data.event === event);
   const list = async () => (await cluster.listTopologies()).map((row) => `${row.name} ${row.status}`);
 
   test("the word count runs through the uploaded executable, and is acked", async () => {

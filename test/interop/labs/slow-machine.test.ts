@@ -96,7 +96,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
           root: `${repositoryRoot}/labs`,
           folder: cluster.directory.join("lab"),
           env: {},
-          move: 0,
+          portOffset: 0,
           intervalMs: 2000,
           open: async () => new LabCluster(context, await loadCluster(context, "classroom"), t.signal),
           interrupted: t.signal,

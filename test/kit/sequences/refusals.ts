@@ -29,7 +29,7 @@ export function listAllowedRefusals(model: Model, command: Command): ErrorCode[]
   if (name === "submit" && mayMismatch(model, command)) codes.push("SL-STATE-MISMATCH");
   if (!variants.includes("accept") && mayLose(model, command)) codes.push("SL-STATE-LOSS");
   if (name === "migrate" && isStopped(model, "nimbus1")) codes.push("SL-MIGRATE-LEFT");
-  if (variants.includes("dead")) codes.push("SL-DATABASE-AWAY");
+  if (variants.includes("dead")) codes.push("SL-DATABASE-UNREACHABLE");
   return codes;
 }
 

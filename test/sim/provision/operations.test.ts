@@ -279,11 +279,11 @@ describe("status", () => {
 
   it("reports a dead worker before nimbus has noticed it", async () => {
     const { machine, context, layout, finish, info, executor } = await setUpTopology();
-    assert.equal((await finish(fetchClusterStatus(context, layout))).well, true);
+    assert.equal((await finish(fetchClusterStatus(context, layout))).isHealthy, true);
     machine.topologies = [{ ...info, executors: [{ ...executor, port: 6701 }] }];
-    const { well, problems } = await finish(fetchClusterStatus(context, layout));
+    const { isHealthy, problems } = await finish(fetchClusterStatus(context, layout));
     assert.match(problems.map(({ what }) => what.en).join(), /^wc has no running worker on [\d.]+:6701$/);
-    assert.equal(well, false);
+    assert.equal(isHealthy, false);
   });
 
   it("finds the newest error of the named topologies", async () => {

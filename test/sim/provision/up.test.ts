@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
   type ClusterRequest,
-  createScale,
   down,
   ensureUp,
   loadSiteForRemoval,
+  scaleCluster,
   type UpOptions,
   up,
 } from "../../../provision/index.ts";
@@ -94,7 +94,7 @@ describe("scale", () => {
     await runUp();
     const pids = await machine.readPids();
     machine.agrees = false;
-    await assert.rejects(machine.finish(createScale(machine.context, "c", oneLess, {}, machine.callbacks)), /refused/);
+    await assert.rejects(machine.finish(scaleCluster(machine.context, "c", oneLess, {}, machine.callbacks)), /refused/);
     assert.equal(machine.events.at(-1), "confirm 2 critical");
     assert.deepEqual([await machine.readPids(), await readFile()], [pids, text]);
   });
@@ -103,7 +103,7 @@ describe("scale", () => {
     const { machine, runUp } = await setUp();
     await runUp();
     machine.agrees = false;
-    await machine.finish(createScale(machine.context, "c", oneLess, { yes: true }, machine.callbacks));
+    await machine.finish(scaleCluster(machine.context, "c", oneLess, { yes: true }, machine.callbacks));
     assert.deepEqual(Object.keys(await machine.readPids()), daemons.slice(0, -1));
   });
 });

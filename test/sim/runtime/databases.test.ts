@@ -80,11 +80,11 @@ describe("a simulated Redis that is killed", () => {
     }
   });
 
-  it("fails the client with SL-DATABASE-AWAY after ten seconds", async () => {
+  it("fails the client with SL-DATABASE-UNREACHABLE after ten seconds", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { runtime } = world.start({ host: "a" });
     const startedMs = world.nowMs;
-    const failed = assert.rejects(runtime.databases.open("redis://db/0"), { code: "SL-DATABASE-AWAY" });
+    const failed = assert.rejects(runtime.databases.open("redis://db/0"), { code: "SL-DATABASE-UNREACHABLE" });
     await world.finish(failed, { what: "the refusal" });
     const waitedMs = world.nowMs - startedMs;
     assert.ok(waitedMs >= 10_000 && waitedMs < 12_000, `${waitedMs} ms`);

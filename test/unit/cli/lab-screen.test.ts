@@ -28,7 +28,7 @@ async function collectScreens(runtime: Runtime, promises: object, saves: readonl
   const file = await ProgressFile.open(runtime, "/progress");
   const session = new LabSession(runtime, lab, file, () => assert.fail("no cluster"));
   await fs.makeDirectory("/lab");
-  await session.start({ folder: "/lab", cluster: null, content: "", move: 0 });
+  await session.start({ folder: "/lab", cluster: null, contentHash: "", portOffset: 0 });
   const stdout = createRecordedTerminal();
   const quit = new AbortController();
   const t = createTranslator(labMessages, "en");

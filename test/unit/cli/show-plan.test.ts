@@ -10,7 +10,7 @@ it("a plan shows each host's real name, not a name derived from its position", (
   const hosts = ["node1", "node3", "node4"].map((host) => ({ host }));
   const actions = [{ kind: "folder", path: "/lab" }];
   const parts = [1, 2, 3].map((number) => ({ name: `node${number}`, number, spec: { hosts }, actions }));
-  const plan = { summary: verbatim("plan"), actions: [{ kind: "hosts", do: "up", parts }] };
+  const plan = { summary: verbatim("plan"), actions: [{ kind: "hosts", operation: "up", parts }] };
   const stdout = createRecordedTerminal();
   const context = { globals: { language: "en", output: "text" }, stdout };
   showPlan(context as unknown as CommandContext, plan as unknown as Plan);

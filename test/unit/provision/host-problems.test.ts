@@ -25,7 +25,7 @@ function diagnose(...outputs: (string | null)[]) {
 describe("a failed connection between hosts", () => {
   for (const [title, onNode1, onNode2, codes] of [
     ["is a firewall if SSH gets through", dropped, `${listener}00000000 00`, ["SL-DOCTOR-HOST-FIREWALL"]],
-    ["is the network if SSH fails too", unreachable, "", ["SL-DOCTOR-HOST-AWAY"]],
+    ["is the network if SSH fails too", unreachable, "", ["SL-DOCTOR-HOST-UNREACHABLE"]],
     ["is ignored if the target is off", unreachable, null, []],
     ["is ignored if the daemon is paused", dropped, `${listener}00000200 00`, []],
     ["is ignored if the daemon is stopped", refused, refused, []],

@@ -21,7 +21,7 @@ describe("a call of storm-lab on a host", () => {
       return { code: 0, stdout: "", stderr: "" };
     };
     const host = { name: "node1", home: "/lab", run } as unknown as Host;
-    return callNode(host, { do: "observe", layout, files: [], folders: [] });
+    return callNode(host, { operation: "observe", layout, files: [], folders: [] });
   }
 
   it("returns the response in the last line of output", async () => {
@@ -76,7 +76,7 @@ describe("`down` on SSH hosts", () => {
         keepsData,
         false,
       );
-      const plan = { summary: "", actions: [{ kind: "hosts", do: "down", parts }, ...actions] };
+      const plan = { summary: "", actions: [{ kind: "hosts", operation: "down", parts }, ...actions] };
       const down = applyDownOnHosts({ runtime, hosts } as unknown as ProvisionContext, layout, plan as never, {
         onStep: () => {},
       });

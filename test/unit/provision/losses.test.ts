@@ -90,7 +90,7 @@ describe("a plan for containers", () => {
   it("loses a replaced container's memory and the files outside its volume", () => {
     const replace: Action = { kind: "machine", what: summary, isReplaced: true };
     const parts = listClusterParts(two).map((part) => ({ ...part, actions: part.name === "node2" ? [replace] : [] }));
-    const actions: Action[] = [{ kind: "hosts", do: "up", parts }];
+    const actions: Action[] = [{ kind: "hosts", operation: "up", parts }];
     assert.deepEqual(listLines(withMemory("node2"), two, two, actions), [memoryLost]);
     assert.deepEqual(listLines(withMemory("node3"), two, two, actions), []);
     assert.deepEqual(listLines(withFile("node2"), two, two, actions), []);
@@ -216,7 +216,7 @@ describe("down --keep-data in containers", () => {
     });
     const parts = listClusterParts(layout).map((part) => ({ ...part, actions: [] }));
     const list = (key: string) =>
-      listLines(withFile("node3", { key }), layout, layout, [{ kind: "hosts", do: "down", parts }]);
+      listLines(withFile("node3", { key }), layout, layout, [{ kind: "hosts", operation: "down", parts }]);
     assert.deepEqual(["~/words", "/data/a.db", "/tmp/a.db"].flatMap(list), [
       "! the state of words in /tmp/a.db on node3 is deleted",
     ]);
@@ -268,7 +268,7 @@ describe("the services in a plan", () => {
   it("are deleted when node1's host is removed, or when their stopped containers are removed", () => {
     const layout = createLayout("ssh", 2, { services });
     const lost = listClusterParts(layout).map((part) =>
-      list([{ kind: "hosts", do: "down", parts: [{ ...part, actions: removal }] }], layout, layout),
+      list([{ kind: "hosts", operation: "down", parts: [{ ...part, actions: removal }] }], layout, layout),
     );
     assert.deepEqual(lost, [deleted, [], []]);
     assert.deepEqual(list([], createLayout("containers", 1, { services: ["redis"] }), null), ["redis deleted stopped"]);

@@ -49,10 +49,7 @@ describe("the lab view", () => {
       [/look +storm-lab ps/, { evidence: { met: false, expected: "", seen: "", where: "storm-lab ps" } }],
       [/A\) yes\n +B\) no\n +C\) 3.*Press the letter/s, { body: "1. yes\n2. no", choices: ["1", "2", "3"] }],
       [/Your prediction: B/, { choices: ["1", "2", "3"], prediction: "2" }],
-      [
-        /You predicted B\. The right answer is C/,
-        { compared: { answer: "2", reality: "3", choices: ["1", "2", "3"] } },
-      ],
+      [/You predicted B\. The right answer is C/, { compared: { answer: "2", actual: "3", choices: ["1", "2", "3"] } }],
     ];
     for (const [seen, change] of changes) {
       assert.doesNotMatch(renderScreen(recordedModel, opened), seen);

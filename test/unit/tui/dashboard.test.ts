@@ -86,9 +86,9 @@ describe("the dashboard's screen", () => {
 
 /** Each function changes the cluster. The pattern matches the screen only after the change. */
 const changes: readonly (readonly [key: string, seen: RegExp, change: (model: ClusterModel) => ClusterModel])[] = [
-  ["1", /◐6700/, (model) => withTopology(model, { beating: [] })],
-  ["1", /word-count +◐ ACTIVE +0\/2/, (model) => withTopology(model, { beating: [] })],
-  ["1", /✗6700/, (model) => withProblem(withTopology(model, { beating: [] }), { topology: "word-count" })],
+  ["1", /◐6700/, (model) => withTopology(model, { liveWorkers: [] })],
+  ["1", /word-count +◐ ACTIVE +0\/2/, (model) => withTopology(model, { liveWorkers: [] })],
+  ["1", /✗6700/, (model) => withProblem(withTopology(model, { liveWorkers: [] }), { topology: "word-count" })],
   [
     "1",
     /✗ it is broken\n → fix it[\s\S]*word-count +✗ ACTIVE/,
@@ -120,9 +120,9 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ["2", / 78 /, (model) => withTopologies(model, { tasksTotal: 78 })],
   ["2", /4h 4m/, (model) => withTopologies(model, { uptime: "4h 4m" })],
   ["2", /no slots left/, (model) => withTopologies(model, { schedulerInfo: "no slots left" })],
-  ["2", /1\/2/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
+  ["2", /1\/2/, (model) => withTopology(model, { liveWorkers: [{ host: "127.0.0.2", port: 6700 }] })],
   ["3", /◐ INACTIVE/, (model) => withPage(model, { status: "INACTIVE" })],
-  ["3", /1\/2 workers/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
+  ["3", /1\/2 workers/, (model) => withTopology(model, { liveWorkers: [{ host: "127.0.0.2", port: 6700 }] })],
   ["3", /77 executors {2}78 tasks/, (model) => withPage(model, { executorsTotal: 77, tasksTotal: 78 })],
   [
     "3",
@@ -130,7 +130,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
     (model) => ({
       ...model,
       cores: {
-        heldBack: [],
+        bottlenecks: [],
         threads: [97, 12].map((busyPercent, thread) => ({
           host: "127.0.0.2",
           port: 6700,
@@ -146,7 +146,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
     /split is limited by one core[\s\S]*\n storm-lab rebalance/,
     (model) => ({
       ...model,
-      cores: { threads: [], heldBack: [{ component: "split", command: "storm-lab rebalance" }] },
+      cores: { threads: [], bottlenecks: [{ component: "split", command: "storm-lab rebalance" }] },
     }),
   ],
   ["3", /up for 9h 9m ┐/, (model) => withPage(model, { uptime: "9h 9m 9s" })],
@@ -230,8 +230,8 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
 function createCrowdedModel(): ClusterModel {
   const names = Array.from({ length: 50 }, (_, index) => `topology-${index + 1}`);
   const [listed] = recordedModel.topologies ?? [];
-  const [pictured] = recordedModel.snapshot.topologies;
-  assert.ok(listed !== undefined && pictured !== undefined);
+  const [inSnapshot] = recordedModel.snapshot.topologies;
+  assert.ok(listed !== undefined && inSnapshot !== undefined);
   const days = { uptime: "12d 13h 14m 15s", emitted: 1_234_567_890, executed: 1_234_567_890, acked: 987_654_321 };
   const model = withExecutors(recordedModel, { ...days, id: "[28-28]", port: 26_700, executeLatency: "1234.567" });
   const windows = model.component?.boltStats?.map((each) => ({ ...each, ...days })) ?? [];
@@ -243,8 +243,8 @@ function createCrowdedModel(): ClusterModel {
       ...model.snapshot,
       supervisors: model.snapshot.supervisors.map((each) => ({ ...each, slots: 60 })),
       topologies: names.map((name, index) => {
-        const slots = pictured.slots.map(({ host }) => ({ host, port: 26_700 + index }));
-        return { ...pictured, id: `${name}-1`, name, slots, beating: index === 36 ? [] : slots };
+        const slots = inSnapshot.slots.map(({ host }) => ({ host, port: 26_700 + index }));
+        return { ...inSnapshot, id: `${name}-1`, name, slots, liveWorkers: index === 36 ? [] : slots };
       }),
     },
   };

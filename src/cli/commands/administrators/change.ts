@@ -41,10 +41,10 @@ export const scaleCommand = defineCommand({
   ],
   options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption, retainOption],
   run: async (context, input) => {
-    const { createScale } = await import("../../../../provision/index.ts");
+    const { scaleCluster } = await import("../../../../provision/index.ts");
     const { changes } = input.args;
     return runChange(context, input, "scale", (provisionContext, name, options, callbacks) =>
-      createScale(provisionContext, name, changes, options, callbacks),
+      scaleCluster(provisionContext, name, changes, options, callbacks),
     );
   },
 });

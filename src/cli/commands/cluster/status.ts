@@ -41,7 +41,7 @@ async function run(context: CommandContext, input: CommandInput<typeof statusCom
   const status = await fetchClusterStatus(provisionContext, layout);
   if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify(toJson(status))}\n`);
   else await show(context, layout, status);
-  return input.options.exitCode && !status.well ? exitCodes.noCluster : exitCodes.done;
+  return input.options.exitCode && !status.isHealthy ? exitCodes.noCluster : exitCodes.done;
 }
 
 function toJson(status: ClusterStatus): object {
@@ -62,7 +62,7 @@ async function show(context: CommandContext, layout: ClusterLayout, status: Clus
   const t = getCommandTranslator(context);
   stdout.write(`${t("cluster", { name: status.name })}\n`);
   stdout.write(formatHealth(context, status));
-  if (status.well) stdout.write(formatLoginHint(context, layout));
+  if (status.isHealthy) stdout.write(formatLoginHint(context, layout));
   if (status.topologies.length === 0) return;
   const cells = status.topologies.map(
     ({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling, schedulingDetail }) => [
@@ -88,7 +88,10 @@ async function show(context: CommandContext, layout: ClusterLayout, status: Clus
 }
 
 /** Prints the load of each thread. Prints nothing if every worker has one lightly loaded thread. */
-function showThreads(context: CommandContext, { name, threads, heldBack }: ClusterStatus["topologies"][number]): void {
+function showThreads(
+  context: CommandContext,
+  { name, threads, bottlenecks }: ClusterStatus["topologies"][number],
+): void {
   if (!threads.some(({ thread, busyPercent }) => thread > 0 || busyPercent >= shownPercent)) return;
   const t = getCommandTranslator(context);
   const cells = threads.map(({ host, port, thread, busyPercent, executors }) => [
@@ -102,7 +105,7 @@ function showThreads(context: CommandContext, { name, threads, heldBack }: Clust
     ),
   ]);
   const lines = formatTable([[t("workerOf", { name }), t("threadHead"), t("busyHead"), "executors"], ...cells]);
-  for (const { component, command } of heldBack) {
+  for (const { component, command } of bottlenecks) {
     const values = { component: escapeControls(component) };
     lines.push(
       `! ${t(command === null ? "needsTasks" : "heldBack", values)}`,

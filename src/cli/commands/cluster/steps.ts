@@ -84,7 +84,7 @@ export class StepPrinter {
       stdout.write(`${JSON.stringify({ v: 1, type: "step", ...step, text: step.text.en })}\n`);
     if (globals.output !== "text") return;
     const text = step.text[globals.language];
-    if (step.state === "begin" || step.state === "going") {
+    if (step.state === "begin" || step.state === "progress") {
       if (step.files) return;
       this.#inProgress.set(step.text.en, step.percent === undefined ? text : `${text}  ${step.percent} %`);
       this.#show(this.#inProgress.values());

@@ -118,7 +118,7 @@ export interface ClientContext {
   /** The cluster's display name: its name, or its nimbus hosts. */
   readonly cluster: string;
   /** The problems that apply only on storm-lab's engine. `checkConfForEngine` queries the actual engine. */
-  readonly ifOwn: OwnEngineProblems;
+  readonly ownEngineProblems: OwnEngineProblems;
 }
 
 /** Creates the context for connecting to a cluster. `name` is the process name in logs. Throws SL-CLUSTER-OTHER. */
@@ -168,10 +168,10 @@ function describeDefaultNimbus(address: string): Text {
 
 async function connectClient(context: CommandContext, source: ConfSource, name: string): Promise<ClientContext> {
   const runtime = context.openRuntime({ name, level: "error" });
-  const { conf, file, ...ifOwn } = await readConfFile(context, runtime, source, "client");
+  const { conf, file, ...ownEngineProblems } = await readConfFile(context, runtime, source, "client");
   const own = file === null ? null : findClusterByFile(file);
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
-  const clientContext = { runtime, isForwarded: false, conf, file, ifOwn, cluster };
+  const clientContext = { runtime, isForwarded: false, conf, file, ownEngineProblems, cluster };
   // Only SSH clusters need more setup. Ignore YAML comments, because every cluster.yaml mentions ssh in a comment.
   if (own === null || !/^[^#\n]*ssh/m.test(readFileSync(getClusterFilePath(own), "utf8"))) return clientContext;
   const { loadCluster } = await import("../../../../provision/index.ts");

@@ -23,7 +23,7 @@ import {
 } from "../../../storm/client/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
-import { withNimbus } from "../daemons/nimbus-call.ts";
+import { withNimbus } from "../shared/nimbus-call.ts";
 import { badOptionError } from "../shared/option-values.ts";
 import type { ConfInput } from "../shared/storm-conf.ts";
 import { formatTextTable, printResult, warn } from "../shared/texts.ts";

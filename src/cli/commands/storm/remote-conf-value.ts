@@ -2,7 +2,7 @@
 
 import { readJson } from "../../../platform/base/index.ts";
 import { defineCommand } from "../../define-command.ts";
-import { withNimbus } from "../daemons/nimbus-call.ts";
+import { withNimbus } from "../shared/nimbus-call.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
 import { printConfValue, unknownKeyError } from "./conf-value.ts";
 

@@ -3,7 +3,7 @@
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
-import { checkNames, withNimbus } from "../daemons/nimbus-call.ts";
+import { checkNames, withNimbus } from "../shared/nimbus-call.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
 import { printResult } from "../shared/texts.ts";
 

@@ -5,7 +5,7 @@
 
 import { quoteTypedArg } from "../../../platform/base/index.ts";
 import { defineCommand } from "../../define-command.ts";
-import { withNimbus } from "../daemons/nimbus-call.ts";
+import { withNimbus } from "../shared/nimbus-call.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
 
 export const getErrorsCommand = defineCommand({

@@ -2,7 +2,7 @@
 
 import type { LogLevel } from "../../../platform/wire/thrift/index.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { checkNames, withNimbus } from "../daemons/nimbus-call.ts";
+import { checkNames, withNimbus } from "../shared/nimbus-call.ts";
 import { badOptionError, integer } from "../shared/option-values.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
 import { printResult } from "../shared/texts.ts";

@@ -5,7 +5,7 @@ import type { ExecutorStats, ExecutorSummary } from "../../../platform/wire/thri
 import { pause } from "../../../runtime/index.ts";
 import type { ComponentNames } from "../../../storm/topology/index.ts";
 import { defineCommand } from "../../define-command.ts";
-import { checkNames, withNimbus } from "../daemons/nimbus-call.ts";
+import { checkNames, withNimbus } from "../shared/nimbus-call.ts";
 import { integer } from "../shared/option-values.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
 

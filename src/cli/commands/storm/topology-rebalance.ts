@@ -8,7 +8,7 @@ import type { RebalanceOptions } from "../../../platform/wire/thrift/index.ts";
 import type { NimbusCalls } from "../../../storm/client/index.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { acceptStateLossOption } from "../cluster/provision-context.ts";
-import { checkNames, withNimbus } from "../daemons/nimbus-call.ts";
+import { checkNames, withNimbus } from "../shared/nimbus-call.ts";
 import { badOptionError, integer } from "../shared/option-values.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
 import { printResult, warn } from "../shared/texts.ts";

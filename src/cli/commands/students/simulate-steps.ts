@@ -83,7 +83,7 @@ async function stepByLines(session: StepSession, record: WalkRecord): Promise<vo
   const steps: object[] = [];
   const printStep = (walk: Walk): void => {
     const { scene } = walk;
-    const step = { choice: walk.record.choices.at(-1) ?? null, news: scene.news, ...scene.view };
+    const step = { choice: walk.record.choices.at(-1) ?? null, events: scene.events, ...scene.view };
     if (globals.output === "text") session.write(stepLines(walk, session.t));
     else if (globals.output === "ndjson") stdout.write(`${JSON.stringify({ v: 1, type: "step", ...step })}\n`);
     else steps.push(step);
@@ -122,7 +122,7 @@ async function stepByKeys(session: StepSession, record: WalkRecord): Promise<voi
   for (let requested: Verb | null = null; ; ) {
     draw(session, walk, requested);
     await keys.wait(() => waitForAbort(interrupted));
-    const meaning = interpretKey(keys.take() ?? "q", walk.scene.possible, requested);
+    const meaning = interpretKey(keys.take() ?? "q", walk.scene.availableChoices, requested);
     requested = meaning.does === "ask" ? meaning.verb : null;
     if (meaning.does === "quit") return;
     if (meaning.does === "back") walk = await Walk.replay({ ...record, choices: walk.record.choices.slice(0, -1) });
@@ -133,9 +133,11 @@ async function stepByKeys(session: StepSession, record: WalkRecord): Promise<voi
 
 function draw(session: StepSession, walk: Walk, requested: Verb | null): void {
   const { t, context } = session;
-  const { possible } = walk.scene;
+  const { availableChoices } = walk.scene;
   const keys =
-    requested === null ? renderKeys(walk, t) : [renderTargetPrompt(requested, filterByVerb(possible, requested), t)];
+    requested === null
+      ? renderKeys(walk, t)
+      : [renderTargetPrompt(requested, filterByVerb(availableChoices, requested), t)];
   const last = keys.map((line) => context.stdout.style("dim", line));
   const lines = [...renderState(walk, t), "", ...stepLines(walk, t), "", ...last];
   context.stdout.write(home);

@@ -193,7 +193,7 @@ async function runFullSimulation(
     const { fs } = context.openRuntime({ name: "simulate" });
     await fs.writeFile(options.save, new TextEncoder().encode(formatSavedRun(run, events, language)));
   }
-  return report.well ? exitCodes.done : exitCodes.bug;
+  return report.passed ? exitCodes.done : exitCodes.bug;
 }
 
 function printReport(

@@ -19,8 +19,8 @@ import {
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { createProvisionContext } from "../cluster/provision-context.ts";
-import { checkNames, createRetryReporter } from "../daemons/nimbus-call.ts";
 import { openServices } from "../shared/cluster-services.ts";
+import { checkNames, createRetryReporter } from "../shared/nimbus-call.ts";
 import { type ClientContext, openClient } from "../shared/storm-conf.ts";
 import { getCommandTranslator } from "../shared/texts.ts";
 import type { resultsCommand } from "./results.ts";

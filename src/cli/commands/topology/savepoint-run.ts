@@ -6,7 +6,7 @@ import { NimbusClient } from "../../../storm/client/index.ts";
 import { openSavepointContext, type TakenSavepoint, takeSavepoint } from "../../../storm/submit/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
-import { checkConfForEngine, checkNames, createRetryReporter } from "../daemons/nimbus-call.ts";
+import { checkConfForEngine, checkNames, createRetryReporter } from "../shared/nimbus-call.ts";
 import { openClient } from "../shared/storm-conf.ts";
 import { printResult, warn } from "../shared/texts.ts";
 import type { savepointCommand } from "./savepoint.ts";
@@ -19,10 +19,10 @@ export async function runSavepoint(
   const { name } = input.args;
   const { to = `${name}.savepoint`, kill, timeout } = input.options;
   await checkNames([name]);
-  const { runtime, conf, ifOwn } = await openClient(context, input, "savepoint");
+  const { runtime, conf, ownEngineProblems } = await openClient(context, input, "savepoint");
   // Ctrl-C must not cancel the calls that resume the topology.
   await using client = new NimbusClient({ runtime, conf, onRetry: createRetryReporter(context) });
-  await checkConfForEngine(context, ifOwn, client.calls);
+  await checkConfForEngine(context, ownEngineProblems, client.calls);
   const path = resolve(to);
   const take = async () => {
     using line = new SavepointProgressLine(context);

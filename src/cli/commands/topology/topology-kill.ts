@@ -2,7 +2,7 @@
 
 import { exitCodes, getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
 import { defineCommand } from "../../define-command.ts";
-import { checkNames, withNimbus } from "../daemons/nimbus-call.ts";
+import { checkNames, withNimbus } from "../shared/nimbus-call.ts";
 import { integer } from "../shared/option-values.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
 import { printText } from "../shared/texts.ts";

@@ -4,7 +4,7 @@ import { kafkaPort } from "../port.ts";
 import { findRootCause } from "./kafka-reader.ts";
 
 export const kafkaUnreachableError = defineError({
-  code: "SL-KAFKA-AWAY",
+  code: "SL-KAFKA-UNREACHABLE",
   canHeal: true,
   meaning: {
     en: "A spout or a command cannot read topics: Kafka is not running, or cannot be reached.",

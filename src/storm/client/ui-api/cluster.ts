@@ -135,7 +135,7 @@ export const sessionsShape = z.strictObject({
 });
 
 /** Each event has the same form as in the event stream. */
-export const happeningsShape = z.strictObject({ happenings: z.array(z.record(z.string(), z.unknown())) });
+export const eventsShape = z.strictObject({ events: z.array(z.record(z.string(), z.unknown())) });
 
 export const logsShape = z.strictObject({
   /** The hosts whose logs are missing because they were unreachable. */
@@ -189,7 +189,7 @@ export const treesShape = z.strictObject({
       messageId: z.string(),
       worker: z.string(),
       startMs: z.number(),
-      end: z.enum(["completed", "given-up"]).nullable(),
+      end: z.enum(["completed", "tree-failed"]).nullable(),
       endMs: z.number().nullable(),
       tuples: z.array(tupleShape),
     }),

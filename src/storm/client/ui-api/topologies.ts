@@ -213,7 +213,7 @@ export const topologyMetricsShape = z.strictObject({
    * The bolts whose throughput is limited by one CPU core. `command` is a command line that removes the limit, or null
    * if the bolt first needs more tasks.
    */
-  heldBack: z.array(z.strictObject({ component: z.string(), command: z.string().nullable() })),
+  bottlenecks: z.array(z.strictObject({ component: z.string(), command: z.string().nullable() })),
 });
 
 const componentShape = z.strictObject({

@@ -12,20 +12,20 @@ const wait = { what: "the first worker", intervalMs: 1000, timeoutMs: 120_000 };
 const tuplesMs = 3000;
 
 /**
- * Returns a function that provides the JVM options for the next worker. `storm` is Apache Storm's folder, and `front`
- * lists the jars that precede Storm's on the worker's class path.
+ * Returns a function that provides the JVM options for the next worker. `storm` is Apache Storm's folder, and
+ * `priorityJars` lists the jars that precede Storm's on the worker's class path.
  */
 export function createWorkerArchive(
   runtime: Runtime,
   storm: string,
-): (javaHome: string, front: readonly string[]) => Promise<readonly string[]> {
+): (javaHome: string, priorityJars: readonly string[]) => Promise<readonly string[]> {
   let isListing = false;
   const finish = async (archive: ClassArchive): Promise<void> => {
     if (await waitFor(runtime, wait, archive.hasLoadedRequiredClass)) await pause(runtime.timers, tuplesMs);
     await archive.finish();
   };
-  return async (javaHome, front) => {
-    const classPath = [...front, `${storm}/${workerLibrary}/*`];
+  return async (javaHome, priorityJars) => {
+    const classPath = [...priorityJars, `${storm}/${workerLibrary}/*`];
     const archive = await openClassArchive(runtime, {
       javaHome,
       prefix: `${storm}/classes`,

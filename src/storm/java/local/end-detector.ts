@@ -7,9 +7,9 @@ import type { Activity } from "./activity.ts";
 import { type BoltOutline, TickEmits } from "./tick-emits.ts";
 
 /**
- * The next action of the run. `hurry` asks the JVM to poll spouts without sleeping, and `ticks` to send final ticks.
+ * The next action of the run. `poll` asks the JVM to poll spouts without sleeping, and `ticks` to send final ticks.
  */
-export type Step = { readonly kind: "wait" | "hurry" | "ticks" } | Ending;
+export type Step = { readonly kind: "wait" | "poll" | "ticks" } | Ending;
 
 export interface Ending {
   readonly kind: "end";
@@ -45,7 +45,7 @@ export class EndDetector {
   #last: Activity | null = null;
   #counts = "";
   #movedMs = 0;
-  /** Each spout's count of empty `nextTuple` calls at the last activity or `hurry` request. */
+  /** Each spout's count of empty `nextTuple` calls at the last activity or `poll` request. */
   #emptyCalls: readonly number[] = [];
   #isHurried = false;
   /** Trident's batch counts when a spout last emitted. All later batches are empty. */
@@ -81,7 +81,7 @@ export class EndDetector {
     if (this.#isSelfContained && !hasTicks && !this.#isHurried) {
       this.#isHurried = true;
       this.#emptyCalls = activity.emptyCalls;
-      return { kind: "hurry" };
+      return { kind: "poll" };
     }
     if (this.#isHurried && calls.every((count) => count >= emptyCallsMin)) return exhausted;
     if (calls.includes(0)) return restMs > sourceMs ? giveUp(sourceMs, blockedSpout) : wait;

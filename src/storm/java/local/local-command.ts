@@ -22,7 +22,7 @@ export interface LocalProgram {
   /** The program's jar, followed by its dependencies. */
   readonly jars: readonly string[];
   /** Jars that precede `jars` on the class path. */
-  readonly front: readonly string[];
+  readonly priorityJars: readonly string[];
   /** The class with `main`, followed by its arguments. */
   readonly argv: readonly string[];
 }
@@ -89,10 +89,10 @@ export async function prepareLocalCommand(
     hasDaemons,
     isLoopbackOnly: cluster !== null,
     // An empty entry of a class path would mean the working directory.
-    buildArgs: ({ jars: [jar = launcher, ...jars], front, argv }, flags) =>
+    buildArgs: ({ jars: [jar = launcher, ...jars], priorityJars, argv }, flags) =>
       buildJarProcess({
         ...{ home, library: "lib", launcher, jar, jars, artifacts: {}, config: null, overrides, replacements },
-        front,
+        priorityJars,
         flags: [
           noUploads,
           `-Dstorm-lab.conf.keys=${Object.keys(forced).join(",")}`,

@@ -74,7 +74,7 @@ async function prepareRun(scope: Scope, opened: Program, options: LocalJarOption
   const ownFlags = [...opened.jvmOptions, ...resourceFlags, ...flags];
   const standby = ownFlags.join() === options.standby?.programOptions.join() ? options.standby : null;
   if (standby === null) await options.standby?.[Symbol.asyncDispose]();
-  const program = { jars: linked.paths, front: linked.front, argv };
+  const program = { jars: linked.paths, priorityJars: linked.priorityJars, argv };
   const runOptions: JavaRunOptions = {
     runtime,
     java,

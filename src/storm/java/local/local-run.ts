@@ -292,7 +292,7 @@ export class JavaProgram {
       const activity = { ...countActivity(status), ...(status.isKilled ? { emptyCalls: [] } : {}) };
       const step = detector.observe(activity, timeMs, tickRounds < this.#orderedTickRounds);
       if (step.kind === "end") endings.push(step);
-      if (step.kind === "hurry") this.#java?.channel.notify.hurry(emptyCallsMin);
+      if (step.kind === "poll") this.#java?.channel.notify.pollSpouts(emptyCallsMin);
       if (step.kind !== "ticks") continue;
       this.#orderedTickRounds++;
       this.#java?.channel.notify.sendLastTicks(status.id, planLastTicks(topology, conf));

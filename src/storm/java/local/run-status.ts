@@ -19,7 +19,7 @@ export interface LocalJvm {
    */
   start(zooKeeperPort: number | null, program: LocalProgram | null): void;
   /** Makes each spout's next `calls` calls of `nextTuple` run without sleeping. */
-  hurry(calls: number): void;
+  pollSpouts(calls: number): void;
   /** Sends the final ticks. `tickRounds` increases in the first status that reflects them. */
   sendLastTicks(topologyId: string, plan: readonly LastTick[]): void;
   /** Returns when all spouts and bolts have closed. If one throws, the JVM exits. */

@@ -49,7 +49,7 @@ export async function startLocalStandby(
     describeProgram: () => must(taker, "the program of a standby").describeProgram(),
     onEnding: (ending) => taker?.onEnding(ending),
     argsWith: (flags) =>
-      command.buildArgs({ jars: [], front: [], argv: [] }, [
+      command.buildArgs({ jars: [], priorityJars: [], argv: [] }, [
         openClassLoader,
         ...programOptions,
         ...jvmOptions,

@@ -62,7 +62,7 @@ export async function runProgram(
   scope.defer(archive.finish);
   const { args } = buildJarProcess({
     ...options,
-    ...{ jar, jars, artifacts, front: linked.front },
+    ...{ jar, jars, artifacts, priorityJars: linked.priorityJars },
     home: stormHome,
     library: workerLibrary,
     launcher: await writeLauncher(toolchain),

@@ -43,11 +43,6 @@ export function unzip(
   return files;
 }
 
-/** Returns one file of a trusted archive, or null if it has no such file. Throws SL-CODE-ARCHIVE. */
-export function unzipEntry(archive: Uint8Array, path: string): Uint8Array | null {
-  return unzip(archive, (name) => name === path, { bytesMax: 2 ** 31, filesMax: 1 }).get(path) ?? null;
-}
-
 function extract(archive: Uint8Array, entry: ZipEntry, bytesMax: number): Uint8Array | null {
   try {
     return readZipEntry(archive, entry, bytesMax);

@@ -57,9 +57,9 @@ export class Spans {
     }
   }
 
-  #onRootStep(step: Step<"rooted" | "completed" | "given-up">): void {
+  #onRootStep(step: Step<"tree-started" | "completed" | "tree-failed">): void {
     const { root, component, timeMs } = step;
-    if (step.step === "rooted") {
+    if (step.step === "tree-started") {
       this.#rootedMs.set(root, timeMs);
       const [, traceId, spanId] = traceparent.exec(step.messageId) ?? [];
       const link = traceId === undefined ? "" : formatLinks([{ traceId, spanId }]);

@@ -171,7 +171,9 @@ export class ExecutorThread {
   }
 
   #getProgress(worker: Worker) {
-    return this.#phase === "running" ? worker.localProgress : { ...worker.localProgress, quiet: false, resting: false };
+    return this.#phase === "running"
+      ? worker.localProgress
+      : { ...worker.localProgress, quiet: false, isAtRest: false };
   }
 
   #onStuck(): void {

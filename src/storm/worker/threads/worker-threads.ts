@@ -118,7 +118,7 @@ export class WorkerThreads {
     const tickDepths = all.flatMap(({ tickAt }) => tickAt ?? []);
     return {
       quiet: !this.#isDeciding && all.every(({ quiet }) => quiet),
-      resting: !this.#isDeciding && all.every(({ resting }) => resting),
+      isAtRest: !this.#isDeciding && all.every(({ isAtRest }) => isAtRest),
       keptAt: depths.length === 0 ? null : findMin(depths),
       tickAt: tickDepths.length === 0 ? null : findMin(tickDepths),
       waitsForTick: all.some(({ waitsForTick }) => waitsForTick),
@@ -307,7 +307,7 @@ export class WorkerThreads {
       response: {
         progress: {
           quiet: false,
-          resting: false,
+          isAtRest: false,
           keptAt: null,
           tickAt: null,
           waitsForTick: false,

@@ -148,5 +148,5 @@ export interface WalkSnapshot {
   /** The last step and its results. */
   readonly events: readonly string[];
   /** The available choices. The first is the default. */
-  readonly possible: readonly string[];
+  readonly availableChoices: readonly string[];
 }

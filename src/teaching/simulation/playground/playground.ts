@@ -38,8 +38,13 @@ export class Playground {
   async walk(order: WalkRequest): Promise<WalkSnapshot> {
     const walk = await Walk.replay(order);
     const t = createTranslator(steppingMessages, order.language);
-    const possible = walk.scene.possible.map(formatChoice);
-    return { diagram: buildWalkDiagram(walk, t), lines: renderState(walk, t), events: stepLines(walk, t), possible };
+    const availableChoices = walk.scene.availableChoices.map(formatChoice);
+    return {
+      diagram: buildWalkDiagram(walk, t),
+      lines: renderState(walk, t),
+      events: stepLines(walk, t),
+      availableChoices,
+    };
   }
 }
 

@@ -9,7 +9,7 @@ import type { DiagramMessage, DiagramNode, WalkDiagram } from "./messages.ts";
 
 export function buildWalkDiagram({ scene }: Walk, t: SteppingTranslator): WalkDiagram {
   if (scene.name === "ack") return buildAckDiagram(scene.view, t);
-  const links = scene.possible
+  const links = scene.availableChoices
     .filter(({ verb }) => verb === "heal" || verb === "partition")
     .map(({ verb, names: [from = "", to = ""] }) => ({
       from,
@@ -24,11 +24,11 @@ function buildElectionDiagram({ servers, votes }: ElectionView, t: SteppingTrans
     const [leader, epoch, zxid, round] = formatVoteCells(vote);
     return [`${t("votesFor")} ${leader} · ${t("round")} ${round}`, `epoch ${epoch} · zxid ${zxid}`];
   };
-  const nodes = servers.map(({ name, standing, serves }): DiagramNode => {
-    if (standing === null) return { name, state: t("down"), tone: "bad", lines: [] };
-    const { state, vote, isAboutToDecide } = standing;
+  const nodes = servers.map(({ name, status, isServing }): DiagramNode => {
+    if (status === null) return { name, state: t("down"), tone: "bad", lines: [] };
+    const { state, vote, isAboutToDecide } = status;
     const remark: string[] = [];
-    if (serves) remark.push(t("serving"));
+    if (isServing) remark.push(t("serving"));
     else if (isAboutToDecide) remark.push(t("decides"));
     const tone = getServerTone(state);
     return { name, state, tone, lines: [...formatVote(vote), ...remark] };
@@ -48,7 +48,7 @@ function getServerTone(state: string): DiagramNode["tone"] {
 }
 
 function buildAckDiagram(
-  { tree, ledger, messages, root, counts, acked, failed }: AckView,
+  { tree, ackValue, messages, root, counts, acked, failed }: AckView,
   t: SteppingTranslator,
 ): WalkDiagram {
   const formatIds = createIdFormatter(tree);
@@ -70,9 +70,9 @@ function buildAckDiagram(
           .map((entry) => entry.join(" "))
           .join(", ") || "–",
       ]),
-      ledger === null
+      ackValue === null
         ? createNode("acker", [t("ledgerEmpty")])
-        : createNode("acker", [t("ledger"), ledger, `= ${formatIds(ledger)}`], "warn"),
+        : createNode("acker", [t("ledger"), ackValue, `= ${formatIds(ackValue)}`], "warn"),
     ],
     links: [
       { from: "spout", to: "split", kind: "stream" },

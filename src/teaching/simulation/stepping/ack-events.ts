@@ -33,7 +33,7 @@ export interface AckView {
   /** The tuples of the current tree, in emit order. */
   readonly tree: readonly TupleView[];
   /** The acker's XOR value for this tree, as 16 hex digits. Null while the acker is not tracking the tree. */
-  readonly ledger: string | null;
+  readonly ackValue: string | null;
   /** In-flight messages, oldest first. */
   readonly messages: readonly (Message & { readonly from: string; readonly to: string })[];
   /** The counting bolt's count for each word. */
@@ -45,16 +45,16 @@ export interface AckView {
 
 export type AckEvent =
   /** A bolt executed a tuple. `emitted` lists the tuples that it emitted as a result. */
-  | { readonly news: "executed"; readonly by: string; readonly text: string; readonly emitted: number }
+  | { readonly type: "executed"; readonly by: string; readonly text: string; readonly emitted: number }
   /** A bolt executed a tuple of a tree that the spout has already failed, so the tuple is processed twice. */
-  | { readonly news: "executed-twice"; readonly by: string; readonly text: string }
-  /** The acker updated its XOR value. `ledger` is null if the value reached zero and the tree was removed. */
-  | { readonly news: "told"; readonly by: string; readonly ledger: string | null }
+  | { readonly type: "executed-twice"; readonly by: string; readonly text: string }
+  /** The acker updated its XOR value. `ackValue` is null if the value reached zero and the tree was removed. */
+  | { readonly type: "acker-updated"; readonly by: string; readonly ackValue: string | null }
   /** The acker received a message for a tree that the spout has already failed. */
-  | { readonly news: "told-too-late"; readonly by: string }
-  | { readonly news: "acked" | "emitted-again" }
-  | { readonly news: "lost"; readonly from: string; readonly to: string }
-  | { readonly news: "failed" | "nothing"; readonly forMs: number };
+  | { readonly type: "late-ack"; readonly by: string }
+  | { readonly type: "acked" | "replayed" }
+  | { readonly type: "lost"; readonly from: string; readonly to: string }
+  | { readonly type: "failed" | "nothing"; readonly forMs: number };
 
 const kinds: Readonly<Record<string, Message["kind"]>> = {
   __ack_init: "init",
@@ -74,7 +74,7 @@ export function buildTree(steps: readonly TupleStep[]): {
   readonly root: string;
   readonly tuples: readonly TupleView[];
 } {
-  const root = steps.findLast(({ step }) => step === "rooted")?.root ?? "";
+  const root = steps.findLast(({ step }) => step === "tree-started")?.root ?? "";
   const tuples = new Map<string, TupleView>();
   for (const step of steps) {
     if (step.root !== root) continue;
@@ -103,18 +103,18 @@ export function findXorIds(xor: string, ids: readonly string[]): readonly string
 /** Derives a step's events from the states before and after it. `arrived` is the message that it delivered. */
 export function computeAckEvents(before: AckView, after: AckView, arrived: Envelope<Message> | null): AckEvent[] {
   const events: AckEvent[] = arrived === null ? [] : onArrival(before, after, arrived);
-  if (after.acked > before.acked) events.push({ news: "acked" });
-  if (after.failed > before.failed) events.push({ news: "failed", forMs: after.atMs - before.atMs });
-  if (after.root !== before.root) events.push({ news: "emitted-again" });
+  if (after.acked > before.acked) events.push({ type: "acked" });
+  if (after.failed > before.failed) events.push({ type: "failed", forMs: after.atMs - before.atMs });
+  if (after.root !== before.root) events.push({ type: "replayed" });
   return events;
 }
 
 function onArrival(before: AckView, after: AckView, { from, to, payload }: Envelope<Message>): AckEvent[] {
   const isOld = payload.root !== before.root;
   if (payload.kind === "tuple") {
-    if (isOld) return [{ news: "executed-twice", by: to, text: payload.text }];
-    return [{ news: "executed", by: to, text: payload.text, emitted: after.tree.length - before.tree.length }];
+    if (isOld) return [{ type: "executed-twice", by: to, text: payload.text }];
+    return [{ type: "executed", by: to, text: payload.text, emitted: after.tree.length - before.tree.length }];
   }
-  if (isOld) return [{ news: "told-too-late", by: from }];
-  return to === "acker" ? [{ news: "told", by: from, ledger: after.ledger }] : [];
+  if (isOld) return [{ type: "late-ack", by: from }];
+  return to === "acker" ? [{ type: "acker-updated", by: from, ackValue: after.ackValue }] : [];
 }

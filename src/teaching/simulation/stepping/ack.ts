@@ -27,7 +27,7 @@ const waitMsMax = 90_000;
 export class AckScene implements Scene<AckView, AckEvent> {
   readonly name = "ack";
   readonly world: SimulatedWorld;
-  news: readonly AckEvent[] = [];
+  events: readonly AckEvent[] = [];
   readonly #mailbox = new Mailbox<Message>();
   readonly #insight = new TopologyProbe();
   readonly #plan: TopologyPlan;
@@ -71,12 +71,14 @@ export class AckScene implements Scene<AckView, AckEvent> {
   get view(): AckView {
     const { acked, failed } = this.#insight;
     const tree = buildTree(this.#steps);
-    const ledger = this.#workers.flatMap((worker) => worker.runner.pendingRoots).find(({ root }) => root === tree.root);
+    const pending = this.#workers
+      .flatMap((worker) => worker.runner.pendingRoots)
+      .find(({ root }) => root === tree.root);
     return {
       atMs: Math.round(this.world.nowMs - this.#startMs),
       root: tree.root,
       tree: tree.tuples,
-      ledger: ledger?.xor ?? null,
+      ackValue: pending?.xor ?? null,
       messages: this.#mailbox.envelopes.map(({ from, to, payload }) => ({ from, to, ...payload })),
       counts: Object.fromEntries(this.#insight.counts),
       acked,
@@ -84,7 +86,7 @@ export class AckScene implements Scene<AckView, AckEvent> {
     };
   }
 
-  get possible(): readonly Choice[] {
+  get availableChoices(): readonly Choice[] {
     const deliverable = this.#mailbox.first;
     return [
       ...deliverable.map(({ from, to }) => choose("deliver", from, to)),
@@ -102,9 +104,10 @@ export class AckScene implements Scene<AckView, AckEvent> {
     else await runUntilAnswered(this.world);
     const { view } = this;
     const events = computeAckEvents(before, view, verb === "deliver" ? (envelope ?? null) : null);
-    if (verb === "drop") this.news = [{ news: "lost", from, to }];
-    else if (verb === "wait" && events.length === 0) this.news = [{ news: "nothing", forMs: view.atMs - before.atMs }];
-    else this.news = events;
+    if (verb === "drop") this.events = [{ type: "lost", from, to }];
+    else if (verb === "wait" && events.length === 0)
+      this.events = [{ type: "nothing", forMs: view.atMs - before.atMs }];
+    else this.events = events;
   }
 
   async #begin(): Promise<void> {

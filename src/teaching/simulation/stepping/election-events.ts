@@ -5,9 +5,9 @@ import type { Notification } from "./held-votes.ts";
 export interface ServerView {
   readonly name: string;
   /** Null means that the server is down. */
-  readonly standing: ElectionStatus | null;
+  readonly status: ElectionStatus | null;
   /** True means that the server serves clients, as the leader or as a follower with the same history. */
-  readonly serves: boolean;
+  readonly isServing: boolean;
 }
 
 /**
@@ -17,19 +17,19 @@ export interface ServerView {
 export type Reason = "earlier-round" | "later-round" | "epoch" | "zxid" | "id" | "same";
 
 export type ElectionEvent =
-  | { readonly news: "started" | "ended" | "looking" | "decides-soon" | "serves"; readonly server: string }
+  | { readonly type: "started" | "ended" | "looking" | "about-to-decide" | "serving"; readonly server: string }
   /** The server received a vote, which is either better than its own or not. */
   | {
-      readonly news: "changed-vote" | "kept-vote";
+      readonly type: "changed-vote" | "kept-vote";
       readonly server: string;
       readonly leader: string;
       readonly by: Reason;
     }
-  | { readonly news: "leading" | "following"; readonly server: string; readonly leader: string }
-  | { readonly news: "lost" | "cut" | "healed"; readonly from: string; readonly to: string }
+  | { readonly type: "leading" | "following"; readonly server: string; readonly leader: string }
+  | { readonly type: "lost" | "cut" | "healed"; readonly from: string; readonly to: string }
   /** The servers resent their votes, because none received a response. */
-  | { readonly news: "voted-again" }
-  | { readonly news: "nothing"; readonly forMs: number };
+  | { readonly type: "voted-again" }
+  | { readonly type: "nothing"; readonly forMs: number };
 
 /** A vote that arrived in this step. */
 export interface ReceivedVote {
@@ -57,21 +57,21 @@ function compareVotes(received: Vote, own: Vote): Reason {
 }
 
 function diffServer(was: ServerView, is: ServerView, received: Notification | null): ElectionEvent[] {
-  const { name: server, standing } = is;
-  if (standing === null) return was.standing === null ? [] : [{ news: "ended", server }];
-  if (was.standing === null) return [{ news: "started", server }];
-  const leader = `zk${standing.vote.leader}`;
-  const isLooking = standing.state === "LOOKING";
+  const { name: server, status } = is;
+  if (status === null) return was.status === null ? [] : [{ type: "ended", server }];
+  if (was.status === null) return [{ type: "started", server }];
+  const leader = `zk${status.vote.leader}`;
+  const isLooking = status.state === "LOOKING";
   const events: ElectionEvent[] = [];
-  if (isLooking && was.standing.state !== "LOOKING") events.push({ news: "looking", server });
+  if (isLooking && was.status.state !== "LOOKING") events.push({ type: "looking", server });
   else if (isLooking && received?.state === "LOOKING") {
-    const isChanged = was.standing.vote.leader !== standing.vote.leader;
-    const by = compareVotes(received.vote, was.standing.vote);
-    events.push({ news: isChanged ? "changed-vote" : "kept-vote", server, leader, by });
+    const isChanged = was.status.vote.leader !== status.vote.leader;
+    const by = compareVotes(received.vote, was.status.vote);
+    events.push({ type: isChanged ? "changed-vote" : "kept-vote", server, leader, by });
   }
-  if (standing.isAboutToDecide && !was.standing.isAboutToDecide) events.push({ news: "decides-soon", server });
-  if (!isLooking && standing.state !== was.standing.state)
-    events.push({ news: standing.state === "LEADING" ? "leading" : "following", server, leader });
-  if (is.serves && !was.serves) events.push({ news: "serves", server });
+  if (status.isAboutToDecide && !was.status.isAboutToDecide) events.push({ type: "about-to-decide", server });
+  if (!isLooking && status.state !== was.status.state)
+    events.push({ type: status.state === "LEADING" ? "leading" : "following", server, leader });
+  if (is.isServing && !was.isServing) events.push({ type: "serving", server });
   return events;
 }

@@ -38,7 +38,7 @@ const firstVotesMs = 20;
 export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
   readonly name = "election";
   readonly world: SimulatedWorld;
-  news: readonly ElectionEvent[] = [];
+  events: readonly ElectionEvent[] = [];
   readonly #zooKeeper: SimulatedZooKeeper;
   readonly #mailbox = new Mailbox<Notification>();
   /** Pairs of servers that are cut from each other, such as `zk1 zk2`. */
@@ -79,8 +79,8 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
       atMs: Math.round(this.world.nowMs - this.#startMs),
       servers: hosts.map((name) => ({
         name,
-        standing: this.#zooKeeper.getElectionStatus(name),
-        serves: serving.has(name),
+        status: this.#zooKeeper.getElectionStatus(name),
+        isServing: serving.has(name),
       })),
       votes: this.#mailbox.envelopes.map(({ from, to, payload }) => ({
         from,
@@ -91,7 +91,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
     };
   }
 
-  get possible(): readonly Choice[] {
+  get availableChoices(): readonly Choice[] {
     const { hosts } = this.#zooKeeper;
     const votes = this.#mailbox.first.filter(({ from, to }) => !this.#isCut(from, to));
     const pairs = hosts.flatMap((a, index) => hosts.slice(index + 1).map((b) => [a, b] as const));
@@ -112,9 +112,9 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
     else await runUntilAnswered(this.world);
     const { view } = this;
     const events = computeElectionEvents(before.servers, view.servers, verb === "deliver" ? (envelope ?? null) : null);
-    if (verb !== "wait" || events.length > 0) this.news = [...initialEvents, ...events];
-    else if (view.votes.length > before.votes.length) this.news = [{ news: "voted-again" }];
-    else this.news = [{ news: "nothing", forMs: view.atMs - before.atMs }];
+    if (verb !== "wait" || events.length > 0) this.events = [...initialEvents, ...events];
+    else if (view.votes.length > before.votes.length) this.events = [{ type: "voted-again" }];
+    else this.events = [{ type: "nothing", forMs: view.atMs - before.atMs }];
   }
 
   /** The part of the view that changes as time passes. */
@@ -131,7 +131,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
         return [];
       case "drop":
         this.#mailbox.next(a, b)?.drop();
-        return [{ news: "lost", from: a, to: b }];
+        return [{ type: "lost", from: a, to: b }];
       case "kill":
         this.#zooKeeper.kill(a);
         this.#mailbox.withdraw(({ to }) => to === a);
@@ -142,11 +142,11 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
       case "partition":
         this.world.partition([a], [b]);
         this.#cut.add(`${a} ${b}`);
-        return [{ news: "cut", from: a, to: b }];
+        return [{ type: "cut", from: a, to: b }];
       case "heal":
         this.world.heal([a], [b]);
         this.#cut.delete(`${a} ${b}`);
-        return [{ news: "healed", from: a, to: b }];
+        return [{ type: "healed", from: a, to: b }];
       case "wait":
         return [];
     }

@@ -9,10 +9,10 @@ export interface Scene<View, Event> {
   /** The present state, as plain data. */
   readonly view: View;
   /** The changes that the last choice made. */
-  readonly news: readonly Event[];
+  readonly events: readonly Event[];
   /** The available choices. The first is the default, which involves no fault. */
-  readonly possible: readonly Choice[];
-  /** `choice` is one of `possible`. */
+  readonly availableChoices: readonly Choice[];
+  /** `choice` is one of `availableChoices`. */
   take(choice: Choice): Promise<void>;
 }
 

@@ -47,10 +47,11 @@ export class Walk {
 
   /** Applies a choice; `next` selects the default. Throws SL-STEP-CHOICE. */
   async take(choiceText: string): Promise<void> {
-    const { possible } = this.scene;
+    const { availableChoices } = this.scene;
     const requested = choiceText.trim().replaceAll(/\s+/g, " ");
-    const choice = requested === "next" ? possible[0] : possible.find((each) => formatChoice(each) === requested);
-    if (choice === undefined) throw impossibleChoiceError(requested, possible.map(formatChoice));
+    const choice =
+      requested === "next" ? availableChoices[0] : availableChoices.find((each) => formatChoice(each) === requested);
+    if (choice === undefined) throw impossibleChoiceError(requested, availableChoices.map(formatChoice));
     await this.scene.take(choice);
     this.#choices.push(formatChoice(choice));
   }
@@ -81,9 +82,9 @@ const impossibleChoiceError = defineError({
   },
   hint: { en: "Choose one of the steps that the message names.", zh: "从错误信息列出的步骤中选一个。" },
   exitCode: exitCodes.usage,
-  describe: (requested: string, possible: readonly string[]) => ({
+  describe: (requested: string, availableChoices: readonly string[]) => ({
     what: { en: `"${requested}" is not possible now`, zh: `现在做不了 “${requested}”` },
-    why: { en: `possible steps: ${possible.join(", ")}`, zh: `现在能做的有：${possible.join("、")}` },
+    why: { en: `possible steps: ${availableChoices.join(", ")}`, zh: `现在能做的有：${availableChoices.join("、")}` },
     hint: {
       en: "choose one of these, or next for the default step",
       zh: "从中选一个，或用 next：执行本来会发生的那一步",

@@ -95,7 +95,7 @@ export class WorkerPool implements AsyncDisposable {
     const flags = [`-Dstorm.jar=${this.#agent.capture}`, ...archive.flags];
     return this.#start(
       flags,
-      [...archived, ...sharedJars, ...linked.front, ...jars],
+      [...archived, ...sharedJars, ...linked.priorityJars, ...jars],
       ["stormlab.check.Capture", folder, run.mainClass, ...run.args],
       archive.finish,
     );

@@ -95,7 +95,7 @@ export class ProbedBolt extends BaseRichBolt {
       .catch(() => {});
   }
 
-  /** The first value of a Trident tuple is its batch id. */
+  /** The first two values of a Trident tuple are its batch's txid and attempt. */
   #describe(all: readonly unknown[]): { values: ResultValue[]; batch?: BatchRef } {
     if (!(this.#bolt instanceof BatchBolt)) return { values: all.map(toResultValue) };
     return { values: all.slice(2).map(toResultValue), batch: { txid: Number(all[0]), attempt: Number(all[1]) } };
@@ -116,6 +116,7 @@ export class ProbedBolt extends BaseRichBolt {
 
   #execute(tuple: Tuple, arrival: { source: number; stream: string; values: ResultValue[] }): MaybeAsync {
     const input = this.#inputs.size;
+    // A snapshot copies the whole state, so take one only when the count of tuples is 0 or a power of two.
     if (this.#showsProgress && (input & (input - 1)) === 0) this.#takeSnapshot();
     if (!this.#probe.record({ kind: "execute", input, ...arrival, isTracked: (tuple as TaskTuple).root !== null }))
       return;

@@ -146,5 +146,5 @@ export class LabController {
 }
 
 function getStepId({ lab, step, stepProgress }: LabSession): string {
-  return `${lab.id} ${step.id} ${stepProgress?.begunMs}`;
+  return `${lab.id} ${step.id} ${stepProgress?.startedMs}`;
 }

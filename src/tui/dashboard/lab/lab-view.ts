@@ -62,7 +62,7 @@ function buildStepView(
   // Ignore commands from before the last edit, because the student must run them again.
   const command = findNextCommand(
     bodyRows,
-    commands.filter(({ atMs }) => atMs >= Math.max(lab.stepBegunMs, lab.editedMs)),
+    commands.filter(({ atMs }) => atMs >= Math.max(lab.stepStartedMs, lab.editedMs)),
   );
   return {
     crumbs: [t("lab"), `${lab.number} ${lab.title}`],
@@ -118,7 +118,7 @@ function renderCheckResult(
   const unmetStyle = evidence?.isUnfinished === true ? "plain" : "warn";
   const letters = compared && {
     answer: formatAnswer(compared.answer, compared.choices),
-    reality: formatAnswer(compared.reality, compared.choices),
+    actual: formatAnswer(compared.actual, compared.choices),
   };
   const comparison = letters === null ? [] : [[span(t("compared", letters), "bold")]];
   return [

@@ -37,7 +37,7 @@ export function createOutputPane(model: ClusterModel, width: number, t: Dashboar
 
 /** Returns this step's commands, or only the last command outside a lab. Omits successful `lab` commands. */
 function listShownRuns({ lab, commands }: ClusterModel): CommandRun[] {
-  const sinceMs = lab?.activeLab?.stepBegunMs ?? Math.max(commands[0]?.atMs ?? 0, lab?.lastFinishedMs ?? 0);
+  const sinceMs = lab?.activeLab?.stepStartedMs ?? Math.max(commands[0]?.atMs ?? 0, lab?.lastFinishedMs ?? 0);
   const getLastMs = ({ output }: CommandRun) => output.at(-1)?.atMs ?? 0;
   return commands
     .filter((run) => !isLabCommand(run) || run.exitCode !== 0)

@@ -69,7 +69,7 @@ export interface ActiveLab {
   /** The number of the current step, from 1. */
   readonly step: number;
   readonly stepTitle: string;
-  readonly stepBegunMs: number;
+  readonly stepStartedMs: number;
   readonly body: string;
   /** The hints that the student has asked for. */
   readonly hints: readonly string[];
@@ -84,7 +84,7 @@ export interface ActiveLab {
   readonly choices: readonly string[];
   readonly prediction: string | null;
   /** The student's earlier prediction, and the outcome that this step observed. */
-  readonly compared: { readonly answer: string; readonly reality: string; readonly choices: readonly string[] } | null;
+  readonly compared: { readonly answer: string; readonly actual: string; readonly choices: readonly string[] } | null;
   readonly evidence: {
     readonly met: boolean;
     readonly isUnfinished?: boolean;
@@ -142,7 +142,7 @@ async function readActiveLab(
     ),
     steps: lab.steps.map((each) => progress?.steps.get(each.id)?.doneMs != null),
     step: number,
-    stepBegunMs: stepProgress?.begunMs ?? 0,
+    stepStartedMs: stepProgress?.startedMs ?? 0,
     topologies: lab.needs === null ? [] : lab.topologies,
     stepTitle: stepText?.title ?? step.id,
     body: stepText?.body ?? "",

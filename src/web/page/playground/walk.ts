@@ -32,18 +32,18 @@ export function WalkScene({ route, language, t }: SceneProps): View {
   }, [choices]);
   if (shown === null) return null;
   if ("texts" in shown.response) return renderFailure(shown.response.texts, language);
-  const { diagram, lines, events, possible } = shown.response.snapshot;
+  const { diagram, lines, events, availableChoices } = shown.response.snapshot;
   // Apply the choice to the displayed state, even if an earlier click is still being processed.
   const take = (choice: string) => () => setChoices([...shown.choices, choice]);
   const undo = () => setChoices(shown.choices.slice(0, -1));
   const getDelivery = ({ from, to }: DiagramMessage) =>
-    possible.includes(`deliver ${from} ${to}`) ? take(`deliver ${from} ${to}`) : null;
+    availableChoices.includes(`deliver ${from} ${to}`) ? take(`deliver ${from} ${to}`) : null;
   return [
     h("h2", null, lines[0]),
     h(
       "div",
       { class: "bar" },
-      h("button", { onClick: take(possible[0] ?? "wait") }, t("next")),
+      h("button", { onClick: take(availableChoices[0] ?? "wait") }, t("next")),
       renderActionButton(t("undo"), shown.choices.length > 0, undo),
       h("small", null, t("clickMessage")),
     ),
@@ -56,14 +56,14 @@ export function WalkScene({ route, language, t }: SceneProps): View {
         null,
         diagram.tree.length === 0 ? null : [h("h2", null, t("tupleTree")), renderTupleTree(diagram.tree, t)],
         h("h2", null, t("lastStep")),
-        h("div", { class: "news", role: "status" }, ...events.slice(1).map((line) => h("div", null, line))),
+        h("div", { class: "step-events", role: "status" }, ...events.slice(1).map((line) => h("div", null, line))),
       ),
     ),
     h("p", null, t("choices")),
     h(
       "div",
       { class: "bar" },
-      ...possible.map((choice) => h("button", { onClick: take(choice) }, getLabel(choice, t))),
+      ...availableChoices.map((choice) => h("button", { onClick: take(choice) }, getLabel(choice, t))),
     ),
     h("details", null, h("summary", null, t("asTable")), h("pre", { tabIndex: 0 }, lines.slice(2).join("\n"))),
   ];

@@ -76,8 +76,8 @@ interface UsedSlot {
 /** Groups the slots in a single pass over the snapshot. */
 function groupSlotsByHost({ topologies }: UiSnapshot, { problems }: HealthReport): Map<string, UsedSlot[]> {
   const byHost = new Map<string, UsedSlot[]>();
-  for (const [index, { id, name, slots, beating }] of topologies.entries()) {
-    const alive = new Set(beating.map(({ host, port }) => `${host} ${port}`));
+  for (const [index, { id, name, slots, liveWorkers }] of topologies.entries()) {
+    const alive = new Set(liveWorkers.map(({ host, port }) => `${host} ${port}`));
     const silent = findSeverity(problems, { topology: name }) === "error" ? "dead" : "starting";
     for (const { host, port } of slots) {
       const slot: UsedSlot = {

@@ -120,7 +120,7 @@ function renderAdvice(
     "section",
     null,
     pipeline?.problems.map((problem) => h("p", { class: "problem" }, problem[t.language])),
-    metrics?.heldBack.map(({ component, command }) =>
+    metrics?.bottlenecks.map(({ component, command }) =>
       h(
         "p",
         { class: "note" },

@@ -84,7 +84,7 @@ function renderPicker(
 
 function renderState(t: Translate, tree: UiTupleTree): View {
   if (tree.end === "completed") return renderBadge("good", `${t("acked")} ${formatSinceStart(tree, tree.endMs)}`);
-  if (tree.end === "given-up") return renderBadge("bad", `${t("failed")} ${formatSinceStart(tree, tree.endMs)}`);
+  if (tree.end === "tree-failed") return renderBadge("bad", `${t("failed")} ${formatSinceStart(tree, tree.endMs)}`);
   return renderBadge("idle", t("underWay"));
 }
 

@@ -110,12 +110,12 @@ function toMark({
   atMs,
   event,
   status,
-  place,
+  slot,
   component,
   componentName = component,
   error,
 }: UiClusterEvent): Mark | null {
-  if (event === "worker-ended") return { atMs, kind: "worker-ended", text: `${place?.host}:${place?.port}` };
+  if (event === "worker-ended") return { atMs, kind: "worker-ended", text: `${slot?.host}:${slot?.port}` };
   if (event === "error") return { atMs, kind: "error", text: `${componentName}: ${error}` };
   if (event !== "topology-status") return null;
   if (status === "REBALANCING") return { atMs, kind: "rebalance", text: "" };

@@ -16,7 +16,7 @@ export interface WorkerSnapshot extends UiAddress {
 export interface ErrorSnapshot {
   readonly error: string;
   readonly timeSecs: number;
-  readonly place: UiAddress | null;
+  readonly slot: UiAddress | null;
 }
 
 export interface TopologySnapshot {
@@ -28,7 +28,7 @@ export interface TopologySnapshot {
   /** The assigned slots, by `host:port`. */
   readonly slots: ReadonlyMap<string, UiAddress>;
   /** The workers that send heartbeats, by `host:port`. */
-  readonly beating: ReadonlyMap<string, WorkerSnapshot>;
+  readonly liveWorkers: ReadonlyMap<string, WorkerSnapshot>;
   /** The last error of each component. The entry for `__system` is the cause of a worker's crash. */
   readonly errors: ReadonlyMap<string, ErrorSnapshot>;
 }
@@ -80,11 +80,11 @@ async function readTopology(
   const [base, assignment] = await Promise.all([state.getStormBase(id, watch), state.getAssignment(id, watch)]);
   if (base === null) return null;
   const slots = listSlots(assignment, hosts);
-  const [beating, errors] = await Promise.all([readLiveWorkers(state, id, slots), readErrors(state, id, base)]);
+  const [liveWorkers, errors] = await Promise.all([readLiveWorkers(state, id, slots), readErrors(state, id, base)]);
   const { name, status, num_workers: workers } = base;
   const isDebugged = [...(base.component_debug?.values() ?? [])].some(({ enable }) => enable === true);
   const addresses = new Map([...slots].map(([key, { address }]) => [key, address]));
-  return { name, status, workers, isDebugged, slots: addresses, beating, errors };
+  return { name, status, workers, isDebugged, slots: addresses, liveWorkers, errors };
 }
 
 interface AssignedSlot {
@@ -106,16 +106,21 @@ async function readLiveWorkers(
   id: string,
   slots: ReadonlyMap<string, AssignedSlot>,
 ): Promise<Map<string, WorkerSnapshot>> {
-  const beating = new Map<string, WorkerSnapshot>();
+  const liveWorkers = new Map<string, WorkerSnapshot>();
   await Promise.all(
     [...slots].map(async ([key, { node, address }]) => {
       const heartbeat = await state.getWorkerHeartbeat(id, node, address.port, cacheOnly);
       if (heartbeat === null) return;
       const { time_secs, uptime_secs: uptimeSecs, executor_stats: executors } = heartbeat;
-      beating.set(key, { ...address, executors: executors.length, startedSecs: time_secs - uptimeSecs, uptimeSecs });
+      liveWorkers.set(key, {
+        ...address,
+        executors: executors.length,
+        startedSecs: time_secs - uptimeSecs,
+        uptimeSecs,
+      });
     }),
   );
-  return beating;
+  return liveWorkers;
 }
 
 async function readErrors(state: ClusterState, id: string, base: StormBase): Promise<Map<string, ErrorSnapshot>> {
@@ -125,8 +130,8 @@ async function readErrors(state: ClusterState, id: string, base: StormBase): Pro
       const last = await state.pollLastError(id, component);
       if (last === null) return;
       const { error, error_time_secs: timeSecs, host, port } = last;
-      const place = host === undefined || port === undefined ? null : { host, port };
-      errors.set(component, { error: getErrorHeadline(error), timeSecs, place });
+      const slot = host === undefined || port === undefined ? null : { host, port };
+      errors.set(component, { error: getErrorHeadline(error), timeSecs, slot });
     }),
   );
   return errors;

@@ -9,25 +9,24 @@ const sameStartSecs = 1;
 
 /** Returns the daemons' events first, and then the topologies'. */
 export function diffSnapshots(before: ClusterSnapshot, after: ClusterSnapshot): NewEvent[] {
-  const happened: NewEvent[] = [];
+  const events: NewEvent[] = [];
   for (const [key, address] of after.nimbuses)
-    if (!before.nimbuses.has(key)) happened.push({ event: "nimbus-joined", ...address });
+    if (!before.nimbuses.has(key)) events.push({ event: "nimbus-joined", ...address });
   for (const [key, address] of before.nimbuses)
-    if (!after.nimbuses.has(key)) happened.push({ event: "nimbus-lost", ...address });
-  pushAll(happened, diffLeader(before, after));
+    if (!after.nimbuses.has(key)) events.push({ event: "nimbus-lost", ...address });
+  pushAll(events, diffLeader(before, after));
   for (const [id, { host, slots }] of after.supervisors)
-    if (!before.supervisors.has(id)) happened.push({ event: "supervisor-joined", id, host, slots });
+    if (!before.supervisors.has(id)) events.push({ event: "supervisor-joined", id, host, slots });
   for (const [id, { host }] of before.supervisors)
-    if (!after.supervisors.has(id)) happened.push({ event: "supervisor-lost", id, host });
-  for (const [id, topology] of after.topologies)
-    pushAll(happened, diffTopology(id, before.topologies.get(id), topology));
+    if (!after.supervisors.has(id)) events.push({ event: "supervisor-lost", id, host });
+  for (const [id, topology] of after.topologies) pushAll(events, diffTopology(id, before.topologies.get(id), topology));
   for (const [id, topology] of before.topologies) {
     if (after.topologies.has(id)) continue;
-    for (const address of topology.beating.values())
-      happened.push({ event: "worker-ended", id, place: toAddress(address) });
-    happened.push({ event: "topology-removed", id, name: topology.name });
+    for (const address of topology.liveWorkers.values())
+      events.push({ event: "worker-ended", id, slot: toAddress(address) });
+    events.push({ event: "topology-removed", id, name: topology.name });
   }
-  return happened;
+  return events;
 }
 
 function diffLeader({ leader: was, nimbuses }: ClusterSnapshot, after: ClusterSnapshot): NewEvent[] {
@@ -43,35 +42,37 @@ function diffLeader({ leader: was, nimbuses }: ClusterSnapshot, after: ClusterSn
 
 function diffTopology(id: string, before: TopologySnapshot | undefined, after: TopologySnapshot): NewEvent[] {
   const { name, status, workers } = after;
-  const happened: NewEvent[] = [];
-  if (before === undefined) happened.push({ event: "topology-submitted", id, name, status, workers });
-  else if (before.status !== status) happened.push({ event: "topology-status", id, name, from: before.status, status });
-  const given = [...after.slots].filter(([key]) => before?.slots.has(key) !== true).map(([, address]) => address);
-  const taken = [...(before?.slots ?? [])].filter(([key]) => !after.slots.has(key)).map(([, address]) => address);
-  if (given.length + taken.length > 0)
-    happened.push({
+  const events: NewEvent[] = [];
+  if (before === undefined) events.push({ event: "topology-submitted", id, name, status, workers });
+  else if (before.status !== status) events.push({ event: "topology-status", id, name, from: before.status, status });
+  const addedSlots = [...after.slots].filter(([key]) => before?.slots.has(key) !== true).map(([, address]) => address);
+  const removedSlots = [...(before?.slots ?? [])]
+    .filter(([key]) => !after.slots.has(key))
+    .map(([, address]) => address);
+  if (addedSlots.length + removedSlots.length > 0)
+    events.push({
       event: "topology-scheduled",
       id,
-      given: given.sort(compareAddresses),
-      taken: taken.sort(compareAddresses),
+      addedSlots: addedSlots.sort(compareAddresses),
+      removedSlots: removedSlots.sort(compareAddresses),
     });
-  pushAll(happened, [...diffWorkers(id, before, after), ...diffErrors(id, before, after)]);
-  return happened;
+  pushAll(events, [...diffWorkers(id, before, after), ...diffErrors(id, before, after)]);
+  return events;
 }
 
 function diffWorkers(id: string, before: TopologySnapshot | undefined, after: TopologySnapshot): NewEvent[] {
-  const happened: NewEvent[] = [];
-  for (const [key, worker] of before?.beating ?? []) {
-    const now = after.beating.get(key);
+  const events: NewEvent[] = [];
+  for (const [key, worker] of before?.liveWorkers ?? []) {
+    const now = after.liveWorkers.get(key);
     if (now === undefined || isAnother(worker, now))
-      happened.push({ event: "worker-ended", id, place: toAddress(worker) });
+      events.push({ event: "worker-ended", id, slot: toAddress(worker) });
   }
-  for (const [key, worker] of after.beating) {
-    const was = before?.beating.get(key);
+  for (const [key, worker] of after.liveWorkers) {
+    const was = before?.liveWorkers.get(key);
     if (was !== undefined && !isAnother(was, worker)) continue;
-    happened.push({ event: "worker-started", id, place: toAddress(worker), executors: worker.executors });
+    events.push({ event: "worker-started", id, slot: toAddress(worker), executors: worker.executors });
   }
-  return happened;
+  return events;
 }
 
 /** Returns true if the slot's worker was replaced. */
@@ -80,13 +81,13 @@ function isAnother(before: WorkerSnapshot, after: WorkerSnapshot): boolean {
 }
 
 function diffErrors(id: string, before: TopologySnapshot | undefined, after: TopologySnapshot): NewEvent[] {
-  const happened: NewEvent[] = [];
-  for (const [component, { error, timeSecs, place }] of after.errors) {
+  const events: NewEvent[] = [];
+  for (const [component, { error, timeSecs, slot }] of after.errors) {
     const was = before?.errors.get(component);
     if (was?.timeSecs === timeSecs && was.error === error) continue;
-    happened.push({ event: "error", id, component, error, place });
+    events.push({ event: "error", id, component, error, slot });
   }
-  return happened;
+  return events;
 }
 
 function toAddress({ host, port }: UiAddress): UiAddress {

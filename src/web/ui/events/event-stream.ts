@@ -51,13 +51,13 @@ export function streamStart({ log, snapshot }: ClusterWatcher, runId: string, la
   const missed = listMissed(log, runId, lastEventId);
   const text =
     missed === null
-      ? formatMessage(`${runId}-${seq}`, "picture", toSnapshotJson(snapshot))
+      ? formatMessage(`${runId}-${seq}`, "snapshot", toSnapshotJson(snapshot))
       : missed.map((event) => formatEvent(runId, event)).join("");
   return { text: `retry: ${retryMs}\n\n${text}`, seq };
 }
 
 export function formatEvent(runId: string, event: UiClusterEvent): string {
-  return formatMessage(`${runId}-${event.seq}`, "happening", event);
+  return formatMessage(`${runId}-${event.seq}`, "change", event);
 }
 
 /** Sent when there are no events, so that both sides notice a broken connection. */
@@ -84,11 +84,11 @@ function toSnapshotJson({ nimbuses, leader, supervisors, topologies }: ClusterSn
     nimbuses: [...nimbuses.values()],
     leader: leader === null ? null : (nimbuses.get(leader) ?? null),
     supervisors: [...supervisors].map(([id, supervisor]) => ({ id, ...supervisor })),
-    topologies: [...topologies].map(([id, { slots, beating, errors, ...topology }]) => ({
+    topologies: [...topologies].map(([id, { slots, liveWorkers, errors, ...topology }]) => ({
       id,
       ...topology,
       slots: [...slots.values()],
-      beating: [...beating.values()],
+      liveWorkers: [...liveWorkers.values()],
       errors: [...errors].map(([component, error]) => ({ component, ...error })),
     })),
   };

@@ -5,7 +5,7 @@ import {
   callShape,
   curvesShape,
   ensembleShape,
-  happeningsShape,
+  eventsShape,
   healthShape,
   logsShape,
   namesShape,
@@ -89,9 +89,9 @@ export const ownRoutes: readonly Route[] = [
       return { result: await callFunction(functionName, args), ms: nowMs() - startMs };
     },
   ),
-  get("storm-lab/happenings", "recent events, oldest first", happeningsShape, getEvents),
+  get("storm-lab/events", "recent events, oldest first", eventsShape, getEvents),
 ];
 
 async function getEvents({ listEvents }: ApiContext) {
-  return { happenings: listEvents() };
+  return { events: listEvents() };
 }

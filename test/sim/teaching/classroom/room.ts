@@ -115,7 +115,7 @@ export class ClassClient {
       name: `Student ${number}`,
       pinProof: hashSecret(pin),
       isShared: true,
-      takesFaults: null,
+      allowsFaults: null,
       workingDirectory: "/home",
       confirmOwnWork: async () => false,
       confirmUnsent: async () => true,
@@ -148,7 +148,7 @@ export class ClassClient {
       event: "started",
       folder,
       cluster: "local",
-      content: "c",
+      contentHash: "c",
       in: "java",
     });
     await this.write(starter, lab);
@@ -156,7 +156,7 @@ export class ClassClient {
 
   async finishStep(step: string, lab = "sums"): Promise<void> {
     const file = await this.openProgress();
-    await file.add({ lab, event: "step-begun", step, baseline: "private" });
+    await file.add({ lab, event: "step-started", step, baseline: "private" });
     await file.add({ lab, event: "checked", step, met: true, seen: "right in /home/x" });
   }
 

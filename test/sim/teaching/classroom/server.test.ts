@@ -75,27 +75,27 @@ describe("joining a class", () => {
       room.stop();
       const { runtime, store } = await room.openClass();
       const handler = new ClassHandler(runtime, store);
-      const ask = async (text: string, from = "a") =>
+      const send = async (text: string, from = "a") =>
         JSON.parse(Buffer.from(await handler.answer(Buffer.from(text), from)).toString());
       const request = {
         v: 2,
-        ask: "join",
+        method: "join",
         classId: store.info.id,
         pinProof: hashSecret(""),
         isShared: true,
-        takesFaults: null,
+        allowsFaults: null,
       };
       const join = (number: unknown, from = "a", name = "x") =>
-        ask(JSON.stringify({ ...request, number: `${number}`, name }), from);
+        send(JSON.stringify({ ...request, number: `${number}`, name }), from);
       for (const text of ["", "{", "[]", "null", '{"v":1,"ask":"join"}'])
-        assert.equal((await ask(text)).why, "unreadable");
-      assert.equal((await join("../x")).why, "unreadable");
-      assert.equal((await join(2, "a", " ")).why, "name");
+        assert.equal((await send(text)).reason, "unreadable");
+      assert.equal((await join("../x")).reason, "unreadable");
+      assert.equal((await join(2, "a", " ")).reason, "name");
       assert.equal((await join(2, "a", "\u001b[2JEve")).name, "\\x1b[2JEve");
       for (let number = 3; number <= 62; number++)
-        assert.equal((await join(number)).why, number < 62 ? undefined : "address");
+        assert.equal((await join(number)).reason, number < 62 ? undefined : "address");
       for (let number = 62; number <= 121; number++)
-        assert.equal((await join(number, "b")).why, number < 121 ? undefined : "full");
+        assert.equal((await join(number, "b")).reason, number < 121 ? undefined : "full");
     }));
 });
 
@@ -248,17 +248,17 @@ describe("the records of a class", () => {
   it("stay readable if they predate student numbers", () =>
     Room.run(async (room) => {
       const events = [
-        { event: "started", folder: "", cluster: null, content: "" },
-        { event: "step-begun", step: "up" },
+        { event: "started", folder: "", cluster: null, contentHash: "" },
+        { event: "step-started", step: "up" },
         { event: "step-done", step: "up" },
       ];
       const lines = [
-        { line: "joined", atMs: 1, name: "Ben (2)", keyHash: "ab", takesFaults: false, from: "10.0.0.2" },
+        { line: "joined", atMs: 1, name: "Ben (2)", keyHash: "ab", allowsFaults: false, from: "10.0.0.2" },
         { line: "log", log: "a" },
         ...events.map((event, n) => ({ line: "event", n, event: { v: 1, atMs: 2, lab: "sums", ...event } })),
       ].map((line) => `${JSON.stringify({ v: 1, ...line })}\n`);
       const files = {
-        "class.json": '{"v":1,"id":"00112233445566ff","port":7800,"startedMs":1,"words":[],"server":""}',
+        "class.json": '{"v":1,"id":"00112233445566ff","port":7800,"startedMs":1,"joinCodes":[],"server":""}',
         "students/00112233445566aa.ndjson": lines.join(""),
         "students/00112233445566bb.ndjson": lines[0] ?? "",
       };

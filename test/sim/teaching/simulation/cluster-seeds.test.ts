@@ -30,13 +30,13 @@ describe("a cluster under faults", () => {
       const broken = report.checks.filter(({ holds }) => !holds).map(({ check }) => check);
       const again = `seed ${seed}; again: npm test -- simulation/cluster-seeds --seed ${seed}`;
       assert.deepEqual([...broken, ...report.violations], [], again);
-      assert.ok(report.well, again);
+      assert.ok(report.passed, again);
       runs++;
       largest = Math.max(largest, getNodeCount(seed));
       for (const [kind, count] of Object.entries(report.faults)) faults.set(kind, (faults.get(kind) ?? 0) + count);
       for (const check of report.checks) {
         if (check.check === "converged") worstMs = Math.max(worstMs, check.tookMs);
-        if (check.check === "killed-is-killed") killed += check.topologies;
+        if (check.check === "killed-stays-killed") killed += check.topologies;
         if (check.check === "one-writer") {
           writes = writes + check.writes;
           leaders = leaders + check.leaders;

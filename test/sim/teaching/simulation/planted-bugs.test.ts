@@ -13,8 +13,8 @@ describe("a cluster with a planted bug", () => {
       const remove = plant();
       context.after(remove);
       for (const seed of candidates) {
-        const { well, checks } = await runSeed(seed);
-        if (well || !checks.some(({ check, holds }) => check === breaks && !holds)) continue;
+        const { passed, checks } = await runSeed(seed);
+        if (passed || !checks.some(({ check, holds }) => check === breaks && !holds)) continue;
         context.diagnostic(`by seed ${seed}`);
         return;
       }

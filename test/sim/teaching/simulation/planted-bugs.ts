@@ -20,12 +20,12 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: "a scheduler that assigns one slot twice",
-    breaks: "one-owner-a-slot",
+    breaks: "one-owner-per-slot",
     plant: () => replace(BlacklistScheduler, "schedule", assignSlotTwice),
   },
   {
     name: "supervisors and workers that use stale assignments",
-    breaks: "killed-is-killed",
+    breaks: "killed-stays-killed",
     plant: plantOldAssignments,
   },
   {
@@ -35,7 +35,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: "a nimbus that accepts a topology and does not store it",
-    breaks: "as-told",
+    breaks: "responses-match-state",
     plant: plantForgetting,
   },
 ];

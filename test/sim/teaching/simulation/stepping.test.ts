@@ -16,14 +16,14 @@ async function startElection(seed: number, choices: readonly string[] = []) {
 async function stepUntilServed(walk: Walk, servers: number): Promise<ElectionView> {
   for (let step = 0; step < stepsMax; step++) {
     const view = walk.scene.view as ElectionView;
-    if (view.servers.filter(({ serves }) => serves).length >= servers) return view;
+    if (view.servers.filter(({ isServing }) => isServing).length >= servers) return view;
     await walk.take("next");
   }
   assert.fail(`no ${servers} servers serve after ${stepsMax} steps: ${JSON.stringify(walk.scene.view)}`);
 }
 
 function listLeaders({ servers }: ElectionView): string[] {
-  return servers.filter(({ serves, standing }) => serves && standing?.state === "LEADING").map(({ name }) => name);
+  return servers.filter(({ isServing, status }) => isServing && status?.state === "LEADING").map(({ name }) => name);
 }
 
 const compared = { epoch: "peerEpoch", zxid: "zxid", id: "leader" } as const;
@@ -31,15 +31,15 @@ const compared = { epoch: "peerEpoch", zxid: "zxid", id: "leader" } as const;
 /** Checks the reason given for a vote. Returns false if there is none. */
 function assertReasons(walk: Walk, before: ElectionView, [from, to]: readonly string[]): boolean {
   assert.ok(walk.scene.name === "election");
-  const [news] = walk.scene.news;
-  if (news?.news !== "changed-vote" && news?.news !== "kept-vote") return false;
+  const [event] = walk.scene.events;
+  if (event?.type !== "changed-vote" && event?.type !== "kept-vote") return false;
   const received = before.votes.find((vote) => vote.from === from && vote.to === to)?.vote;
-  const own = before.servers.find(({ name }) => name === to)?.standing?.vote;
-  const key = news.by in compared ? compared[news.by as keyof typeof compared] : null;
+  const own = before.servers.find(({ name }) => name === to)?.status?.vote;
+  const key = event.by in compared ? compared[event.by as keyof typeof compared] : null;
   if (key === null || received === undefined || own === undefined) return false;
   const better = received[key] > own[key] ? received : own;
-  assert.equal(news.leader, `zk${better.leader}`, JSON.stringify({ news, received, own }));
-  assert.equal(news.news === "changed-vote", better === received && received.leader !== own.leader);
+  assert.equal(event.leader, `zk${better.leader}`, JSON.stringify({ event, received, own }));
+  assert.equal(event.type === "changed-vote", better === received && received.leader !== own.leader);
   return true;
 }
 
@@ -48,9 +48,9 @@ describe("a step-by-step election", () => {
     const reasons = new Set<string>();
     for (const seed of generateSeeds({ smoke: 8 })) {
       const walk = await startElection(seed);
-      const own = (walk.scene.view as ElectionView).servers.map(({ name, standing }) => {
-        assert.ok(standing, `${name} is up`);
-        return { name, ...standing.vote };
+      const own = (walk.scene.view as ElectionView).servers.map(({ name, status }) => {
+        assert.ok(status, `${name} is up`);
+        return { name, ...status.vote };
       });
       const [best, next] = own.toSorted((a, b) => b.peerEpoch - a.peerEpoch || b.zxid - a.zxid || b.leader - a.leader);
       const highest = own.at(-1);
@@ -76,9 +76,11 @@ describe("a step-by-step election", () => {
       const random = new SeededRandom(seed, "hand");
       const walk = await startElection(seed);
       for (let step = 0; step < stepsMax; step++) {
-        const { possible } = walk.scene;
+        const { availableChoices } = walk.scene;
         // Usually take the default choice, so that the simulation makes progress.
-        const choice = random.chance(0.7) ? possible[0] : possible[random.below(possible.length)];
+        const choice = random.chance(0.7)
+          ? availableChoices[0]
+          : availableChoices[random.below(availableChoices.length)];
         if (choice?.verb === "drop") lost++;
         const before = walk.scene.view as ElectionView;
         await walk.take(formatChoice(choice ?? assert.fail("time can always pass")));
@@ -100,21 +102,21 @@ describe("a step-by-step tuple tree", () => {
       const walk = await Walk.begin("ack", seed);
       const { scene } = walk;
       assert.ok(scene.name === "ack");
-      const ledgers: (string | null)[] = [];
+      const ackValues: (string | null)[] = [];
       while (scene.view.messages.length > 0) {
-        const ways = scene.possible.filter(({ verb }) => verb === "deliver");
+        const ways = scene.availableChoices.filter(({ verb }) => verb === "deliver");
         await walk.take(formatChoice(ways[random.below(ways.length)] ?? assert.fail("something is on its way")));
-        const { ledger, tree } = scene.view;
-        ledgers.push(ledger);
+        const { ackValue, tree } = scene.view;
+        ackValues.push(ackValue);
         const ids = tree.map(({ id }) => id);
-        if (ledger !== null) assert.ok(findXorIds(ledger, ids)?.length, `${ledger} is no XOR of ${ids}`);
+        if (ackValue !== null) assert.ok(findXorIds(ackValue, ids)?.length, `${ackValue} is no XOR of ${ids}`);
       }
       assert.equal(scene.view.acked, 1);
       assert.deepEqual(
         scene.view.tree.map(({ state }) => state),
         ["acked", "acked", "acked"],
       );
-      assert.ok(ledgers.some((ledger) => ledger !== null) && ledgers.at(-1) === null, ledgers.join());
+      assert.ok(ackValues.some((ackValue) => ackValue !== null) && ackValues.at(-1) === null, ackValues.join());
       assert.equal((await Walk.replay(walk.record)).scene.world.trace.hash, scene.world.trace.hash);
     }
   });
@@ -125,12 +127,12 @@ describe("a step-by-step tuple tree", () => {
     const { scene } = walk;
     assert.ok(scene.name === "ack");
     assert.deepEqual([scene.view.acked, scene.view.messages.length], [0, 0]);
-    assert.notEqual(scene.view.ledger, null);
+    assert.notEqual(scene.view.ackValue, null);
     const { root } = scene.view;
     await walk.take("wait");
     assert.deepEqual(
-      scene.news.map(({ news }) => news),
-      ["failed", "emitted-again"],
+      scene.events.map(({ type }) => type),
+      ["failed", "replayed"],
     );
     assert.ok(scene.view.atMs >= 30_000 && scene.view.atMs <= 61_000, `${scene.view.atMs} ms`);
     assert.notEqual(scene.view.root, root);

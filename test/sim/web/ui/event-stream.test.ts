@@ -67,7 +67,7 @@ describe("the event stream", () => {
     await finish(sendHeartbeat(node.state, 100));
     await until("worker-started");
     const seen = streamStart(watch, "life", null);
-    assert.match(seen.text, /^retry: 1000\n\nid: life-\d+\nevent: picture\ndata: \{.*"startedSecs":100.*\}\n\n$/);
+    assert.match(seen.text, /^retry: 1000\n\nid: life-\d+\nevent: snapshot\ndata: \{.*"startedSecs":100.*\}\n\n$/);
     await finish(
       node.state.reportError(id, "split", { error: "no\n  at split", error_time_secs: 9, host: "node1", port: 6700 }),
     );
@@ -81,9 +81,9 @@ describe("the event stream", () => {
     );
     const again = streamStart(watch, "life", `life-${seen.seq}`);
     assert.equal(again.text, `retry: 1000\n\n${missed.map((event) => formatEvent("life", event)).join("")}`);
-    assert.match(streamStart(watch, "life", "other-3").text, /event: picture/);
-    assert.match(streamStart(watch, "life", "life-999999").text, /event: picture/);
-    assert.match(streamStart(watch, "life", "nonsense\n").text, /event: picture/);
+    assert.match(streamStart(watch, "life", "other-3").text, /event: snapshot/);
+    assert.match(streamStart(watch, "life", "life-999999").text, /event: snapshot/);
+    assert.match(streamStart(watch, "life", "nonsense\n").text, /event: snapshot/);
     assert.deepEqual(
       (watch.log.listAfter(0) ?? []).slice(0, 3).map(({ event }) => event),
       ["nimbus-joined", "leader-elected", "supervisor-joined"],

@@ -205,7 +205,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
     ];
     return onCluster({ yamls: [createYamlFacts("node1", { hosts })] });
   },
-  "SL-DOCTOR-ZK-AWAY": () => onMemory({ state: "away" }),
+  "SL-DOCTOR-ZK-UNREACHABLE": () => onMemory({ state: "unreachable" }),
   "SL-DOCTOR-ZK-ROOT": () => onMemory({ state: "missing" }),
   "SL-DOCTOR-ZK-ROOT-REFUSED": () => onMemory({ state: "refused" }),
   "SL-DOCTOR-SKEW": () => onMemory({ clocks: [{ id: "a", host: "node2", aheadMs: -60_000 }] }),
@@ -333,13 +333,13 @@ describe("the doctor", () => {
       { servers: [], serverLines: [] },
     );
     assert.deepEqual(checkServers([alone]), []);
-    assert.deepEqual(onFirst(withState("mute")), []);
+    assert.deepEqual(onFirst(withState("restricted")), []);
   });
 
   it("reports a lost quorum, or a stopped ZooKeeper process, as a single finding", () => {
     const down = [1, 2, 3].map((id) => createServerFacts(id, withState("looking")));
     const listCodes = (changes: Partial<ClusterFacts>) => onCluster(changes).map(({ code }) => code);
-    const services = { ...good.services, memory: { ...good.services.memory, state: "away" } } as const;
+    const services = { ...good.services, memory: { ...good.services.memory, state: "unreachable" } } as const;
     const health = withDaemons(/zookeeper/, { mode: "looking" });
     assert.deepEqual(listCodes({ servers: down, services, health }), ["SL-DOCTOR-ZK-APART"]);
     const one = [createServerFacts(1, withState("absent")), createServerFacts(2), createServerFacts(3)];

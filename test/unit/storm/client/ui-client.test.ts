@@ -94,7 +94,7 @@ describe("the client of the ui daemon", () => {
     const harness = new Harness();
     const ui = harness.open();
     harness.world.host("ui");
-    await harness.assertRejects(ui.get("cluster/summary"), "SL-UI-AWAY", /ui:8080.*ECONNREFUSED/);
+    await harness.assertRejects(ui.get("cluster/summary"), "SL-UI-UNREACHABLE", /ui:8080.*ECONNREFUSED/);
     await harness.start(({ target }) =>
       target.endsWith("/nimbus/summary")
         ? null
@@ -103,7 +103,7 @@ describe("the client of the ui daemon", () => {
     await harness.assertRejects(ui.get("cluster/summary"), "SL-UI-REFUSED", /500.*nobody leads/);
     await harness.assertRejects(
       ui.get("nimbus/summary"),
-      "SL-UI-AWAY",
+      "SL-UI-UNREACHABLE",
       /no answer within 10000 ms|nothing came for 10000 ms/,
     );
     const abort = new AbortController();
@@ -133,13 +133,13 @@ describe("the client of the ui daemon", () => {
       onDisconnected: (_, retryMs) => void events.push(`away ${retryMs}`),
     });
     await waitFor("away 1000");
-    await harness.start(stream('retry: 300\n\nid: a-1\nevent: picture\ndata: {"n":1}\n\n'));
-    await waitFor('picture {"n":1}');
+    await harness.start(stream('retry: 300\n\nid: a-1\nevent: snapshot\ndata: {"n":1}\n\n'));
+    await waitFor('snapshot {"n":1}');
     assert.equal(harness.asked[0]?.headers.get("last-event-id"), undefined);
     harness.kill();
     await waitFor("away 300");
-    await harness.start(stream('id: a-2\nevent: happening\ndata: {"n":2}\n\n'));
-    await waitFor('happening {"n":2}');
+    await harness.start(stream('id: a-2\nevent: change\ndata: {"n":2}\n\n'));
+    await waitFor('change {"n":2}');
     assert.equal(harness.asked.at(-1)?.headers.get("last-event-id"), "a-1");
     await harness.finish(subscription.stop());
     const count = events.length;

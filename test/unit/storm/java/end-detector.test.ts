@@ -33,7 +33,7 @@ describe("the local run of a Java topology", () => {
   it("ends early only if it has no external input, and each spout was polled often enough", () => {
     assert.equal(
       watch(() => ({}), { isSelfContained }),
-      "hurry 1, end 2",
+      "poll 1, end 2",
     );
     assert.equal(
       watch(() => ({})),
@@ -41,11 +41,11 @@ describe("the local run of a Java topology", () => {
     );
     assert.equal(
       watch((second) => ({ emptyCalls: [second * 10_000, second] }), { isSelfContained }),
-      "hurry 1, end 6",
+      "poll 1, end 6",
     );
     assert.equal(
       watch((second) => ({ spoutEmits: second < 2 ? 3 : 4 }), { isSelfContained }),
-      "hurry 1, hurry 3, end 4",
+      "poll 1, poll 3, end 4",
     );
   });
 

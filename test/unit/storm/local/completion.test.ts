@@ -8,14 +8,14 @@ import { bolt, spout } from "../../../kit/scripted-components.ts";
 
 const noTicks = { tickAt: null, waitsForTick: false };
 const worker = (sent: number, received: number, quiet = true) => {
-  return { sent, received, quiet, resting: quiet, keptAt: null, ...noTicks };
+  return { sent, received, quiet, isAtRest: quiet, keptAt: null, ...noTicks };
 };
 /** Creates an idle worker in which a component at this depth holds tuples. */
 const createHoldingWorker = (keptAt: number | null) => ({
   sent: 0,
   received: 0,
   quiet: false,
-  resting: true,
+  isAtRest: true,
   keptAt,
   ...noTicks,
 });

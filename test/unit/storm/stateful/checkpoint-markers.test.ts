@@ -10,7 +10,7 @@ import type { OutputCollector, TopologyContext } from "../../../../src/storm/top
 
 const stream = new StreamInfo(0, "source", checkpointStreamId, ["txid", "action"], false);
 const down = new StormLabError({
-  code: "SL-DATABASE-AWAY",
+  code: "SL-DATABASE-UNREACHABLE",
   what: verbatim("away"),
   why: verbatim(""),
   hint: verbatim(""),

@@ -34,7 +34,7 @@ const nothing: SlotFacts = {
 
 function step(state: SlotState, facts: Partial<SlotFacts>): string {
   const { state: next, actions } = nextStep(state, { ...nothing, ...facts }, times);
-  return [next.name, ...actions.map((action) => action.do)].join(", ");
+  return [next.name, ...actions.map((action) => action.operation)].join(", ");
 }
 
 const empty: SlotState = { name: "EMPTY" };
@@ -183,8 +183,8 @@ describe("for any sequence of events, a slot", () => {
           const next = nextStep(state, { ...facts, nowMs, alive: isAlive }, times);
           state = next.state;
           for (const action of next.actions) {
-            if (action.do === "bury") assert.ok(!living.has(action.worker.workerId), "buried alive");
-            if (action.do !== "launch") continue;
+            if (action.operation === "bury") assert.ok(!living.has(action.worker.workerId), "buried alive");
+            if (action.operation !== "launch") continue;
             assert.equal(living.size, 0, "a second worker beside the first");
             const workerId = `w${++launched}`;
             living.add(workerId);
@@ -222,8 +222,8 @@ describe("for any sequence of events, a slot", () => {
           };
           const next = nextStep(state, facts, times);
           state = next.state;
-          const launch = next.actions.find((action) => action.do === "launch");
-          if (launch?.do === "launch")
+          const launch = next.actions.find((action) => action.operation === "launch");
+          if (launch?.operation === "launch")
             state = {
               name: "WAITING_FOR_WORKER_START",
               worker: { workerId: "n", assignment: launch.assignment, sinceMs: nowMs },

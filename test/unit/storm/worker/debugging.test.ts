@@ -142,7 +142,7 @@ describe("a traced tuple", () => {
       return "messageId" in step ? `${worker} ${step.step} ${step.messageId}` : `${worker} ${step.step}`;
     });
     assert.deepEqual(shown, [
-      "0 rooted m0",
+      "0 tree-started m0",
       "0 sentences → split [the cow]",
       "1 executed",
       "1 split → count [the]",
@@ -168,7 +168,7 @@ describe("a traced tuple", () => {
     const { steps } = await run({ "topology.acker.executors": 1 }, () => 100);
     const failed = steps.find(({ step }) => step.step === "failed")?.step.root;
     assert.ok(failed !== undefined, "a sentence with a bad word was followed");
-    assert.ok(steps.some(({ step }) => step.step === "given-up" && step.root === failed));
+    assert.ok(steps.some(({ step }) => step.step === "tree-failed" && step.root === failed));
   });
 
   it("is sampled: at ten tuples a second, at most one in five is recorded", async () => {

@@ -104,7 +104,14 @@ describe("tracing", () => {
       of,
     );
     for (let second = 0; second < 90; second++) {
-      exporter.add({ step: "rooted", root: "0123456789abcdef", component: "spout", task: 1, messageId: "", timeMs: 0 });
+      exporter.add({
+        step: "tree-started",
+        root: "0123456789abcdef",
+        component: "spout",
+        task: 1,
+        messageId: "",
+        timeMs: 0,
+      });
       await pass(1000);
     }
     await finish(exporter.close());

@@ -22,7 +22,7 @@ function read(typed: string) {
   try {
     return parseClassAddress(typed);
   } catch (error) {
-    assert.equal((error as { code: string }).code, "SL-CLASS-WORD");
+    assert.equal((error as { code: string }).code, "SL-CLASS-JOIN-CODE");
     return undefined;
   }
 }

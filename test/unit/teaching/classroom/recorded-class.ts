@@ -18,7 +18,7 @@ export const threeSteps: BoardLab = {
 export type TimedEvent = readonly [minute: number, event: Omit<NewLabEvent, "lab">];
 
 export function createBegunEvent(step: string): Omit<NewLabEvent, "lab"> {
-  return { event: "step-begun", step } as Omit<NewLabEvent, "lab">;
+  return { event: "step-started", step } as Omit<NewLabEvent, "lab">;
 }
 
 export function createCheckedEvent(step: string, met: boolean, seen = "2 workers"): Omit<NewLabEvent, "lab"> {
@@ -37,12 +37,12 @@ export function createStudent(name: string, studentEvents: readonly TimedEvent[]
     isShared: false,
     note: 0,
     keyHash: "",
-    takesFaults: true,
+    allowsFaults: true,
     from: "10.0.0.2",
   } as const;
   const started: TimedEvent = [
     0,
-    { event: "started", folder: "", cluster: null, content: "" } as Omit<NewLabEvent, "lab">,
+    { event: "started", folder: "", cluster: null, contentHash: "" } as Omit<NewLabEvent, "lab">,
   ];
   const events = [started, ...studentEvents].map(
     ([minute, event]) => ({ v: 1, atMs: startMs + minute * minuteMs, lab, ...event }) as LabEvent,

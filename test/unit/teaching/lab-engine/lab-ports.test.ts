@@ -37,8 +37,8 @@ describe("the ports of a lab", () => {
     await finish(runtime.net.listen({ port: 12_181 }, () => {}));
     assert.equal(await finish(findPortOffset(runtime, lab)), 20_000);
     await finish(runtime.net.listen({ port: 22_181 }, () => {}));
-    const move = await finish(findPortOffset(runtime, lab));
-    assert.ok(![0, 10_000, 20_000].includes(move) && move > 0, `moved by ${move}`);
+    const portOffset = await finish(findPortOffset(runtime, lab));
+    assert.ok(![0, 10_000, 20_000].includes(portOffset) && portOffset > 0, `moved by ${portOffset}`);
   });
 
   it("are replaced in texts only where they are a complete number", () => {

@@ -7,8 +7,8 @@ import { ProgressFile } from "../../../../src/teaching/lab-engine/progress-file.
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const lab = "five-minutes";
-const started = { v: 1, atMs: 1, lab, event: "started", folder: "/f", cluster: null, content: "abc" } as const;
-const begun = { v: 1, atMs: 2, lab, event: "step-begun", step: "up", baseline: [7] } as const;
+const started = { v: 1, atMs: 1, lab, event: "started", folder: "/f", cluster: null, contentHash: "abc" } as const;
+const begun = { v: 1, atMs: 2, lab, event: "step-started", step: "up", baseline: [7] } as const;
 
 function applyEvents(...events: readonly LabEvent[]) {
   return events.reduce(applyEvent, noProgress).labs.get(lab);
@@ -37,7 +37,7 @@ describe("progress in a lab", () => {
     ];
     assert.equal(applyEvents(...events)?.steps.get("up")?.prediction, "b");
     const again = applyEvents(...events, { v: 1, atMs: 5, lab, event: "step-reset", step: "up" })?.steps.get("up");
-    assert.deepEqual([again?.prediction, again?.doneMs, again?.hints, again?.begunMs], [null, null, 2, 5]);
+    assert.deepEqual([again?.prediction, again?.doneMs, again?.hints, again?.startedMs], [null, null, 2, 5]);
   });
 
   it("resumes at the same step when the lab is started again, and is cleared by a reset", () => {
@@ -56,9 +56,9 @@ describe("the progress file", () => {
     await using directory = await createTemporaryDirectory();
     const runtime = createRealRuntime({ name: "test", self: { command: [] } });
     const file = await ProgressFile.open(runtime, directory.join("labs"));
-    await file.add({ lab, event: "started", folder: "/f", cluster: "c", content: "abc" });
+    await file.add({ lab, event: "started", folder: "/f", cluster: "c", contentHash: "abc" });
     await appendFile(file.path, '{"v":1,"event":"step-be');
-    await file.add({ lab, event: "step-begun", step: "up" });
+    await file.add({ lab, event: "step-started", step: "up" });
     const again = await ProgressFile.open(runtime, directory.join("labs"));
     assert.equal(again.progress.labs.get(lab)?.step, "up");
     assert.equal(again.progress.current, lab);

@@ -50,7 +50,7 @@ async function verify(proof: Proof, mistakes: readonly Mistake[] = []) {
     root,
     folder,
     env: {},
-    move: 0,
+    portOffset: 0,
     open: () => Promise.reject(new Error("nobody may ask for a cluster")),
     interrupted: new AbortController().signal,
     onManualStep: () => {},

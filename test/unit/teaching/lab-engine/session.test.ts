@@ -17,7 +17,7 @@ const plainLab: FolderLab = {
 
 async function start(file: ProgressFile, lab: FolderLab, folder: string, isChosen = false): Promise<LabSession> {
   const session = new LabSession(runtime, lab, file, () => assert.fail("the lab has no cluster"));
-  await session.start({ folder, cluster: null, content: "", move: 0, isChosen });
+  await session.start({ folder, cluster: null, contentHash: "", portOffset: 0, isChosen });
   return session;
 }
 

@@ -31,7 +31,7 @@ const passed = { met: true, seen: { en: "the lamp is lit", zh: "灯亮了" }, ru
 const away = { met: false, seen: { en: "no cluster", zh: "没有集群" }, runs: [] };
 
 function toFiles(files: Record<string, string | Uint8Array>): Map<string, Uint8Array> {
-  return new Map(Object.entries(files).map(([path, content]) => [path, Buffer.from(content)]));
+  return new Map(Object.entries(files).map(([path, contentHash]) => [path, Buffer.from(contentHash)]));
 }
 
 async function startLab(runtime: Runtime) {
@@ -59,7 +59,12 @@ async function startLab(runtime: Runtime) {
   const session = new LabSession(runtime, lab, await ProgressFile.open(runtime, "/progress"), () =>
     assert.fail("no cluster"),
   );
-  await session.start({ folder: "/student", cluster: null, content: await hashLabContent(runtime, "", lab), move: 0 });
+  await session.start({
+    folder: "/student",
+    cluster: null,
+    contentHash: await hashLabContent(runtime, "", lab),
+    portOffset: 0,
+  });
   await pause(runtime.timers, 65_000);
   const check = (next: typeof passed) => {
     evidence = next;

@@ -22,16 +22,16 @@ describe("the page's cluster snapshot", () => {
     );
     snapshot = applyClusterEvent(
       snapshot,
-      createEvent("topology-scheduled", { id, given: [slot(1), slot(2)], taken: [] }),
+      createEvent("topology-scheduled", { id, addedSlots: [slot(1), slot(2)], removedSlots: [] }),
     );
-    snapshot = applyClusterEvent(snapshot, createEvent("worker-started", { id, place: slot(1) }));
+    snapshot = applyClusterEvent(snapshot, createEvent("worker-started", { id, slot: slot(1) }));
     const alive = snapshot.topologies[0];
-    assert.deepEqual([alive?.slots, alive?.beating], [[slot(1), slot(2)], [slot(1)]]);
-    snapshot = applyClusterEvent(snapshot, createEvent("worker-ended", { id, place: slot(1) }));
-    assert.deepEqual(snapshot.topologies[0]?.beating, []);
+    assert.deepEqual([alive?.slots, alive?.liveWorkers], [[slot(1), slot(2)], [slot(1)]]);
+    snapshot = applyClusterEvent(snapshot, createEvent("worker-ended", { id, slot: slot(1) }));
+    assert.deepEqual(snapshot.topologies[0]?.liveWorkers, []);
     snapshot = applyClusterEvent(
       snapshot,
-      createEvent("topology-scheduled", { id, given: [slot(3)], taken: [slot(1)] }),
+      createEvent("topology-scheduled", { id, addedSlots: [slot(3)], removedSlots: [slot(1)] }),
     );
     assert.deepEqual(snapshot.topologies[0]?.slots, [slot(3), slot(2)]);
     snapshot = applyClusterEvent(snapshot, createEvent("topology-status", { id, status: "KILLED" }));
@@ -157,7 +157,7 @@ describe("the graph of the page", () => {
 
 describe("the page's messages", () => {
   it("interpolate values in both languages", () => {
-    const values = { name: "wc", place: "n1:6700" };
+    const values = { name: "wc", address: "n1:6700" };
     assert.equal(createPageTranslator("en")("worker-ended", values), "wc: the worker on n1:6700 ended");
     assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 结束");
   });

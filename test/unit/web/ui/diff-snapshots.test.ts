@@ -18,7 +18,7 @@ function topology(overrides: Partial<TopologySnapshot> = {}): TopologySnapshot {
     workers: 2,
     isDebugged: false,
     slots: new Map([["node1:6700", one]]),
-    beating: new Map(),
+    liveWorkers: new Map(),
     errors: new Map(),
     ...overrides,
   };
@@ -62,20 +62,20 @@ describe("the events between two cluster snapshots", () => {
 
   it("report a topology being submitted, scheduled, moved, killed and removed", () => {
     const id = "wc-1-1";
-    assert.deepEqual(diffSnapshots(createSnapshot(), withTopology({ beating: createBeats(100) })), [
+    assert.deepEqual(diffSnapshots(createSnapshot(), withTopology({ liveWorkers: createBeats(100) })), [
       { event: "topology-submitted", id, name: "wc", status: "ACTIVE", workers: 2 },
-      { event: "topology-scheduled", id, given: [one], taken: [] },
-      { event: "worker-started", id, place: one, executors: 3 },
+      { event: "topology-scheduled", id, addedSlots: [one], removedSlots: [] },
+      { event: "worker-started", id, slot: one, executors: 3 },
     ]);
     const moved = withTopology({ status: "KILLED", slots: new Map([["node2:6701", two]]) });
-    assert.deepEqual(diffSnapshots(withTopology({ beating: createBeats(100) }), moved), [
+    assert.deepEqual(diffSnapshots(withTopology({ liveWorkers: createBeats(100) }), moved), [
       { event: "topology-status", id, name: "wc", from: "ACTIVE", status: "KILLED" },
-      { event: "topology-scheduled", id, given: [two], taken: [one] },
-      { event: "worker-ended", id, place: one },
+      { event: "topology-scheduled", id, addedSlots: [two], removedSlots: [one] },
+      { event: "worker-ended", id, slot: one },
     ]);
     const again = diffSnapshots(
-      withTopology({ beating: createBeats(100, 3) }),
-      withTopology({ beating: createBeats(101, 0) }),
+      withTopology({ liveWorkers: createBeats(100, 3) }),
+      withTopology({ liveWorkers: createBeats(101, 0) }),
     );
     assert.deepEqual(
       again.map(({ event }) => event),
@@ -83,29 +83,32 @@ describe("the events between two cluster snapshots", () => {
       "a younger one in the same slot",
     );
     assert.deepEqual(
-      diffSnapshots(withTopology({ beating: createBeats(100, 3) }), withTopology({ beating: createBeats(101, 4) })),
+      diffSnapshots(
+        withTopology({ liveWorkers: createBeats(100, 3) }),
+        withTopology({ liveWorkers: createBeats(101, 4) }),
+      ),
       [],
     );
-    assert.deepEqual(diffSnapshots(withTopology({ beating: createBeats(100) }), createSnapshot()), [
-      { event: "worker-ended", id, place: one },
+    assert.deepEqual(diffSnapshots(withTopology({ liveWorkers: createBeats(100) }), createSnapshot()), [
+      { event: "worker-ended", id, slot: one },
       { event: "topology-removed", id, name: "wc" },
     ]);
   });
 
   it("distinguish a replaced worker from one that keeps running", () => {
-    const [before, same, another] = [100, 101, 103].map((secs) => withTopology({ beating: createBeats(secs) }));
+    const [before, same, another] = [100, 101, 103].map((secs) => withTopology({ liveWorkers: createBeats(secs) }));
     assert.ok(before !== undefined && same !== undefined && another !== undefined);
     assert.deepEqual(diffSnapshots(before, same), []);
     assert.deepEqual(diffSnapshots(before, another), [
-      { event: "worker-ended", id: "wc-1-1", place: one },
-      { event: "worker-started", id: "wc-1-1", place: one, executors: 3 },
+      { event: "worker-ended", id: "wc-1-1", slot: one },
+      { event: "worker-started", id: "wc-1-1", slot: one, executors: 3 },
     ]);
   });
 
   it("report each error of a component once", () => {
     const withError = (timeSecs: number) =>
-      withTopology({ errors: new Map([["split", { error: "no", timeSecs, place: one }]]) });
-    const error = { event: "error", id: "wc-1-1", component: "split", error: "no", place: one };
+      withTopology({ errors: new Map([["split", { error: "no", timeSecs, slot: one }]]) });
+    const error = { event: "error", id: "wc-1-1", component: "split", error: "no", slot: one };
     assert.deepEqual(diffSnapshots(withTopology(), withError(5)), [error]);
     assert.deepEqual(diffSnapshots(withError(5), withError(5)), []);
     assert.deepEqual(diffSnapshots(withError(5), withError(6)), [error]);

@@ -24,7 +24,7 @@ const end = (step: "executed" | "acked" | "failed", id: string, timeMs: number):
   id,
   timeMs,
 });
-const createRootStep = (step: "rooted" | "completed" | "given-up", timeMs: number, of = root): TupleStep => ({
+const createRootStep = (step: "tree-started" | "completed" | "tree-failed", timeMs: number, of = root): TupleStep => ({
   step,
   root: of,
   component: "spout",
@@ -33,7 +33,7 @@ const createRootStep = (step: "rooted" | "completed" | "given-up", timeMs: numbe
   timeMs,
 });
 
-const spoutSide = [createRootStep("rooted", 100), createEmit("s", [], "split", 100.1)];
+const spoutSide = [createRootStep("tree-started", 100), createEmit("s", [], "split", 100.1)];
 const boltSide = [
   end("executed", "s", 100.5),
   createEmit("b", ["s"], "count", 100.7),
@@ -62,14 +62,14 @@ it("a tuple tree is assembled from the traces of all workers, in emit order", ()
 });
 
 it("a tuple tree records its outcome, and which tuple failed", () => {
-  const [tree] = buildTrees(createWorkerSteps(end("failed", "a", 101), createRootStep("given-up", 102)));
-  assert.deepEqual([tree?.end, tree?.endMs], ["given-up", 102]);
+  const [tree] = buildTrees(createWorkerSteps(end("failed", "a", 101), createRootStep("tree-failed", 102)));
+  assert.deepEqual([tree?.end, tree?.endMs], ["tree-failed", 102]);
   assert.equal(tree?.tuples.find(({ id }) => id === "a")?.settled, "failed");
   assert.equal(buildTrees(createWorkerSteps(createRootStep("completed", 103)))[0]?.end, "completed");
 });
 
 it("tuple trees are listed newest first, and one without its root is omitted", () => {
-  const later = { worker: "n1:6700", steps: [createRootStep("rooted", 200, "bb"), end("acked", "x", 201)] };
+  const later = { worker: "n1:6700", steps: [createRootStep("tree-started", 200, "bb"), end("acked", "x", 201)] };
   assert.deepEqual(
     buildTrees([...createWorkerSteps(), later]).map((tree) => tree.root),
     ["bb", root],

@@ -24,7 +24,7 @@ export async function addMissingData(
   { lab, progress }: LabSession,
 ): Promise<void> {
   if (student === null || progress === null) return;
-  const starter = await readLabFiles(runtime, root, lab, "starter", progress.move);
+  const starter = await readLabFiles(runtime, root, lab, "starter", progress.portOffset);
   const missing = new Map<string, Uint8Array>();
   for (const [path, bytes] of starter)
     if (!isSourcePath(path) && (await runtime.fs.stat(`${progress.folder}/${path}`)) === null) missing.set(path, bytes);

@@ -146,7 +146,7 @@ async function handleNote(
     context.stdout.style("cyan", t(minutes === 0 ? "teacherNow" : "teacherAgo", { text, minutes }));
   if (note.kind === "text") return formatNote(note.text);
   if (note.kind === "unlock") return applyUnlock(labContext, note, formatNote);
-  if (!member.session.takesFaults || ageMs > faultAgeMs) return null;
+  if (!member.session.allowsFaults || ageMs > faultAgeMs) return null;
   return (await member.claimFault(n)) ? formatNote(await injectFault(labContext, note.fault)) : null;
 }
 

@@ -131,7 +131,7 @@ export async function loadLabTexts(
     // Ignore the error so that the student can still read the step. The step's check reports it.
     if (!isStormLabError(error)) throw error;
   }
-  return readLabTexts(runtime, root, lab, progress?.move, toLabEnvironment(layout, screen));
+  return readLabTexts(runtime, root, lab, progress?.portOffset, toLabEnvironment(layout, screen));
 }
 
 export async function loadPage(labContext: LabContext, lab: Lab): Promise<Page> {

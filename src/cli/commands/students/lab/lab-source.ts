@@ -38,7 +38,7 @@ export async function openLabSource(context: CommandContext, cluster: string): P
         getSession: (each) => createSession(fresh, each),
         loadText: (each) => {
           // The cache key changes when the lab starts, because the text then gets its ports and addresses.
-          const key = `${each.id} ${each.folder} ${each.in} ${labs.get(each.id)?.move}`;
+          const key = `${each.id} ${each.folder} ${each.in} ${labs.get(each.id)?.portOffset}`;
           const text =
             texts.get(key) ?? loadLabTexts(fresh, each, "dashboard").then((all) => all[context.globals.language]);
           texts.set(key, text);

@@ -130,7 +130,7 @@ export async function runSolution(
   const { t, runtime, root, context } = labContext;
   const session = getCurrentSession(labContext);
   const { lab, step, progress, isDone, isUnlocked } = session;
-  const files = await readLabFiles(runtime, root, lab, "solution", progress?.move);
+  const files = await readLabFiles(runtime, root, lab, "solution", progress?.portOffset);
   if (lab.folder !== undefined && (files.size === 0 || (await isStudentCopy(runtime.fs, lab.folder))))
     throw noSolutionError();
   if (!isDone && !isUnlocked && !input.options.anyway) throw tooEarlyError();
@@ -138,7 +138,7 @@ export async function runSolution(
   await installFiles(runtime, files, folder);
   await session.showSolution();
   const commands = (step.proof?.solution ?? []).flatMap((action) =>
-    renderAction(action, t, context.globals.language).map((line) => movePorts(line, lab, progress?.move ?? 0)),
+    renderAction(action, t, context.globals.language).map((line) => movePorts(line, lab, progress?.portOffset ?? 0)),
   );
   const lines = [
     t("solutionLaid", { folder }),

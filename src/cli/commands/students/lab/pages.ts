@@ -31,7 +31,7 @@ export function renderIntroPage({ context, t, text }: Page, session: LabSession,
   const { stdout } = context;
   const { lab, progress } = session;
   const head = t("lab", { number: lab.number, title: text.title });
-  const { move = 0 } = progress ?? {};
+  const { portOffset = 0 } = progress ?? {};
   const [port] = lab.ports ?? [];
   const goals = text.goals.map((goal) => `  - ${goal}`).join("\n");
   const about = renderMarkdown(text.about, stdout);
@@ -39,7 +39,7 @@ export function renderIntroPage({ context, t, text }: Page, session: LabSession,
     t("folder", { folder: progress?.folder ?? "" }),
     ...(lab.in === "java" && lab.starter !== undefined ? [t("sources")] : []),
     ...(progress?.cluster == null ? [] : [t("cluster", { cluster: progress.cluster })]),
-    ...(port === undefined || move === 0 ? [] : [t("ports", { port, moved: port + move })]),
+    ...(port === undefined || portOffset === 0 ? [] : [t("ports", { port, moved: port + portOffset })]),
   ].join("\n");
   const minutes = t("minutes", { minutes: lab.minutes });
   const first = shell.map((line) => `    ${stdout.style("green", line)}\n`).join("");

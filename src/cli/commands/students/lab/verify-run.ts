@@ -42,7 +42,7 @@ export async function runVerify(
     removeCluster: (name) => removeCluster(createQuietContext(labContext), labContext.provisionContext, name),
     onSkipped: (lab, needs) => {
       const text = labContext.t("unverified", { lab: formatTitle(lab), needs: needs.join(", ") });
-      printLabResult(labContext, `· ${text}\n`, { type: "lab-unproven", lab: lab.id, in: lab.in, needs });
+      printLabResult(labContext, `· ${text}\n`, { type: "lab-skipped", lab: lab.id, in: lab.in, needs });
     },
     onStage: (lab, stage) => {
       const text = `${stage.ok ? "✓" : "✗"} ${formatTitle(lab)} ${stage.step} ${stage.stage}: ${stage.seen}\n`;
@@ -51,7 +51,7 @@ export async function runVerify(
       warn(context, labContext.t(stage.stage === "solution" ? "undecidedSolution" : "undecidedAnswer"));
     },
     onManualAction: (what) =>
-      printLabResult(labContext, `→ ${what[context.globals.language]}\n`, { type: "lab-hands", what }),
+      printLabResult(labContext, `→ ${what[context.globals.language]}\n`, { type: "lab-manual-step", what }),
   });
   for (const text of new Set(stages.flatMap(({ warning }) => warning?.[context.globals.language] ?? [])))
     warn(context, text);

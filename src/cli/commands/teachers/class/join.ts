@@ -90,22 +90,22 @@ async function askForSettings(
   wasOwner: boolean,
 ) {
   const t = getClassTranslator(context.globals.language);
-  const takesFaults =
+  const allowsFaults =
     options.faults ?? (state === "new" && (await askYesNo(context, options, t("askFaults"))) ? "yes" : null);
   const isOwn = options.ownComputer || (await askYesNo(context, options, t("askOwnComputer"), wasOwner));
-  return { takesFaults: takesFaults === null ? null : takesFaults === "yes", isShared: !isOwn };
+  return { allowsFaults: allowsFaults === null ? null : allowsFaults === "yes", isShared: !isOwn };
 }
 
 async function findStarter(
   runtime: Runtime,
   id: string,
-  { isJava, move }: Pick<LabProgress, "isJava" | "move">,
+  { isJava, portOffset }: Pick<LabProgress, "isJava" | "portOffset">,
 ): Promise<Starter | null> {
   const found = (await openLabCatalog(runtime)).labs.find((each) => each.id === id);
   if (found === undefined) return null;
   const lab = isJava ? (found.java ?? found) : found;
   const root = getLabsRoot();
-  const files = await readLabFiles(runtime, root, lab, "starter", move);
+  const files = await readLabFiles(runtime, root, lab, "starter", portOffset);
   return {
     folderName: getWorkFolderName(lab),
     files,
@@ -115,7 +115,7 @@ async function findStarter(
 
 function printJoined(context: CommandContext, { session, restored, delivery }: JoinResult): void {
   const t = getClassTranslator(context.globals.language);
-  const { number, name, className, takesFaults, isShared, workFolder } = session;
+  const { number, name, className, allowsFaults, isShared, workFolder } = session;
   const lines = [
     t("welcome", { who: formatStudent(session), folder: workFolder }),
     ...restored.flatMap(({ folder, conflicts, backup }) => [
@@ -126,6 +126,6 @@ function printJoined(context: CommandContext, { session, restored, delivery }: J
     formatDelivery(context, session, delivery),
     ...(isShared ? [t(isInDashboard() ? "leaveByKey" : "leaveByCommand")] : []),
   ];
-  const data = { number, name, class: className, takesFaults, isShared, workFolder, restored, ...delivery };
+  const data = { number, name, class: className, allowsFaults, isShared, workFolder, restored, ...delivery };
   printResult(context, { v: 1, type: "class-joined", ...data }, `\n${lines.join("\n")}\n`);
 }

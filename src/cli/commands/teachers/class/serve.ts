@@ -47,9 +47,18 @@ export async function runServe(
     findDefaultAddress,
     signal: context.interrupted,
     onOpen: (access) => {
-      const { joinCodes: words, port, isAlone } = access;
+      const { joinCodes, port, isLoopbackOnly } = access;
       const offers = access.labs.map((lab) => ({ id: lab.id, title: lab.title, fingerprint: formatFingerprint(lab) }));
-      const event = { v: 1, type: "class-open", word: words[0], words, port, isAlone, name: access.name, labs: offers };
+      const event = {
+        v: 1,
+        type: "class-open",
+        joinCode: joinCodes[0],
+        joinCodes,
+        port,
+        isLoopbackOnly,
+        name: access.name,
+        labs: offers,
+      };
       printResult(context, event, formatAccess(context, t, access));
     },
     onJoin: (student) => {
@@ -102,13 +111,13 @@ async function prepareLab(runtime: Runtime, folder: string) {
 function formatAccess(
   { stdout, globals }: CommandContext,
   t: ClassTranslator,
-  { name, studentCount, labs, otherClasses, joinCodes, isAlone, hasMoved }: ClassAccess,
+  { name, studentCount, labs, otherClasses, joinCodes, isLoopbackOnly, hasMoved }: ClassAccess,
 ): string {
   const [joinCode = "", ...others] = joinCodes;
   const command = `storm-lab class join ${joinCode}`;
   const code = stdout.interactive && !globals.ascii ? ["", ...renderQrCode(command).map((line) => `    ${line}`)] : [];
   return [
-    ...(isAlone || hasMoved ? [stdout.style("yellow", t(isAlone ? "alone" : "moved")), ""] : []),
+    ...(isLoopbackOnly || hasMoved ? [stdout.style("yellow", t(isLoopbackOnly ? "alone" : "moved")), ""] : []),
     t("open", { name, count: studentCount }),
     "",
     `    ${stdout.style("bold", command)}`,

@@ -7,7 +7,7 @@ import { NimbusClient } from "../../../../storm/client/index.ts";
 import { type DevEvent, killSessionTopologies, listScripts, runDevLoop } from "../../../../storm/dev/index.ts";
 import { checkModuleFile } from "../../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../../command.ts";
-import { createRetryReporter } from "../../daemons/nimbus-call.ts";
+import { createRetryReporter } from "../../shared/nimbus-call.ts";
 import type { NodeJdkOffer } from "../../shared/node-jdk-offer.ts";
 import { type ClientContext, findClusterByFile, openClientFrom } from "../../shared/storm-conf.ts";
 import { warn } from "../../shared/texts.ts";

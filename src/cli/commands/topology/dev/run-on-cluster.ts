@@ -8,7 +8,7 @@ import { createSessionFilter, killSessionTopologies } from "../../../../storm/de
 import { type SubmittedTopology, submitFile } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { findOwnExecutable } from "../../cluster/provision-context.ts";
-import { createRetryReporter } from "../../daemons/nimbus-call.ts";
+import { createRetryReporter } from "../../shared/nimbus-call.ts";
 import { type ClientContext, type ConfSource, openClientFrom } from "../../shared/storm-conf.ts";
 import { createProvider } from "../kafka-sources.ts";
 import type { ProgramSettings } from "../program-options.ts";

@@ -10,7 +10,7 @@ import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { refusedOptionError } from "../../../refused-options.ts";
 import { createProvisionContext } from "../../cluster/provision-context.ts";
-import { createRetryReporter } from "../../daemons/nimbus-call.ts";
+import { createRetryReporter } from "../../shared/nimbus-call.ts";
 import { offerJdkIfMissing } from "../../shared/node-jdk-offer.ts";
 import { type ClientContext, openClient } from "../../shared/storm-conf.ts";
 import { getCommandTranslator, warn } from "../../shared/texts.ts";

@@ -129,7 +129,7 @@ function printSubmitted(
   stdout.write(
     `${info === null ? t("submitted", { name, size, cluster }) : t("submittedAs", { name, size, cluster, id: info.id })}\n`,
   );
-  for (const { place, executors } of workers) stdout.write(`  ${place}  ${executors.join("  ")}\n`);
+  for (const { slot, executors } of workers) stdout.write(`  ${slot}  ${executors.join("  ")}\n`);
   const detail = info?.sched_detail;
   const scheduling = describeScheduling(info?.sched_status, detail)[context.globals.language];
   if (info !== null && workers.length === 0)
@@ -141,14 +141,14 @@ function printSubmitted(
 function groupByWorker(
   executors: readonly ExecutorSummary[],
   getName: (id: string) => string,
-): { readonly place: string; readonly executors: string[] }[] {
+): { readonly slot: string; readonly executors: string[] }[] {
   const sorted = executors.toSorted((a, b) => a.executor_info.task_start - b.executor_info.task_start);
   const formatExecutor = ({ component_id, executor_info: { task_start, task_end } }: ExecutorSummary) =>
     `${getName(component_id)}[${task_start}-${task_end}]`;
   const byAddress = [...Map.groupBy(sorted, ({ host, port }) => `${host}:${port}`)];
   return byAddress
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([place, own]) => ({ place, executors: own.map(formatExecutor) }));
+    .map(([slot, own]) => ({ slot, executors: own.map(formatExecutor) }));
 }
 
 export function printNextCommands(context: CommandContext, topology: string, { config }: ConfInput["options"]): void {

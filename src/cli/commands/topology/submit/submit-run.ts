@@ -16,7 +16,7 @@ import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { exitAtHangup } from "../../../interruption.ts";
 import { findOwnExecutable } from "../../cluster/provision-context.ts";
-import { checkConfForEngine, createRetryReporter } from "../../daemons/nimbus-call.ts";
+import { checkConfForEngine, createRetryReporter } from "../../shared/nimbus-call.ts";
 import { openClient } from "../../shared/storm-conf.ts";
 import { createDataProbe } from "../data-probe.ts";
 import { isJavaProgram } from "../java-program.ts";
@@ -36,12 +36,12 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   if (options.from !== undefined && options.inactive) throw inactiveRestoreError();
   exitAtHangup(process);
   const opened = await openClient(context, input, "submit");
-  const { runtime, conf, cluster, ifOwn } = opened;
+  const { runtime, conf, cluster, ownEngineProblems } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const dryRun = options.dryRun;
   // A dry run needs no cluster.
-  if (!dryRun) await checkConfForEngine(context, allowSubmitKeys(ifOwn, options.conf), client.calls);
+  if (!dryRun) await checkConfForEngine(context, allowSubmitKeys(ownEngineProblems, options.conf), client.calls);
   const debugging =
     options.debugger && !dryRun
       ? await (await import("./submit-debugger.ts")).prepareDebugger(context, opened, client)

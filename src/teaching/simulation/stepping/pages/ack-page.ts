@@ -18,7 +18,7 @@ export function createIdFormatter(tree: AckView["tree"]): (xor: string) => strin
   return (xor) => (findXorIds(xor, [...letters.keys()]) ?? []).map((id) => letters.get(id)).join(" ^ ");
 }
 
-export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: SteppingTranslator): string[] {
+export function ackLines({ tree, ackValue, messages, root, counts }: AckView, t: SteppingTranslator): string[] {
   const sum = createIdFormatter(tree);
   const head = ["", t("way"), t("tuple"), t("id"), t("state")];
   const tuples: Row[] = tree.map(({ id, from, to, values, depth, state }) => [
@@ -30,7 +30,7 @@ export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: S
   ]);
   const counted = Object.entries(counts).map(([word, count]) => `${word} ${count}`);
   const known: Row[] = [
-    ["", "", t("ledger"), ledger ?? t("ledgerEmpty"), ledger === null ? "" : `= ${sum(ledger)}`],
+    ["", "", t("ledger"), ackValue ?? t("ledgerEmpty"), ackValue === null ? "" : `= ${sum(ackValue)}`],
     ["", "", t("counted"), counted.join(", ") || "–", ""],
   ];
   const waiting = messages.filter(({ from, to }, index) => index === findFirstIndex(messages, from, to));
@@ -59,20 +59,20 @@ export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: S
 }
 
 export function formatAckEvent(event: AckEvent, t: SteppingTranslator): string {
-  switch (event.news) {
+  switch (event.type) {
     case "executed":
       return t(event.emitted === 0 ? "executes" : "executesAndEmits", event);
     case "executed-twice":
       return t("executesTwice", event);
-    case "told":
-      return t(event.ledger === null ? "zero" : "toldAcker", { by: event.by });
-    case "told-too-late":
+    case "acker-updated":
+      return t(event.ackValue === null ? "zero" : "toldAcker", { by: event.by });
+    case "late-ack":
       return t("toldTooLate");
     case "acked":
       return t("spoutAcked");
     case "failed":
       return t("spoutFailed", { seconds: Math.round(event.forMs / 1000) });
-    case "emitted-again":
+    case "replayed":
       return t("emittedAgain");
     case "lost":
       return t("lostMessage", event);

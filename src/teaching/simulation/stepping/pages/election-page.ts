@@ -4,17 +4,17 @@ import type { ElectionView } from "../election.ts";
 import type { ElectionEvent } from "../election-events.ts";
 import type { SteppingTranslator } from "./stepping-messages.ts";
 
-type Vote = NonNullable<ElectionView["servers"][number]["standing"]>["vote"];
+type Vote = NonNullable<ElectionView["servers"][number]["status"]>["vote"];
 
 /** Renders servers and votes in one table, so that the values to compare are in the same column. */
 export function renderElection({ servers, votes }: ElectionView, t: SteppingTranslator): string[] {
   const head = ["", t("server"), t("state"), t("votesFor"), t("epoch"), t("zxid"), t("round"), ""];
-  const own: Row[] = servers.map(({ name, standing, serves }) => {
-    if (standing === null) return ["", name, t("down"), "", "", "", "", ""];
+  const own: Row[] = servers.map(({ name, status, isServing }) => {
+    if (status === null) return ["", name, t("down"), "", "", "", "", ""];
     let remark = "";
-    if (serves) remark = t("serving");
-    else if (standing.isAboutToDecide) remark = t("decides");
-    return ["", name, standing.state, ...formatVoteCells(standing.vote), remark];
+    if (isServing) remark = t("serving");
+    else if (status.isAboutToDecide) remark = t("decides");
+    return ["", name, status.state, ...formatVoteCells(status.vote), remark];
   });
   const waiting = votes.filter(({ from, to }, index) => index === findFirstIndex(votes, from, to));
   const numbers = new Map(waiting.filter(({ isCut }) => !isCut).map((vote, index) => [vote, String(index + 1)]));
@@ -32,12 +32,12 @@ export function renderElection({ servers, votes }: ElectionView, t: SteppingTran
 }
 
 export function formatElectionEvent(event: ElectionEvent, t: SteppingTranslator): string {
-  switch (event.news) {
+  switch (event.type) {
     case "changed-vote":
       return t(event.by === "same" || event.by === "earlier-round" ? "kept.same" : `changed.${event.by}`, event);
     case "kept-vote":
       return t(`kept.${event.by}`, event);
-    case "decides-soon":
+    case "about-to-decide":
       return t("decidesSoon", event);
     case "lost":
       return t("lostVote");
@@ -47,12 +47,12 @@ export function formatElectionEvent(event: ElectionEvent, t: SteppingTranslator)
       return t("nothing", { seconds: (event.forMs / 1000).toFixed(1) });
     case "leading":
     case "following":
-      return t(event.news, { server: event.server, leader: event.leader });
+      return t(event.type, { server: event.server, leader: event.leader });
     case "cut":
     case "healed":
-      return t(event.news, { from: event.from, to: event.to });
+      return t(event.type, { from: event.from, to: event.to });
     default:
-      return t(event.news, { server: event.server });
+      return t(event.type, { server: event.server });
   }
 }
 

@@ -17,15 +17,15 @@ export type KeyAction =
   | { readonly does: "back" | "quit" | "nothing" };
 
 /** `pendingVerb` is set if the previous key is still waiting for the user to choose a target. */
-export function interpretKey(key: string, possible: readonly Choice[], pendingVerb: Verb | null): KeyAction {
-  if (/^[1-9]$/.test(key)) return take(filterByVerb(possible, pendingVerb ?? "deliver")[Number(key) - 1]);
+export function interpretKey(key: string, availableChoices: readonly Choice[], pendingVerb: Verb | null): KeyAction {
+  if (/^[1-9]$/.test(key)) return take(filterByVerb(availableChoices, pendingVerb ?? "deliver")[Number(key) - 1]);
   if (pendingVerb !== null) return { does: "nothing" };
-  if (key === "next") return take(possible[0]);
-  if (key === "w") return take(filterByVerb(possible, "wait")[0]);
+  if (key === "next") return take(availableChoices[0]);
+  if (key === "w") return take(filterByVerb(availableChoices, "wait")[0]);
   if (key === "b") return { does: "back" };
   if (key === "q") return { does: "quit" };
   const verb = Object.hasOwn(faultKeys, key) ? faultKeys[key as keyof typeof faultKeys] : null;
-  const choices = verb === null ? [] : filterByVerb(possible, verb);
+  const choices = verb === null ? [] : filterByVerb(availableChoices, verb);
   return verb !== null && choices.length > 1 ? { does: "ask", verb } : take(choices[0]);
 }
 

@@ -20,8 +20,8 @@ export function stepLines({ scene, record }: Walk, t: SteppingTranslator): strin
   if (last === undefined) return [];
   const events =
     scene.name === "election"
-      ? scene.news.map((each) => formatElectionEvent(each, t))
-      : scene.news.map((each) => formatAckEvent(each, t));
+      ? scene.events.map((each) => formatElectionEvent(each, t))
+      : scene.events.map((each) => formatAckEvent(each, t));
   const [verb, first = "", second = ""] = last.split(" ");
   return [t(`step.${verb as Verb}`, { first, second }), ...events.map((line) => `  ${line}`)];
 }
@@ -35,9 +35,9 @@ const verbKeys = {
 } as const satisfies Readonly<Record<(typeof faultKeys)[keyof typeof faultKeys], SteppingKey>>;
 
 /** Lists the keys that are currently valid: first those that advance, then those that inject faults. */
-export function renderKeys({ scene: { possible }, record }: Walk, t: SteppingTranslator): string[] {
-  const count = filterByVerb(possible, "deliver").length;
-  const faults = Object.values(faultKeys).filter((verb) => filterByVerb(possible, verb).length > 0);
+export function renderKeys({ scene: { availableChoices }, record }: Walk, t: SteppingTranslator): string[] {
+  const count = filterByVerb(availableChoices, "deliver").length;
+  const faults = Object.values(faultKeys).filter((verb) => filterByVerb(availableChoices, verb).length > 0);
   const advanceKeys = [
     t("keyNext"),
     ...(count > 1 ? [t("keyDeliver", { count })] : []),

@@ -29,7 +29,7 @@ export function buildTopologyMetrics(
     window,
     windowHint: formatWindow(window),
     threads: listWorkerThreads(info),
-    heldBack: findBottlenecks(info),
+    bottlenecks: findBottlenecks(info),
     spouts: [...topology.spouts.keys()].map((id) => {
       const { emitted, transferred, spout } = getNumbers(id);
       return {

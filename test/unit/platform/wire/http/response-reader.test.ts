@@ -77,7 +77,7 @@ describe("server-sent events", () => {
   const stream = [
     ": a comment\n\n",
     "retry: 1000\n\n",
-    'id: life-1\nevent: picture\ndata: {"a":\ndata: 1}\n\n',
+    'id: life-1\nevent: snapshot\ndata: {"a":\ndata: 1}\n\n',
     "data:\u6c49 two bytes and more\r\n\r\n",
     "event: left without data\n\n",
     "id\ndata: x\rdata: y\r\r",
@@ -85,7 +85,7 @@ describe("server-sent events", () => {
   ].join("");
   const expected = [
     "retry 1000",
-    'life-1 picture {"a":\n1}',
+    'life-1 snapshot {"a":\n1}',
     "life-1 message \u6c49 two bytes and more",
     " message x\ny",
   ];

@@ -53,7 +53,7 @@ public final class LocalLauncher {
 
     /** Adds the jars of a {@code LocalProgram} to the class path. Returns its class and arguments. */
     private static String[] loadProgram(Map<String, List<String>> program) throws ReflectiveOperationException {
-        List<String> jars = new ArrayList<>(program.get("front"));
+        List<String> jars = new ArrayList<>(program.get("priorityJars"));
         jars.addAll(program.get("jars"));
         // Java's own agents add jars with this method.
         ClassLoader loader = ClassLoader.getSystemClassLoader();
@@ -74,7 +74,7 @@ public final class LocalLauncher {
             while (true) {
                 Message message = Channel.receive();
                 switch (message.getMethod()) {
-                    case "hurry":
+                    case "pollSpouts":
                         SpoutWaitStrategy.skipPauses(message.getInt(0));
                         break;
                     case "sendLastTicks":

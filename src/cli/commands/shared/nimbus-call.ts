@@ -5,9 +5,9 @@ import { localize } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { NimbusCalls, NimbusClient } from "../../../storm/client/index.ts";
 import type { CommandContext } from "../../command.ts";
-import type { ConfInput } from "../shared/storm-conf.ts";
-import { type OwnEngineProblems, openClient, reportConfProblems } from "../shared/storm-conf.ts";
-import { getCommandTranslator } from "../shared/texts.ts";
+import type { ConfInput } from "./storm-conf.ts";
+import { type OwnEngineProblems, openClient, reportConfProblems } from "./storm-conf.ts";
+import { getCommandTranslator } from "./texts.ts";
 
 /** Runs a function with a connection to nimbus. `command` is the process's name in logs. */
 export async function withNimbus<T>(
@@ -17,14 +17,14 @@ export async function withNimbus<T>(
   work: (calls: NimbusCalls, runtime: Runtime, client: NimbusClient) => Promise<T>,
 ): Promise<T> {
   const { NimbusClient } = await import("../../../storm/client/index.ts");
-  const { runtime, conf, ifOwn } = await openClient(context, input, command);
+  const { runtime, conf, ownEngineProblems } = await openClient(context, input, command);
   await using client = new NimbusClient({
     runtime,
     conf,
     signal: context.interrupted,
     onRetry: createRetryReporter(context),
   });
-  await checkConfForEngine(context, ifOwn, client.calls);
+  await checkConfForEngine(context, ownEngineProblems, client.calls);
   return await work(client.calls, runtime, client);
 }
 
@@ -34,12 +34,12 @@ export async function withNimbus<T>(
  */
 export async function checkConfForEngine(
   context: CommandContext,
-  ifOwn: OwnEngineProblems,
+  ownEngineProblems: OwnEngineProblems,
   calls: NimbusCalls,
 ): Promise<void> {
-  if (Object.keys({ ...ifOwn.ignored, ...ifOwn.refusals }).length === 0) return;
+  if (Object.keys({ ...ownEngineProblems.ignored, ...ownEngineProblems.refusals }).length === 0) return;
   const { detectEngine } = await import("../../../storm/client/index.ts");
-  if ((await detectEngine(calls)) === "storm-lab") reportConfProblems(context, ifOwn);
+  if ((await detectEngine(calls)) === "storm-lab") reportConfProblems(context, ownEngineProblems);
 }
 
 /** Returns a callback that reports only the first connection retry. */
