@@ -1,7 +1,9 @@
 /** Reads the cluster state stored on a host. It uses only `sh`, so it works with any installed version of storm-lab. */
 import { readJson } from "../../src/platform/base/index.ts";
+import { requireDataFormat } from "../../src/runtime/index.ts";
 import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
+import { buildFormatFile } from "../cluster/folder-format.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
 import { getLogFolder } from "../cluster/storm-yaml.ts";
 import type { Host } from "../site/host.ts";
@@ -18,23 +20,25 @@ export interface HostState {
 }
 
 /**
- * Prints the files $2 …, each followed by a NUL, and then the folders of Apache Storm that exist.
+ * Prints the files $2 … and the format, each followed by a NUL, and then the folders of Apache Storm that exist.
  * `$1` is the cluster's folder.
  */
 const script = `folder=$1; shift
 for file; do cat "$file" || exit 1; printf '\\0'; done
+cat "${buildFormatFile("$folder").path}" 2>/dev/null; printf '\\0'
 ls -d "$folder"/${getLogFolder("node*")} 2>/dev/null || :`;
 
 /**
  * Returns null if the host has no complete node of the cluster.
- * Rejects with the host's error if the connection is lost.
+ * Rejects with SL-DATA-FORMAT, and with the host's error if the connection is lost.
  */
 export async function readHostState(host: Host, { home, name }: ClusterSpec): Promise<HostState | null> {
   const folder = `${home}/clusters/${name}`;
   const files = [getNodePartPath(folder), `${folder}/cluster.yaml`, getClientYamlPath(folder)];
   const { code, stdout } = await host.run(["sh", "-c", script, "sh", folder, ...files]);
   if (code !== 0) return null;
-  const [part = "", clusterFile = "", clientYaml = "", apacheFolders = ""] = stdout.split("\0");
+  const [part = "", clusterFile = "", clientYaml = "", format = "", apacheFolders = ""] = stdout.split("\0");
+  if (format.trim() !== "") requireDataFormat("clusterFolder", format, `${host.name}:${folder}`);
   const nodeNumber = parseNodeNumber(part);
   const engine = apacheFolders === "" ? "storm-lab" : "apache-storm";
   return nodeNumber === null ? null : { nodeNumber, clusterFile, clientYaml, engine };

@@ -4,6 +4,7 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
+import { isStormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { getAllowListPath, parseAllowList } from "../../src/runtime/index.ts";
 import type { DesiredFile } from "../../src/software/index.ts";
@@ -29,6 +30,7 @@ import { planService } from "./host-service.ts";
 import { deserializeObserved } from "./node-messages.ts";
 import { withPackages } from "./plan-packages.ts";
 import { hasSameProgram, readProgram } from "./program.ts";
+import { readHostState } from "./read-host-state.ts";
 import { listInstalledSoftware, planSoftwareHere, SoftwarePacks } from "./software-on-hosts.ts";
 
 interface PlannedPart extends HostPart {
@@ -164,10 +166,17 @@ async function planNode(
   const host = await openPartHost(context, part);
   const folders = listClusterFolders(layout);
   /** Observes the host, which may have a different version of storm-lab installed and running. */
-  const observeHost = async (): Promise<Observed> =>
-    (await hasProgram(host, layout))
-      ? deserializeObserved(await callNode(host, { operation: "observe", layout, files, folders }))
-      : emptyObserved;
+  const observeHost = async (): Promise<Observed> => {
+    if (!(await hasProgram(host, layout))) return emptyObserved;
+    try {
+      return deserializeObserved(await callNode(host, { operation: "observe", layout, files, folders }));
+    } catch (error) {
+      // A version that does not understand the request is replaced, unless the host has data of the cluster.
+      const isOther = isStormLabError(error, "SL-HOST-PROGRAM") && !(await hasSameProgram(host, getProgram()));
+      if (isOther && (await readHostState(host, layout.spec)) === null) return emptyObserved;
+      throw error;
+    }
+  };
   const [isThere, observed, software, service] = await Promise.all([
     hasSameProgram(host, getProgram()),
     observeHost(),

@@ -1,18 +1,20 @@
 /** Lets only one command at a time change a cluster. */
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import { FsError, readTextIfExists } from "../../src/runtime/index.ts";
+import { requireFolderFormat } from "../cluster/folder-format.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import { withFolderErrors } from "./folder-errors.ts";
 
 /**
  * Runs `work` while no other command changes the cluster. Takes over the lock of a command that has died.
- * Rejects with SL-CLUSTER-BUSY and SL-CLUSTER-FOLDER.
+ * Rejects with SL-CLUSTER-BUSY, SL-CLUSTER-FOLDER and SL-DATA-FORMAT.
  */
 export async function withClusterLock<T>(context: ProvisionContext, name: string, work: () => Promise<T>): Promise<T> {
   const { fs } = context.runtime;
   const path = `${getClusterFolder(context, name)}.lock`;
   await withFolderErrors(async () => {
     await fs.makeDirectory(`${context.home}/clusters`);
+    await requireFolderFormat(context.runtime, getClusterFolder(context, name));
     await take(context, name, path);
   });
   try {

@@ -228,10 +228,7 @@ async function readPositions(restored: RestoredContent | null): Promise<KafkaPos
   if (restored === null) return null;
   const positions = new Map<string, KafkaPosition>();
   for await (const entries of restored.entries)
-    for (const [partition, text] of entries) {
-      // An older savepoint has only the offset.
-      const saved = JSON.parse(text) as KafkaPosition | number;
-      positions.set(JSON.parse(partition) as string, typeof saved === "number" ? { position: saved } : saved);
-    }
+    for (const [partition, text] of entries)
+      positions.set(JSON.parse(partition) as string, JSON.parse(text) as KafkaPosition);
   return positions;
 }

@@ -3,24 +3,42 @@
  * Raise it with any change that a released version would misread.
  */
 import { defineError, exitCodes } from "../platform/base/index.ts";
+import type { Text } from "../platform/i18n/index.ts";
 
 export const dataFormats = {
-  clusterFolder: 1,
-  state: 1,
-  savepoint: 1,
+  clusterFolder: 2,
+  state: 2,
+  savepoint: 2,
   topologyArchive: 2,
-  labProgress: 1,
-  classRecord: 1,
+  labProgress: 2,
+  classRecord: 2,
 } as const;
+
+type DataKind = keyof typeof dataFormats;
+
+/** What a user can do who no longer has the version that wrote the data. */
+const alternatives: Readonly<Record<DataKind, Text>> = {
+  clusterFolder: {
+    en: "delete this folder on each of the cluster's machines, remove any containers, and restart the machines to end its processes",
+    zh: "在集群的每台机器上删除这个文件夹，删除它的容器（如果有），再重启机器来结束它的进程",
+  },
+  state: { en: "give the topology and its states new names", zh: "给 topology 和它的状态换新的名字" },
+  savepoint: { en: "start the topology without the savepoint", zh: "不带 savepoint 启动 topology" },
+  topologyArchive: { en: "submit the topology again from its sources", zh: "从源代码重新提交 topology" },
+  labProgress: { en: "move this file elsewhere, and repeat the steps", zh: "把这个文件移到别处，再重做这些步骤" },
+  classRecord: {
+    en: "move the folder with this file elsewhere, and serve or join the class again",
+    zh: "把这个文件所在的文件夹移到别处，再重新开放或加入课堂",
+  },
+};
 
 /**
  * Throws SL-DATA-FORMAT unless `found` is the current format version, as a number or a string. `place` names the file
  * or database, without a password.
  */
-export function requireDataFormat(kind: keyof typeof dataFormats, found: unknown, place: string): void {
+export function requireDataFormat(kind: DataKind, found: unknown, place: string): void {
   const format = String(found).trim();
-  const known = dataFormats[kind];
-  if (format !== String(known)) throw dataFormatError(place, format, known);
+  if (format !== String(dataFormats[kind])) throw dataFormatError(kind, place, format);
 }
 
 const dataFormatError = defineError({
@@ -31,11 +49,15 @@ const dataFormatError = defineError({
   },
   hint: { en: "use the version that has written it, on all machines", zh: "在所有机器上使用写下这些数据的那个版本" },
   exitCode: exitCodes.unsupported,
-  describe: (place: string, format: string, known: number) => ({
+  describe: (kind: DataKind, place: string, format: string) => ({
     what: {
-      en: `${place} has format ${format}, but this storm-lab reads only format ${known}`,
-      zh: `${place} 的格式是 ${format}，但这个 storm-lab 只能读格式 ${known}`,
+      en: `${place} has format ${format}, but this storm-lab reads only format ${dataFormats[kind]}`,
+      zh: `${place} 的格式是 ${format}，但这个 storm-lab 只能读格式 ${dataFormats[kind]}`,
     },
     why: { en: "another version of storm-lab has written it", zh: "它是另一个版本的 storm-lab 写的" },
+    hint: {
+      en: `use the version that has written it. To start over without its data, ${alternatives[kind].en}`,
+      zh: `请使用写下它的那个版本。如果不要这些数据、想从头开始，请${alternatives[kind].zh}`,
+    },
   }),
 });

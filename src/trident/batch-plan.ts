@@ -14,7 +14,7 @@ export interface BatchPlan {
   readonly sources: Readonly<Record<string, BatchDescription>>;
 }
 
-/** The placeholder plan for DRPC calls, and for batches recorded by an earlier version. */
+/** The placeholder plan for DRPC calls, and for transactions that have not been planned. */
 export const noPlan: BatchPlan = { processingMs: 0, recordsMax: 0, sources: {} };
 
 /** The minimum interval between batches while there is no backlog. On average, a record waits for half of it. */

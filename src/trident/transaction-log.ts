@@ -8,8 +8,7 @@ export type BatchMetadata = Readonly<Record<string, unknown>>;
 
 interface Transaction {
   readonly metadata: BatchMetadata;
-  /** Undefined if an earlier version recorded the transaction. */
-  readonly plan: BatchPlan | undefined;
+  readonly plan: BatchPlan;
   /** Undefined before the first attempt, and after the commit. */
   readonly attempt?: number | undefined;
   /** Set until the commit if the batch reads from no source. It then repeats the metadata of the previous batch. */
@@ -22,8 +21,8 @@ export interface StoredProgress {
   readonly currtx: number;
   readonly attempts: Readonly<Record<string, number>>;
   readonly metadata: Readonly<Record<string, BatchMetadata>>;
-  readonly plans?: Readonly<Record<string, BatchPlan>>;
-  readonly empty?: Readonly<Record<string, EmptyBatch>>;
+  readonly plans: Readonly<Record<string, BatchPlan>>;
+  readonly empty: Readonly<Record<string, EmptyBatch>>;
   /** The id of the coordinator that wrote the record, so that records of two coordinators always differ. */
   readonly by: string;
 }
@@ -82,7 +81,12 @@ export class TransactionLog {
   load({ currtx, attempts, metadata, plans, empty }: StoredProgress): void {
     this.current = currtx;
     for (const [id, each] of Object.entries(metadata))
-      this.#byId.set(Number(id), { metadata: each, plan: plans?.[id], attempt: attempts[id], empty: empty?.[id] });
+      this.#byId.set(Number(id), {
+        metadata: each,
+        plan: must(plans[id], "a transaction's plan"),
+        attempt: attempts[id],
+        empty: empty[id],
+      });
   }
 
   toStored(by: string): StoredProgress {

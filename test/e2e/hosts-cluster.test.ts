@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { examineParts } from "../../provision/doctor/index.ts";
+import { readHostState } from "../../provision/hosts/read-host-state.ts";
 import {
   createSite,
   HostPool,
@@ -67,6 +68,11 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
   it("starts, is repaired by up, runs a topology, and is removed, even from a host that was off", async () => {
     const { directory, hosts, context, up, down, rows } = await createThreeHosts();
     try {
+      // Node 1 has another version of storm-lab, which understands no request.
+      const node1 = must(hosts[0], "the first host");
+      const install = `mkdir -p "$1" && printf '#!/bin/sh\\necho {}\\n' >"$1/storm-lab" && chmod +x "$1/storm-lab"`;
+      await node1.open();
+      assert.equal((await node1.run(["sh", "-c", install, "sh", `${node1.home}/bin`])).code, 0);
       const first = await up();
       for (const { name, home } of hosts) assert.ok(first.includes(`${name}: put storm-lab at ${home}/bin/storm-lab`));
       assert.deepEqual(
@@ -87,6 +93,9 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       assert.doesNotMatch((await up("", { port: 2222 })).join("\n"), /stop|start|remove/);
 
       const layout = await loadCluster(context, "three");
+      await node1.run(["sh", "-c", 'mv "$1" "$1.new" && echo 1 >"$1"', "sh", `${layout.folder}/format`]);
+      await assert.rejects(readHostState(node1, layout.spec), { code: "SL-DATA-FORMAT", message: /^node1:/ });
+      await node1.run(["mv", `${layout.folder}/format.new`, `${layout.folder}/format`]);
       const second = (await rows()).filter(({ id }) => id === "supervisor2");
       await createSite(context, layout).stop(second);
       const machine = {

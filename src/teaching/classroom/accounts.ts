@@ -67,7 +67,7 @@ export class Accounts {
     const hashes = { pinHash: hashSecret(request.pinProof), keyHash: hashSecret(key) };
     try {
       await store.add(id, [
-        { v: 1, line: "joined", atMs, number: found.number, ...shown, ...hashes, isShared: request.isShared, from },
+        { line: "joined", atMs, number: found.number, ...shown, ...hashes, isShared: request.isShared, from },
       ]);
     } catch (error) {
       // Delete the incomplete record, or a retry would create a second one for the same student number.
@@ -89,7 +89,7 @@ export class Accounts {
     const atMs = this.#runtime.clock.nowMs();
     if (student.wrongPinsMs.filter((ms) => atMs - ms < lockMs).length >= wrongPinsMax) return "locked";
     if (isSameSecret(hashSecret(pinProof), student.login?.pinHash ?? "")) return null;
-    await this.#store.add(student.id, [{ v: 1, line: "wrong-pin", atMs }]);
+    await this.#store.add(student.id, [{ line: "wrong-pin", atMs }]);
     return "pin";
   }
 

@@ -22,7 +22,7 @@ export class Attendance {
   async markHeard({ id, silentSinceMs }: Student): Promise<void> {
     const { clock } = this.#runtime;
     this.#lastSeenMs.set(id, clock.monotonicMs());
-    if (silentSinceMs !== null) await this.#store.add(id, [{ v: 1, line: "reconnected", atMs: clock.nowMs() }]);
+    if (silentSinceMs !== null) await this.#store.add(id, [{ line: "reconnected", atMs: clock.nowMs() }]);
   }
 
   async markSilent(): Promise<void> {
@@ -31,7 +31,7 @@ export class Attendance {
     this.#lastSeenMs = new Map(present.map(({ id }) => [id, this.#lastSeenMs.get(id) ?? clock.monotonicMs()]));
     for (const [id, seenMs] of this.#lastSeenMs) {
       const forMs = Math.round(clock.monotonicMs() - seenMs);
-      if (forMs >= silentAfterMs) await this.#store.add(id, [{ v: 1, line: "silent", atMs: clock.nowMs() - forMs }]);
+      if (forMs >= silentAfterMs) await this.#store.add(id, [{ line: "silent", atMs: clock.nowMs() - forMs }]);
     }
   }
 }

@@ -98,7 +98,7 @@ export class ClassHandler {
       case "offers":
         return { offers: store.info.labs };
       case "leave":
-        await store.add(student.id, [{ v: 1, line: "left", atMs }]);
+        await store.add(student.id, [{ line: "left", atMs }]);
         return {};
       case "forget": {
         const refusal = await this.#accounts.checkPin(student, request.pinProof);
@@ -117,11 +117,10 @@ export class ClassHandler {
       // Skip restored progress for a lab that this class already has, because the progress came from here.
       const isEcho = event.event === "restored" && (known.has(event.lab) || known.size >= labsMax);
       if (isEcho || store.hasEvent(student.id, id)) return [];
-      return [{ v: 1, line: "event", id, event: { ...event, atMs: Math.max(0, Math.min(event.atMs + shift, nowMs)) } }];
+      return [{ line: "event", id, event: { ...event, atMs: Math.max(0, Math.min(event.atMs + shift, nowMs)) } }];
     });
     const { problem } = request;
-    if (problem !== undefined && !isDeepStrictEqual(problem, student.problem))
-      lines.push({ v: 1, line: "problem", problem });
+    if (problem !== undefined && !isDeepStrictEqual(problem, student.problem)) lines.push({ line: "problem", problem });
     // Near the limit, failed checks and problems are dropped, so that finished steps still fit.
     const kept = store.countLines(student.id) < linesMax / 2 ? lines : lines.filter(isEssential);
     if (kept.length > 0 && store.countLines(student.id) >= linesMax) return "quota";

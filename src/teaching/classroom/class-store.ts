@@ -23,11 +23,8 @@ const classInfo = z.object({
   /** The pid and identity of the process that last served the class. */
   server: z.string(),
   /** Null means that any number may join. */
-  roster: z
-    .array(z.object({ number: studentNumber, name, siteId: z.string() }))
-    .nullable()
-    .default(null),
-  labs: z.array(labOffer).default([]),
+  roster: z.array(z.object({ number: studentNumber, name, siteId: z.string() })).nullable(),
+  labs: z.array(labOffer),
 });
 export type ClassInfo = z.infer<typeof classInfo>;
 
@@ -88,7 +85,7 @@ export class ClassStore {
   static async create(runtime: Runtime, folder: string, port: number): Promise<ClassStore> {
     const info = { id: generateId(runtime), port, startedMs: runtime.clock.nowMs(), joinCodes: [], server: "" };
     await makeDurableDirectory(runtime.fs, `${folder}/students`);
-    const store = new ClassStore(runtime, folder, classInfo.parse(info));
+    const store = new ClassStore(runtime, folder, { ...info, roster: null, labs: [] });
     await store.update({});
     return store;
   }
@@ -192,7 +189,7 @@ export class ClassStore {
   }
 
   async postNote(note: NewNote): Promise<void> {
-    await this.#notesFile.append([JSON.stringify({ v: 1, atMs: this.#runtime.clock.nowMs(), ...note })]);
+    await this.#notesFile.append([JSON.stringify({ atMs: this.#runtime.clock.nowMs(), ...note })]);
     await this.readNotes();
   }
 
@@ -226,7 +223,7 @@ export class ClassStore {
     for (const text of await entry.file.read()) {
       entry.lineCount++;
       const line = parseJson(studentLine, text);
-      if (line?.line === "event" && line.id !== "") {
+      if (line?.line === "event") {
         if (entry.eventIds.has(line.id)) continue;
         entry.eventIds.add(line.id);
       }

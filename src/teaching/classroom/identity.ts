@@ -4,7 +4,7 @@ import { compareText } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 
 export interface StudentName {
-  /** The student number. It is empty in records written by older versions of storm-lab. */
+  /** The student number. */
   readonly number: string;
   readonly name: string;
 }

@@ -22,20 +22,18 @@ export type LabMarks = z.infer<typeof labMarks>;
 
 /** Returns each student's last version up to `untilMs`, and the earlier ones, with paths in the class's folder. */
 export function listHandIns(store: ClassStore, lab: string, untilMs = Number.POSITIVE_INFINITY) {
-  return store.rows
-    .filter(({ number }) => number !== "")
-    .map(({ id, number, name, receipts }) => {
-      const versions = receipts
-        .filter((each) => each.lab === lab && each.atMs <= untilMs)
-        .map(({ digest }) => ({ entry: getWorkPath(id, digest), name: `${number}.zip` }))
-        .reverse();
-      return {
-        student: number,
-        rosterEntry: { number, name, siteId: findByNumber(store.info.roster ?? [], number)?.siteId ?? "" },
-        parts: versions.slice(0, 1),
-        earlier: versions.slice(1),
-      };
-    });
+  return store.rows.map(({ id, number, name, receipts }) => {
+    const versions = receipts
+      .filter((each) => each.lab === lab && each.atMs <= untilMs)
+      .map(({ digest }) => ({ entry: getWorkPath(id, digest), name: `${number}.zip` }))
+      .reverse();
+    return {
+      student: number,
+      rosterEntry: { number, name, siteId: findByNumber(store.info.roster ?? [], number)?.siteId ?? "" },
+      parts: versions.slice(0, 1),
+      earlier: versions.slice(1),
+    };
+  });
 }
 
 /**

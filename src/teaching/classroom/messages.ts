@@ -8,7 +8,7 @@ import { labOffer } from "./handout.ts";
 import { sentNote } from "./note.ts";
 import { restoredEvent, sharedEvent, sharedProblem } from "./shared-event.ts";
 
-export const protocolVersion = 2;
+export const protocolVersion = 3;
 /** The maximum frame size in both directions. A peer that sends more is disconnected. */
 export const messageBytes = 256 * 1024;
 export const eventsPerRequest = 100;

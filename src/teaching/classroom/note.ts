@@ -17,7 +17,7 @@ export type ClassFault = keyof typeof classFaults;
 
 export const noteLength = 300;
 
-const head = { v: z.literal(1), atMs: time };
+const head = { atMs: time };
 
 export const broadcast = z.discriminatedUnion("kind", [
   z.object({ ...head, kind: z.literal("text"), text: text(noteLength) }),

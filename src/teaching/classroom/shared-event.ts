@@ -3,13 +3,14 @@
  * stay on the student's computer. This code is pure.
  */
 import * as z from "zod";
+import { dataFormats } from "../../runtime/index.ts";
 import { severities } from "../../storm/health/report.ts";
 import type { LabEvent } from "../lab-engine/index.ts";
 import { count, labId, stepsMax, text, time, token } from "./fields.ts";
 
 const seen = text(400);
 const language = z.enum(["java", "typescript"]);
-const head = { v: z.literal(1), atMs: time, lab: labId };
+const head = { v: z.literal(dataFormats.labProgress), atMs: time, lab: labId };
 const stepHead = { ...head, step: token };
 const folder = z.literal("").catch("");
 const withheld = z.null().catch(null);
@@ -52,7 +53,7 @@ export const sharedEvent: z.ZodType<LabEvent> = z.discriminatedUnion("event", [
     folder,
     cluster: withheld,
     contentHash: token,
-    portOffset: count.exactOptional(),
+    portOffset: count,
     in: language.exactOptional(),
     isChosen: z.boolean().exactOptional(),
   }),
@@ -65,7 +66,7 @@ export const sharedEvent: z.ZodType<LabEvent> = z.discriminatedUnion("event", [
     event: z.literal("checked"),
     met: z.boolean(),
     seen,
-    seenZh: seen.exactOptional(),
+    seenZh: seen,
     actual: text(64).exactOptional(),
     broken: text(64).exactOptional(),
   }),

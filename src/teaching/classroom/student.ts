@@ -5,31 +5,25 @@ import { count, labsMax, name, type Receipt, receipt, stepsMax, time, token } fr
 import type { StudentName } from "./identity.ts";
 import { type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.ts";
 
-const v = z.literal(1);
-
-/**
- * One line of a student's record. The defaults and the `log` line exist to read records of older storm-lab versions.
- */
+/** One line of a student's record. */
 export const studentLine = z.discriminatedUnion("line", [
   z.object({
-    v,
     line: z.literal("joined"),
     atMs: time,
-    number: token.default(""),
+    number: token,
     name,
-    pinHash: token.default(""),
+    pinHash: token,
     keyHash: token,
-    isShared: z.boolean().default(false),
+    isShared: z.boolean(),
     /** The number of teacher's notes at the time of joining. Only a later note can end this session. */
-    note: count.default(0),
+    note: count,
     allowsFaults: z.boolean(),
-    from: token.default(""),
+    from: token,
   }),
-  z.object({ v, line: z.literal("event"), id: token.default(""), event: sharedEvent }),
-  z.object({ v, line: z.literal("receipt"), receipt }),
-  z.object({ v, line: z.literal("problem"), problem: sharedProblem.nullable() }),
-  z.object({ v, line: z.enum(["left", "silent", "reconnected", "wrong-pin"]), atMs: time }),
-  z.object({ v, line: z.literal("log") }),
+  z.object({ line: z.literal("event"), id: token, event: sharedEvent }),
+  z.object({ line: z.literal("receipt"), receipt }),
+  z.object({ line: z.literal("problem"), problem: sharedProblem.nullable() }),
+  z.object({ line: z.enum(["left", "silent", "reconnected", "wrong-pin"]), atMs: time }),
 ]);
 export type StudentLine = z.infer<typeof studentLine>;
 
@@ -76,8 +70,6 @@ export function applyStudentLine(id: string, student: Student | null, line: Stud
   }
   if (student === null) return null;
   switch (line.line) {
-    case "log":
-      return { ...student, progress: noProgress };
     case "problem":
       return { ...student, problem: line.problem };
     case "receipt":

@@ -41,7 +41,7 @@ export class Uploads {
     const zip = await packSources(files);
     await writeDurably(this.#runtime, `${store.folder}/${getWorkPath(id, digest)}`, zip);
     const receipt = { lab, digest, atMs: this.#runtime.clock.nowMs(), files: files.size, bytes: zip.length };
-    await store.add(id, [{ v: 1, line: "receipt", receipt }]);
+    await store.add(id, [{ line: "receipt", receipt }]);
     return { receipt };
   }
 

@@ -1,7 +1,9 @@
 /** Computes a student's progress from an append-only list of events. */
+
+import { dataFormats } from "../../runtime/index.ts";
 import type { LabLanguage } from "./lab.ts";
 
-export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: string } & (
+export type LabEvent = { readonly v: typeof dataFormats.labProgress; readonly atMs: number; readonly lab: string } & (
   | {
       readonly event: "started";
       readonly folder: string;
@@ -9,7 +11,7 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       /** A hash of the lab's texts and code. */
       readonly contentHash: string;
       /** The offset added to the lab's ports. */
-      readonly portOffset?: number;
+      readonly portOffset: number;
       readonly in?: LabLanguage;
       /** True if the student chose this language explicitly, which makes it the default for later labs. */
       readonly isChosen?: boolean;
@@ -22,8 +24,8 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       readonly step: string;
       readonly met: boolean;
       readonly seen: string;
-      /** The Chinese version of `seen`. Default: `seen`. */
-      readonly seenZh?: string;
+      /** The Chinese version of `seen`. */
+      readonly seenZh: string;
       readonly actual?: string;
       readonly broken?: string;
     }
@@ -96,7 +98,7 @@ export function applyEvent(progress: Progress, event: LabEvent): Progress {
   const { lab } = event;
   const before = progress.labs.get(lab);
   if (event.event === "started") {
-    const { folder, cluster, contentHash, portOffset = 0, atMs } = event;
+    const { folder, cluster, contentHash, portOffset, atMs } = event;
     const fresh = { startedMs: atMs, finishedMs: null, step: null, steps: new Map() };
     const begun = { folder, cluster, contentHash, portOffset, isJava: event.in === "java" };
     const language = (event.isChosen === true ? event.in : undefined) ?? progress.language;
@@ -130,7 +132,7 @@ export function createRestoredEvent(progress: Progress, lab: string, atMs: numbe
     key.startsWith(`${lab}/`) ? key.slice(lab.length + 1) : [],
   );
   return {
-    v: 1,
+    v: dataFormats.labProgress,
     atMs,
     lab,
     event: "restored",
@@ -166,7 +168,7 @@ function applyLabEvent(lab: LabProgress, event: LabEvent): LabProgress {
 function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
   switch (event.event) {
     case "checked": {
-      const { met, seen, seenZh = seen, actual = step.actual, broken = null, atMs } = event;
+      const { met, seen, seenZh, actual = step.actual, broken = null, atMs } = event;
       return {
         ...step,
         seen,

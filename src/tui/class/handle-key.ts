@@ -78,8 +78,7 @@ function handleTableKey(
       const chosen = board.rows[at]?.student;
       if (!chosen?.login) return withoutEffects({ ...state, message: t("unclaimed") });
       const { from } = chosen.login;
-      const students =
-        key === "D" && from !== "" ? snapshot.students.filter(({ login }) => login?.from === from) : [chosen];
+      const students = key === "D" ? snapshot.students.filter(({ login }) => login?.from === from) : [chosen];
       return withoutEffects({
         ...state,
         pending: { kind: key === "p" ? "reset-pin" : "remove", ids: students.map(({ id }) => id) },

@@ -1,31 +1,45 @@
-/** Checks that stored data with a format number that this version does not know is refused. */
+/** Checks that stored data with another format number is refused, and stays untouched. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { loadCluster } from "../../../provision/index.ts";
+import { loadCluster, type ProvisionContext, withClusterLock } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
+import { ClassStore } from "../../../src/teaching/classroom/class-store.ts";
 import { ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
 import { createContext } from "../provision/migrate/fixtures.ts";
 
-const refusal = { code: "SL-DATA-FORMAT", message: /has format 99, but this storm-lab reads only format 1$/ };
+type Use = (context: ProvisionContext, folder: string) => Promise<unknown>;
 
-function simulate(run: (context: ReturnType<typeof createContext>) => Promise<void>): Promise<void> {
-  const world = new SimulatedWorld({ seed: 1 });
-  return world.finish(run(createContext(world)), { what: "the test" });
-}
+const cluster = { "cluster.yaml": "unknown: true\n", format: "1\n" };
+const cases: readonly (readonly [action: string, files: Record<string, string>, use: Use])[] = [
+  ["reading a cluster", cluster, (context) => loadCluster(context, "old")],
+  [
+    "changing a cluster",
+    cluster,
+    (context, folder) => withClusterLock(context, "old", () => context.runtime.fs.remove(`${folder}/format`)),
+  ],
+  [
+    "opening a student's progress",
+    { "events.ndjson": '{"v":1,"lab":"01"}\n{"v":1,' },
+    ({ runtime }, folder) => ProgressFile.open(runtime, folder),
+  ],
+  ["opening a class", { "class.json": '{"v":1}\n' }, ({ runtime }, folder) => ClassStore.open(runtime, folder)],
+];
 
-it("a cluster folder in a different format is rejected before its files are read", () =>
-  simulate(async (context) => {
-    const { fs } = context.runtime;
-    const folder = `${context.home}/clusters/later`;
-    await fs.makeDirectory(folder);
-    await fs.writeFile(`${folder}/cluster.yaml`, Buffer.from("unknown: true\n"));
-    await fs.writeFile(`${folder}/format`, Buffer.from("99\n"));
-    await assert.rejects(loadCluster(context, "later"), refusal);
-  }));
-
-it("a student's progress in a different format is rejected, not treated as empty", () =>
-  simulate(async ({ runtime }) => {
-    await runtime.fs.makeDirectory("/progress");
-    await runtime.fs.writeFile("/progress/events.ndjson", Buffer.from('{"v":99,"lab":"01"}\n'));
-    await assert.rejects(ProgressFile.open(runtime, "/progress"), refusal);
-  }));
+for (const [action, files, use] of cases)
+  it(`${action} in an older format fails, and changes no file`, () => {
+    const world = new SimulatedWorld({ seed: 1 });
+    const run = async (context: ProvisionContext) => {
+      const { fs } = context.runtime;
+      const folder = `${context.home}/clusters/old`;
+      await fs.makeDirectory(folder);
+      for (const [name, text] of Object.entries(files)) await fs.writeFile(`${folder}/${name}`, Buffer.from(text));
+      await assert.rejects(use(context, folder), {
+        code: "SL-DATA-FORMAT",
+        message: /has format 1, but this storm-lab reads only format \d+$/,
+      });
+      assert.deepEqual(await fs.list(folder), Object.keys(files));
+      for (const [name, text] of Object.entries(files))
+        assert.equal(new TextDecoder().decode(await fs.readFile(`${folder}/${name}`)), text);
+    };
+    return world.finish(run(createContext(world)), { what: "the test" });
+  });

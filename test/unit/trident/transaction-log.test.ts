@@ -5,10 +5,11 @@ import { noPlan } from "../../../src/trident/batch-plan.ts";
 import { TransactionLog } from "../../../src/trident/transaction-log.ts";
 
 describe("the coordinator's transaction log", () => {
-  it("loads a record that has no batch plans, and keeps only the last committed transaction", () => {
+  it("loads a record, and keeps only the last committed transaction", () => {
     const log = new TransactionLog();
-    log.load({ currtx: 5, attempts: { 5: 1 }, metadata: { 4: { s: 40 }, 5: { s: 50 } }, by: "a" });
-    assert.equal(log.getPlan(5), noPlan);
+    const plans = { 4: noPlan, 5: { ...noPlan, processingMs: 3 } };
+    log.load({ currtx: 5, attempts: { 5: 1 }, metadata: { 4: { s: 40 }, 5: { s: 50 } }, plans, empty: {}, by: "a" });
+    assert.equal(log.getPlan(5), plans[5]);
     const plan = { ...noPlan, processingMs: 7 };
     log.plan(5, { metadata: { s: 45 }, plan });
     log.addAttempt(5);

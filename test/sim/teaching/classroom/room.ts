@@ -149,6 +149,7 @@ export class ClassClient {
       folder,
       cluster: "local",
       contentHash: "c",
+      portOffset: 0,
       in: "java",
     });
     await this.write(starter, lab);
@@ -157,7 +158,7 @@ export class ClassClient {
   async finishStep(step: string, lab = "sums"): Promise<void> {
     const file = await this.openProgress();
     await file.add({ lab, event: "step-started", step, baseline: "private" });
-    await file.add({ lab, event: "checked", step, met: true, seen: "right in /home/x" });
+    await file.add({ lab, event: "checked", step, met: true, seen: "right in /home/x", seenZh: "" });
   }
 
   async findFolder(lab = "sums"): Promise<string> {

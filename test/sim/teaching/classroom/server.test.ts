@@ -87,7 +87,7 @@ describe("joining a class", () => {
       };
       const join = (number: unknown, from = "a", name = "x") =>
         send(JSON.stringify({ ...request, number: `${number}`, name }), from);
-      for (const text of ["", "{", "[]", "null", '{"v":1,"ask":"join"}'])
+      for (const text of ["", "{", "[]", "null", '{"v":3,"method":"join"}'])
         assert.equal((await send(text)).reason, "unreadable");
       assert.equal((await join("../x")).reason, "unreadable");
       assert.equal((await join(2, "a", " ")).reason, "name");
@@ -140,7 +140,14 @@ describe("the class server", () => {
     withStudent(async (room, pc) => {
       const file = await pc.openProgress();
       for (let n = 0; n < 150; n++)
-        await file.add({ lab: "sums", event: "checked", step: "one", met: false, seen: `${n}`.padEnd(999) });
+        await file.add({
+          lab: "sums",
+          event: "checked",
+          step: "one",
+          met: false,
+          seen: `${n}`.padEnd(999),
+          seenZh: "",
+        });
       const { session } = await pc.join("1");
       const member = await openJoinedClass(pc.computer);
       const { runtime, store } = await room.openClass();
@@ -222,7 +229,7 @@ describe("the records of a class", () => {
     withStudent(async (room, pc, member) => {
       const { runtime, store } = await room.openClass();
       const damaged = { code: "SL-CLASS-DAMAGED" };
-      await writeFolder(runtime.fs, toTree({ "class.json": '{"v":1,"id', "marks/sums.json": '{"v":1}' }), store.folder);
+      await writeFolder(runtime.fs, toTree({ "class.json": '{"v":2,"id', "marks/sums.json": '{"v":2}' }), store.folder);
       await assert.rejects(room.serve(), damaged);
       await assert.rejects(readMarks(runtime, store), damaged);
       await pc.finishStep("two");
@@ -243,30 +250,5 @@ describe("the records of a class", () => {
       await pc.join("1");
       const students = (await room.openClass()).store.rows;
       assert.match(formatResultsCsv({ students, labs: [], isAnonymous: false }, new Map()), /Student 1,1,0,3,1,/);
-    }));
-
-  it("stay readable if they predate student numbers", () =>
-    Room.run(async (room) => {
-      const events = [
-        { event: "started", folder: "", cluster: null, contentHash: "" },
-        { event: "step-started", step: "up" },
-        { event: "step-done", step: "up" },
-      ];
-      const lines = [
-        { line: "joined", atMs: 1, name: "Ben (2)", keyHash: "ab", allowsFaults: false, from: "10.0.0.2" },
-        { line: "log", log: "a" },
-        ...events.map((event, n) => ({ line: "event", n, event: { v: 1, atMs: 2, lab: "sums", ...event } })),
-      ].map((line) => `${JSON.stringify({ v: 1, ...line })}\n`);
-      const files = {
-        "class.json": '{"v":1,"id":"00112233445566ff","port":7800,"startedMs":1,"joinCodes":[],"server":""}',
-        "students/00112233445566aa.ndjson": lines.join(""),
-        "students/00112233445566bb.ndjson": lines[0] ?? "",
-      };
-      await writeFolder(room.createClient("teacher").fs, toTree(files), "/class/served");
-      const { store } = await room.openClass();
-      assert.deepEqual(
-        store.rows.map(({ name, progress }) => [name, ...listDone(progress)]),
-        [["Ben (2)", "sums/up"], ["Ben (2)"]],
-      );
     }));
 });

@@ -112,7 +112,7 @@ it("a fresh local run empties the state of a local run, but not that of a cluste
   const writeIdentity = (isLocal: boolean) =>
     store.write(
       new Map([
-        ["words/__identity/count", JSON.stringify({ format: 1, name: "count", database: "sqlite:/a.db", isLocal })],
+        ["words/__identity/count", JSON.stringify({ format: 2, name: "count", database: "sqlite:/a.db", isLocal })],
       ]),
     );
   await store.write(new Map([[key, "1"]]));

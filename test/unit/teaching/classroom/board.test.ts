@@ -114,7 +114,7 @@ describe("the class board", () => {
   it("names the invariant that a student's code violates, until a check finds no violation", () => {
     const promises = new Map([["single", "one leader in an epoch"]]);
     const lab = { ...threeSteps, steps: threeSteps.steps.map((step) => ({ ...step, promises })) };
-    const breaks = { v: 1, atMs: 0, lab: lab.id, ...createCheckedEvent("up", false), broken: "single" };
+    const breaks = { v: 2, atMs: 0, lab: lab.id, ...createCheckedEvent("up", false), broken: "single" };
     const events = [createBegunEvent("up"), sharedEvent.parse(breaks), createCheckedEvent("up", false)];
     const findBrokenAfter = (count: number) => {
       const student = createStudent(
@@ -131,7 +131,7 @@ describe("the class board", () => {
     const event = sharedEvent.parse(
       JSON.parse(
         hideHome(
-          JSON.stringify({ v: 1, atMs: 0, lab: threeSteps.id, ...createCheckedEvent("up", false), ...texts }),
+          JSON.stringify({ v: 2, atMs: 0, lab: threeSteps.id, ...createCheckedEvent("up", false), ...texts }),
           "/students/eva",
         ),
       ),

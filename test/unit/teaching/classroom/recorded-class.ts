@@ -22,13 +22,12 @@ export function createBegunEvent(step: string): Omit<NewLabEvent, "lab"> {
 }
 
 export function createCheckedEvent(step: string, met: boolean, seen = "2 workers"): Omit<NewLabEvent, "lab"> {
-  return { event: "checked", step, met, seen } as Omit<NewLabEvent, "lab">;
+  return { event: "checked", step, met, seen, seenZh: seen } as Omit<NewLabEvent, "lab">;
 }
 
 export function createStudent(name: string, studentEvents: readonly TimedEvent[], lab = threeSteps.id): Student {
   const id = createHash("sha256").update(name).digest("hex").slice(0, 16);
   const joined = {
-    v: 1,
     line: "joined",
     atMs: startMs,
     name,
@@ -42,13 +41,13 @@ export function createStudent(name: string, studentEvents: readonly TimedEvent[]
   } as const;
   const started: TimedEvent = [
     0,
-    { event: "started", folder: "", cluster: null, contentHash: "" } as Omit<NewLabEvent, "lab">,
+    { event: "started", folder: "", cluster: null, contentHash: "", portOffset: 0 } as Omit<NewLabEvent, "lab">,
   ];
   const events = [started, ...studentEvents].map(
-    ([minute, event]) => ({ v: 1, atMs: startMs + minute * minuteMs, lab, ...event }) as LabEvent,
+    ([minute, event]) => ({ v: 2, atMs: startMs + minute * minuteMs, lab, ...event }) as LabEvent,
   );
   const student = events.reduce<Student | null>(
-    (before, event) => applyStudentLine(id, before, { v: 1, line: "event", id: "", event }),
+    (before, event) => applyStudentLine(id, before, { line: "event", id: "", event }),
     applyStudentLine(id, null, joined),
   );
   return student as Student;

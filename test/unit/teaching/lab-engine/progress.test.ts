@@ -7,8 +7,17 @@ import { ProgressFile } from "../../../../src/teaching/lab-engine/progress-file.
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const lab = "five-minutes";
-const started = { v: 1, atMs: 1, lab, event: "started", folder: "/f", cluster: null, contentHash: "abc" } as const;
-const begun = { v: 1, atMs: 2, lab, event: "step-started", step: "up", baseline: [7] } as const;
+const started = {
+  v: 2,
+  atMs: 1,
+  lab,
+  event: "started",
+  folder: "/f",
+  cluster: null,
+  contentHash: "abc",
+  portOffset: 0,
+} as const;
+const begun = { v: 2, atMs: 2, lab, event: "step-started", step: "up", baseline: [7] } as const;
 
 function applyEvents(...events: readonly LabEvent[]) {
   return events.reduce(applyEvent, noProgress).labs.get(lab);
@@ -23,7 +32,7 @@ describe("progress in a lab", () => {
 
   it("marks a step done at its first passed check, even if a later check fails", () => {
     const check = (atMs: number, met: boolean) =>
-      ({ v: 1, atMs, lab, event: "checked", step: "up", met, seen: "x" }) as const;
+      ({ v: 2, atMs, lab, event: "checked", step: "up", met, seen: "x", seenZh: "x" }) as const;
     assert.equal(applyEvents(started, begun, check(3, false))?.steps.get("up")?.doneMs, null);
     assert.equal(applyEvents(started, begun, check(3, true), check(4, false))?.steps.get("up")?.doneMs, 3);
   });
@@ -32,18 +41,18 @@ describe("progress in a lab", () => {
     const events: LabEvent[] = [
       started,
       begun,
-      { v: 1, atMs: 3, lab, event: "hinted", step: "up", hint: 2 },
-      { v: 1, atMs: 4, lab, event: "predicted", step: "up", answer: "b" },
+      { v: 2, atMs: 3, lab, event: "hinted", step: "up", hint: 2 },
+      { v: 2, atMs: 4, lab, event: "predicted", step: "up", answer: "b" },
     ];
     assert.equal(applyEvents(...events)?.steps.get("up")?.prediction, "b");
-    const again = applyEvents(...events, { v: 1, atMs: 5, lab, event: "step-reset", step: "up" })?.steps.get("up");
+    const again = applyEvents(...events, { v: 2, atMs: 5, lab, event: "step-reset", step: "up" })?.steps.get("up");
     assert.deepEqual([again?.prediction, again?.doneMs, again?.hints, again?.startedMs], [null, null, 2, 5]);
   });
 
   it("resumes at the same step when the lab is started again, and is cleared by a reset", () => {
     assert.equal(applyEvents(started, begun, { ...started, atMs: 9, folder: "/g" })?.step, "up");
     assert.equal(applyEvents(started, begun, { ...started, atMs: 9, folder: "/g" })?.folder, "/g");
-    assert.equal(applyEvents(started, begun, { v: 1, atMs: 9, lab, event: "lab-reset" })?.step, null);
+    assert.equal(applyEvents(started, begun, { v: 2, atMs: 9, lab, event: "lab-reset" })?.step, null);
   });
 
   it("ignores events of a lab that was never started", () => {
@@ -56,7 +65,7 @@ describe("the progress file", () => {
     await using directory = await createTemporaryDirectory();
     const runtime = createRealRuntime({ name: "test", self: { command: [] } });
     const file = await ProgressFile.open(runtime, directory.join("labs"));
-    await file.add({ lab, event: "started", folder: "/f", cluster: "c", contentHash: "abc" });
+    await file.add({ lab, event: "started", folder: "/f", cluster: "c", contentHash: "abc", portOffset: 0 });
     await appendFile(file.path, '{"v":1,"event":"step-be');
     await file.add({ lab, event: "step-started", step: "up" });
     const again = await ProgressFile.open(runtime, directory.join("labs"));
