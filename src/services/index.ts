@@ -41,6 +41,11 @@ export function getService(service: Service): ServiceDefinition {
   return definitions[service];
 }
 
+/** Returns true if the service gets a program's databases and the files of `--sql`. */
+export function canLoadSql(service: Service): boolean {
+  return getService(service).loadsSql === true;
+}
+
 /** Maps each service's name to the value that `select` returns for its definition. */
 export function tabulateServices<T>(select: (definition: ServiceDefinition) => T): Readonly<Record<Service, T>> {
   return Object.fromEntries(allServices.map((name) => [name, select(definitions[name])])) as Record<Service, T>;

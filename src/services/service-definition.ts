@@ -19,6 +19,10 @@ export interface ServiceDefinition {
   readonly clientClasses: RegExp;
   /** True means that storm-lab can log in to a server of the user's. Default: false. */
   readonly hasLogin?: boolean;
+  /** True means that the server gets a program's databases and the files of `--sql`. Default: false. */
+  readonly loadsSql?: boolean;
+  /** Tells the user who can log in to a server that storm-lab starts on this machine, or on hosts. Default: none. */
+  readonly accessNotice?: Readonly<Record<"local" | "hosts", Text>>;
   /** The configuration file and key that set the listen addresses of an external server, for hints. */
   readonly listenSetting?: string;
   /** The native programs that the service needs. Default: none. */

@@ -12,6 +12,17 @@ export const mysql: ServiceDefinition = {
   contentUnit: { en: "table", zh: "表" },
   clientClasses: /^(com\.mysql|org\.mariadb)\./,
   hasLogin: true,
+  loadsSql: true,
+  accessNotice: {
+    local: {
+      en: "This MySQL accepts any user and password, from everybody on this machine.",
+      zh: "这个 MySQL 接受任何用户名和密码，本机的所有人都能连接。",
+    },
+    hosts: {
+      en: "This MySQL accepts any user and password, from everybody on the cluster's machines.",
+      zh: "这个 MySQL 接受任何用户名和密码，集群各台机器上的所有人都能连接。",
+    },
+  },
   programs: {
     product: "MariaDB",
     // MariaDB comes first, since the pinned MySQL gets no security updates.

@@ -21,7 +21,7 @@ import {
 } from "../../../../provision/index.ts";
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
-import { getServiceAddress, listExternalServers, serviceTitles } from "../../../services/index.ts";
+import { getService, getServiceAddress, listExternalServers, serviceTitles } from "../../../services/index.ts";
 import { adaptAdvice } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
@@ -166,8 +166,10 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     `\n${t("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`,
   );
   printText(context, formatLoginHint(context, layout));
-  if (services.includes("mysql"))
-    printText(context, `${t(getTraits(spec).sharesMachine ? "anyPassword" : "anyPasswordOnNodes")}\n`);
+  for (const service of services) {
+    const notice = getService(service).accessNotice?.[getTraits(spec).sharesMachine ? "local" : "hosts"];
+    if (notice !== undefined) printText(context, `${notice[context.globals.language]}\n`);
+  }
 }
 
 /**

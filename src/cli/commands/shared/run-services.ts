@@ -3,7 +3,7 @@
 import { escapeControls } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, Scope } from "../../../runtime/index.ts";
-import { getServiceAddress, serviceTitles } from "../../../services/index.ts";
+import { canLoadSql, getService, getServiceAddress, serviceTitles } from "../../../services/index.ts";
 import {
   chooseDatabase,
   createServiceClient,
@@ -19,7 +19,7 @@ import {
 import type { CommandContext } from "../../command.ts";
 import { printBuildEvent } from "./java-output.ts";
 import type { ServiceRequest } from "./service-options.ts";
-import { getCommandTranslator, warn } from "./texts.ts";
+import { warn } from "./texts.ts";
 
 const texts = {
   starting: {
@@ -46,7 +46,7 @@ export async function startRunServices(
   await scope.start(async () => {
     const onEvent = (event: ServiceEvent) => printServiceEvent(context, event);
     await startServices({ runtime, labHome: getLabHome(), onEvent }, scope, services, context.interrupted);
-    if (services.includes("mysql")) await prepareDatabases(context, createServiceClient(runtime), files, databases);
+    if (services.some(canLoadSql)) await prepareDatabases(context, createServiceClient(runtime), files, databases);
   });
   return scope;
 }
@@ -98,6 +98,7 @@ function printServiceEvent(context: CommandContext, event: ServiceEvent): void {
     const values = { title: serviceTitles[event.service], address: getServiceAddress(event.service) };
     const isNew = event.type === "serviceStarting";
     context.stderr.write(`${t(isNew ? "starting" : "found", values)}\n`);
-    if (isNew && event.service === "mysql") context.stderr.write(`${getCommandTranslator(context)("anyPassword")}\n`);
+    const notice = getService(event.service).accessNotice?.local;
+    if (isNew && notice !== undefined) context.stderr.write(`${notice[context.globals.language]}\n`);
   } else printBuildEvent(context, event);
 }

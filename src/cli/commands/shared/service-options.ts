@@ -1,7 +1,7 @@
 /** The options with which a command asks for Kafka, Redis or MySQL. */
 
 import type { Text } from "../../../platform/i18n/index.ts";
-import { allServices, type Service } from "../../../services/index.ts";
+import { allServices, canLoadSql, type Service } from "../../../services/index.ts";
 import type { OptionSpec, Refusal, ValueType } from "../../command.ts";
 import { badOptionError } from "./option-values.ts";
 
@@ -89,7 +89,7 @@ export interface ServiceRequest {
 }
 
 export function parseServiceRequest({ options }: ServiceInput): ServiceRequest {
-  const named = [...(options.with ?? []).flat(), ...(options.sql.length > 0 ? ["mysql"] : [])];
+  const named = [...(options.with ?? []).flat(), ...(options.sql.length > 0 ? allServices.filter(canLoadSql) : [])];
   return {
     services: allServices.filter((service) => named.includes(service)),
     sqlFiles: options.sql,

@@ -196,14 +196,6 @@ const texts = {
     zh: "正在等待旧的 {name} 结束；{command}   让它立即结束",
   },
   noComponentErrors: { en: "No component of {name} has reported an error.", zh: "{name} 的组件都没有报告错误。" },
-  anyPassword: {
-    en: "This MySQL accepts any user and password, from everybody on this machine.",
-    zh: "这个 MySQL 接受任何用户名和密码，本机的所有人都能连接。",
-  },
-  anyPasswordOnNodes: {
-    en: "This MySQL accepts any user and password, from everybody on the cluster's machines.",
-    zh: "这个 MySQL 接受任何用户名和密码，集群各台机器上的所有人都能连接。",
-  },
   hasSqlFile: {
     en: "The project has {file}. To create its tables, add --sql {file}",
     zh: "项目里有 {file}。要创建其中的表，请加上 --sql {file}",

@@ -3,7 +3,7 @@ import { escapeControls, exitCodes, formatProgramWords } from "../../../../platf
 import { join, resolve } from "../../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../../runtime/index.ts";
-import { getServiceAddress } from "../../../../services/index.ts";
+import { canLoadSql, getServiceAddress } from "../../../../services/index.ts";
 import { parseOverrides } from "../../../../storm/conf/index.ts";
 import { diagramColumns } from "../../../../teaching/checker/index.ts";
 import {
@@ -40,8 +40,9 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
   const settings = readProgramSettings(input, file, isJava);
-  if (!isJava && settings.request.services.includes("mysql"))
-    throw onlyForJavaError(input.options.sql.length > 0 ? "--sql" : "--with mysql", file);
+  const sqlService = settings.request.services.find(canLoadSql);
+  if (!isJava && sqlService !== undefined)
+    throw onlyForJavaError(input.options.sql.length > 0 ? "--sql" : `--with ${sqlService}`, file);
   const progress = new ProgressLine(context, runtime, t);
   const confirmOutside = async (outside: readonly string[]): Promise<boolean> => {
     progress.clear();

@@ -5,7 +5,14 @@ import { escapeControls, formatProgramWords, quoteTypedArg } from "../../../../p
 import { relative } from "../../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
-import { allServices, getLocalEndpoint, isService, type Service, serviceTitles } from "../../../../services/index.ts";
+import {
+  allServices,
+  canLoadSql,
+  getLocalEndpoint,
+  isService,
+  type Service,
+  serviceTitles,
+} from "../../../../services/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { getShellCommand } from "../../../shell.ts";
 import { canPromptAtKeyboard, confirm } from "../../cluster/confirm.ts";
@@ -62,7 +69,7 @@ export class ProgramServices implements AsyncDisposable {
     if (report.wanted.length > 0) {
       const services = allServices.filter((each) => [...request.services, ...report.wanted].includes(each));
       // The file is a guess, so it is offered only for a new, empty server.
-      const loaded = report.wanted.includes("mysql") && found.length === 1 ? found : [];
+      const loaded = report.wanted.some(canLoadSql) && found.length === 1 ? found : [];
       const offered = { ...request, services, sqlFiles: [...request.sqlFiles, ...loaded] };
       const titles = report.wanted.map((each) => serviceTitles[each]).join(", ");
       screen.printNote(t("uses", { titles }));
@@ -73,7 +80,7 @@ export class ProgramServices implements AsyncDisposable {
       if (isAccepted) request = offered;
     }
     const { services } = request;
-    if (services.includes("mysql") && request.sqlFiles.length === 0)
+    if (services.some(canLoadSql) && request.sqlFiles.length === 0)
       for (const file of found) screen.printNote(escapeControls(screen.t("hasSqlFile", { file: quoteTypedArg(file) })));
     if (services.length > 0) {
       onBusy();
@@ -105,7 +112,7 @@ export class ProgramServices implements AsyncDisposable {
         each.startRunServices(this.#context, request, databases),
       );
       await this.#started;
-    } else if (request.services.includes("mysql")) {
+    } else if (request.services.some(canLoadSql)) {
       const { prepareDatabasesOnce } = await import("../../shared/run-services.ts");
       await prepareDatabasesOnce(this.#context, runtime, request.sqlFiles, databases);
     }

@@ -13,6 +13,7 @@ import { type Catalogue, createTranslator } from "../../../../platform/i18n/inde
 import type { Runtime } from "../../../../runtime/index.ts";
 import {
   allServices,
+  canLoadSql,
   getServiceAddress,
   hasService,
   listExternalServers,
@@ -86,7 +87,7 @@ export async function provideForJava(
     print(t("add", { command: context.formatCommand(`storm-lab ${formatUp([...own, ...report.wanted])}`) }));
   }
   const [database] = needs.databases;
-  if (own.includes("mysql") && (database !== undefined || sqlFiles.length > 0)) {
+  if (own.some(canLoadSql) && (database !== undefined || sqlFiles.length > 0)) {
     const client = await site.openServices();
     const unloaded = sqlFiles.length === 0 ? report.sqlFiles : [];
     if (unloaded.length > 0 && database !== undefined && !(await client.hasDatabase(database)))
@@ -132,7 +133,8 @@ export async function provideForTypeScript(
 /** Throws SL-USAGE if SQL files are given but the cluster has no MySQL. `layout` is null unless `up` created it. */
 export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly string[]): void {
   const services = layout === null ? [] : getClusterServices(layout).services;
-  if (sqlFiles.length === 0 || services.includes("mysql")) return;
+  if (sqlFiles.length === 0 || services.some(canLoadSql)) return;
+  const sqlServices = allServices.filter(canLoadSql);
   throw wrongUsageError({
     what: {
       en: "--sql needs a cluster with MySQL, and storm-lab runs none for this one",
@@ -143,12 +145,12 @@ export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly st
       zh: "storm-lab 只把文件载入由 up 的 --with 启动的 MySQL",
     },
     hint:
-      layout === null || hasService(layout.spec.services, "mysql")
+      layout === null || sqlServices.some((each) => hasService(layout.spec.services, each))
         ? {
             en: "load the file with your server's own client, and leave --sql out",
             zh: "用你的服务器自己的客户端载入文件，并去掉 --sql",
           }
-        : suggestCommand(`storm-lab ${formatUp([...services, "mysql"])}`),
+        : suggestCommand(`storm-lab ${formatUp([...services, ...sqlServices])}`),
   });
 }
 
