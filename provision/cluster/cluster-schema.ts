@@ -19,6 +19,7 @@ import {
 } from "./cluster-spec.ts";
 import { findServerMistake } from "./external-servers.ts";
 import { countNodes } from "./layout.ts";
+import { getTraits } from "./target-traits.ts";
 
 /** A validation error with its location. */
 export interface SchemaIssue {
@@ -313,7 +314,7 @@ function checkScheduler({ engine, storm }: ClusterSpec): readonly SchemaIssue[] 
 function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
   const needed = countNodes(spec);
   const there = spec.hosts.length;
-  if (spec.target !== "ssh" || there >= needed) return null;
+  if (!getTraits(spec).usesHostList || there >= needed) return null;
   const message = {
     en: `has ${pluralize(there, "host")}, and the cluster needs ${needed}: one for nimbus, one for each supervisor`,
     zh: `有 ${there} 台主机，集群需要 ${needed} 台：一台给 nimbus，每个 supervisor 一台`,

@@ -10,6 +10,7 @@ import {
   estimateFootprint,
   type Footprint,
   formatClusterFile,
+  getTraits,
 } from "../../../provision/index.ts";
 import {
   addressPattern,
@@ -93,13 +94,14 @@ export const defaultAnswers: Answers = {
 /** `known` provides host details that the answers do not contain. */
 export function toClusterSpec(answers: Answers, known: ClusterSpec["hosts"] = []): ClusterSpec {
   const { target, engine, home, name, pace, ports, zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
+  const { usesHostList, sharesMachine } = getTraits(answers);
   return {
     ...defaultSpec,
     target,
     engine,
-    hosts: target === "ssh" ? (parseHosts(answers.hosts, known) ?? []) : [],
-    home: target === "processes" ? defaultSpec.home : home,
-    allow: target === "ssh" ? withViewers([], answers.allow) : [],
+    hosts: usesHostList ? (parseHosts(answers.hosts, known) ?? []) : [],
+    home: sharesMachine ? defaultSpec.home : home,
+    allow: usesHostList ? withViewers([], answers.allow) : [],
     name,
     pace,
     ports,
@@ -123,9 +125,9 @@ export function getZooKeeperEngine(engine: ClusterSpec["engine"]): ClusterSpec["
  */
 export function mergeAnswers(before: Answers, changes: Partial<Answers>): Answers {
   const merged = { ...before, ...changes };
-  const answers = merged.target === "ssh" && merged.hosts === "" ? { ...merged, hosts: usualHosts } : merged;
+  const answers = getTraits(merged).usesHostList && merged.hosts === "" ? { ...merged, hosts: usualHosts } : merged;
   const count = parseHosts(answers.hosts)?.length ?? 0;
-  if (answers.target !== "ssh" || count === 0 || count === parseHosts(before.hosts)?.length) return answers;
+  if (!getTraits(answers).usesHostList || count === 0 || count === parseHosts(before.hosts)?.length) return answers;
   const fitting = { zookeeper: count < majorityOfThree ? 1 : majorityOfThree, nimbus: 1, supervisors: count - 1 };
   return { ...answers, ...fitting, ...changes };
 }
@@ -153,7 +155,7 @@ export function toFlags(answers: Answers, start: Answers): string[] {
   const locationKeys = listLocationKeys(target);
   const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui", "with"] as const;
   // Without --home, the default folder would depend on the hosts' login users.
-  const needsHome = target === "ssh" && start.target !== "ssh";
+  const needsHome = getTraits(answers).usesHostList && !getTraits(start).usesHostList;
   const flags = (["target", "engine", ...locationKeys, ...rest] as const)
     .filter((key) => answers[key] !== usual[key] || (key === "home" && needsHome))
     .flatMap((key) => [`--${key}`, String(answers[key])]);
@@ -161,15 +163,16 @@ export function toFlags(answers: Answers, start: Answers): string[] {
 }
 
 function listLocationKeys(target: Answers["target"]): readonly ("hosts" | "home" | "allow")[] {
-  if (target === "ssh") return ["hosts", "home", "allow"];
-  return target === "containers" ? ["home"] : [];
+  const { usesHostList, sharesMachine } = getTraits({ target });
+  if (usesHostList) return ["hosts", "home", "allow"];
+  return sharesMachine ? [] : ["home"];
 }
 
 export function computeFootprint(answers: Answers): Footprint {
   const { zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
   const spec = toClusterSpec(answers);
   const services = listManagedServices(spec.services);
-  const proxy = services.length === 0 || answers.target === "processes" ? 0 : countNodes(spec);
+  const proxy = services.length === 0 || getTraits(answers).sharesMachine ? 0 : countNodes(spec);
   const counts = { zookeeper, nimbus, supervisor: supervisors, drpc, ui, proxy };
   return estimateFootprint({ ...counts, ...Object.fromEntries(services.map((service) => [service, 1])) }, slots, spec);
 }

@@ -1,6 +1,7 @@
 /** Checks the answers against the environment: names and ports in use, memory, and the open-file limit. */
 import {
   findBusyPort,
+  getTraits,
   type Host,
   inspectHosts,
   listClusterNames,
@@ -61,7 +62,7 @@ export async function checkAnswer(
   if (key === "name" && (await listClusterNames(context)).includes(answers.name))
     return t("nameTaken", { name: answers.name });
   if (key !== "ports") return null;
-  if (answers.target === "ssh") return checkHostPorts(context, hosts, answers, t);
+  if (getTraits(answers).usesHostList) return checkHostPorts(context, hosts, answers, t);
   const busy = await findBusyPort(context, toClusterSpec(answers));
   if (busy === null) return null;
   const { port, use, daemon, holder } = busy;
@@ -107,7 +108,7 @@ export function listWarnings(
   t: WizardTranslator,
 ): string[] {
   // The cluster runs on other machines, so this machine's limits do not matter.
-  if (answers.target === "ssh") return [];
+  if (getTraits(answers).usesHostList) return [];
   const { fullMb } = computeFootprint(answers);
   return [
     ...(availableMb !== null && availableMb < fullMb ? [t("memoryShort", { free: Math.round(availableMb) })] : []),

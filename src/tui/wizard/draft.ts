@@ -7,6 +7,7 @@ import {
   type ClusterSpec,
   editClusterFile,
   getDefaultSupervisorCount,
+  getTraits,
   parseClusterFile,
   toAllowValue,
 } from "../../../provision/index.ts";
@@ -105,8 +106,9 @@ function hasSupervisorCount(text: string): boolean {
 }
 
 /** Host settings are omitted if the user entered hosts but then chose this machine. */
-function isRelevant(key: keyof typeof yamlPaths, { target }: Answers): boolean {
-  return key === "hosts" || key === "allow" ? target === "ssh" : key !== "home" || target !== "processes";
+function isRelevant(key: keyof typeof yamlPaths, answers: Answers): boolean {
+  const { usesHostList, sharesMachine } = getTraits(answers);
+  return key === "hosts" || key === "allow" ? usesHostList : key !== "home" || !sharesMachine;
 }
 
 function resolveValue(key: keyof typeof yamlPaths, answers: Answers, spec: ClusterSpec): unknown {

@@ -3,7 +3,7 @@
  * independent of the terminal.
  */
 
-import { countNodes, needsMoreMachines } from "../../../provision/index.ts";
+import { countNodes, getTraits, needsMoreMachines } from "../../../provision/index.ts";
 import {
   hasService,
   isService,
@@ -109,7 +109,7 @@ const targetQuestion: Question = {
 const hostsQuestion: Question = {
   key: "hosts",
   flags: ["hosts"],
-  isAsked: ({ target }) => target === "ssh",
+  isAsked: (answers) => getTraits(answers).usesHostList,
   yamlKeys: ["hosts"],
   choices: () => [],
   open: true,
@@ -127,7 +127,7 @@ const hostsQuestion: Question = {
 const homeQuestion: Question = {
   key: "home",
   flags: ["home"],
-  isAsked: ({ target }) => target === "ssh",
+  isAsked: (answers) => getTraits(answers).usesHostList,
   yamlKeys: ["home"],
   choices: ({ homes }, { home }, t) =>
     [...new Set([...homes, ...(homes.length === 0 ? [home] : [])])].map((text) => ({
@@ -178,7 +178,7 @@ const sizesQuestion: Question = {
 /** Each node needs a host of its own. */
 function hasTooFewHosts(answers: Answers): boolean {
   const spec = toClusterSpec(answers);
-  return spec.target === "ssh" && spec.hosts.length < countNodes(spec);
+  return getTraits(spec).usesHostList && spec.hosts.length < countNodes(spec);
 }
 
 const paceQuestion: Question = {
@@ -270,7 +270,7 @@ function formatExtrasLabel(text: string, t: WizardTranslator): string {
 const allowQuestion: Question = {
   key: "allow",
   flags: ["allow"],
-  isAsked: ({ target }) => target === "ssh",
+  isAsked: (answers) => getTraits(answers).usesHostList,
   yamlKeys: ["allow"],
   choices: (_, __, t) => [
     { text: nobody, label: t("allowNobody"), note: t("allowNobodyNote") },

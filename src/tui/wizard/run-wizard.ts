@@ -5,6 +5,7 @@
 import {
   findFreePortBlock,
   getHomeForUser,
+  getTraits,
   listLocalClusterServices,
   listProxiedServices,
   type ProvisionContext,
@@ -146,7 +147,7 @@ class Wizard implements AsyncDisposable {
   async #reachGiven(): Promise<void> {
     const { answers, given } = this.#flow;
     const { hosts, ...others } = given;
-    if (hosts === undefined || answers.target !== "ssh") return;
+    if (hosts === undefined || !getTraits(answers).usesHostList) return;
     const fault = await this.#tryAnswer(getQuestion("hosts"), answers);
     if (fault !== null) this.#flow = { ...beginFlow(answers, others), fault: fault === "" ? null : fault };
   }
@@ -176,10 +177,9 @@ class Wizard implements AsyncDisposable {
     const { context, draft } = this.#options;
     const { hosts } = this.#logins;
     const { target, services } = draft.toSpec(next.answers);
-    const managed =
-      target === "processes"
-        ? await listLocalClusterServices(context)
-        : (await Promise.all(hosts.map(listProxiedServices))).flat();
+    const managed = getTraits({ target }).sharesMachine
+      ? await listLocalClusterServices(context)
+      : (await Promise.all(hosts.map(listProxiedServices))).flat();
     const found = await findRunningServers(context.runtime, hosts, next.answers, managed);
     const servers = [...listExternalServers(services), ...found];
     const answers = await offerServers(this.#subPrompt, servers, next.answers, this.#t, (server) =>

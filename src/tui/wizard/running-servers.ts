@@ -1,5 +1,5 @@
 /** Finds a Kafka, Redis or MySQL that already runs, and offers to use it in the cluster. */
-import { forwardPort, type Host, listListeners } from "../../../provision/index.ts";
+import { forwardPort, getTraits, type Host, listListeners } from "../../../provision/index.ts";
 import { loopbackAddress, type Runtime } from "../../runtime/index.ts";
 import {
   allServices,
@@ -30,8 +30,8 @@ export async function findRunningServers(
 ): Promise<ExternalServer[]> {
   const spec = toClusterSpec(answers);
   const wanted = allServices.filter((name) => !hasService([...managed, ...listExternalServers(spec.services)], name));
-  if (answers.target === "containers") return [];
-  if (answers.target === "processes") {
+  if (getTraits(answers).createsMachines) return [];
+  if (getTraits(answers).sharesMachine) {
     const silent = await (await import("../../services/servers.ts")).createServiceClient(runtime).findSilent(wanted);
     return wanted.filter((name) => !silent.includes(name)).map((name) => ({ name, address: getServiceAddress(name) }));
   }
@@ -53,8 +53,8 @@ export async function isLoginFailing(
   const { createServiceClient } = await import("../../services/servers.ts");
   const failsAt = async (address: string) =>
     (await createServiceClient(runtime, [{ ...server, address }]).findSilent([server.name])).length > 0;
-  if (target === "processes") return failsAt(server.address);
-  if (target !== "ssh" || node1?.connect === undefined) return false;
+  if (getTraits({ target }).sharesMachine) return failsAt(server.address);
+  if (!getTraits({ target }).usesHostList || node1?.connect === undefined) return false;
   const net = { listen: runtime.net.listen.bind(runtime.net), connect: node1.connect.bind(node1) };
   const { host, port } = toEndpoint(server);
   const errors: unknown[] = [];
