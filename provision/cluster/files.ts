@@ -2,14 +2,13 @@
 
 import { formatBatchFile, shellKind, writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
-import { formatAllowList, getAllowListPath } from "../../src/runtime/index.ts";
+import { buildFormatFile, formatAllowList, getAllowListPath } from "../../src/runtime/index.ts";
 import { clusterLogging, type DesiredFile, workerLogging } from "../../src/software/index.ts";
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
 import { buildAllowList } from "./allow-list.ts";
 import { startContainersScript, stopContainersScript } from "./container-scripts.ts";
 import { buildServersFile, hasServicePassword } from "./external-servers.ts";
 import { buildFirewallScript, getFirewallScriptPath } from "./firewall-script.ts";
-import { buildFormatFile } from "./folder-format.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
 import { getKeepRunningPath, keepRunningScript } from "./keep-running-script.ts";
 import type { ClusterLayout, Node } from "./layout.ts";

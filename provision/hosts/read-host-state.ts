@@ -1,9 +1,8 @@
 /** Reads the cluster state stored on a host. It uses only `sh`, so it works with any installed version of storm-lab. */
 import { readJson } from "../../src/platform/base/index.ts";
-import { requireDataFormat } from "../../src/runtime/index.ts";
+import { buildFormatFile, requireDataFormat } from "../../src/runtime/index.ts";
 import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
-import { buildFormatFile } from "../cluster/folder-format.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
 import { getLogFolder } from "../cluster/storm-yaml.ts";
 import type { Host } from "../site/host.ts";

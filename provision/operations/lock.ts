@@ -1,7 +1,6 @@
 /** Lets only one command at a time change a cluster. */
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
-import { FsError, readTextIfExists } from "../../src/runtime/index.ts";
-import { requireFolderFormat } from "../cluster/folder-format.ts";
+import { FsError, readTextIfExists, requireFolderFormat } from "../../src/runtime/index.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import { withFolderErrors } from "./folder-errors.ts";
 

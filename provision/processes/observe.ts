@@ -1,9 +1,14 @@
 /**
  * Reads the current state of a cluster on this machine: the files of its folder, and the processes of its pid files.
  */
-import { isLoopback, listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import {
+  isLoopback,
+  listFolderIfExists,
+  type Runtime,
+  readTextIfExists,
+  requireFolderFormat,
+} from "../../src/runtime/index.ts";
 import { type DesiredFile, isSoftwareInstalled } from "../../src/software/index.ts";
-import { requireFolderFormat } from "../cluster/folder-format.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import type { Observed } from "../plan/make-plan.ts";

@@ -1,10 +1,9 @@
 /** Locates and loads this machine's clusters. Each cluster keeps all its files in its own folder under `clusters`. */
 
 import { defineError, exitCodes, readJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
-import { platform, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import { platform, type Runtime, readTextIfExists, requireFolderFormat } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
-import { requireFolderFormat } from "../cluster/folder-format.ts";
 import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
 import { separatePublishedPorts } from "../cluster/published-ports.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";

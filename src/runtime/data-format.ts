@@ -4,6 +4,8 @@
  */
 import { defineError, exitCodes } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
+import { readTextIfExists } from "./optional-files.ts";
+import type { Runtime } from "./runtime.ts";
 
 export const dataFormats = {
   clusterFolder: 2,
@@ -39,6 +41,17 @@ const alternatives: Readonly<Record<DataKind, Text>> = {
 export function requireDataFormat(kind: DataKind, found: unknown, place: string): void {
   const format = String(found).trim();
   if (format !== String(dataFormats[kind])) throw dataFormatError(kind, place, format);
+}
+
+/** Returns the file that records the format of a cluster's folder and of its daemons' data. */
+export function buildFormatFile(folder: string): { readonly path: string; readonly text: string } {
+  return { path: `${folder}/format`, text: `${dataFormats.clusterFolder}\n` };
+}
+
+/** Throws SL-DATA-FORMAT if a cluster's folder has another format. Accepts a new folder that has none yet. */
+export async function requireFolderFormat({ fs }: Runtime, folder: string): Promise<void> {
+  const format = await readTextIfExists(fs, buildFormatFile(folder).path);
+  if (format?.trim()) requireDataFormat("clusterFolder", format, folder);
 }
 
 const dataFormatError = defineError({

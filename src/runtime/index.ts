@@ -29,7 +29,7 @@ export { type Calls, Channel, createNotifier, type Notifier } from "./channel/ch
 export { type ChildChannel, spawnChild, startThread, type ThreadChannel } from "./channel/children.ts";
 export { type Thrown, thrownFromData, thrownToData } from "./channel/thrown.ts";
 export { ConnectionTable, TableConnection } from "./connection-table.ts";
-export { dataFormats, requireDataFormat } from "./data-format.ts";
+export { buildFormatFile, dataFormats, requireDataFormat, requireFolderFormat } from "./data-format.ts";
 export { parseDatabaseAddress } from "./databases/address.ts";
 export { databaseRefusedError, findRefusedStatements } from "./databases/errors.ts";
 export { type Endpoint, isAddressOf, redirectRedis } from "./databases/external-server.ts";

@@ -71,7 +71,6 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       // Node 1 has another version of storm-lab, which understands no request.
       const node1 = must(hosts[0], "the first host");
       const install = `mkdir -p "$1" && printf '#!/bin/sh\\necho {}\\n' >"$1/storm-lab" && chmod +x "$1/storm-lab"`;
-      await node1.open();
       assert.equal((await node1.run(["sh", "-c", install, "sh", `${node1.home}/bin`])).code, 0);
       const first = await up();
       for (const { name, home } of hosts) assert.ok(first.includes(`${name}: put storm-lab at ${home}/bin/storm-lab`));

@@ -179,7 +179,13 @@ export const machineTexts = {
   },
   "SL-DOCTOR-CLUSTER-FILE": {
     what: { en: "the cluster {cluster} cannot be read: {problem}", zh: "集群 {cluster} 读不了：{problem}" },
-    why: { en: "its cluster.yaml was edited by hand and is wrong now", zh: "它的 cluster.yaml 被手工改错了" },
-    hint: { en: "correct the reported line", zh: "改正指出的那一行" },
+    why: {
+      en: "its cluster.yaml was edited by hand and is wrong now, or another version of storm-lab has created it",
+      zh: "它的 cluster.yaml 被手工改错了，或者它是另一个版本的 storm-lab 创建的",
+    },
+    hint: {
+      en: "correct the reported line, or use the version that has created the cluster",
+      zh: "改正指出的那一行，或者使用创建这个集群的那个版本",
+    },
   },
 } as const satisfies Readonly<Record<string, DoctorText>>;

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { type StormLabError, wrongUsageError } from "../../../platform/base/index.ts";
 import { basename, dirname, join, resolve } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { getHomeFolder, getLabHome, type Runtime } from "../../../runtime/index.ts";
+import { getHomeFolder, getLabHome, type Runtime, requireFolderFormat } from "../../../runtime/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../../storm/conf/index.ts";
 import type { CommandContext, OptionSpec } from "../../command.ts";
 import type { OptionValues } from "../../define-command.ts";
@@ -121,7 +121,10 @@ export interface ClientContext {
   readonly ownEngineProblems: OwnEngineProblems;
 }
 
-/** Creates the context for connecting to a cluster. `name` is the process name in logs. Throws SL-CLUSTER-OTHER. */
+/**
+ * Creates the context for connecting to a cluster. `name` is the process name in logs. Throws SL-CLUSTER-OTHER and
+ * SL-DATA-FORMAT.
+ */
 export function openClient(context: CommandContext, input: ConfInput, name: string): Promise<ClientContext> {
   return openClientFrom(context, parseConfSource(input), name);
 }
@@ -170,6 +173,7 @@ async function connectClient(context: CommandContext, source: ConfSource, name: 
   const runtime = context.openRuntime({ name, level: "error" });
   const { conf, file, ...ownEngineProblems } = await readConfFile(context, runtime, source, "client");
   const own = file === null ? null : findClusterByFile(file);
+  if (own !== null) await requireFolderFormat(runtime, dirname(getClusterFilePath(own)));
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
   const clientContext = { runtime, isForwarded: false, conf, file, ownEngineProblems, cluster };
   // Only SSH clusters need more setup. Ignore YAML comments, because every cluster.yaml mentions ssh in a comment.

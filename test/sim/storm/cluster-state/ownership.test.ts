@@ -130,7 +130,7 @@ describe("cluster state with ACLs", () => {
     await fixture.finish(connectAs(fixture, login).create("/transactional/lines"));
   });
 
-  it("is migrated from a state without ACLs, and older workers can still report errors", async () => {
+  it("is migrated from a state without ACLs, and workers without a login can still report errors", async () => {
     const fixture = new OwnershipFixture(2);
     const before = await fixture.startNimbus("n1", false);
     await fixture.finish(before.writes.createStorm("wc-1", base));
@@ -151,7 +151,7 @@ describe("cluster state with ACLs", () => {
     await fixture.assertRefused(fixture.stranger.setData("/storm/storms/wc-1", null), "set");
     await fixture.assertRefused(fixture.stranger.getData("/storm/credentials/wc-1"), "credentials");
     await fixture.assertRefused(fixture.stranger.create("/storm/mine"), "below the root");
-    await fixture.finish(worker.reportError("wc-1", "split", { error: "of an older worker", error_time_secs: 1 }));
+    await fixture.finish(worker.reportError("wc-1", "split", { error: "of a worker", error_time_secs: 1 }));
     assert.equal((await fixture.finish(state.listErrors("wc-1", "split"))).length, 1);
     await fixture.finish(writes.removeStorm("wc-1"));
     await fixture.finish(writes.removeWorkerData("wc-1"));
