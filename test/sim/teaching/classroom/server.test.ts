@@ -78,7 +78,7 @@ describe("joining a class", () => {
       const send = async (text: string, from = "a") =>
         JSON.parse(Buffer.from(await handler.answer(Buffer.from(text), from)).toString());
       const request = {
-        v: 2,
+        v: 3,
         method: "join",
         classId: store.info.id,
         pinProof: hashSecret(""),
@@ -156,7 +156,7 @@ describe("the class server", () => {
       assert.doesNotMatch(stored.join(), new RegExp(`${hashSecret("1")}|${session.key}|/home|private|local| {500}`));
       const shown = await member.fetchData();
       assert.equal(shown.map((line) => JSON.parse(line)).length, stored.length);
-      assert.doesNotMatch(shown.join(), /Hash/);
+      assert.doesNotMatch(shown.join(), /(?<!content)Hash/);
       await assert.rejects(member.forget(hashSecret("guess")), refused("pin"));
       await member.forget(hashSecret("1"));
       assert.deepEqual(await listFiles(runtime.fs, store.folder), ["class.json"]);

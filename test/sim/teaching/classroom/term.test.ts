@@ -183,7 +183,7 @@ class Term {
       const failure = await attempt();
       if (failure === null) return;
       // A restarted server has lost the first pieces of an upload.
-      assert.match(failure, /^(away|files)$/);
+      assert.match(failure, /^(unreachable|files)$/);
     }
     assert.fail("the class never answered");
   }
