@@ -27,7 +27,10 @@ const alternatives: Readonly<Record<DataKind, Text>> = {
   state: { en: "give the topology and its states new names", zh: "给 topology 和它的状态换新的名字" },
   savepoint: { en: "start the topology without the savepoint", zh: "不带 savepoint 启动 topology" },
   topologyArchive: { en: "submit the topology again from its sources", zh: "从源代码重新提交 topology" },
-  labProgress: { en: "move this file elsewhere, and repeat the steps", zh: "把这个文件移到别处，再重做这些步骤" },
+  labProgress: {
+    en: "move this file and your labs' folders elsewhere, and start the labs again",
+    zh: "把这个文件和各个实验的文件夹移到别处，再重新开始实验",
+  },
   classRecord: {
     en: "move the folder with this file elsewhere, and serve or join the class again",
     zh: "把这个文件所在的文件夹移到别处，再重新开放或加入课堂",

@@ -389,3 +389,15 @@ async function listenOn(host: string, port: number): Promise<AsyncDisposable> {
   });
   return { [Symbol.asyncDispose]: () => new Promise((resolve) => server.close(() => resolve())) };
 }
+
+it("commands refuse a cluster of an older format, and leave it as it is", async () => {
+  await using lab = await createClusterHome();
+  const folder = lab.getFolder();
+  const files = Object.entries({ format: "1\n", "cluster.yaml": "name: classroom\n", "conf/storm.yaml": "{}\n" });
+  await mkdir(join(folder, "conf"), { recursive: true });
+  for (const [name, text] of files) await writeFile(join(folder, name), text);
+  for (const command of ["list", "up --yes", "down --yes"])
+    assert.match(await lab.run(command.split(" "), 10), /SL-DATA-FORMAT .* has format 1/);
+  for (const [name, text] of files) assert.equal(await readFile(join(folder, name), "utf8"), text);
+  await rm(folder, { recursive: true });
+});
