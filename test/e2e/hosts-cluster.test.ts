@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { examineParts } from "../../provision/doctor/index.ts";
-import { readHostState } from "../../provision/hosts/read-host-state.ts";
 import {
+  adoptFromFile,
   createSite,
   HostPool,
   loadCluster,
@@ -62,6 +62,15 @@ async function createThreeHosts() {
   return { directory, hosts, context, up, down, rows: listRows };
 }
 
+/** Checks that another machine does not adopt the cluster while the file `path` on its hosts has an older format. */
+async function assertRefusesOlderFormat(context: ProvisionContext, hosts: readonly LocalHost[], path: string) {
+  for (const host of hosts) await host.run(["sh", "-c", 'mv "$1" "$1.new" && echo 1 >"$1"', "sh", path]);
+  const other = { ...context, home: `${context.home}-other` };
+  const file = `${context.home}/clusters/three/cluster.yaml`;
+  await assert.rejects(adoptFromFile(other, null, file), { code: "SL-DATA-FORMAT", message: /^node1:/ });
+  for (const host of hosts) await host.run(["mv", `${path}.new`, path]);
+}
+
 const why = LocalHost.findSkipReason();
 
 describe("a cluster on three hosts", { skip: why ?? false }, () => {
@@ -92,9 +101,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       assert.doesNotMatch((await up("", { port: 2222 })).join("\n"), /stop|start|remove/);
 
       const layout = await loadCluster(context, "three");
-      await node1.run(["sh", "-c", 'mv "$1" "$1.new" && echo 1 >"$1"', "sh", `${layout.folder}/format`]);
-      await assert.rejects(readHostState(node1, layout.spec), { code: "SL-DATA-FORMAT", message: /^node1:/ });
-      await node1.run(["mv", `${layout.folder}/format.new`, `${layout.folder}/format`]);
+      await assertRefusesOlderFormat(context, hosts, `${layout.folder}/format`);
       const second = (await rows()).filter(({ id }) => id === "supervisor2");
       await createSite(context, layout).stop(second);
       const machine = {

@@ -35,8 +35,8 @@ const recordsMaxDefault = Number.MAX_SAFE_INTEGER;
  * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, like KafkaSpout. With an opaque state, which
  * is the default, each record counts exactly once. The tasks share the partitions. A replayed batch may be smaller, and
  * Kafka may have deleted or compacted some of its records; so the spout is opaque. While a partition has no leader, the
- * stream waits. `storm-lab local` runs until Ctrl-C. The topology fails with SL-KAFKA-UNREACHABLE or SL-KAFKA-TOPIC if nothing
- * can be read at its start.
+ * stream waits. `storm-lab local` runs until Ctrl-C. The topology fails with SL-KAFKA-UNREACHABLE or SL-KAFKA-TOPIC
+ * if nothing can be read at its start.
  *
  * @example
  * const spout = new KafkaTridentSpoutOpaque({ bootstrapServers: "localhost:9092", topics: ["words"] });

@@ -1,5 +1,12 @@
 /** Finds and opens the logs of all nodes: in the folders of this machine, and on other machines. */
-import { defineError, exitCodes, getErrorMessage, type StormLabError, verbatim } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  getErrorMessage,
+  type StormLabError,
+  suggest,
+  verbatim,
+} from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { LogHandle } from "./log-bytes.ts";
 import { type LogFile, type LogFolders, LogLocator } from "./log-locator.ts";
@@ -37,6 +44,7 @@ export const unreachableNodeError = defineError({
       cause === undefined
         ? { en: "it is stopped, or the host is unreachable", zh: "它已停止，或者连不上这台主机" }
         : verbatim(getErrorMessage(cause)),
+    hint: suggest({ en: "Use {0} instead.", zh: "请改用 {0}。" }, "storm-lab logs"),
     cause,
   }),
 });

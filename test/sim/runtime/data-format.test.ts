@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { loadCluster, type ProvisionContext, withClusterLock } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
-import { ClassStore } from "../../../src/teaching/classroom/class-store.ts";
+import { ClassStore } from "../../../src/teaching/classroom/index.ts";
 import { ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
 import { createContext } from "../provision/migrate/fixtures.ts";
 
