@@ -32,6 +32,8 @@ test("Apache Storm's nimbus copies our topology's code, and becomes leader when 
     sessionTimeoutMs: 10_000,
     hostName: "localhost",
     thriftPort,
+    // Apache's nimbus may miss a new blob until its next sync, which by default is two minutes later.
+    conf: { "nimbus.code.sync.freq.secs": 5 },
   };
   const storm = await prepareApacheStorm({ folder: folder.join("apache"), ...options });
   const [java = "", ...args] = storm.nimbus;
