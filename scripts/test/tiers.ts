@@ -23,7 +23,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["quick", ["contract/zookeeper/standalone"]],
 
   // One short real run of each kind that needs more than Node, and the wizard's whole path.
-  ["gate", inFolder("interop", "client/java-project nimbus/mixed-nimbuses")],
+  ["gate", inFolder("interop", "client/java-project zookeeper/shell")],
   ["gate", [...inFolder("hosts", "containers-cluster ssh-cluster"), /^hosts\/wizard-to-labs$/]],
   ["gate", ["windows/first-day", "windows/executable", "web/page", "binary/single-file", "tui/dashboard"]],
   // These need only Node, but are too slow for `npm test`.
