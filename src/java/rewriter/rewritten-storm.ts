@@ -34,7 +34,8 @@ export async function writeRewrittenStorm(toolchain: Toolchain, role: keyof type
   const rewriter = await findRewriter(toolchain);
   if (rewriter === null || !sources.every(isKnownVersion)) return null;
   const stats = await Promise.all(sources.map((path) => fs.stat(path)));
-  const inputs = JSON.stringify([rows, (await findSupportSources(fs, "waits")).id, sources, stats]);
+  const realPaths = await Promise.all(sources.map((path) => fs.realPath(path)));
+  const inputs = JSON.stringify([rows, (await findSupportSources(fs, "waits")).id, realPaths, stats]);
   const digest = createHash("sha256").update(inputs).digest("hex").slice(0, 8);
   const file = `${toolchain.labHome}/java/rewritten-${role}-${digest}.jar`;
   if ((await fs.stat(file)) !== null) return file;

@@ -81,9 +81,18 @@ async function findArchivePath(
   if (own.every((stat) => stat === null)) return null;
   // Include this file in the digest, because Java may be updated in place.
   const modules = await fs.stat(`${javaHome}/lib/modules`);
-  const parts = [javaHome, modules?.size, modules?.modifiedMs, ...classPath];
+  const jars = await Promise.all(classPath.map((entry) => resolveEntry(fs, entry)));
+  const parts = [javaHome, modules?.size, modules?.modifiedMs, ...jars.flat()];
   const digest = createHash("sha1").update(parts.map(String).join(" ")).digest("hex").slice(0, 8);
   return `${prefix}-${digest}.jsa`;
+}
+
+/** Returns the real paths of the jars in a class path entry. Java accepts an archive only for the same files. */
+async function resolveEntry(fs: FileSystem, entry: string): Promise<string[]> {
+  const path = await fs.realPath(entry.replace(/\/\*$/, ""));
+  if (path === null) return [];
+  if (!entry.endsWith("/*")) return [path];
+  return (await fs.list(path)).filter((name) => name.endsWith(".jar")).map((name) => `${path}/${name}`);
 }
 
 async function isDumpDue({ fs, clock }: Runtime, archive: string): Promise<boolean> {

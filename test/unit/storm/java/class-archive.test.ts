@@ -28,7 +28,7 @@ async function setUp({ env = {}, jvmFolder = "lib", verifyCode = 0 } = {}) {
   await finish(fs.makeDirectory(`/jdk/${jvmFolder}/server`));
   await finish(fs.writeFile(`/jdk/${jvmFolder}/server/classes.jsa`, Buffer.alloc(0)));
   const open = () =>
-    finish(openClassArchive(runtime, { javaHome: "/jdk", prefix: "/lab/a", classPath: [], isDetached: true }));
+    finish(openClassArchive(runtime, { javaHome: "/jdk", prefix: "/lab/a", classPath: ["/lib/*"], isDetached: true }));
   const load = (flags: readonly string[], classes: string) =>
     finish(fs.writeFile(readOption(flags, "DumpLoadedClassList"), Buffer.from(classes)));
   const runFirst = async (classes: string) => {
@@ -49,6 +49,15 @@ describe("a class archive", () => {
       assert.equal(Buffer.from(await finish(runtime.fs.readFile(archive))).toString(), executor);
       assert.equal((await finish(runtime.fs.list("/lab"))).length, 1);
     });
+
+  it("is made again when a jar is added to the class path", async () => {
+    const { runtime, finish, open, runFirst } = await setUp();
+    await runFirst(executor);
+    await finish(runtime.fs.makeDirectory("/lib"));
+    assert.equal((await open()).isListing, false);
+    await finish(runtime.fs.writeFile("/lib/new.jar", Buffer.alloc(0)));
+    assert.equal((await open()).isListing, true);
+  });
 
   it("is not made from a run that has ended early", async () => {
     const { open, runFirst } = await setUp();
