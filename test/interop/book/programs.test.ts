@@ -17,7 +17,7 @@ import {
 import { listPrintedLines, programsFolder, readOutputs } from "../../scenarios/teaching/scenarios/book-runs.ts";
 import { fetchStorm1 } from "../client/old-storm/old-jars.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { buildJar } from "../word-count-jar.ts";
 
 describe("the Java programs of the book", { skip: interopSkipped }, () => {
@@ -45,7 +45,7 @@ describe("the Java programs of the book", { skip: interopSkipped }, () => {
     ];
     await waitForOutput(startProcess("javac", [...options, ...sources]), timeouts.command);
     await buildJar(folder.join("book.jar"), folder.join("classes"), ["."]);
-    await shareStorm(folder.join("home"));
+    await warmHome(folder.join("home"));
   });
 
   after(() => folder[Symbol.asyncDispose]());

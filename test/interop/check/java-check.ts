@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { CheckReport } from "../../../src/teaching/topology-check/index.ts";
 import { assertExpectation } from "../../corpus/expectation.ts";
 import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 export const corpusFolder = join(repositoryRoot, "test", "corpus", "java");
 
@@ -15,7 +15,7 @@ export async function createJavaCheck(variables: Readonly<Record<string, string>
   const directory = await createTemporaryDirectory();
   const home = directory.join("home");
   const temporary = directory.join("tmp");
-  await Promise.all([shareStorm(home), mkdir(temporary)]);
+  await Promise.all([warmHome(home), mkdir(temporary)]);
   const env = { STORM_LAB_HOME: home, TMPDIR: temporary, NO_COLOR: "1", ...variables };
   const start = (...args: readonly string[]) => startStormLab(["check", ...args], { cwd: corpusFolder, env });
   /** Lists leftover processes and files. A check's processes have the temporary folder in their arguments. */

@@ -7,7 +7,7 @@ import { createRealRuntime, getSelfCommand } from "../../../src/runtime/index.ts
 import { openJavaRunner } from "../../../src/teaching/topology-check/java/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 type Runner = Awaited<ReturnType<typeof openJavaRunner>>;
 type Scenario = Parameters<Runner["run"]>[0];
@@ -24,7 +24,7 @@ function useRunner(mainClass: string) {
   before(async () => {
     const home = await createTemporaryDirectory();
     resources.push(home);
-    await shareStorm(home.join("home"));
+    await warmHome(home.join("home"));
     const runtime = createRealRuntime({ name: "check", self: { command: getSelfCommand() } });
     const context = { runtime, labHome: home.join("home"), onEvent: () => {} };
     const path = join(import.meta.dirname, "scenarios.java");

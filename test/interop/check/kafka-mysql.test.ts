@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
-import { describe, it } from "node:test";
+import { after, before, describe, it } from "node:test";
 import type { CheckReport } from "../../../src/index.ts";
 import { assertExpectation } from "../../corpus/expectation.ts";
 import { repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { createJavaCheck } from "./java-check.ts";
+import { createJavaCheck, type JavaCheck } from "./java-check.ts";
 
 const project = join(repositoryRoot, "test", "corpus", "kafka", "mysql");
 const expectations = {
@@ -18,7 +18,13 @@ const expectations = {
   "storm-jdbc": "holds at-least-once",
 };
 
-describe("check of a pipeline from Kafka into MySQL", { skip: interopSkipped }, () => {
+describe("check of a pipeline into MySQL", { skip: interopSkipped }, () => {
+  let java: JavaCheck;
+  before(async () => {
+    java = await createJavaCheck();
+  });
+  after(() => java?.[Symbol.asyncDispose]());
+
   for (const [kind, expectation] of Object.entries(expectations))
     it(`${kind}: ${expectation}`, async () => {
       let connections = 0;
@@ -29,7 +35,6 @@ describe("check of a pipeline from Kafka into MySQL", { skip: interopSkipped }, 
       await once(server, "listening");
       const url = `jdbc:mysql://127.0.0.1:${(server.address() as AddressInfo).port}/school`;
       const options = ["--output", "json", "--seeds", "0", "--topic", `meals=${join(project, "meals.csv")}`];
-      await using java = await createJavaCheck();
       await using run = java.start(...options, project, kind, url);
       await run.exit(timeouts.test);
       assert.match(run.stdout, /^\{/, run.stderr);
@@ -42,12 +47,11 @@ describe("check of a pipeline from Kafka into MySQL", { skip: interopSkipped }, 
       assert.equal(connections, 0);
       await java.assertNothingLeft();
     });
-});
 
-it("check finds in-memory state in a windowed bolt that writes to MySQL", { skip: interopSkipped }, async () => {
-  await using java = await createJavaCheck();
-  await using run = java.start("--output", "json", join(repositoryRoot, "test", "corpus", "window-totals"));
-  await run.exit(timeouts.test);
-  assert.match(run.stdout, /^\{/, run.stderr);
-  assertExpectation("// check: fails state-in-memory in store", JSON.parse(run.stdout) as CheckReport);
+  it("finds in-memory state in a windowed bolt", async () => {
+    await using run = java.start("--output", "json", join(repositoryRoot, "test", "corpus", "window-totals"));
+    await run.exit(timeouts.test);
+    assert.match(run.stdout, /^\{/, run.stderr);
+    assertExpectation("// check: fails state-in-memory in store", JSON.parse(run.stdout) as CheckReport);
+  });
 });

@@ -14,7 +14,7 @@ import {
   waitForOutput,
 } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { linkStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 it("dev compiles each save in one JVM, survives that JVM's death, and hides its warm-up run", {
   skip: interopSkipped,
@@ -23,7 +23,7 @@ it("dev compiles each save in one JVM, survives that JVM's death, and hides its 
   const home = directory.join("home");
   const cwd = directory.join("project");
   const temporary = directory.join("tmp");
-  await Promise.all([linkStorm(home), mkdir(cwd), mkdir(temporary)]);
+  await Promise.all([warmHome(home), mkdir(cwd), mkdir(temporary)]);
   const source = await readFile(join(repositoryRoot, "bench/java-cost/brief.java"), "utf8");
   const save = (mark: string) => writeFile(join(cwd, "Brief.java"), source.replace("MARK", mark));
   const listCompilers = async () => {

@@ -10,7 +10,7 @@ import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes
 import { readFindings } from "../../e2e/doctor-findings.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
 
 const refused = 11;
@@ -21,7 +21,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   before(async () => {
     lab = await createClusterHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     const classes = await compileJava(lab.directory.join("classes"), [join(import.meta.dirname, "programs.java")]);
     await writeFile(join(classes, "tree.txt"), "oak");
     await buildJar(lab.directory.join("app.jar"), classes, ["."]);

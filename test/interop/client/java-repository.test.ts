@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 const formatDependency = (name: string, version: string) =>
   `<dependency><groupId>${name.replace(":", "</groupId><artifactId>")}</artifactId><version>${version}</version></dependency>`;
@@ -45,7 +45,7 @@ describe("a repository with chapters", { skip: interopSkipped }, () => {
   const runChapter = (name: string, code = 0) => lab.run(["local", `book/${name}/src/jvm/book/Main.java`], code);
   before(async () => {
     lab = await createClusterHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     for (const [path, text] of Object.entries(files)) {
       await mkdir(dirname(lab.directory.join("book", path)), { recursive: true });
       await writeFile(lab.directory.join("book", path), text);

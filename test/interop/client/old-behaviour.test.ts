@@ -8,7 +8,7 @@ import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { buildOldJar, fetchStorm1, runOnJdk8 } from "./old-storm/old-jars.ts";
 
 const getSource = (name: string) => join(import.meta.dirname, "old-storm", name);
@@ -23,7 +23,7 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   before(async () => {
     lab = await createClusterHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 

@@ -13,7 +13,7 @@ import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { buildOldJar, fetchOldStorm, fetchStorm1 } from "./old-storm/old-jars.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
@@ -57,7 +57,7 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   before(async () => {
     lab = await createClusterHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     const { directory } = lab;
     await mkdir(directory.join("one/META-INF/maven/a/a"), { recursive: true });
     await writeFile(directory.join("one/META-INF/maven/a/a/pom.xml"), pom);

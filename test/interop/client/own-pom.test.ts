@@ -8,7 +8,7 @@ import type { BuildEvent } from "../../../src/java/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 function formatNames(coordinates: string): string {
   const tags = ["groupId", "artifactId", "version"];
@@ -25,7 +25,7 @@ function formatDependencies(...all: string[]): string {
 /** Builds a program that uses this class. Returns the file names of its libraries, and what is reported as missing. */
 async function build(className: string, pom: string, parent = "") {
   await using lab = await createClusterHome();
-  await shareStorm(lab.home);
+  await warmHome(lab.home);
   const path = lab.directory.join("all", "app");
   await mkdir(path, { recursive: true });
   await writeFile(`${path}/../pom.xml`, `<project>${formatNames("a:all:1")}${parent}</project>`);

@@ -9,7 +9,7 @@ import { fetchBareMavenJars } from "../../../scripts/interop/maven-jars.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { buildOldJar, fetchOldStorm } from "./old-storm/old-jars.ts";
 
 const counts = /counts: \{a=2, b=1\}$/m;
@@ -19,7 +19,7 @@ describe("a program for Storm 0.9.7", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   before(async () => {
     lab = await createClusterHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     const storm = await fetchOldStorm("0.9.7", ["storm-core"]);
     const classes = lab.directory.join("app");
     await buildOldJar(classes, storm, [getSource("storm-0.java")]);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { buildFatJar, buildOldJar, fetchStorm1 } from "./old-storm/old-jars.ts";
 
 /** Both spouts read the whole file. */
@@ -18,7 +18,7 @@ describe("a program for Storm 1.1.1", { skip: interopSkipped }, () => {
   let words: string;
   before(async () => {
     lab = await createClusterHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     const classes = lab.directory.join("app");
     await buildOldJar(classes, await fetchStorm1(), [join(import.meta.dirname, "old-storm", "tutorial.java")]);
     await buildFatJar(lab.directory.join("fat.jar"), classes);

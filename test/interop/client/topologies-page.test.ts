@@ -6,7 +6,7 @@ import { createClusterHome } from "../../e2e/cluster-processes.ts";
 import { getExample } from "../../e2e/topologies-page.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { linkStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 describe("the guide's first topology in Java", { skip: interopSkipped }, () => {
   it("counts words", async () => {
@@ -24,7 +24,7 @@ describe("the guide's first topology in Java", { skip: interopSkipped }, () => {
 /** Runs the example until `line` appears, presses Ctrl-C, and returns the output. */
 async function runUntil(source: string, line: RegExp): Promise<string> {
   await using lab = await createClusterHome();
-  await linkStorm(lab.home);
+  await warmHome(lab.home);
   await writeFile(lab.directory.join("First.java"), source);
   await using local = lab.start(["local", "First.java"]);
   await local.waitForLine(line, timeouts.cluster);

@@ -7,7 +7,7 @@ import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { linkStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { readSolution } from "./java-labs.ts";
 
 const declare = 'declarer.declare(new Fields("upper"));';
@@ -47,7 +47,7 @@ describe("a beginner's mistake in Java", { skip: interopSkipped }, () => {
   let source = "";
   before(async () => {
     directory = await createTemporaryDirectory();
-    await linkStorm(directory.join("home"));
+    await warmHome(directory.join("home"));
     source = new TextDecoder().decode((await readSolution(2)).get("src/main/java/org/example/FirstTopology.java"));
   });
   after(() => directory?.[Symbol.asyncDispose]());

@@ -6,7 +6,7 @@ import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { readSolution, writeFiles } from "./java-labs.ts";
 
 /** This program never submits a topology, so `check` keeps running for two minutes. */
@@ -18,8 +18,8 @@ const waiting = `public class Waiting {
 
 it("a lab checks only after the student's own Java run or check has ended", { skip: interopSkipped }, async () => {
   await using lab = await createClusterHome();
-  await shareStorm(lab.home);
-  await lab.run(["up", "--yes", "--ports", "free"]);
+  await warmHome(lab.home);
+  await lab.up("--zookeeper", "1");
   const folder = lab.directory.join("work");
   await lab.run(["lab", "start", "2", "--in", "java", "--folder", folder]);
   await writeFiles(await readSolution(2), folder);

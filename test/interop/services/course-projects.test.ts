@@ -11,7 +11,7 @@ import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const storm0 = join(import.meta.dirname, "projects", "storm-0");
@@ -29,7 +29,7 @@ describe("a course project", { skip: interopSkipped }, () => {
   let lab: ServicesHome;
   before(async () => {
     lab = await createServicesHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     // Build the projects first, because nothing can be downloaded inside the network namespace.
     for (const path of [storm0, storm1]) await build(path);
     await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "kafka,redis,mysql"]);

@@ -8,7 +8,7 @@ import { allServices, serviceTitles } from "../../../src/services/index.ts";
 import { getLibrarySet, librarySets } from "../../../src/software/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const sumInJava = `orders.groupBy(new Fields("city"))
@@ -31,7 +31,7 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
 
   before(async () => {
     lab = await createServicesHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
     await getLibrarySet(runtime, lab.home, librarySets.kafkaAndRedis, () => {});
     await solve("java", "java/starter", "src/main/java/org/example/Exact.java", sumInJava);

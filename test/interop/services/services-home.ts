@@ -71,9 +71,14 @@ export class ServicesHome extends ClusterHome {
 
 /** Creates a home folder with Kafka installed. */
 export async function createServicesHome(): Promise<ServicesHome> {
-  const kafka = await fetchKafka();
   const lab = new ServicesHome(await createTemporaryDirectory(), await createNetworkNamespace());
-  await mkdir(`${lab.home}/apache`, { recursive: true });
-  await symlink(kafka, resolveKafka(lab.home).home);
+  await linkKafka(lab.home);
   return lab;
+}
+
+/** Links only Kafka's jars, because a broker writes its class archive beside them. */
+export async function linkKafka(labHome: string): Promise<void> {
+  const { home } = resolveKafka(labHome);
+  await mkdir(home, { recursive: true });
+  await symlink(`${await fetchKafka()}/lib`, `${home}/lib`);
 }

@@ -3,9 +3,10 @@
  * and a run does not end too early.
  */
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
 import { mkdir, symlink } from "node:fs/promises";
-import { join } from "node:path";
-import { it } from "node:test";
+import { basename, join } from "node:path";
+import { after, before, it } from "node:test";
 import {
   apacheStormVersion,
   fetchStormJars,
@@ -21,28 +22,34 @@ import {
   timeouts,
 } from "../../../kit/index.ts";
 import { interopSkipped } from "../../interop.ts";
-import { shareSupportJars } from "../../shared-storm.ts";
+import { warmHome } from "../../warm-home.ts";
 import { buildJar, compileJava } from "../../word-count-jar.ts";
 
-/**
- * Builds a jar from `source` of this folder, and runs it on that version of Storm.
- * `argv`: the main class and its arguments.
- */
-async function startLocal(folder: TemporaryDirectory, version: string, source: string, argv: readonly string[]) {
-  await mkdir(folder.join("storm"));
-  await symlink(await fetchStormJars(version), folder.join("storm/lib"));
-  const classes = await compileJava(folder.join("classes"), [join(import.meta.dirname, source)]);
-  const jar = await buildJar(folder.join("app.jar"), classes, ["."]);
-  await shareSupportJars(folder.join("home"));
-  const env = { STORM_LAB_HOME: folder.join("home"), STORM_HOME: folder.join("storm") };
+let folder: TemporaryDirectory;
+before(async () => {
+  if (interopSkipped) return;
+  folder = await createTemporaryDirectory();
+  await warmHome(folder.join("home"));
+  for (const version of [apacheStormVersion, olderApacheStormVersion]) {
+    await mkdir(folder.join(version));
+    await symlink(await fetchStormJars(version), folder.join(version, "lib"));
+  }
+});
+after(() => folder?.[Symbol.asyncDispose]());
+
+/** Runs `source` of this folder as a jar, on that version of Storm. `argv`: the main class and its arguments. */
+async function startLocal(version: string, source: string, argv: readonly string[]) {
+  const classes = folder.join(basename(source, ".java"));
+  const jar = `${classes}.jar`;
+  if (!existsSync(jar)) await buildJar(jar, await compileJava(classes, [join(import.meta.dirname, source)]), ["."]);
+  const env = { STORM_LAB_HOME: folder.join("home"), STORM_HOME: folder.join(version) };
   return startStormLab(["local", jar, ...argv], { cwd: folder.path, env });
 }
 
 for (const version of [apacheStormVersion, olderApacheStormVersion])
   it(`a LocalCluster of Storm ${version} listens only on loopback`, { skip: interopSkipped }, async () => {
-    await using folder = await createTemporaryDirectory();
     const nimbusPort = await findFreePort();
-    await using local = await startLocal(folder, version, "own-cluster.java", ["OwnCluster", `${nimbusPort}`]);
+    await using local = await startLocal(version, "own-cluster.java", ["OwnCluster", `${nimbusPort}`]);
     const [, pid] = await local.waitForLine(/a word came in process (\d+)/, timeouts.largeCluster);
     const sockets = findListeningSockets(Number(pid));
     local.signal("SIGINT");
@@ -56,8 +63,7 @@ for (const version of [apacheStormVersion, olderApacheStormVersion])
   });
 
 it("a local run waits for spouts and bolts that start slowly", { skip: interopSkipped }, async () => {
-  await using folder = await createTemporaryDirectory();
-  await using local = await startLocal(folder, apacheStormVersion, "slow-start.java", ["SlowStart"]);
+  await using local = await startLocal(apacheStormVersion, "slow-start.java", ["SlowStart"]);
   await local.waitForLine(/executed storm$/, timeouts.largeCluster);
   await local.assertExit(0, timeouts.process);
 });
@@ -66,19 +72,17 @@ for (const version of [apacheStormVersion, olderApacheStormVersion])
   it(`a local run on Storm ${version} ends with a tick for each bolt, in graph order`, {
     skip: interopSkipped,
   }, async () => {
-    await using folder = await createTemporaryDirectory();
-    await using local = await startLocal(folder, version, "last-ticks.java", ["LastTicks"]);
+    await using local = await startLocal(version, "last-ticks.java", ["LastTicks"]);
     await local.assertExit(0, timeouts.largeCluster);
     const sums = (local.stdout + local.stderr).match(/(?<=sum of ).*/g);
     assert.deepEqual(sums, ["first: 6", "first: 6", "second: 12", "last: 18"]);
   });
 
-const shortRun = (folder: TemporaryDirectory, ...args: readonly string[]) =>
-  startLocal(folder, apacheStormVersion, "short-run.java", ["org.apache.storm.example.ShortRun", ...args]);
+const shortRun = (...args: readonly string[]) =>
+  startLocal(apacheStormVersion, "short-run.java", ["org.apache.storm.example.ShortRun", ...args]);
 
 it("a run of one second shows its log, its debug lines and its counts", { skip: interopSkipped }, async () => {
-  await using folder = await createTemporaryDirectory();
-  await using local = await shortRun(folder, "--conf", "words=60");
+  await using local = await shortRun("--conf", "words=60");
   await local.assertExit(0, timeouts.largeCluster);
   assert.match(local.stderr, /\[INFO\] counted 60$/m);
   assert.match(local.stdout, /^count +1 +0 +60 /m);
@@ -87,16 +91,14 @@ it("a run of one second shows its log, its debug lines and its counts", { skip: 
 });
 
 it("a run that emits no tuple fails, and shows the first warning of its log", { skip: interopSkipped }, async () => {
-  await using folder = await createTemporaryDirectory();
-  await using local = await shortRun(folder, "--conf", "words=0");
+  await using local = await shortRun("--conf", "words=0");
   await local.assertExit(exitCodes.refused, timeouts.largeCluster);
   assert.match(local.stderr, /SL-JAR-NO-TUPLES.*\n.*Client \[WARN\] no broker/);
   assert.doesNotMatch(local.stdout, /done in/);
 });
 
 it("a run fails when its worker dies after main has returned", { skip: interopSkipped }, async () => {
-  await using folder = await createTemporaryDirectory();
-  await using local = await shortRun(folder, "returns", "--conf", "words=-1");
+  await using local = await shortRun("returns", "--conf", "words=-1");
   await local.assertExit(exitCodes.refused, timeouts.largeCluster);
   assert.match(local.stderr, /SL-JAR-FAILED.*no input\n.*thrown at org\.apache\.storm\.example\.ShortRun/);
 });
@@ -104,8 +106,7 @@ it("a run fails when its worker dies after main has returned", { skip: interopSk
 it("a local run ends although a bolt emits at every tick, and the slow downstream bolt finishes", {
   skip: interopSkipped,
 }, async () => {
-  await using folder = await createTemporaryDirectory();
-  await using local = await startLocal(folder, apacheStormVersion, "frequent-ticks.java", ["FrequentTicks"]);
+  await using local = await startLocal(apacheStormVersion, "frequent-ticks.java", ["FrequentTicks"]);
   await local.assertExit(0, timeouts.largeCluster);
   assert.match(local.stdout, /^word 40$.*^count 40$/ms);
 });
@@ -139,8 +140,7 @@ for (const [title, argv, exitCode, pattern] of [
   ],
 ] as const)
   it(`a local run ${title}`, { skip: interopSkipped }, async () => {
-    await using folder = await createTemporaryDirectory();
-    await using local = await startLocal(folder, apacheStormVersion, "endings.java", argv);
+    await using local = await startLocal(apacheStormVersion, "endings.java", argv);
     await local.assertExit(exitCode, timeouts.largeCluster);
     assert.match(local.stdout + local.stderr, pattern);
   });
