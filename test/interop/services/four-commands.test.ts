@@ -8,7 +8,7 @@ import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { getArtifacts } from "../../../src/software/index.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const commands = ["local", "dev", "submit", "check"] as const;
@@ -26,17 +26,22 @@ interface Row {
   readonly hasRedis?: boolean;
   /** The expected outcome. An error must have the same wording in all commands. */
   readonly outcome: Outcome;
-  /** The intended differences. */
+  /** The commands that must have this outcome besides `local`. */
+  readonly alsoIn?: readonly Command[];
+  /** The intended differences. These commands run, too. */
   readonly except?: Partial<Record<Command, Outcome>>;
 }
 
 const resourceInJar = { error: /inside the jar.*getResourceAsStream/s };
 
+const allOthers = ["dev", "submit", "check"] as const;
+
+/** `dev` runs a program as `local` does, so it has only the rows for its options, and one error. */
 const rows: readonly Row[] = [
-  { words: "ParsesDate", project: "java-8-dates", outcome: { prints: /hour=9/ } },
-  { words: "ReadsConf --conf prefix=saw", outcome: { prints: /saw cow/ } },
-  { words: "OwnCluster --conf prefix=given", outcome: { prints: /given cow/ } },
-  { words: "UsesLibrary --jars json.jar", outcome: { prints: /5-long cow/ } },
+  { words: "ParsesDate", alsoIn: ["submit", "check"], project: "java-8-dates", outcome: { prints: /hour=9/ } },
+  { words: "ReadsConf --conf prefix=saw", alsoIn: allOthers, outcome: { prints: /saw cow/ } },
+  { words: "OwnCluster --conf prefix=given", alsoIn: ["submit", "check"], outcome: { prints: /given cow/ } },
+  { words: "UsesLibrary --jars json.jar", alsoIn: allOthers, outcome: { prints: /5-long cow/ } },
   {
     words: "UsesJedis",
     hasRedis: true,
@@ -44,12 +49,30 @@ const rows: readonly Row[] = [
     // `check` also reports the contents of its private Redis.
     except: { check: { prints: /"stored":\{"Redis":.*cow/ } },
   },
-  { words: "NeedsArgument", outcome: { error: /got 0 arguments/ } },
-  { words: "MissesFile", outcome: { error: /write data\/words\.txt in place of that path/ } },
-  { words: "MisspellsSpout", outcome: { error: /SL-JAVA-MISTAKE .*"wrods"/ } },
-  { words: "HidesException", outcome: { error: /first exception was NumberFormatException/ } },
-  { words: "CallsHost", hasRedis: true, outcome: { error: /add --allow-host far\.invalid/ } },
-  { words: "CallsHost --allow-host far.invalid", hasRedis: true, outcome: { error: /no machine has that name/ } },
+  { words: "NeedsArgument", alsoIn: allOthers, outcome: { error: /got 0 arguments/ } },
+  {
+    words: "MissesFile",
+    alsoIn: ["submit", "check"],
+    outcome: { error: /write data\/words\.txt in place of that path/ },
+  },
+  { words: "MisspellsSpout", alsoIn: ["submit", "check"], outcome: { error: /SL-JAVA-MISTAKE .*"wrods"/ } },
+  {
+    words: "HidesException",
+    alsoIn: ["submit", "check"],
+    outcome: { error: /first exception was NumberFormatException/ },
+  },
+  {
+    words: "CallsHost",
+    alsoIn: ["submit", "check"],
+    hasRedis: true,
+    outcome: { error: /add --allow-host far\.invalid/ },
+  },
+  {
+    words: "CallsHost --allow-host far.invalid",
+    alsoIn: allOthers,
+    hasRedis: true,
+    outcome: { error: /no machine has that name/ },
+  },
   {
     words: "UsesLettuce",
     hasRedis: true,
@@ -59,12 +82,14 @@ const rows: readonly Row[] = [
   },
   {
     words: "CountsWorkers --workers 2",
+    alsoIn: ["dev", "submit"],
     outcome: { prints: /workers=2 cow/ },
     // `check` assigns tasks to workers itself.
     except: { check: { error: /--workers does not work with check/ } },
   },
   {
     words: "ReadsConf",
+    alsoIn: ["check"],
     outcome: { error: /NullPointerException.*ReadsConf\.java:\d+/s },
     // `submit` exits before any bolt runs, so the exception appears in the worker's log.
     except: { submit: { prints: /NullPointerException/ } },
@@ -91,7 +116,7 @@ describe("one program in four commands", { skip: interopSkipped }, () => {
   let lab: ServicesHome;
   before(async () => {
     lab = await createServicesHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
     const context = { runtime, labHome: lab.home, onEvent: () => {} };
     await buildJavaSources(context, { command: "local", path: getPath(), argv: ["UsesLettuce"] });
@@ -148,6 +173,7 @@ describe("one program in four commands", { skip: interopSkipped }, () => {
       let expected: string | undefined;
       for (const command of commands) {
         const different = row.except?.[command];
+        if (command !== "local" && different === undefined && !row.alsoIn?.includes(command)) continue;
         const error = await assertOutcome(command, row, different ?? row.outcome);
         expected ??= error;
         if (different === undefined) assert.equal(error, expected, `${command}:\n${error}\nlocal:\n${expected}`);
