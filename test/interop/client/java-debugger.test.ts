@@ -41,7 +41,7 @@ describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurren
     const [, port = ""] = await java.waitForLine(/^Listening .*: (\d+)$/, timeouts.command);
     await hold(port, () => java.stdout, `stop thread in ${breakpoint}`);
     // If all threads had been suspended, nimbus would lose its session, and Java would exit about 13 seconds later.
-    await assert.rejects(java.exit(timeouts.process));
+    await assert.rejects(java.exit(timeouts.reaction));
   });
 
   it("restarts no worker of a cluster, and lets no tuple time out in the spout's worker", async () => {
@@ -86,8 +86,8 @@ async function hold(port: string, readOutput: () => string, command = `stop in $
   jdb.typeLine(command);
   jdb.typeLine("cont");
   await jdb.waitForLine(/Breakpoint hit/, timeouts.largeCluster);
-  // Stay at the breakpoint until this timeout expires: a minute, or longer on a slow machine.
-  await assert.rejects(jdb.exit(timeouts.command), "jdb ends when its process is killed");
+  // Stay at the breakpoint until this timeout expires: a minute, which is twice Storm's message timeout.
+  await assert.rejects(jdb.exit(timeouts.response), "jdb ends when its process is killed");
   assert.ok(countWords(readOutput()) < words);
   jdb.typeLine("exit");
   await eventually(() => countWords(readOutput()) >= words || undefined, timeouts.cluster, "all words");
