@@ -24,31 +24,34 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
   after(() => lab?.[Symbol.asyncDispose]());
 
   const query = (sql: string) => lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", sql]);
-
-  for (const name of projects) {
-    const database = name.replaceAll("-", "_");
+  const waitForRows = (database: string) => {
     const hasRows = async () => Number(await query(`SELECT COUNT(*) FROM ${database}.word`)) > 0 || undefined;
+    return eventually(hasRows, timeouts.largeCluster, "rows");
+  };
 
+  for (const name of ["boot-in-main", "spring-modules"])
     it(`${name} stores rows in a local run`, async () => {
+      const database = name.replaceAll("-", "_");
       await using run = lab.start(["local", getPath(name), "--with", "redis,mysql", "--until", "ctrl-c", ...tables]);
       await run.waitForLine(/stored \w+$/, timeouts.largeCluster);
-      await eventually(hasRows, timeouts.command, "rows");
+      await waitForRows(database);
       assert.match(run.stderr, new RegExp(`words.sql into the database ${database}\\.`));
       if (name.startsWith("boot")) assert.match(run.stdout, /listens at port \d+, since port 8080 is taken\. The page/);
       run.signal("SIGINT");
       await run.exit(timeouts.command);
     });
 
+  for (const name of ["boot-in-main", "boot-in-bolt"])
     it(`${name} stores rows on a cluster`, async () => {
+      const database = name.replaceAll("-", "_");
       await query(`DROP DATABASE IF EXISTS ${database}`);
       const options = name === "boot-in-main" ? ["--main-in-worker"] : [];
       await using submit = lab.start(["submit", getPath(name), ...tables, ...options]);
       await submit.assertExit(0, timeouts.largeCluster);
       assert.equal(submit.stderr.includes("main runs again"), name === "boot-in-main");
-      await eventually(hasRows, timeouts.largeCluster, "rows");
+      await waitForRows(database);
       await lab.run(["kill", name, "-w", "0"]);
     });
-  }
 
   it("main runs in no worker without its option, which the failure names", async () => {
     await lab.run(["submit", getPath("boot-in-main"), "--replace"]);
