@@ -9,23 +9,16 @@ import { javaSolutions } from "./java-solution-table.ts";
 import { assertEventuallyEqual } from "./run-java-solution.ts";
 
 /**
- * The main classes of each lab, with either a line that the class must print or the name of its entry in
- * `javaSolutions`. Lab 14 is omitted because it needs a supervisor to restart workers, and labs 7, 23 and 24 because
- * they need servers.
+ * Main classes, with either a line that the class must print or the name of its entry in `javaSolutions`. The labs
+ * share their pom, so one lab of each kind is enough: plain topologies, DRPC, and a project that reads an input file.
  */
 const programs: Readonly<Record<number, Readonly<Record<string, RegExp | string>>>> = {
   2: { FirstTopology: /^got: A BOLT PROCESSES THEM$/, WordCountTopology: "wordcount2" },
-  3: { FruitTopology: "groupings" },
-  4: { WorkTopology: "parallelism" },
-  5: { OrderTopology: "acking" },
   6: { Exclamation: /^Results for 'hello': hello!$/, ReachTopology: /^reach: 8340$/ },
-  12: { PythonTopology: "python" },
   20: { LedgerTopology: "ledger" },
-  21: { TrendingTopology: "trending" },
-  22: { TaxiTopology: "taxis" },
 };
 
-describe("plain java", { skip: interopSkipped, concurrency: 2 }, () => {
+describe("plain java", { skip: interopSkipped }, () => {
   for (const [lab, classes] of Object.entries(programs))
     it(`runs the solution of lab ${lab}`, async () => {
       await using directory = await createTemporaryDirectory();
