@@ -47,7 +47,7 @@ describe("the plan of a test run", () => {
   });
 
   it("selects a long file by its name, and another kind by its path or by --kinds", () => {
-    assert.deepEqual(plan({ filters: ["e2e/labs"] }).files, ["test/e2e/labs.test.ts"]);
+    assert.deepEqual(plan({ filters: ["e2e/labs/commands"] }).files, ["test/e2e/labs/commands.test.ts"]);
     assert.deepEqual(plan({ filters: ["web/crowd"] }).files, []);
     const web = { files: ["test/web/crowd.test.ts"], leftOut: 0 };
     assert.deepEqual(plan({ filters: ["test/web/crowd"] }), { ...web, enabledKinds: [] });

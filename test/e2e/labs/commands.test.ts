@@ -1,41 +1,8 @@
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { labFolders, labTable } from "../../labs/lab-table.ts";
-import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
-import { createClusterHome } from "./cluster-processes.ts";
-import { assertEveryStageHolds } from "./verified-lab.ts";
-
-/** Labs spend most of their time waiting. So several are solved at once, each on its own cluster. */
-const labsAtOnce = 3;
-
-describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
-  // test/hosts has the lab that needs machines of the student's own, and test/interop has those that need
-  // Apache Storm or Kafka.
-  for (const { id, needs, programs = [] } of labTable.filter(
-    ({ id, machines }) => machines === undefined && !["real-thing", "pipeline"].includes(id),
-  )) {
-    const absent = programs.find((program) => spawnSync(program, ["--version"]).status !== 0);
-    const skip = absent === undefined ? false : `${absent} is not installed`;
-    it(`verifies ${id}: starters fail with the intended messages, solutions pass`, { skip }, async () => {
-      await using lab = await createClusterHome();
-      if (needs !== null) await lab.up();
-      await using run = lab.start(["lab", "verify", id, "--in", "typescript", "--cluster", "classroom"]);
-      await run.assertExit(0, timeouts.job);
-      assertEveryStageHolds(run.stdout);
-    });
-  }
-
-  for (const name of labFolders)
-    it(`verifies ${name}, which is a lab.yaml`, async () => {
-      await using lab = await createClusterHome();
-      await using run = lab.start(["lab", "verify", String(Number.parseInt(name, 10)), "--in", "typescript"]);
-      // The command checks several topologies against all faults, which takes minutes of CPU time.
-      await run.assertExit(0, timeouts.test);
-      assertEveryStageHolds(run.stdout);
-    });
-});
+import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
+import { createClusterHome } from "../cluster-processes.ts";
 
 describe("storm-lab lab", () => {
   it("guides through the first lab, and a reset backs up the student's files and clears the progress", async () => {

@@ -1,0 +1,3 @@
+import { describeJavaLabs } from "./describe-java-labs.ts";
+
+describeJavaLabs(import.meta.filename);
