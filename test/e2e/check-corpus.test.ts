@@ -11,7 +11,7 @@ const seeds = Number(process.env.STORM_LAB_SEEDS ?? 4);
 /** A faulty topology must be detected within the default number of seeds. */
 const wrongSeedsMax = 200;
 
-describe("check reports the real mistakes, and no others", { concurrency: 2 }, () => {
+describe("check reports the real mistakes, and no others", () => {
   for (const file of readdirSync(folder).filter((name) => name !== "parts.ts")) {
     it(file, async () => {
       const source = readFileSync(join(folder, file), "utf8");

@@ -17,7 +17,7 @@ function check(kind: string, options: CheckTopologyOptions = {}) {
   return checkTopology(file, { args: [kind], seeds: 0, topics: { lines }, ...options });
 }
 
-describe("check of a topology that reads Kafka", { concurrency: 2 }, () => {
+describe("check of a topology that reads Kafka", () => {
   it("compares what is in Redis, although the spout begins at the latest offset", async () => {
     const report = await check("state");
     assertExpectation("// check: holds at-least-once", report);

@@ -21,7 +21,7 @@ const rare = listOriginals(2)
 const mutants = count > 100 ? sample : [...sample, ...rare];
 const tally = { fails: 0, unknown: 0, holds: 0 };
 
-describe("check blames no correct topology", { concurrency: 2 }, () => {
+describe("check blames no correct topology", () => {
   for (const original of inputs.flatMap(listOriginals))
     it(original.title, async () => {
       const report = await check(original, {});
@@ -29,7 +29,7 @@ describe("check blames no correct topology", { concurrency: 2 }, () => {
     });
 });
 
-describe("the default run finds each loss that --exhaustive finds", { concurrency: 2 }, () => {
+describe("the default run finds each loss that --exhaustive finds", () => {
   for (const mutant of mutants)
     it(mutant.title, async (context) => {
       const { verdict } = await check(mutant, {});

@@ -20,7 +20,7 @@ import { createClusterHome } from "./cluster-processes.ts";
 import { assertCommandsNeedClusterName } from "./cluster-selection.ts";
 import { assertNimbusFailover } from "./nimbus-failover.ts";
 
-describe("a cluster", { concurrency: 2 }, () => {
+describe("a cluster", () => {
   it("starts healthy, is unchanged by a second up, and is fully removed by down", async () => {
     await using lab = await createClusterHome();
     const text = await lab.up();
@@ -239,7 +239,7 @@ describe("faults of a cluster", () => {
   });
 });
 
-describe("a failing up", { concurrency: 2 }, () => {
+describe("a failing up", () => {
   it("reports a port in use, and leaves nothing behind", async () => {
     await using lab = await createClusterHome();
     const first = await findFreeBlock();
@@ -318,7 +318,7 @@ describe("a failing up", { concurrency: 2 }, () => {
   });
 });
 
-describe("down and init", { concurrency: 2 }, () => {
+describe("down and init", () => {
   it("down requires confirmation without a terminal, and keeps the folder with --keep-data", async () => {
     await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");

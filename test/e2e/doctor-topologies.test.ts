@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, repositoryRoot, timeoutFactor, timeouts } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { type ReportedFinding, readFindings } from "./doctor-findings.ts";
 
@@ -100,10 +100,7 @@ describe("the doctor's checks of topologies", () => {
     assert.match(getMessage("FILE-MISSING"), /broken of broken .*words\.txt/);
     assert.match(getMessage("COMPONENT-ERROR"), /careless of careless .*no such table: words/);
     const completeMs = Number(/for-slow in careless take (\d+) ms/.exec(getMessage("TUPLES-LATE"))?.[1]);
-    assert.ok(
-      completeMs >= ackDelayMs - 100 && completeMs < ackDelayMs + 500 * timeoutFactor,
-      getMessage("TUPLES-LATE"),
-    );
+    assert.ok(completeMs >= ackDelayMs - 100 && completeMs < 1.5 * ackDelayMs, getMessage("TUPLES-LATE"));
     assert.match(getMessage("TUPLES-FAILED"), /for-forgetful in careless/);
     assert.match(getMessage("DRPC-FUNCTION"), /function nobody/);
     assert.match(getMessage("WORKER-LOOP"), /ended \d+ times .*words\.txt/);

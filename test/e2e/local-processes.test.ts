@@ -157,7 +157,7 @@ describe("a run of two workers", () => {
   });
 });
 
-describe("one Ctrl-C", { concurrency: 2 }, () => {
+describe("one Ctrl-C", () => {
   const hanging: ReadonlyArray<
     readonly [what: string, parts: Parameters<typeof writeTopologyFile>[1], waitsFor: RegExp]
   > = [

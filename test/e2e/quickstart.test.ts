@@ -114,7 +114,7 @@ export default () => {
 };
 `;
 
-describe("storm-lab submit", { concurrency: 2 }, () => {
+describe("storm-lab submit", () => {
   it("prints each worker's executors, and rejects a second topology with the same name", async () => {
     await using lab = await createClusterHome();
     await lab.up();

@@ -7,7 +7,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { type RunningProcess, repositoryRoot, startProcess, timeoutFactor, timeouts } from "../kit/index.ts";
+import { type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import { measureMemory, watchFrames } from "./cost.ts";
 
@@ -120,7 +120,7 @@ async function checkFewRequests(page: Page): Promise<void> {
   ]);
   const most = Math.max(...requestCounts.values());
   // Allow more than three, because the page keeps refreshing fast requests while it waits for a slow one.
-  assert.ok(most <= 5 * timeoutFactor, `${most} times the same in three refreshes`);
+  assert.ok(most <= 15, `${most} times the same in three refreshes`);
 }
 
 async function checkScrolling(page: Page): Promise<void> {

@@ -23,7 +23,7 @@ const env = { STORM_LAB_LANG: "en", NO_COLOR: "1" };
  * command are its standard input.
  */
 export function describeRuns(folder: string): void {
-  describe("an example run in the book", { concurrency: 2 }, () => {
+  describe("an example run in the book", () => {
     for (const name of readdirSync(folder).filter((each) => each.endsWith(".txt"))) {
       it(name, async () => {
         await using cwd = await createTemporaryDirectory();
