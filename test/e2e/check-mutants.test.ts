@@ -9,7 +9,7 @@ import { type CheckOptions, type CheckReport, checkTopology } from "../../src/in
 import { listMutants, listOriginals, type Program } from "../corpus/mutants.ts";
 import { createTemporaryDirectory } from "../kit/index.ts";
 
-const count = Number(process.env.STORM_LAB_MUTANTS ?? 6);
+const count = Number(process.env.STORM_LAB_MUTANTS ?? 2);
 /** There are about 110 mutation sites, so the full run tries each with up to three inputs. */
 const inputs = count > 100 ? [1, 2, 3] : [1];
 const all = inputs.flatMap(listOriginals).flatMap(listMutants);

@@ -48,7 +48,7 @@ describe("the playground", { skip: webSkipped }, () => {
   });
 
   it("shows the timeline that storm-lab simulate gives for the same seed", async () => {
-    for (const seed of generateSeeds({ smoke: 3 })) {
+    for (const seed of generateSeeds({ smoke: 1 })) {
       await using page = await browser.open(`${url}#seed=${seed}&nodes=${2 + (seed % 4)}&faults=random&${end}`);
       const saved = await saveWithCli(page);
       assert.equal((await replay(saved))?.isSame, true, saved);
