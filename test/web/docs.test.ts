@@ -130,14 +130,13 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
   });
 
   it("has no broken link, image or anchor in either language", async () => {
-    const page = await open("en/");
     const idsByUrl = new Map<string, readonly string[]>();
     const sourceByLink = new Map([[`${origin}/en/`, "the start"]]);
     const broken: string[] = [];
     for (const [link, source] of sourceByLink) {
       const [url = "", anchor] = link.split("#");
       if (!idsByUrl.has(url)) {
-        const { ids, links } = await readLinks(page, url, source);
+        const { ids, links } = await readLinks(url, source);
         idsByUrl.set(url, ids);
         for (const found of links)
           if (found.startsWith(origin) && !sourceByLink.has(found)) sourceByLink.set(found, url);
@@ -184,20 +183,13 @@ async function search(page: Page, words: string): Promise<void> {
   await page.locator(".results").waitFor();
 }
 
-/** The browser parses the page without drawing it, which is much faster for a thousand pages. */
-async function readLinks(page: Page, url: string, source: string): Promise<{ ids: string[]; links: string[] }> {
+/** Reads the attributes from the markup, because a browser would take minutes for a thousand pages. */
+async function readLinks(url: string, source: string): Promise<{ ids: string[]; links: string[] }> {
   const response = await fetch(url);
   const html = await response.text();
   assert.equal(response.status, 200, `${source}: ${url}`);
   if (!response.headers.get("content-type")?.startsWith("text/html")) return { ids: [], links: [] };
-  // Playwright passes one string much faster than many values.
-  const found = await page.evaluate<string>(`{
-    const parsed = new DOMParser().parseFromString(${JSON.stringify(html)}, "text/html");
-    const getTarget = (element) => element.getAttribute("href") ?? element.getAttribute("src");
-    JSON.stringify({
-      ids: [...parsed.querySelectorAll("[id]")].map(({ id }) => id),
-      links: [...parsed.querySelectorAll("[href], [src]")].map((element) => new URL(getTarget(element), ${JSON.stringify(url)}).href),
-    });
-  }`);
-  return JSON.parse(found);
+  const readValues = (attribute: string) =>
+    [...html.matchAll(new RegExp(`<\\w[^>]*?\\s${attribute}="([^"]*)"`, "g"))].map(([, value = ""]) => value);
+  return { ids: readValues("id"), links: ["href", "src"].flatMap(readValues).map((link) => new URL(link, url).href) };
 }
