@@ -65,6 +65,10 @@ export class TestBrowser implements AsyncDisposable {
   }
 }
 
+export function openTab(page: Page, name: string): Promise<void> {
+  return page.getByRole("tab", { name }).click();
+}
+
 /** Fails if a page breaks an important rule of accessibility, and names the rule. */
 export async function assertAccessible(page: Page): Promise<void> {
   // The browser's debugger runs this code, so the page's Content-Security-Policy does not apply.

@@ -3,15 +3,14 @@
  * executes no untrusted content.
  */
 import assert from "node:assert/strict";
-import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { findEnglishWords } from "../kit/english-words.ts";
 import { repositoryRoot } from "../kit/index.ts";
-import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { assertAccessible, openTab, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { runSteady } from "./steady-topology.ts";
 
-const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const hostile = join(repositoryRoot, "test", "web", "hostile-topology.ts");
 
 /** Disables animations, which take much of a core without a GPU. One test covers them. */
@@ -28,17 +27,6 @@ const visibleTextScript = `(() => {
   return texts.join("\\n").replaceAll(/0x[0-9a-f]+/g, "");
 })()`;
 
-/** Marks the page, and returns a function that asserts that it has not been reloaded since. */
-async function mark(page: Page): Promise<() => Promise<void>> {
-  await page.evaluate(() => Object.assign(globalThis, { isSameLoad: true }));
-  return async () =>
-    assert.equal(await page.evaluate(() => "isSameLoad" in globalThis), true, "the page was loaded again");
-}
-
-function openTab(page: Page, name: string): Promise<void> {
-  return page.getByRole("tab", { name }).click();
-}
-
 describe("the page", { skip: webSkipped }, () => {
   let lab: ClusterHome;
   let url = "";
@@ -49,17 +37,9 @@ describe("the page", { skip: webSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  /** Submits the word count, unless an earlier test has left it running. */
-  async function runSteady(): Promise<void> {
-    if (/recorded-word-count +ACTIVE/.test(await lab.run(["list"]))) return;
-    await lab.runUntilMatch(["list"], /^(?!.*recorded-word-count)/s);
-    const folder = await mkdtemp(lab.directory.join("records-"));
-    await lab.run(["submit", steady, "--folder", folder, "--sentences", "1000000", "--rate", "50"]);
-  }
-
   // This test must come first, because later tests leave events that contain the topology's English sentences.
   it("shows no English text in any view when the language is Chinese", async () => {
-    await runSteady();
+    await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, { ...still, locale: "zh-CN" });
     // Names of nodes, of the topology, of Storm's states and groupings, of commands and of formats are the
@@ -104,43 +84,8 @@ describe("the page", { skip: webSkipped }, () => {
     await assertChinese("td code");
   });
 
-  it("shows the cluster, and a killed worker's exit and restart, without a reload", async () => {
-    await runSteady();
-    await using browser = await TestBrowser.launch();
-    const page = await browser.open(url);
-    await page.getByText("3 / 8").waitFor();
-    const assertSameLoad = await mark(page);
-    await page.locator(".slot.used").nth(2).waitFor();
-    await page.locator(".badge.good", { hasText: "leader" }).waitFor();
-    await page.getByRole("heading", { name: "node2" }).waitFor();
-    await page
-      .locator(".event", { hasText: /a worker started on node\d:\d+/ })
-      .first()
-      .waitFor();
-    await takeScreenshot(page, "cluster");
-    await assertAccessible(page);
-    const ended = page.locator(".event.bad", { hasText: "ended" });
-    assert.equal(await ended.count(), 0);
-    const started = await page.locator(".event", { hasText: "a worker started" }).count();
-    // Start times have one-second resolution, but the replacement worker must still be recognized as new.
-    await page.locator("td a", { hasText: "recorded-word-count" }).click();
-    await openTab(page, "Workers");
-    await page
-      .locator("td", { hasText: /^(?:[2-9]|\d\d)s$|^\d+m / })
-      .nth(2)
-      .waitFor();
-    await page.goBack();
-    await page.goBack();
-    const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
-    process.kill(worker?.pid ?? 0, "SIGKILL");
-    await ended.first().waitFor();
-    await page.locator(".event", { hasText: "a worker started" }).nth(started).waitFor();
-    await page.locator(".slot.used").nth(2).waitFor();
-    await assertSameLoad();
-  });
-
   it("animates tuple flow, and navigates from the graph to a component", async () => {
-    await runSteady();
+    await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
@@ -183,7 +128,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("traces a tuple from the spout to its ack", async () => {
-    await runSteady();
+    await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
@@ -201,7 +146,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("switches to Chinese, dark and projector modes, keeps settings on reload, and fits a phone", async () => {
-    await runSteady();
+    await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("button", { name: "中文" }).click();
@@ -237,7 +182,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("shows, tails and searches logs", async () => {
-    await runSteady();
+    await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("link", { name: "Logs" }).click();
@@ -256,7 +201,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("shows ZooKeeper's tree, and each watch that fires", async () => {
-    await runSteady();
+    await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("link", { name: "ZooKeeper" }).click();
@@ -275,7 +220,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("kills a topology only after confirmation", async () => {
-    await runSteady();
+    await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();

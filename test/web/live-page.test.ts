@@ -1,0 +1,51 @@
+/** The gate's short run of the page: a real browser follows a real cluster. page.test.ts has the other views. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { createClusterHome } from "../e2e/cluster-processes.ts";
+import { assertAccessible, openTab, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { runSteady } from "./steady-topology.ts";
+
+it("shows the cluster, and a killed worker's exit and restart, without a reload", { skip: webSkipped }, async () => {
+  await using lab = await createClusterHome();
+  await lab.up();
+  await runSteady(lab);
+  const url = (await lab.run(["open", "--print"])).trim();
+  await using browser = await TestBrowser.launch();
+  const page = await browser.open(url);
+  await page.getByText("3 / 8").waitFor();
+  const assertSameLoad = await mark(page);
+  await page.locator(".slot.used").nth(2).waitFor();
+  await page.locator(".badge.good", { hasText: "leader" }).waitFor();
+  await page.getByRole("heading", { name: "node2" }).waitFor();
+  await page
+    .locator(".event", { hasText: /a worker started on node\d:\d+/ })
+    .first()
+    .waitFor();
+  await takeScreenshot(page, "cluster");
+  await assertAccessible(page);
+  const ended = page.locator(".event.bad", { hasText: "ended" });
+  assert.equal(await ended.count(), 0);
+  const started = await page.locator(".event", { hasText: "a worker started" }).count();
+  // Start times have one-second resolution, but the replacement worker must still be recognized as new.
+  await page.locator("td a", { hasText: "recorded-word-count" }).click();
+  await openTab(page, "Workers");
+  await page
+    .locator("td", { hasText: /^(?:[2-9]|\d\d)s$|^\d+m / })
+    .nth(2)
+    .waitFor();
+  await page.goBack();
+  await page.goBack();
+  const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
+  process.kill(worker?.pid ?? 0, "SIGKILL");
+  await ended.first().waitFor();
+  await page.locator(".event", { hasText: "a worker started" }).nth(started).waitFor();
+  await page.locator(".slot.used").nth(2).waitFor();
+  await assertSameLoad();
+});
+
+/** Marks the page, and returns a function that asserts that it has not been reloaded since. */
+async function mark(page: Page): Promise<() => Promise<void>> {
+  await page.evaluate(() => Object.assign(globalThis, { isSameLoad: true }));
+  return async () =>
+    assert.equal(await page.evaluate(() => "isSameLoad" in globalThis), true, "the page was loaded again");
+}
