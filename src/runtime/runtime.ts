@@ -386,6 +386,8 @@ export interface ParentChannel {
   send(message: unknown): void;
   /** Sets the message handler. Messages that arrived earlier are buffered for it. */
   onMessage(handler: (message: unknown) => void): void;
+  /** Sets whether this process keeps running when it has nothing to do but wait for a message. Initially false. */
+  keepAlive?(isWaiting: boolean): void;
 }
 
 export type Signal = "SIGTERM" | "SIGKILL" | "SIGINT" | "SIGSTOP" | "SIGCONT";

@@ -81,6 +81,7 @@ export class Channel<Remote, Local extends object> {
     this.#send({ stormLab: "call", id, method, args });
     const result = Promise.withResolvers<unknown>();
     this.#pending.set(id, result);
+    this.#port.keepAlive?.(true);
     return result.promise;
   }
 
@@ -97,6 +98,7 @@ export class Channel<Remote, Local extends object> {
   #takePending(id: number): PromiseWithResolvers<unknown> | undefined {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
+    this.#port.keepAlive?.(this.#pending.size > 0);
     return pending;
   }
 

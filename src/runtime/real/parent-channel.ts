@@ -46,6 +46,7 @@ export function openParentChannel(): ParentChannel | null {
       // Ignore send errors, because the parent may exit at any time.
       if (process.connected) process.send?.(message, undefined, undefined, () => {});
     },
+    keepAlive: (isWaiting) => (isWaiting ? process.channel?.ref() : process.channel?.unref()),
     onMessage: (next) => {
       handler = next;
       for (let message = early.shift(); message !== undefined; message = early.shift()) next(message);

@@ -1,5 +1,5 @@
 /** The program that child processes run in the process tests, both simulated and real. */
-import type { Runtime } from "../../../src/runtime/index.ts";
+import { Channel, type Runtime } from "../../../src/runtime/index.ts";
 
 const forever = new Promise<number>(() => {});
 
@@ -10,6 +10,8 @@ export async function runChildProgram(runtime: Runtime, args: readonly string[])
       return Number(rest[0]);
     case "echo":
       return echo(runtime);
+    case "ask":
+      return askForExitCode(runtime);
     case "say":
       for (const arg of rest) runtime.log.info(arg);
       return 0;
@@ -35,6 +37,13 @@ export async function runChildProgram(runtime: Runtime, args: readonly string[])
     default:
       return 99;
   }
+}
+
+/** Waits for nothing but the parent's response. */
+function askForExitCode(runtime: Runtime): Promise<number> {
+  const parent = new Channel<{ getExitCode(): number }, object>(runtime.processes.parentChannel()!);
+  parent.listen({});
+  return parent.call.getExitCode();
 }
 
 /** Echoes every message until it receives "enough". */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { Child, Runtime, SpawnOptions } from "../../../src/runtime/index.ts";
+import { Channel, type Child, type Runtime, type SpawnOptions } from "../../../src/runtime/index.ts";
 import { assertEvery, eventually, timeouts } from "../../kit/index.ts";
 import { getErrorCode, pause } from "./conversation.ts";
 import { bothSides } from "./harness.ts";
@@ -67,6 +67,15 @@ for (const side of bothSides) {
         child.send("enough");
         assert.deepEqual(await child.exited, { code: 0, signal: null });
         child.send("ignored");
+      }));
+
+    it("keeps a child alive while its call to the parent is pending", () =>
+      side.run(async ({ runtime }) => {
+        const child = await spawn(runtime, ["ask"], { channel: true });
+        // The parent responds only after another process has run, as a compiler does for `dev`.
+        const getExitCode = async () => (await (await spawn(runtime, ["exit", "6"])).exited).code;
+        new Channel<object, object>(child).listen({ getExitCode });
+        assert.deepEqual(await child.exited, { code: 6, signal: null });
       }));
 
     it("kills by signal", () =>
