@@ -439,9 +439,6 @@ export const modules: readonly Module[] = [
   },
 ];
 
-/** Folders that are not modules. They may import every module. */
-export const toolFolders = ["bench", "scripts", "test"] as const;
-
 export function findModule(path: string): Module | undefined {
   return modules.find((module) => (path[module.path.length] ?? "/") === "/" && path.startsWith(module.path));
 }

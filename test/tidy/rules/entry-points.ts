@@ -1,5 +1,5 @@
 /** Rules for imports between modules: they go to a module's index.ts, and only from modules that may import it. */
-import { canImportInternals, findModule, getModuleName, isEntryPoint, toolFolders } from "../modules.ts";
+import { canImportInternals, findModule, getModuleName, isEntryPoint } from "../modules.ts";
 import { listImports, type Rule } from "../rule.ts";
 
 export const entryPointRules: readonly Rule[] = [
@@ -66,7 +66,8 @@ export const entryPointRules: readonly Rule[] = [
     name: "is in a module, or in a folder for tests, scripts or benchmarks",
     check: ({ path }) => {
       const known =
-        findModule(path) !== undefined || ["bin", ...toolFolders].some((folder) => path.startsWith(`${folder}/`));
+        findModule(path) !== undefined ||
+        ["bin", "bench", "scripts", "test"].some((folder) => path.startsWith(`${folder}/`));
       return known
         ? []
         : ["no row of the table of modules (test/tidy/modules.ts, docs/architecture.md) has this folder"];
