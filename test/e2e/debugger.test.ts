@@ -5,12 +5,12 @@ import { writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import { getDebuggerPort } from "../../src/storm/conf/index.ts";
-import { eventually, timeouts, withDeadline } from "../kit/index.ts";
+import { eventually, holdTimes, timeouts, withDeadline } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { components, wrapInModule } from "./topologies-page.ts";
 
 /** How long a process stays at the breakpoint: longer than the timeouts of the supervisor and of the topology. */
-const holdMs = timeouts.reaction;
+const holdMs = holdTimes.short;
 const portLine = /debugger at 127\.0\.0\.1:(\d+)$/gm;
 const listeningLine = /^Debugger listening on ws:\/\/127\.0\.0\.1:(\d+)/;
 const topology = wrapInModule(`

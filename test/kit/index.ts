@@ -17,5 +17,5 @@ export {
 export { generateSeeds, type SeedChoice } from "./seeds.ts";
 export { linuxOnly, onlyWithProgram, posixOnly } from "./systems.ts";
 export { createTemporaryDirectory, type TemporaryDirectory } from "./temporary.ts";
-export { timeoutFactor, timeouts } from "./timeouts.ts";
+export { holdTimes, timeoutFactor, timeouts } from "./timeouts.ts";
 export { type Counted, eventually, mustCall, withDeadline } from "./waiting.ts";

@@ -31,6 +31,14 @@ export const timeouts = {
   test: scaleSeconds(1800),
 } as const;
 
+/** How long a test holds a process up, so that timeouts of the product expire. In milliseconds, and never scaled. */
+export const holdTimes = {
+  /** Twice the timeouts of `pace: classroom`. */
+  short: 10_000,
+  /** Twice Storm's message timeout. */
+  long: 60_000,
+} as const;
+
 /** Parses a timeout factor, which defaults to 1. Throws unless it is a number of at least 1. */
 export function parseTimeoutFactor(text: string | undefined): number {
   if (text === undefined || text === "") return 1;

@@ -16,6 +16,8 @@ import { generateSeeds } from "../../kit/seeds.ts";
 import { CountedFile, statefulTopology } from "./counted-file.ts";
 import { clock, type Machines } from "./machines.ts";
 
+/** A replayed tuple can take two of Storm's message timeouts. After that, `status` must show a stalled topology. */
+const falseGreenMsMax = 60_000;
 const javaPerSecond = 10;
 const linesInBatch = 100;
 
@@ -64,7 +66,7 @@ export function describeSecondDay<Name extends string>(
       const flows = file.compare().missing === 0 && acked.sentences.size >= target;
       greenSinceMs = /✗|workers are starting/.test(status) ? null : (greenSinceMs ?? clock.monotonicMs());
       const greenMs = clock.monotonicMs() - (greenSinceMs ?? clock.monotonicMs());
-      assert.ok(flows || greenMs < timeouts.process, `status is green, but no tuple flows:\n${status}`);
+      assert.ok(flows || greenMs < falseGreenMsMax, `status is green, but no tuple flows:\n${status}`);
       return (flows && !/no (running )?worker|offers no slots|Not enough/.test(status)) || undefined;
     };
     await eventually(isCounted, timeouts.largeCluster, "both word counts to catch up").catch((error: Error) => {

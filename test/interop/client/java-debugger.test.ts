@@ -4,7 +4,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
-import { eventually, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { eventually, holdTimes, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { Engine, quickJava } from "../engines/engine.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -41,7 +41,7 @@ describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurren
     const [, port = ""] = await java.waitForLine(/^Listening .*: (\d+)$/, timeouts.command);
     await hold(port, () => java.stdout, `stop thread in ${breakpoint}`);
     // If all threads had been suspended, nimbus would lose its session, and Java would exit about 13 seconds later.
-    await assert.rejects(java.exit(timeouts.reaction));
+    await assert.rejects(java.exit(2 * holdTimes.short));
   });
 
   it("restarts no worker of a cluster, and lets no tuple time out in the spout's worker", async () => {
@@ -60,7 +60,7 @@ describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurren
     // Break in the counting bolt: its fields grouping is sure to reach the second worker, unlike a shuffle.
     await hold(findPort(false), readLogs, "stop in org.example.WordCountBolt.execute");
     const pids = await engine.listWorkerPids();
-    await assert.rejects(ofSpout.exit(timeouts.reaction));
+    await assert.rejects(ofSpout.exit(holdTimes.short));
     assert.deepEqual(await engine.listWorkerPids(), pids);
     assert.equal(readLogs().match(/Launching worker for/g)?.length, 2);
     assert.doesNotMatch(readLogs(), /Halting process/);
@@ -86,8 +86,8 @@ async function hold(port: string, readOutput: () => string, command = `stop in $
   jdb.typeLine(command);
   jdb.typeLine("cont");
   await jdb.waitForLine(/Breakpoint hit/, timeouts.largeCluster);
-  // Stay at the breakpoint until this timeout expires: a minute, which is twice Storm's message timeout.
-  await assert.rejects(jdb.exit(timeouts.response), "jdb ends when its process is killed");
+  // Stay at the breakpoint until this timeout expires.
+  await assert.rejects(jdb.exit(holdTimes.long), "jdb ends when its process is killed");
   assert.ok(countWords(readOutput()) < words);
   jdb.typeLine("exit");
   await eventually(() => countWords(readOutput()) >= words || undefined, timeouts.cluster, "all words");

@@ -13,7 +13,7 @@ import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { useClassArchive } from "../shared-storm.ts";
 
-const timeoutSecs = Math.ceil(timeouts.reaction / 1000);
+const timeoutSecs = 20;
 const conf = { "topology.subprocess.timeout.secs": timeoutSecs, "topology.message.timeout.secs": timeoutSecs };
 /** A tuple fails after at most two message timeouts. */
 const longMs = 2.2 * timeoutSecs * 1000;

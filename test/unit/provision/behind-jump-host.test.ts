@@ -163,7 +163,8 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     await appendFile(home.join(".ssh", "known_hosts"), silent.known);
     const { pool, spec } = await open(formatJump(silent, node), 100);
     const off = assert.rejects(pool.enter(spec), (error) => isStormLabError(error, "SL-HOST-UNREACHABLE"));
-    await withDeadline(off, timeouts.reaction / 2, "the host to be given up");
+    // The default timeout is 10 s.
+    await withDeadline(off, 9000, "the host to be given up");
   });
 
   it("fails with EHOSTUNREACH when it does not listen", async () => {
