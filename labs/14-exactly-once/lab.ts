@@ -99,12 +99,12 @@ async function isCounted(
   const count = await readCount(context, guarantee);
   if (count === null) return { met: false, expected, seen: describeNotRunning(guarantee), where };
   const met = count.sent === lines && holds(count.counted);
-  const actual = chooseReality(count.counted, words);
+  const actual = classifyCount(count.counted, words);
   return { met, expected, seen: describeCount(guarantee, count), where, ...(met ? { actual } : {}) };
 }
 
 /** Returns the correct prediction: choice 1 if too few words were counted, 2 if exactly all, 3 if too many. */
-function chooseReality(counted: number, words: number): string {
+function classifyCount(counted: number, words: number): string {
   if (counted < words) return "1";
   return counted === words ? "2" : "3";
 }

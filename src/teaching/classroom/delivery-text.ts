@@ -27,7 +27,7 @@ const messages = {
     zh: "{labs} 的文件夹被移动或删除了。恢复它：storm-lab class join",
   },
   and: { en: " and ", zh: "和" },
-  away: {
+  unreachable: {
     en: "The class does not answer. If the join code has changed: storm-lab class join",
     zh: "课堂没有应答。如果口令变了：storm-lab class join",
   },
@@ -62,7 +62,7 @@ export function describeDelivery(student: StudentName, delivery: Delivery, langu
   const isComplete = parts.length === 0;
   const sentences = [isComplete ? t("complete", { who }) : t("missing", { who, parts: parts.join(t("and")) })];
   const latest = receipts.toSorted((a, b) => a.atMs - b.atMs).at(-1);
-  if (failure === "unreachable") sentences.push(t("away"));
+  if (failure === "unreachable") sentences.push(t("unreachable"));
   else if (failure === "signed-out" || failure === "other-class") sentences.push(t("signedOut"));
   else if (failure !== null) sentences.push(t("refused", { reason: describeRefusal(failure)[language] }));
   else if (isComplete && latest !== undefined) sentences.push(t("latest", { time: formatLocalTime(latest.atMs) }));

@@ -81,7 +81,7 @@ export class ClusterFeed {
     const stream = this.#client.subscribe("events", {
       onEvent: (name, data) => this.#onEvent(name, data),
       onConnected: () => this.patch({ connection: "live" }),
-      onDisconnected: () => this.patch({ connection: "away" }),
+      onDisconnected: () => this.patch({ connection: "disconnected" }),
     });
     await Promise.all([
       this.#poller.run(signal),
@@ -121,7 +121,7 @@ export class ClusterFeed {
     } catch (error) {
       const failure = describeFailedRequest(error);
       // An unreachable daemon is shown as the connection state, not as a request error.
-      this.patch(isStormLabError(error, "SL-UI-UNREACHABLE") ? { connection: "away", failure } : { failure });
+      this.patch(isStormLabError(error, "SL-UI-UNREACHABLE") ? { connection: "disconnected", failure } : { failure });
     }
   }
 

@@ -76,7 +76,7 @@ function renderHeader(model: ClusterModel, state: UiState, view: View, width: nu
 function describeConnection({ connection, nowMs, lastReceivedMs }: ClusterModel, t: DashboardTranslator): string {
   const seconds = Math.max(0, Math.round((nowMs - lastReceivedMs) / 1000));
   if (connection === "connecting") return `◐ ${t("connecting")}`;
-  if (connection === "away") return `✗ ${t("away", { seconds })}`;
+  if (connection === "disconnected") return `✗ ${t("disconnected", { seconds })}`;
   return nowMs - lastReceivedMs > staleMs ? `◐ ${t("stale", { seconds })}` : `● ${t("live")}`;
 }
 

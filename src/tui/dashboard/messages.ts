@@ -24,7 +24,7 @@ export const dashboardMessages = {
   events: { en: "events", zh: "事件" },
   live: { en: "live", zh: "实时" },
   connecting: { en: "connecting", zh: "正在连接" },
-  away: { en: "ui daemon unreachable for {seconds} s, retrying", zh: "ui 已失联 {seconds} 秒，正在重连" },
+  disconnected: { en: "ui daemon unreachable for {seconds} s, retrying", zh: "ui 已失联 {seconds} 秒，正在重连" },
   stale: { en: "data {seconds} s old", zh: "数据是 {seconds} 秒前的" },
   frozen: { en: "frozen", zh: "已冻结" },
   readOnly: { en: "read-only", zh: "只读" },
@@ -89,7 +89,7 @@ export const dashboardMessages = {
   allResults: { en: "shows all", zh: "显示全部" },
   resultNotes: { en: "shows all, and a warning", zh: "显示全部和一条警告" },
   threads: { en: "threads of {place}: {busy}", zh: "{place} 的线程：{busy}" },
-  heldBack: {
+  bottleneckHint: {
     en: "The bolt {component} is limited by one core. To restart its workers with more, run:",
     zh: "bolt {component} 受限于一个核。这条命令会重启它的 worker，并用上更多的核：",
   },

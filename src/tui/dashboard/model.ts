@@ -70,7 +70,7 @@ export interface ClusterModel {
   readonly cluster: string;
   readonly url: string;
   readonly nodes: readonly { readonly name: string; readonly host: string }[];
-  readonly connection: "connecting" | "live" | "away";
+  readonly connection: "connecting" | "live" | "disconnected";
   /** When the daemon last sent something. */
   readonly lastReceivedMs: number;
   readonly nowMs: number;

@@ -175,7 +175,7 @@ function renderAdvice(model: ClusterModel, id: string, t: DashboardTranslator): 
     ...(model.cores?.bottlenecks ?? []).slice(0, 1).flatMap(({ component, command }): Line[] => [
       [
         span(
-          t(command === null ? "needsTasks" : "heldBack", {
+          t(command === null ? "needsTasks" : "bottleneckHint", {
             component: escapeControls(findNames(model, id).getName(component)),
           }),
           "warn",

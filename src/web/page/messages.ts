@@ -105,7 +105,7 @@ const texts = {
   thread: { en: "Thread", zh: "线程" },
   threadNumber: { en: "{number} of {count}", zh: "第 {number} 个，共 {count} 个" },
   busy: { en: "Busy", zh: "忙碌" },
-  heldBack: {
+  bottleneckHint: {
     en: "The bolt {component} is limited by one core. To restart its workers with more, run:",
     zh: "bolt {component} 受限于一个核。这条命令会重启它的 worker，并用上更多的核：",
   },

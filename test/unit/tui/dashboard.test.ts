@@ -220,7 +220,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   [
     "1",
     /✗ ui daemon unreachable for 7 s/,
-    (model) => ({ ...model, connection: "away", nowMs: model.lastReceivedMs + 7000 }),
+    (model) => ({ ...model, connection: "disconnected", nowMs: model.lastReceivedMs + 7000 }),
   ],
   ["1", /data 9 s old/, (model) => ({ ...model, nowMs: model.lastReceivedMs + 9000 })],
   ["1", /nobody leads/, (model) => ({ ...model, failure: { en: "nobody leads", zh: "没有 leader" } })],

@@ -108,7 +108,7 @@ function showThreads(
   for (const { component, command } of bottlenecks) {
     const values = { component: escapeControls(component) };
     lines.push(
-      `! ${t(command === null ? "needsTasks" : "heldBack", values)}`,
+      `! ${t(command === null ? "needsTasks" : "bottleneckHint", values)}`,
       ...(command === null ? [] : [`  ${context.formatCommand(escapeControls(command))}`]),
     );
   }

@@ -119,7 +119,7 @@ const texts = {
   workerOf: { en: "worker of {name}", zh: "{name} 的 worker" },
   threadHead: { en: "thread", zh: "线程" },
   busyHead: { en: "busy", zh: "忙碌" },
-  heldBack: {
+  bottleneckHint: {
     en: "The bolt {component} is limited by one core. To restart its workers with more, run:",
     zh: "bolt {component} 受限于一个核。这条命令会重启它的 worker，并用上更多的核：",
   },

@@ -124,7 +124,7 @@ function renderAdvice(
       h(
         "p",
         { class: "note" },
-        t(command === null ? "needsTasks" : "heldBack", { component: names.getName(component) }),
+        t(command === null ? "needsTasks" : "bottleneckHint", { component: names.getName(component) }),
         " ",
         h("code", null, command),
       ),
