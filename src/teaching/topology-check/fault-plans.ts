@@ -178,11 +178,12 @@ function hasCache({ views, reference }: Baseline, component: string): boolean {
 /**
  * Chooses the messages before which to pause for a kill. It prefers those that make the bolt emit or print, because
  * lost state shows there. For example, a fraud alert for a second payment needs the memory of the first.
+ * A join gets one pause beyond `countMax`, if no other lies between the halves of a pair.
  */
 function choosePauses(reference: RunSummary, component: string, countMax: number): number[] {
   const own = getTrace(reference).executions.filter((execution) => execution.component === component);
   const listIndexes = (executions: readonly Execution[]) => {
-    const indexes = executions.map(({ emit }) => (emit === null ? 0 : (listPath(emit)[0]?.message?.index ?? 0)));
+    const indexes = executions.map(getMessageIndex);
     return [...new Set(indexes)].filter((index) => index > 0).sort((a, b) => a - b);
   };
   const everyMessage = getTrace(reference)
@@ -193,7 +194,31 @@ function choosePauses(reference: RunSummary, component: string, countMax: number
     listIndexes(own),
     [...new Set(everyMessage)],
   ];
-  return spread(candidates.find((indexes) => indexes.length > 0) ?? [], countMax);
+  const pauses = spread(candidates.find((indexes) => indexes.length > 0) ?? [], countMax);
+  const pairs = listJoinedPairs(own);
+  if (pairs.some(({ first, second }) => pauses.some((pause) => first < pause && pause <= second))) return pauses;
+  return [...pauses, ...pairs.slice(-1).map(({ second }) => second)].sort((a, b) => a - b);
+}
+
+/**
+ * Returns the message indexes of the tuples that a bolt may join: exactly two, from different streams, that share a
+ * value. All spouts pause at the same index, so pairs with equal indexes are left out. The latest pair comes last.
+ */
+function listJoinedPairs(executions: readonly Execution[]): { readonly first: number; readonly second: number }[] {
+  const cells = executions.flatMap((execution) => {
+    const { source, stream, values } = execution.event;
+    const index = getMessageIndex(execution);
+    return values.map((value) => ({ value: JSON.stringify(value), stream: `${source} ${stream}`, index }));
+  });
+  const pairs = [...Map.groupBy(cells, ({ value }) => value).values()].flatMap(([a, b, third]) => {
+    if (a === undefined || b === undefined || third !== undefined || a.stream === b.stream) return [];
+    return { first: Math.min(a.index, b.index), second: Math.max(a.index, b.index) };
+  });
+  return pairs.filter(({ first, second }) => first < second).sort((a, b) => a.second - b.second);
+}
+
+function getMessageIndex({ emit }: Execution): number {
+  return emit === null ? 0 : (listPath(emit)[0]?.message?.index ?? 0);
 }
 
 /** Drops the last tuple of each kind, so that rare streams and rare unanchored emits are also tested. */

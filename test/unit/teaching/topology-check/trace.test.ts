@@ -10,6 +10,7 @@ import { listReplays } from "../../../../src/teaching/topology-check/analysis/re
 import { RunSummary } from "../../../../src/teaching/topology-check/analysis/run-summary.ts";
 import { createSnapshotView } from "../../../../src/teaching/topology-check/analysis/value-views.ts";
 import { mayBeCache } from "../../../../src/teaching/topology-check/analysis/views.ts";
+import { planDecisiveFaults } from "../../../../src/teaching/topology-check/fault-plans.ts";
 import type { ComponentNode, Scenario, TaskEvent } from "../../../../src/teaching/topology-check/runner.ts";
 
 const spout = 1;
@@ -60,6 +61,39 @@ function execute(input: number, word: string, kind: "print" | "write", text: str
     { task: bolt, kind: "return", input },
   ];
 }
+
+describe("the kills at rest of a join", () => {
+  /** Each letter is the key of one message. */
+  function planPauses(left: string, right: string) {
+    const spouts = ["left", "right"].map((id) => ({ id, kind: "spout", tasks: 1, inputs: [] }) as const);
+    const inputs = spouts.map(
+      ({ id }) => ({ componentId: id, streamId: "default", grouping: { type: "shuffle" } }) as const,
+    );
+    const graph: ComponentNode[] = [...spouts, { id: "join", kind: "bolt", tasks: 1, inputs }];
+    const tasks = graph.map(({ id }, at) => ({ id: at + 1, component: id, index: 0, worker: 0 }));
+    const events = [...left, ...right].flatMap((key, input): TaskEvent[] => {
+      const source = input < left.length ? 1 : 2;
+      return [
+        { ...emit(key, key), task: source },
+        { task: 3, kind: "execute", input, source, stream: "default", values: [key], isTracked: true },
+        { task: 3, kind: "return", input },
+      ];
+    });
+    const reference = new RunSummary(graph, scenario, {
+      tasks,
+      events,
+      ending: "complete",
+      limitedSpouts: [],
+      stored: {},
+    });
+    const baseline = { reference, views: [], isTransactional: false, coordinators: [], stableColumns: new Map() };
+    return planDecisiveFaults(baseline, 1)[0]?.pauses;
+  }
+
+  it("include one between the halves of a pair", () => assert.deepEqual(planPauses("abcd", "bacd"), [1, 3]));
+
+  it("get no further one if the last separates a pair", () => assert.deepEqual(planPauses("abcd", "badc"), [3]));
+});
 
 describe("a replay", () => {
   const listIndexes = (...events: TaskEvent[]) =>
