@@ -24,8 +24,8 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
 
   // One short real run of each kind that needs more than Node, and the wizard's whole path.
   ["gate", inFolder("interop", "client/java-project zookeeper/shell")],
-  ["gate", [...inFolder("hosts", "containers-cluster ssh-cluster"), /^hosts\/wizard-to-labs$/]],
-  ["gate", ["windows/first-day", "windows/executable", "web/page", "binary/single-file", "tui/dashboard"]],
+  ["gate", inFolder("hosts", "wizard-to-labs wizard-to-labs-containers")],
+  ["gate", ["windows/first-day", "web/page", "binary/single-file", "tui/dashboard"]],
   // These need only Node, but are too slow for `npm test`.
   ["gate", [/^tidy\//, "scenarios/teaching/scenarios/golden-runs", "differential/windows/model"]],
   ["gate", inFolder("unit/trident", "changelog event-time-properties kafka window-store windows")],

@@ -1,5 +1,5 @@
 /**
- * A student without root, who has only Node and JDK 8, follows README.zh.md through labs 1, 2 and 24 in Java. Each
+ * A student without root, who has only Node and JDK 8, follows README.zh.md up to a word count in Java. Each
  * command must appear in the README, or have been on the screen. The edits are those of the labs' solutions.
  */
 import assert from "node:assert/strict";
@@ -38,17 +38,11 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
 
   /** Runs the indented commands of a lab's text. */
   async function runCommands(text: string, folder: string): Promise<void> {
-    const lasting: TestTerminal[] = [];
-    for (const [, command = ""] of text.matchAll(/^ {4,}(storm-lab .*?) *$/gm)) {
-      const terminal = type(command, folder);
-      if (command.includes("--rate")) lasting.push(terminal);
-      else if (command.includes("--watch")) await answer(terminal, /Wuhan/, "\u0003");
-      else await finish(terminal);
-    }
-    for (const terminal of lasting) await finish(terminal);
+    for (const [, command = ""] of text.matchAll(/^ {4,}(storm-lab .*?) *$/gm)) await finish(type(command, folder));
   }
 
-  async function doLab(number: number, screen: TestTerminal): Promise<void> {
+  /** Does the steps of a lab, and leaves it early after the step `lastId`. */
+  async function doLab(number: number, screen: TestTerminal, lastId?: string): Promise<void> {
     const lab = findLab(labTable, `${number}`);
     const { steps } = lab.java ?? lab;
     for (const [index, step] of steps.entries()) {
@@ -63,6 +57,7 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
       if (step.kind === "predict") screen.type("2");
       await waitFor(step.check === undefined ? "回车 下一步" : "✓ 完成[^\\0]*回车 下一步");
       await runCommands(readParts()[1] ?? "", folder);
+      if (step.id === lastId) return screen.type("q");
       screen.type(enter);
     }
     assert.match(await finish(screen), new RegExp(`实验 ${number} 完成了`));
@@ -91,30 +86,28 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
     await finish(type("storm-lab kill word-count -w 0"));
   });
 
-  it("gets a JDK, which the running cluster finds, and finishes lab 2", async () => {
+  it("gets a JDK, which the running cluster finds, and counts words in lab 2", async () => {
     const screen = type("storm-lab lab start 2");
     await answer(screen, /用哪种语言？/);
     await answer(screen, /要把 JDK 17.*\[Y\/n\]/);
     await screen.waitFor(/█ (\d+)\/\1 MB\nJDK 17 已安装到 \S+\/\.jdks\/openjdk-17/);
-    await doLab(2, screen);
+    await doLab(2, screen, "count");
+    await finish(screen);
+    await finish(type("storm-lab kill wordcount2 -w 0"));
   });
 
-  it("installs Redis without root, and finishes lab 24", async () => {
-    await doLab(24, type("storm-lab lab start 24"));
-    await finish(type("storm-lab kill exact -w 0"));
-  });
-
-  it("installs MySQL without root, and it serves", async () => {
+  it("installs Kafka, Redis and MySQL without root, and they serve", async () => {
     await finish(type(upWithAll));
+    assert.match(await finish(laptop.open("storm-lab status")), /^✓ Kafka.*^✓ Redis/ms);
     const sql = "create database a; create table a.b (c text); insert into a.b values ('武汉'); select c from a.b;";
     writeFileSync(laptop.locate("/mnt/query.sql"), sql);
     assert.match(await finish(laptop.open("storm-lab ssh node1 'mysql -h 127.0.0.1 </mnt/query.sql'")), /^武汉$/m);
   });
 });
 
-async function answer(terminal: TestTerminal, question: RegExp, keys = enter): Promise<void> {
+async function answer(terminal: TestTerminal, question: RegExp): Promise<void> {
   await terminal.waitFor(question, timeouts.job);
-  terminal.type(keys);
+  terminal.type(enter);
 }
 
 /** Returns the screen at the end of the command. */

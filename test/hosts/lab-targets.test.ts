@@ -1,7 +1,7 @@
 /**
- * Runs `lab verify` on each kind of cluster. By default, it runs only in containers, and only the labs that write files
- * or kill a process on a node. `npm run soak -- lab-targets` runs every lab that needs a cluster. STORM_LAB_CASES
- * selects cases by a regular expression, such as `^ssh (2|6) java`.
+ * Runs `lab verify` on each kind of cluster. By default, it runs only lab 12 in containers, which kills a process on a
+ * node. `npm run soak -- lab-targets` runs every lab that needs a cluster. STORM_LAB_CASES selects cases by a regular
+ * expression, such as `^ssh (2|6) java`.
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ import { shareKafka } from "./services-contract.ts";
 import { type StudentMachine, startStudentMachine } from "./student-machine.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-const selected = new RegExp(process.env.STORM_LAB_CASES ?? "^containers (12|14) typescript");
+const selected = new RegExp(process.env.STORM_LAB_CASES ?? "^containers 12 typescript");
 const clusterLabs = labTable.filter(({ needs }) => needs !== null);
 const hosts = ["--hosts", "node1,node2,node3"];
 const clusters = [

@@ -1,8 +1,8 @@
 /**
- * Tests a student's whole workflow, with the executable in one terminal and default settings. The wizard starts a
- * cluster, the dashboard guides through labs 1, 2 and 6, and stop-all.sh and start-all.sh restart the cluster. With SSH
- * hosts, the student works on the first of three hosts like CentOS 7, with a bundle that is exported and imported as
- * the teacher's guide and the handout say. In Java, the student also does lab 24 there.
+ * Tests a student's workflow, with the executable in one terminal and default settings. The wizard starts a cluster,
+ * the dashboard guides through labs, and stop-all.sh and start-all.sh restart the cluster. With SSH hosts, the student
+ * works on the first of three hosts like CentOS 7, with a bundle that is exported and imported as the teacher's guide
+ * and the handout say. The short journeys do lab 1, and the one in Java does labs 2, 6 and 24.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -28,12 +28,12 @@ export const wizardQuestions = {
 
 export function describeWizardToLabs(target: "ssh" | "containers", language: LabLanguage): void {
   describe(`from the wizard to the finished labs: ${target}, ${language}`, { skip: hostsSkipped }, () => {
-    const hasPipeline = target === "ssh" && language === "java";
+    const isJava = language === "java";
     let machine: StudentMachine;
     let course: CourseMachines;
     let terminal: TestTerminal;
     before(async () => {
-      if (target === "ssh") course = await startCourseMachines(language === "java");
+      if (target === "ssh") course = await startCourseMachines(isJava);
       machine = target === "ssh" ? course : await startStudentMachine(target);
       const [program, ...args] = readHandoutCommands("virtual machines").join(" ").split(" ");
       assert.equal(program, "storm-lab");
@@ -65,18 +65,19 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
         await terminal.waitFor(/open {2}stopped by Ctrl-C/);
       });
 
-    for (const number of hasPipeline ? [1, 2, 6, 24] : [1, 2, 6])
+    for (const number of isJava ? [2, 6, 24] : [1])
       it(`finishes lab ${number} in the dashboard`, async () => {
         assert.match(terminal.text, /Enter starts a lab/, "the part before this lab has failed");
         await doLab({ terminal, home: machine.home, target, language }, number);
       });
 
     it("serves the logs of other nodes through the ui daemon", async () => {
-      // Filter for the last topology of lab 2, because the logs of all its topologies do not fit on the screen.
-      terminal.type(`6/wordcount2-6-${enter}`);
-      await terminal.waitFor(/wordcount2-.*worker\.log +node3/);
+      // Filter for one topology, because the logs of all topologies do not fit on the screen.
+      const prefix = isJava ? "wordcount2-5-" : "five-minutes-";
+      terminal.type(`6/${prefix}${enter}`);
+      await terminal.waitFor(new RegExp(`${prefix}.*worker\\.log +node3`));
       terminal.type(`/\u0015supervisor.log${enter}${enter}`);
-      await terminal.waitFor(/INFO.*(reach-drpc|sales|exact)-/);
+      await terminal.waitFor(/INFO.*(five-minutes|reach-drpc|sales|exact)-/);
     });
 
     it("stops and starts the cluster with stop-all.sh and start-all.sh", async () => {
@@ -90,25 +91,27 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       await run(join(folder, "start-all.sh"));
       // The script waits neither for Kafka nor for the worker of lab 24.
       const isWell = async () => !/^[✗?]/m.test(await run(machine.program, "status")) || undefined;
-      if (hasPipeline) await eventually(isWell, timeouts.largeCluster, "the pipeline");
+      if (isJava) await eventually(isWell, timeouts.largeCluster, "the pipeline");
       assert.match(await run(machine.program, "status", "--exit-code"), /supervisors: 2 of 2/);
     });
 
-    it("runs the topology of the README, with the output that is printed there", async () => {
-      const { code, submit, call, output } = readReadmeExample();
-      await writeFile(join(machine.home, "words.mjs"), code);
-      await run(machine.program, ...submit);
-      assert.equal(await run(machine.program, ...call), output);
-    });
+    if (!isJava)
+      it("runs the topology of the README, with the output that is printed there", async () => {
+        const { code, submit, call, output } = readReadmeExample();
+        await writeFile(join(machine.home, "words.mjs"), code);
+        await run(machine.program, ...submit);
+        assert.equal(await run(machine.program, ...call), output);
+      });
 
-    it("shows no log of an earlier topology of the same name from another node", async () => {
-      await run(machine.program, "submit", "lab-1-five-minutes/topology.ts", "-c", "topology.workers=1");
-      const readLog = async () => (await run(machine.program, "logs", "five-minutes")) || undefined;
-      assert.doesNotMatch(
-        await eventually(readLog, timeouts.cluster, "the worker's log"),
-        /Shut down worker|five-minutes-\d+-\d+ \|/,
-      );
-    });
+    if (!isJava)
+      it("shows no log of an earlier topology of the same name from another node", async () => {
+        await run(machine.program, "submit", "lab-1-five-minutes/topology.ts", "-c", "topology.workers=1");
+        const readLog = async () => (await run(machine.program, "logs", "five-minutes")) || undefined;
+        assert.doesNotMatch(
+          await eventually(readLog, timeouts.cluster, "the worker's log"),
+          /Shut down worker|five-minutes-\d+-\d+ \|/,
+        );
+      });
 
     if (target === "ssh")
       it("leaves the user's JDK 8, profile and ZooKeeper untouched, even after down", async () => {

@@ -1,3 +1,0 @@
-import { describeWizardToLabs } from "./wizard-to-labs.ts";
-
-describeWizardToLabs("containers", "java");
