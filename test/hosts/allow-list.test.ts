@@ -4,12 +4,17 @@ import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { exitCodes, must } from "../../src/platform/base/index.ts";
-import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
-import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import {
+  preinstallProgram,
+  smallWordCount,
+  startKnownHosts,
+  startStormLab,
+  writeClusterFile,
+} from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
-const wordCount = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 const small = "zookeeper: { servers: 1 }\n";
 
 describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
@@ -42,7 +47,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
   after(() => lab?.[Symbol.asyncDispose]());
 
   it("lets the owner submit and inspect topologies, and forwards the web page", async () => {
-    await run("submit", wordCount);
+    await run("submit", ...smallWordCount);
     assert.match(await run("status", "--exit-code"), /word-count/);
     assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
     assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
@@ -61,7 +66,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     const seeds = ["-c", `nimbus.seeds=["${getAddress(1)}"]`];
     const hint = new RegExp(`storm-lab allow ${lab.ownAddress} --service (?:nimbus|zookeeper) --cluster three`);
     assert.match(await runFailing(other, exitCodes.access, "kill", "word-count", "-w", "0", ...seeds), hint);
-    assert.match(await runFailing(other, exitCodes.access, "submit", ...seeds, "--replace", wordCount), hint);
+    assert.match(await runFailing(other, exitCodes.access, "submit", ...seeds, "--replace", ...smallWordCount), hint);
     assert.match(
       await runFailing(other, exitCodes.access, "zk", "create", "/x", "--server", `${getAddress(1)}:2181`),
       hint,

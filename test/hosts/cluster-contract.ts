@@ -3,12 +3,11 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { buildWordCountJar } from "../interop/word-count-jar.ts";
 import { createTemporaryDirectory, eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { smallWordCount } from "./control-machine.ts";
 
 export interface Steering {
   /** Runs the executable non-interactively. */
   stormLab(...args: string[]): RunningProcess;
-  /** The topology to submit. */
-  readonly topology: string;
   /** The nodes that have Java. */
   readonly javaNodes: readonly string[];
   /** Lists what the cluster has left behind on all hosts, or only on `node`. */
@@ -26,8 +25,13 @@ interface Row {
 
 /**
  * `changeProgram` gives node1 another version of the program. It is null if all nodes are processes of this machine.
+ * `describeOwnCases` registers the target's own cases, which run while the cluster has the topology `word-count`.
  */
-export function describeClusterContract(steering: () => Steering, changeProgram: (() => Promise<void>) | null): void {
+export function describeClusterContract(
+  steering: () => Steering,
+  changeProgram: (() => Promise<void>) | null,
+  describeOwnCases?: () => void,
+): void {
   const isHere = changeProgram === null;
   /** Returns the node prefix of a step in a plan. A cluster of local processes has no such prefix. */
   const on = (node: string) => (isHere ? "" : `${node}: `);
@@ -60,7 +64,7 @@ export function describeClusterContract(steering: () => Steering, changeProgram:
   });
 
   it("runs a topology, and its logs and results can be read from this machine", async () => {
-    await run("submit", steering().topology);
+    await run("submit", ...smallWordCount);
     assert.match(await run("list"), /word-count +ACTIVE/);
     assert.match(await run("logs", "nimbus"), /Activating word-count/);
     const hasResults = async () => /^counts: [1-9][\d,]* in all/m.test(await run("results", "word-count")) || undefined;
@@ -95,6 +99,8 @@ export function describeClusterContract(steering: () => Steering, changeProgram:
       const workers = (await listRows()).filter(({ isJava }) => isJava);
       assert.equal(workers.length, 2);
       assert.deepEqual([...new Set(workers.map(({ node }) => node))].sort(), javaNodes);
+      for (const node of javaNodes)
+        assert.match(await run("ssh", node, "readlink /proc/[0-9]*/fd/* || :"), /rewritten-worker/);
       await run("kill", "java-words", "-w", "0");
     });
 
@@ -132,6 +138,8 @@ export function describeClusterContract(steering: () => Steering, changeProgram:
       assert.doesNotMatch(text, /node2/);
       assert.match(await run("list"), /word-count +ACTIVE/);
     });
+
+  describeOwnCases?.();
 
   it("scales down its slots and nodes, and leaves nothing on a removed node", async () => {
     await run("scale", "slots=2", "--yes");

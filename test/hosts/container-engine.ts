@@ -25,8 +25,6 @@ export interface ContainerEngine extends AsyncDisposable {
   restart(): Promise<void>;
   /** Returns the names of all processes in the engine's namespace. */
   listProcesses(): Promise<string[]>;
-  /** Makes a host folder visible as `name` in the volume, for Docker containers created afterwards. */
-  share(folder: string, volume: string, name: string): Promise<void>;
 }
 
 /**
@@ -88,13 +86,6 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
     commandPrefix: ["nsenter", "--net", "--target", String(daemon.pid)],
     startInside: (program, args) =>
       startProcess("nsenter", ["--net", "--target", String(daemon.pid), program, ...args], { detached: true }),
-    share: async (shared, volume, name) => {
-      const mountPoint = folder.join("data", "volumes", volume, "_data", name);
-      const script = 'mkdir -p "$2" && mount --bind "$1" "$2"';
-      const argv = ["--mount", "--target", String(daemon.pid), "sh", "-c", script, "sh", shared, mountPoint];
-      await using command = startProcess("nsenter", argv);
-      await command.assertExit(0, timeouts.command);
-    },
     [Symbol.asyncDispose]: end,
   };
 }

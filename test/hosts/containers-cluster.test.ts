@@ -1,9 +1,10 @@
-import { join } from "node:path";
-import { after, before, describe } from "node:test";
-import { repositoryRoot } from "../kit/index.ts";
+import assert from "node:assert/strict";
+import { after, before, describe, it } from "node:test";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
 import { type ContainerLab, startContainerLab } from "./container-lab.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { repairEmptyNode1 } from "./second-day/outages.ts";
 
 describe("a cluster in three containers", { skip: hostsSkipped }, () => {
   let lab: ContainerLab;
@@ -14,7 +15,6 @@ describe("a cluster in three containers", { skip: hostsSkipped }, () => {
 
   describeClusterContract(
     () => ({
-      topology: join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"),
       javaNodes: ["node2", "node3"],
       stormLab: lab.stormLab,
       listLeftovers: async (node) => {
@@ -28,5 +28,30 @@ describe("a cluster in three containers", { skip: hostsSkipped }, () => {
       },
     }),
     () => lab.changeProgram("node1"),
+    describeOutages,
   );
+
+  function describeOutages(): void {
+    const run = (...args: string[]) => waitForOutput(lab.stormLab(...args), timeouts.largeCluster);
+    const waitForWorkers = async () => {
+      const isBack = async () => {
+        const status = await run("status");
+        return (/word-count +ACTIVE/.test(status) && !/✗|starting/.test(status)) || undefined;
+      };
+      await eventually(isBack, timeouts.largeCluster, "a healthy word count");
+      assert.equal((await run("ps")).match(/^worker .* running /gm)?.length, 2);
+    };
+
+    it("comes back by itself after a restart of the engine", async () => {
+      await lab.engine.restart();
+      await waitForWorkers();
+    });
+
+    it("gets its topology back after node1 has lost its volume", async () => {
+      await lab.docker("rm", "--force", "storm-lab-three-node1");
+      await lab.docker("volume", "rm", "storm-lab-three-node1");
+      await repairEmptyNode1(run);
+      await waitForWorkers();
+    });
+  }
 });

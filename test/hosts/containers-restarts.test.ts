@@ -77,6 +77,12 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listStopped(), []);
   });
 
+  it("are shown as stopped when their container was killed, and up starts it", async () => {
+    await lab.docker("kill", node1);
+    assert.match(await run("ps"), /^nimbus1 +node1 +stopped /m);
+    assert.match(await run("up", "--yes"), /✓ node1: start its container/);
+  });
+
   it("are reported as paused when their container is, and start resumes them", async () => {
     const before = await getPid("nimbus1");
     await lab.docker("pause", node1);

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { after, before, describe, it } from "node:test";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
-import { preinstallProgram, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { preinstallProgram, smallWordCount, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
@@ -49,7 +49,7 @@ describe("a cluster behind forwarded ports", { skip: hostsSkipped }, () => {
     await writeFile(join(lab.localHome, "words.mjs"), code);
     await run("submit", "words.mjs");
     await waitForMatch(/[1-9]/, ...call.split(" "));
-    await run("submit", join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"));
+    await run("submit", ...smallWordCount);
     await waitForMatch(/^counts: [1-9][\d,]* in all/m, "results", "word-count");
     assert.match(await run("logs", "nimbus"), /word-count/);
     assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);

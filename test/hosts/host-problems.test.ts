@@ -127,8 +127,7 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     const full = /the disk that holds \S+ is full/;
     assert.match(await startAll(1), full);
     assert.match(await run(4, program, "status", "--exit-code"), full);
-    // Hosts do not inherit the factor, and wait 30 s. A larger one would delay the progress beyond that.
-    const failed = await run(3, "env", "STORM_LAB_TIMEOUT_FACTOR=2", program, "up");
+    const failed = await run(3, program, "up");
     assert.match(failed, /✗ SL-DOCTOR-HOST-FULL node2: /);
     assert.match(failed, /^in progress for \d+ s: wait until/m, "a pipe shows progress");
   });

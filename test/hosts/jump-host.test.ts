@@ -6,9 +6,9 @@ import { after, before, describe, it } from "node:test";
 import { openSshHost } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
-import { hostsHome, program, startStormLab } from "./control-machine.ts";
+import { hostsHome, preinstallProgram, program, smallWordCount, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
@@ -23,6 +23,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
   before(async () => {
     lab = await startSshHosts(4);
     nodes = lab.hosts.slice(0, 3);
+    await preinstallProgram({ ...lab, hosts: nodes });
     const jump = `${hostUser.name}@${must(lab.hosts[3], "the jump host").address}`;
     const known = lab.hosts.map(({ address, hostKey }) => `${address} ${hostKey}\n`).join("");
     await writeFile(join(lab.localHome, ".ssh", "known_hosts"), known);
@@ -52,7 +53,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
   });
 
   it("accepts a topology, and responds to list, status, zk and doctor", async () => {
-    await run("submit", join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"));
+    await run("submit", ...smallWordCount);
     assert.match(await run("list"), /word-count +ACTIVE/);
     const status = await run("status", "--exit-code");
     assert.match(status, /ZooKeeper: 3 of 3 serve/);

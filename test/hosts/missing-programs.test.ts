@@ -22,7 +22,7 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 const hideJava = "mount -t tmpfs none /usr/lib/jvm";
 const question = /Install JDK 17.*\[Y\/n\]/;
 const starter = join(repositoryRoot, "labs/02-word-count/java/starter");
-const submit = "submit lab-2-word-count-java WordCountTopology";
+const submit = "submit -c topology.workers=1 lab-2-word-count-java WordCountTopology";
 
 describe("a missing program", { skip: hostsSkipped }, () => {
   async function createUser(home: string) {
@@ -114,7 +114,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     const { start, run, openTerminal, waitForCounts } = await createUser(home.path);
     await using refused = start("lab start 2 --in java");
     await refused.assertExit(3, timeouts.command);
-    await run("up --ports free");
+    await run("up --ports free --zookeeper 1");
     cleanup.defer(async () => void (await run("down --yes")));
     await using declined = openTerminal("up --with kafka");
     await declined.waitFor(question);

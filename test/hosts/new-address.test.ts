@@ -7,7 +7,13 @@ import { must } from "../../src/platform/base/index.ts";
 import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
 import { createTemporaryDirectory, eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
-import { type NamedHosts, preinstallProgram, startNamedHosts, startStormLab } from "./control-machine.ts";
+import {
+  type NamedHosts,
+  preinstallProgram,
+  smallWordCount,
+  startNamedHosts,
+  startStormLab,
+} from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
@@ -36,7 +42,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
   }
 
   it("moves its ports and connections to the new address of nimbus, and restarts nothing", async () => {
-    await run("submit", join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"));
+    await run("submit", ...smallWordCount);
     await waitUntilHealthy();
     await run("kill", "word-count", "-w", "0");
     await waitUntilNoWorkerRuns();

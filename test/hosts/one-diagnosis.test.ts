@@ -13,15 +13,8 @@ import { preinstallProgram, program, startKnownHosts, startStormLab } from "./co
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 
-const titles = [
-  "a bolt never acks",
-  "a bolt fails every tenth tuple",
-  "a bolt throws",
-  "an error is over",
-  "a topology names a wrong host",
-  "DRPC is killed",
-  "a supervisor is killed",
-] as const;
+/** These are the faults that a Java worker reports in its own way: by sampled counts, and by an error. */
+const titles = ["a bolt never acks", "a bolt throws"] as const;
 
 describe("on hosts, `status`, `doctor`, the dashboard and the page", { skip: hostsSkipped }, () => {
   const resources = new AsyncDisposableStack();

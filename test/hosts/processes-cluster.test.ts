@@ -1,7 +1,6 @@
 import { readdir, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { after, before, describe } from "node:test";
-import { createTemporaryDirectory, repositoryRoot, startProcess, type TemporaryDirectory } from "../kit/index.ts";
+import { createTemporaryDirectory, startProcess, type TemporaryDirectory } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
 import { program } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -18,7 +17,6 @@ describe("a cluster of processes on this machine", { skip: hostsSkipped }, () =>
   const listContents = (folder: string) => readdir(folder).catch(() => []);
   describeClusterContract(
     () => ({
-      topology: join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"),
       javaNodes: [],
       stormLab: (...args) => {
         const env = { HOME: home.path, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };

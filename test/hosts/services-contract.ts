@@ -25,8 +25,11 @@ export async function shareKafka(home: string): Promise<void> {
   await cp(await fetchKafka(), resolveKafka(join(home, ".storm-lab")).home, { recursive: true });
 }
 
-/** Registers the contract tests, which leave the cluster running with all three services. */
-export function describeServicesContract(getMachine: () => ServicesMachine): void {
+/**
+ * Registers the contract tests, which leave the cluster running with all three services. The outages run the same code
+ * on every kind of node, so only one target needs `hasOutages`.
+ */
+export function describeServicesContract(getMachine: () => ServicesMachine, { hasOutages = false } = {}): void {
   const start = (...argv: string[]) => waitForOutput(getMachine().start(argv), timeouts.largeCluster);
   const run = (...args: string[]) => start(program, ...args);
   const pipe = (text: string, ...args: string[]) => start("sh", "-c", 'printf %s "$0" | "$@"', text, program, ...args);
@@ -65,6 +68,8 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     assert.match(plan, /Redis loses \d+ keys \(.*counts.*\); it is used by /);
     assert.match(plan, /MySQL loses 1 table \(shop\.tea\)$/m);
   });
+
+  if (!hasOutages) return;
 
   it("are shown by `status`, even after a fault", async () => {
     await run("fault", "kill", "redis");

@@ -2,9 +2,8 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { repositoryRoot } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
-import { changeProgram, startKnownHosts, startStormLab } from "./control-machine.ts";
+import { changeProgram, preinstallProgram, startKnownHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
@@ -12,12 +11,12 @@ describe("a cluster on three hosts over SSH", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts({ setUp: '[ "$1" != node3 ] || mount -t tmpfs none /usr/lib/jvm' });
+    await preinstallProgram(lab);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
   describeClusterContract(
     () => ({
-      topology: join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"),
       javaNodes: ["node2"],
       stormLab: (...args) => startStormLab(lab, ...args),
       listLeftovers: async (node) => {

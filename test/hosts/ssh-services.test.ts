@@ -62,7 +62,9 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     await assertRefused(/a program already listens at node3:6379/);
   });
 
-  describeServicesContract(() => ({ home: lab.localHome, start: (argv) => startAtHome(lab.localHome, argv) }));
+  describeServicesContract(() => ({ home: lab.localHome, start: (argv) => startAtHome(lab.localHome, argv) }), {
+    hasOutages: true,
+  });
 
   it("are shown by the UI, with the lag of a topology that does not read", async () => {
     const get = async <T>(path: string): Promise<T> => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
-import { hostsHome, startKnownHosts, startStormLab } from "./control-machine.ts";
+import { hostsHome, preinstallProgram, startKnownHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 
@@ -15,6 +15,7 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts({ init: "systemd" });
+    await preinstallProgram(lab);
     const hosts = lab.hosts.map(({ address }) => `  - { host: ${address}, user: root }\n`).join("");
     const text = `name: three\ntarget: ssh\nhome: ${hostsHome}\nhosts:\n${hosts}`;
     await writeFile(join(lab.localHome, "cluster.yaml"), text);

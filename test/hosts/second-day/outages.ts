@@ -5,12 +5,13 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { must } from "../../../src/platform/base/index.ts";
-import { pause } from "../../../src/runtime/index.ts";
+import { createRealRuntime, pause } from "../../../src/runtime/index.ts";
 import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
 import { hostsHome, type NamedHosts, startStormLab } from "../control-machine.ts";
 import { startAtHome } from "../home-override.ts";
 import type { SshHostMachine } from "../ssh-hosts.ts";
-import { type Machines, repairEmptyNode1, timers } from "./machines.ts";
+
+export const { clock, timers } = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 
 /** Gives each host a small disk for storm-lab's folder, which keeps its files when the host is switched off. */
 export const smallDisks = {
@@ -28,7 +29,16 @@ export const outageNames = [
 ] as const;
 type OutageName = (typeof outageNames)[number];
 
-export class Outages implements Machines<OutageName> {
+/** Repairs a wiped node1 as a user would. `run` runs a command of storm-lab, which must succeed. */
+export async function repairEmptyNode1(run: (...args: string[]) => Promise<string>): Promise<void> {
+  // `up` installs the node, but nimbus cannot lead without the code of the topologies.
+  await run("up", "--yes").catch((error: Error) => assert.match(error.message, /doctor --fix/));
+  await run("doctor", "--fix", "--yes");
+  await run("up", "--yes");
+}
+
+export class Outages implements AsyncDisposable {
+  /** A folder shared with all hosts, at the same path. */
   readonly shared: string;
   readonly #lab: NamedHosts;
   readonly #pauseMs: number;
@@ -47,6 +57,7 @@ export class Outages implements Machines<OutageName> {
     await this.#lab[Symbol.asyncDispose]();
   }
 
+  /** Causes an outage, on host `index` (from 0) if applicable. Returns a check to run once tuples flow again. */
   async cause(name: OutageName, index: number): Promise<() => Promise<void>> {
     const host = must(this.#lab.hosts[name === "an empty node1" ? 0 : index], "a host");
     const before = await this.#listWorkers();
@@ -68,7 +79,8 @@ export class Outages implements Machines<OutageName> {
         await host.powerOff();
         await rm(join(host.disk, "opt", "disk"));
         await host.powerOn();
-        await repairEmptyNode1((...args) => startStormLab(this.#lab, ...args));
+        await repairEmptyNode1((...args) => this.run(...args));
+        assert.equal((await this.run("list")).match(/^(stateful|recorded-word-count) +ACTIVE/gm)?.length, 2);
         break;
       case "a new address":
         host.changeAddress();

@@ -13,7 +13,7 @@ import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 import org.apache.storm.utils.Utils;
 
-/** Some of the mistakes of topology.ts, in Java. Its counts are samples, as by default. */
+/** Two of the mistakes of topology.ts, in Java. Its counts are samples, as by default. */
 public class Faulty {
     public static class Numbers extends BaseRichSpout {
         private SpoutOutputCollector collector;
@@ -35,21 +35,15 @@ public class Faulty {
 
     public static class Sink extends BaseRichBolt {
         private final String mistake;
-        private OutputCollector collector;
 
         Sink(String mistake) {
             this.mistake = mistake;
         }
 
-        public void prepare(Map<String, Object> conf, TopologyContext context, OutputCollector collector) {
-            this.collector = collector;
-            if (mistake.equals("once")) collector.reportError(new IllegalStateException("one bad line"));
-        }
+        public void prepare(Map<String, Object> conf, TopologyContext context, OutputCollector collector) {}
 
         public void execute(Tuple tuple) {
             if (mistake.equals("throws")) throw new IllegalStateException("no such table");
-            if (mistake.equals("fails") && tuple.getInteger(0) % 10 == 9) collector.fail(tuple);
-            else if (!mistake.equals("no-ack")) collector.ack(tuple);
         }
 
         public void declareOutputFields(OutputFieldsDeclarer declarer) {}
