@@ -1,4 +1,4 @@
 /** Checks that the executable behaves like the command that npm installs. */
 import { rerunWithBinary } from "./built.ts";
 
-await rerunWithBinary(["cli", "local-processes", "run-program", "threads"]);
+await rerunWithBinary(["cli", "run-program", "threads"]);

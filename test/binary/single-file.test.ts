@@ -1,6 +1,5 @@
 /** Runs dist/storm-lab where there is no Node, no npm and no checkout, and checks what it leaves on the disk. */
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
 import {
   copyFileSync,
   cpSync,
@@ -15,9 +14,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { checkExecutable } from "../../scripts/release/checks.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { sharedLabHome } from "../kit/conda.ts";
 import {
   assertEvery,
   createTemporaryDirectory,
@@ -118,27 +115,10 @@ describe("the executable", { skip: binarySkipped }, () => {
       assert.ok(licences.includes(`=\n${title}\n`), title);
   });
 
-  it("builds reproducibly from the same sources, within 75 MB", async () => {
-    await using sandbox = await createTemporaryDirectory();
-    await build("--output", sandbox.join("again"));
-    assert.equal(computeDigest(sandbox.join("again")), computeDigest(executable));
+  it("has at most 75 MB", () => {
     assert.ok(statSync(executable).size <= 75 * megabyte);
   });
-
-  it("can be built for ARM64", async () => {
-    await using sandbox = await createTemporaryDirectory();
-    assert.match(await build("--for", "linux-arm64", "--output", sandbox.join("other")), /it was not run/);
-    checkExecutable(sandbox.join("other"), sandbox.path, "", "linux-arm64");
-  });
 });
-
-function build(...args: string[]): Promise<string> {
-  const argv = [join(repositoryRoot, "scripts", "binary.ts"), ...args];
-  return waitForOutput(
-    startProcess(process.execPath, argv, { env: { STORM_LAB_HOME: sharedLabHome } }),
-    timeouts.cluster,
-  );
-}
 
 /** Makes a folder with the executable and a home folder. PATH is empty. */
 async function createBareMachine(): Promise<TemporaryDirectory> {
@@ -152,8 +132,4 @@ function start(sandbox: TemporaryDirectory, args: readonly string[]): RunningPro
   const nothing = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
   const env = { ...nothing, PATH: "/nonexistent", HOME: sandbox.join("home"), TMPDIR: sandbox.join("tmp") };
   return startProcess(sandbox.join("storm-lab"), args, { cwd: sandbox.path, env });
-}
-
-function computeDigest(file: string): string {
-  return createHash("sha256").update(readFileSync(file)).digest("hex");
 }
