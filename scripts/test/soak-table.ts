@@ -2,7 +2,7 @@
 
 interface Soak {
   readonly what: string;
-  readonly kind: "sim" | "e2e" | "web" | "hosts" | "interop";
+  readonly kind: "sim" | "e2e" | "web" | "hosts" | "interop" | "windows";
   /** Selects the test files. */
   readonly tests: string;
   /** How many seeds or minutes. */
@@ -222,8 +222,15 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: process.env.STORM_LAB_CASES ?? "both languages",
     env: { STORM_LAB_CASES: process.env.STORM_LAB_CASES ?? "" },
   },
+  "windows-tests": {
+    what: "npm test under Wine, and the gate's files that need only Node",
+    kind: "windows",
+    tests: "windows/clone",
+    measure: "every file",
+    env: { STORM_LAB_EVERY_FILE: "1" },
+  },
   "second-day": {
-    what: "two word counts on hosts and in containers: reboots, new addresses, full disks, pauses, a restarted engine, an empty node1",
+    what: "two word counts on hosts: reboots, new addresses, full disks, pauses, an empty node1",
     kind: "hosts",
     tests: "hosts/second-day",
     measure: "seeds 1 to 3, pauses of 180 seconds",

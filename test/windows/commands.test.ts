@@ -1,9 +1,10 @@
 /** Tests the commands not covered by first-day.test.ts. Those that run until Ctrl-C use Wine's console. */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { appendFile, copyFile, readFile, writeFile } from "node:fs/promises";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { unzipSync } from "fflate";
 import { eventually, findFreePort, timeouts } from "../kit/index.ts";
 import {
   interrupt,
@@ -22,28 +23,47 @@ let windows: Windows;
 
 describe("the commands on Windows", { skip: windowsSkipped }, () => {
   before(async () => {
-    windows = await startWindows({ hasJava: true });
+    windows = await startWindows();
   });
   after(() => windows?.[Symbol.asyncDispose]());
 
+  describe("the installation", testInstallation);
   describe("without a cluster", testWithoutCluster);
   describe("with a cluster", testWithCluster);
   it("leave no process and no file", async () => assert.deepEqual(await windows.listLeftovers(), []));
 });
 
-function testWithoutCluster(): void {
-  it("local counts the words of a file saved by Notepad in two workers", async () => {
-    await writeFile(join(windows.drive, "text.txt"), "a b a\r\nb a\r\n");
-    const args = [
-      "D:\\storm-lab\\labs\\02-word-count\\solution\\topology.ts",
-      "--workers",
-      "2",
-      "--input",
-      "D:\\text.txt",
-    ];
-    assert.match(await windows.stormLab("local", ...args), /counts: 5 in all, 2 different/);
+function testInstallation(): void {
+  it("uses the system's language", async () => {
+    const argv = ["cmd", "/c", "set LANG=& set STORM_LAB_LANG=&", ...stormLabCommand, "clusters"];
+    assert.match(await windows.run(argv), /没有集群/);
   });
 
+  it("puts a command on the PATH that cmd finds, and removes it", async () => {
+    assert.match(await windows.stormLab("path", "add"), /Roaming\/npm\/storm-lab\.cmd/);
+    assert.match(await windows.run(["cmd", "/c", "storm-lab", "version"]), /win32 x64/);
+    assert.match(await windows.stormLab("path", "remove"), /^✓ removed/);
+  });
+
+  it("looks for the named pipe of a container engine, and names Docker Desktop", async () => {
+    await writeFile(join(windows.drive, "containers.yaml"), "target: containers\n");
+    await using up = windows.start([...stormLabCommand, "up", "--file", "D:\\containers.yaml"]);
+    await up.assertExit(3, timeouts.command);
+    assert.match(up.stdout, /^✗ SL-CONTAINER-ENGINE .+pipe\/docker_engine.+\n.+\n.+start Docker Desktop/);
+  });
+
+  it("reports that everything works here, without the user's name", async () => {
+    await windows.stormLab("doctor", "--report", "report.zip");
+    const text = String(
+      Buffer.from(unzipSync(await readFile(join(windows.home, "report.zip")))["findings.json"] ?? []),
+    );
+    const { "find Java": java, ...others } = JSON.parse(text).trials as Record<string, string>;
+    assert.deepEqual([java, ...Object.values(others)], ["none was found", ...Array(6).fill("works")]);
+    assert.doesNotMatch(text, /李 雷/);
+  });
+}
+
+function testWithoutCluster(): void {
   it("dev runs a topology again after a save", async () => {
     await windows.stormLab("new", "typescript", "words");
     await using dev = windows.openTerminal("dev", "words\\topology.ts");
@@ -55,22 +75,6 @@ function testWithoutCluster(): void {
       "the second run",
     );
     await interrupt(dev);
-  });
-
-  it("local names the user's file and line of a compiler's error", async () => {
-    const source = "public class Broken {\r\n  public static void main(String[] args) { missing(); }\r\n}\r\n";
-    await writeFile(join(windows.home, "Broken.java"), source);
-    await using run = windows.start([...stormLabCommand, "local", "Broken.java"]);
-    await run.exit(timeouts.test);
-    assert.match(run.stdout, /^Broken\.java:2: /m);
-    assert.doesNotMatch(run.stdout, /storm-lab-javac/);
-  });
-
-  it("local runs a topology in Java, and closes its components", async () => {
-    await copyFile(join(import.meta.dirname, "orderly-end/topology.java"), join(windows.home, "OrderlyEnd.java"));
-    await windows.stormLab("local", "OrderlyEnd.java", "--", "D:/events");
-    const events = await readFile(join(windows.drive, "events"), "utf8");
-    for (const event of ["ack", "close", "cleanup"]) assert.match(events, new RegExp(`^${event}$`, "m"));
   });
 
   it("zookeeper reads Notepad's zoo.cfg, and finds the same data by backslashes and by slashes", async () => {

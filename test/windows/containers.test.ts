@@ -59,10 +59,11 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
     assert.match(await run("status", "--exit-code"), /supervisors: 2 of 2/);
   });
 
-  for (const lab of ["1", "6"])
-    it(`verifies lab ${lab}`, async () => {
-      await run("lab", "verify", lab, "--cluster", "classroom");
-    });
+  it("runs a topology, and calls it at the published port", async () => {
+    await run("submit", "D:\\storm-lab\\labs\\06-drpc\\solution\\exclamation.ts", "exclaim");
+    assert.match(await run("drpc", "call", "exclamation", "你好"), /^你好!$/m);
+    await run("kill", "exclaim", "-w", "0");
+  });
 
   it("gives node1 a Redis, which the laptop lacks", async () => {
     assert.doesNotMatch(await run("up", "--yes", "--with", "redis"), /recreate its container/);

@@ -1,18 +1,17 @@
-/** Tests what only storm-lab.exe does: it unpacks itself, and stands in for Node. */
+/** Tests what only storm-lab.exe does: it unpacks itself, stands in for Node, and can be double-clicked. */
 import assert from "node:assert/strict";
 import { copyFileSync, globSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
-import { startWindows, type Windows, windowsSkipped } from "./windows.ts";
+import { startWindowsWithExecutable, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
 const built = join(repositoryRoot, "dist", "storm-lab.exe");
 
 describe("storm-lab.exe", { skip: windowsSkipped }, () => {
   let windows: Windows;
   before(async () => {
-    windows = await startWindows({ executable: "./storm-lab.exe" });
-    copyFileSync(built, join(windows.home, "storm-lab.exe"));
+    windows = await startWindowsWithExecutable();
   });
   after(() => windows?.[Symbol.asyncDispose]());
   const run = (...args: string[]) => windows.stormLab(...args);
@@ -39,5 +38,29 @@ describe("storm-lab.exe", { skip: windowsSkipped }, () => {
     writeFileSync(join(windows.home, "parent.ts"), 'import { fork } from "node:child_process"; fork("child.ts");');
     writeFileSync(join(windows.home, "child.ts"), 'import { Push } from "storm-lab/zeromq"; console.log(Push.name);');
     assert.equal(await run("run", "parent.ts"), "Push\n");
+  });
+
+  // A program that Wine starts in a terminal is alone in its console, as after a double click.
+  it("opens the wizard or the dashboard on a double click, and keeps an error on the screen", async () => {
+    await using wizard = windows.openTerminal();
+    await waitForPrintedText(wizard, "Where does it run");
+    // Ctrl-D, because Wine does not deliver Ctrl-C to a program that reads single keys.
+    wizard.type("\u0004");
+    await waitForPrintedText(wizard, "Press Enter to close");
+    wizard.type("\r");
+    await wizard.exit();
+
+    await windows.stormLab("up", "--yes", "--ports", "free", "--zookeeper", "1", "--supervisors", "1");
+    await using dashboard = windows.openTerminal();
+    await waitForPrintedText(dashboard, "node1");
+    dashboard.type("q");
+    assert.equal(await dashboard.exit(), 0);
+
+    writeFileSync(join(windows.home, ".storm-lab/clusters/classroom/cluster.yaml"), "target: nowhere\n");
+    await using failed = windows.openTerminal();
+    await waitForPrintedText(failed, "Press Enter to close");
+    assert.match(failed.text, /SL-/);
+    failed.type("\r");
+    assert.notEqual(await failed.exit(), 0);
   });
 });

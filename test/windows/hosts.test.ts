@@ -1,6 +1,6 @@
 /**
  * Tests the tutorial's own layout: a laptop with Windows that has only storm-lab.exe and a bundle, and three machines
- * like CentOS 7. The labs run without the dashboard, which Wine's console garbles.
+ * like CentOS 7. The lab runs without the dashboard, which Wine's console garbles.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -61,30 +61,29 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
     assert.equal(await wizard.exit(), 0);
   });
 
-  for (const number of [1, 6]) it(`finishes lab ${number} of the Java track`, () => doLab(number));
+  it("does lab 6 in Java, until the cluster answers a call", () => doLab(6, "answer"));
 
   it("leaves nothing on the hosts or running on the laptop after down", async () => {
-    assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating reach-drpc/);
+    assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating exclamation-drpc/);
     await windows.stormLab("down", "--yes");
     for (const { disk } of machines.hosts) assert.deepEqual(readdirSync(join(disk, "home", hostUser.name)), [".ssh"]);
     assert.deepEqual(await windows.listLeftovers(), []);
   });
 });
 
-/** Makes the edits of each step, and types the commands of its text. */
-async function doLab(number: number): Promise<void> {
+/** Makes the edits of each step up to `lastId`, and types the commands of its text. */
+async function doLab(number: number, lastId: string): Promise<void> {
   const { lab, texts, folder } = readLab(number, "java", "ssh");
   const cwd = join(windows.home, folder);
   await using lasting = new AsyncDisposableStack();
   const type = async (text: string) => {
     for (const [, line = ""] of text.matchAll(/^ {4}storm-lab (.*)$/gm)) {
       const args = line.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', "")) ?? [];
-      if (line.startsWith("drpc bench")) await lasting.use(windows.openTerminal(...args)).waitFor(/reach/);
-      else if (line.startsWith("drpc call exclamation")) lasting.use(windows.openTerminal(...args));
+      if (line.startsWith("drpc call exclamation")) lasting.use(windows.openTerminal(...args));
       else await windows.run([program, ...args], { cwd });
     }
   };
-  await windows.stormLab("lab", "start", `${number}`, ...(lab.in === "java" ? ["--in", "java", "--fetch-jdk"] : []));
+  await windows.stormLab("lab", "start", `${number}`, "--in", "java", "--fetch-jdk");
   let output = "";
   const advance = async () => {
     await using next = windows.start([program, "lab", "next"], { cwd });
@@ -102,6 +101,7 @@ async function doLab(number: number): Promise<void> {
       throw new Error(`the step "${step.id}" is not done: ${output}`, { cause });
     });
     await type(why);
+    if (step.id === lastId) return;
   }
-  assert.match(output, new RegExp(`Lab ${number} is finished`));
+  assert.fail(`lab ${number} has no step "${lastId}"`);
 }

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { cp, symlink, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { stripVTControlCharacters } from "node:util";
 import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
@@ -30,7 +30,8 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
     process.env.PATH = `${join(windows.drive, "maven/bin")}:${process.env.PATH}`;
     const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
     await buildJavaSources({ runtime, labHome, onEvent: () => {} }, { command: "local", path: project, argv: [] });
-    await cp(join(labHome, "apache"), join(windows.home, ".storm-lab/apache"), { recursive: true });
+    const filter = (path: string) => basename(path) !== "support";
+    await cp(join(labHome, "apache"), join(windows.home, ".storm-lab/apache"), { recursive: true, filter });
     await cp(project, join(windows.home, "课程设计"), { recursive: true });
     await writeFile(join(windows.home, "lines.txt"), "one\r\ntwo\r\n");
   });

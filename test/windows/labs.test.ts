@@ -34,7 +34,7 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
 
   // Wine's console gives no Ctrl-C to a program that reads single keys, so that key cannot be tested here.
   it("opens Notepad from the dashboard, and runs a command meanwhile", async () => {
-    await windows.stormLab("up", "--yes", "--ports", "free");
+    await windows.stormLab("up", "--yes", "--ports", "free", "--zookeeper", "1", "--supervisors", "1");
     await using dashboard = windows.openTerminal("dashboard");
     await waitForPrintedText(dashboard, "overview");
     dashboard.type("7:lab start 15\re");
