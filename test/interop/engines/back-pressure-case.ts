@@ -6,16 +6,13 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { eventually, timeouts } from "../../kit/index.ts";
 
-export const backPressureSource = join(import.meta.dirname, "back-pressure.java");
+const source = join(import.meta.dirname, "back-pressure.java");
 
 const name = "back-pressure";
 const exactRounds = ["exact", "exact", "exact"];
 
-/** `run` runs a command of storm-lab, and returns its output. `source`: the program's path for that command. */
-export async function checkBackPressure(
-  run: (...args: string[]) => Promise<string>,
-  source = backPressureSource,
-): Promise<void> {
+/** `run` runs a command of storm-lab, and returns its output. */
+export async function checkBackPressure(run: (...args: string[]) => Promise<string>): Promise<void> {
   const readLog = () => run("logs", name, "-n", "2000");
   const readRounds = async (): Promise<string[]> => (await readLog()).match(/round \S+ is \w+/g) ?? [];
   // Skip the first rounds if they fail, because Storm drops what a worker sends before it has authenticated.
