@@ -4,14 +4,15 @@ import { copyFileSync, globSync, rmSync, statSync, truncateSync, writeFileSync }
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
-import { startWindowsWithExecutable, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
+import { startWindows, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
 const built = join(repositoryRoot, "dist", "storm-lab.exe");
 
 describe("storm-lab.exe", { skip: windowsSkipped }, () => {
   let windows: Windows;
   before(async () => {
-    windows = await startWindowsWithExecutable();
+    windows = await startWindows({ executable: "./storm-lab.exe" });
+    copyFileSync(built, join(windows.home, "storm-lab.exe"));
   });
   after(() => windows?.[Symbol.asyncDispose]());
   const run = (...args: string[]) => windows.stormLab(...args);

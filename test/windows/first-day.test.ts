@@ -1,16 +1,18 @@
 /** Tests a student's first day on a Windows laptop that has only storm-lab.exe. */
 
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { copyFileSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { eventually, timeouts } from "../kit/index.ts";
-import { startWindowsWithExecutable, type Windows, windowsSkipped } from "./windows.ts";
+import { eventually, repositoryRoot, timeouts, withDeadline } from "../kit/index.ts";
+import { startWindows, type Windows, windowsSkipped } from "./windows.ts";
 
 describe("storm-lab on Windows", { skip: windowsSkipped }, () => {
   let windows: Windows;
   before(async () => {
-    windows = await startWindowsWithExecutable();
+    // The path has no Chinese letters, because Wine's cmd does not read a .cmd file as UTF-8, even after `chcp 65001`.
+    windows = await startWindows({ executable: "D:\\storm-lab.exe" });
+    copyFileSync(join(repositoryRoot, "dist", "storm-lab.exe"), join(windows.drive, "storm-lab.exe"));
   });
   after(() => windows?.[Symbol.asyncDispose]());
   const readState = async (id: string) =>
@@ -35,21 +37,18 @@ describe("storm-lab on Windows", { skip: windowsSkipped }, () => {
 
   it("stops and starts the cluster with its .cmd files, and its daemons shut down gracefully", async () => {
     const cwd = join(windows.home, ".storm-lab/clusters/classroom");
-    // The program's path has Chinese letters, so these files need a console, whose code page they switch.
-    await using stopAll = windows.openBatchFile("stop-all.cmd", cwd);
-    assert.equal(await stopAll.exit(), 0, stopAll.text);
+    await windows.run(["cmd", "/c", "stop-all.cmd"], { cwd });
     assert.deepEqual(await windows.listLeftovers(), []);
     assert.match(await windows.stormLab("logs", "nimbus"), /Shut down master/);
-    await using server = windows.openBatchFile("zk-cluster\\8001\\bin\\zkServer.cmd", cwd);
+    await using server = windows.start(["cmd", "/c", "zk-cluster\\8001\\bin\\zkServer.cmd"], { cwd });
     await eventually(
       async () => (await readState("zookeeper1")) === "running" || undefined,
       timeouts.command,
       "the server",
     );
     await windows.stormLab("stop", "zookeeper1");
-    await server.exit();
-    await using startAll = windows.openBatchFile("start-all.cmd", cwd);
-    assert.equal(await startAll.exit(), 0, startAll.text);
+    await withDeadline(server.ended, timeouts.reaction, "the end of zkServer.cmd");
+    await windows.run(["cmd", "/c", "start-all.cmd"], { cwd });
     assert.match(await windows.stormLab("list"), /words +ACTIVE/);
   });
 

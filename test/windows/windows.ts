@@ -53,8 +53,6 @@ export interface Windows extends AsyncDisposable {
   stormLab(...args: string[]): Promise<string>;
   /** Starts storm-lab in Wine's console, which garbles full-screen output by counting escape sequences as text. */
   openTerminal(...args: string[]): TestTerminal;
-  /** Starts a batch file in a console, as a double click does. `cwd` is a folder on this machine. */
-  openBatchFile(file: string, cwd: string): TestTerminal;
   /** Waits for the Java processes that dump a class archive. They outlive their command, and end by themselves. */
   waitForClassArchives(): Promise<void>;
   /** Returns the names of the running Node, Java and storm-lab processes, and storm-lab's temporary files. */
@@ -127,8 +125,7 @@ export async function startWindows({
   const wineEnv = { ...Object.fromEntries(cleared.map((name) => [name, undefined])), ...env };
   const unset = cleared.filter((name) => !(name in env)).flatMap((name) => ["-u", name]);
   const wine64 = [...enter, join(programs, "wine64")];
-  const open = (argv: readonly string[], cwd = home) =>
-    new TestTerminal(["env", ...unset, ...wine64, ...argv], env, { columns: 200, rows: 60 }, cwd);
+  const inTerminal = ["env", ...unset, ...wine64, ...command];
   let count = 0;
   const start: Windows["start"] = (argv, options = {}) =>
     startProcess("sh", ["-c", throughFile, "sh", folder.join(`${count++}.out`), ...wine64, ...argv], {
@@ -139,8 +136,7 @@ export async function startWindows({
   return {
     ...{ drive, home, start, run, enterNetwork: enter },
     stormLab: (...args) => run([...command, ...args]),
-    openTerminal: (...args) => open([...command, ...args]),
-    openBatchFile: (file, cwd) => open(["cmd", "/c", file], cwd),
+    openTerminal: (...args) => new TestTerminal([...inTerminal, ...args], env, { columns: 200, rows: 60 }, home),
     waitForClassArchives: () => waitForClassArchives(prefix),
     listLeftovers: async () => {
       await waitForClassArchives(prefix);
@@ -156,13 +152,6 @@ export async function startWindows({
       callServer("-w");
     },
   };
-}
-
-/** Starts a laptop that has only storm-lab.exe, in the user's home folder. */
-export async function startWindowsWithExecutable(): Promise<Windows> {
-  const windows = await startWindows({ executable: "./storm-lab.exe" });
-  cpSync(join(repositoryRoot, "dist", "storm-lab.exe"), join(windows.home, "storm-lab.exe"));
-  return windows;
 }
 
 /** Presses Ctrl-C, and waits for a clean exit. */
