@@ -9,7 +9,6 @@ import { randomFloat } from "../../differential/arbitrary-values.ts";
 import { Bridge } from "../../differential/bridge/bridge.ts";
 import type { Chain } from "../../differential/bridge/chain-topology.ts";
 import { Oracle } from "../../differential/oracle.ts";
-import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { useClassArchive } from "../shared-storm.ts";
 
