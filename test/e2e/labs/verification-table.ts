@@ -9,7 +9,8 @@ type LabNumbers = Partial<Record<LabLanguage, readonly number[]>>;
 /** The keys are paths below test/, without `.test.ts`. Each file should take at most about five minutes. */
 export const verifications: Readonly<Record<string, LabNumbers>> = {
   "e2e/labs/verify-first-labs": { typescript: [1, 2, 6, 8] },
-  "e2e/labs/verify-topologies": { typescript: [3, 4, 5, 12, 14] },
+  "e2e/labs/verify-topologies": { typescript: [3, 4, 12] },
+  "e2e/labs/verify-guarantees": { typescript: [5, 14] },
   "e2e/labs/verify-parts": { typescript: [17, 18, 19] },
   "e2e/labs/verify-without-cluster": { typescript: [7, 9, 10, 15, 16, 23] },
   "e2e/labs/verify-projects": { typescript: [20, 21, 22] },

@@ -1,0 +1,3 @@
+import { describeLabs } from "./describe-labs.ts";
+
+describeLabs(import.meta.filename);
