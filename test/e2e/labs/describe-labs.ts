@@ -1,4 +1,4 @@
-/** Runs `lab verify` for the labs that verification-table.ts assigns to a test file. They share a home and a cluster. */
+/** Runs `lab verify` for the labs that verification-table.ts assigns to a test file. They share a cluster. */
 import { after, before, describe, it } from "node:test";
 import { labTable } from "../../../labs/lab-table.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
