@@ -79,11 +79,13 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
   });
 
   it("loses nothing during an upgrade of storm-lab", async (context) => {
+    await run("zk", "create", "/mine", "kept");
     const summary = await runDuringWordCount("upgrade", 30, async () => {
       await changePrograms();
       const text = await run("upgrade", "--yes");
       assert.match(text, /✓ node3: put storm-lab at /);
     });
+    assert.match(await run("zk", "get", "/mine"), /^kept$/m);
     context.diagnostic(summary);
   });
 

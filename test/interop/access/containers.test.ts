@@ -3,17 +3,21 @@
  * through the published ports.
  */
 import assert from "node:assert/strict";
-import { join } from "node:path";
+import { writeFile } from "node:fs/promises";
+import { hostname } from "node:os";
+import { delimiter, join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { fetchZooKeeperJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { buildWordCountJar } from "../word-count-jar.ts";
 import { assertRefused, type ClosedCluster, listOpenSockets, startDrpcTopology } from "./closed-ports.ts";
 
 describe("a cluster in three containers", { skip: interopSkipped }, () => {
   let lab: ContainerLab;
+  let jar: string;
   const run = (...args: string[]): Promise<string> => waitForOutput(lab.stormLab(...args), timeouts.job);
   const cluster: ClosedCluster = { run, startOutside: (program, args) => lab.engine.startInside(program, args) };
   const runOutside = (program: string, ...args: string[]) =>
@@ -21,6 +25,7 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
 
   before(async () => {
     lab = await startContainerLab();
+    jar = await buildWordCountJar(lab.folder.path);
     await run("up", "--yes", "--pace", "storm");
     await startDrpcTopology(cluster);
   });
@@ -42,13 +47,19 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
     await assertRefused(cluster, sockets, stranger, (node) => addresses[Number(node.at(-1)) - 1] ?? "");
   });
 
-  it("serves zkCli and the DRPC client on this machine", async () => {
-    const storm = ["-cp", join(await fetchStormJars(), "*")];
+  it("serves StormSubmitter, zkCli and the DRPC client on this machine", async () => {
+    const storm = ["-cp", [join(await fetchStormJars(), "*"), jar].join(delimiter)];
     const client = join(import.meta.dirname, "drpc-client.java");
     assert.match(await runOutside("java", ...storm, client, "127.0.0.1"), /^answer: hello!/m);
     const zkCli = ["-cp", (await fetchZooKeeperJars()).classPath, "org.apache.zookeeper.ZooKeeperMain"];
     // Without -waitforconnection, another thread of zkCli prints the connection's event into the list.
     const list = ["-waitforconnection", "-server", "127.0.0.1:2181", "ls", "/"];
     assert.match(await runOutside("java", ...zkCli, ...list), /^\[storm, zookeeper\]$/m);
+    // StormSubmitter connects to the leader by its host name, so that name must resolve (see docs/cluster.md).
+    const hostsFile = lab.folder.join("java-hosts");
+    await writeFile(hostsFile, `127.0.0.1 localhost node1 ${hostname()}\n`);
+    const options = [`-Djdk.net.hosts.file=${hostsFile}`, `-Dstorm.jar=${jar}`];
+    await runOutside("java", ...storm, ...options, "WordCount", "guest", "/tmp", "50", "100");
+    assert.match(await run("list"), /^guest +ACTIVE/m);
   });
 });

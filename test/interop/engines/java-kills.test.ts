@@ -10,7 +10,7 @@ import { interopSkipped } from "../interop.ts";
 import { buildRecordedWordCountJar } from "../word-count-jar.ts";
 import { Engine, quickJava } from "./engine.ts";
 
-const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 20);
+const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 60);
 const options = { skip: interopSkipped, timeout: seconds * 2000 + timeouts.test };
 
 test(
