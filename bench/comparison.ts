@@ -38,6 +38,11 @@ export async function runInTurns<Side, Result>(measure: (side: Side) => Promise<
   return [await measure(first), await measure(second)];
 }
 
+/** Turns each side's list of rounds into each round's list of sides. */
+export function toRounds(sides: readonly Figures[][]): Figures[][] {
+  return (sides[0] ?? []).map((_, round) => sides.map((side) => side[round] ?? {}));
+}
+
 function formatRow([figure = "", ...cells]: readonly string[]): string {
   return `${figure.padEnd(52)}${cells.map((cell) => cell.padStart(10)).join("")}`;
 }

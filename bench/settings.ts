@@ -59,38 +59,16 @@ const settings: Readonly<Record<string, readonly string[]>> = {
     ...flinkQueries,
   ],
   cluster: [workers, acked, unacked, ...recorded],
-  dashboard: ["for the word count, topology.workers 2", acked, fixedRate, "enough slots for all topologies"],
-  "lab-view": ["free ports"],
   drpc: ["no HTTP port"],
-  "drpc-topology": [workers],
   felt: ["for the nearly idle topology, topology.workers 2", ...recorded],
   growth: [
     "in local runs, topology.max.spout.pending 1000",
     "for the simulated nimbus, nimbus.monitor.freq.secs 3600, one ZooKeeper server, and the timeouts of the simulations",
     "for the real cluster, --pace storm, and a slot for each topology",
   ],
-  hosts: ["topology.workers 2", unacked, "one ZooKeeper server, one supervisor a host, no DRPC server and no UI"],
-  "keyed-state": [
-    "storm-lab.worker.threads 1 and topology.message.timeout.secs 600",
-    trident,
-    "for stateful bolts, topology.max.spout.pending 100000 and topology.state.checkpoint.interval.ms 100",
-    "there also SQLite in topology.state.provider and topology.state.provider.config, and storm-lab.state.changelog where named",
-  ],
   regression: [workers, acked, unacked, trident],
-  "stored-results": [
-    "topology.max.spout.pending 1000",
-    "one ZooKeeper server, and a Redis that never rewrites its files",
-  ],
-  ui: ["topology.workers 2", acked, fixedRate],
-  watching: [
-    acked,
-    "one ZooKeeper server, and storm-lab.worker.metrics.port.offset -1",
-    'in "metrics", Prometheus in topology.metrics.reporters',
-    'in "traces", OpenTelemetry as topology.tracing.tracer, and a sampling ratio of 0.001 in topology.environment',
-  ],
   "word-count": [workers, acked, unacked, fixedRate],
   zookeeper: ensemble,
-  "zookeeper-snapshot": ensemble,
 };
 
 /** Returns a paragraph of Markdown. `benchmark`: the name of its folder, or its `--peer` and `--suite`. */

@@ -29,8 +29,6 @@ export interface Snapshot {
 export class BenchCluster implements AsyncDisposable {
   readonly home: string;
   readonly #command: readonly [string, ...string[]];
-  /** The options that confirm `down`. An earlier build gets only `--yes`, as it may lack `--accept-state-loss`. */
-  readonly #consent: readonly string[];
   readonly #keepsHome: boolean;
   #removed: Promise<void> | null = null;
 
@@ -38,7 +36,6 @@ export class BenchCluster implements AsyncDisposable {
     this.#keepsHome = keepsHome;
     this.home = home;
     this.#command = statSync(root).isFile() ? [root] : [process.execPath, join(root, "bin", "storm-lab.mjs")];
-    this.#consent = root === checkout ? ["--yes", "--accept-state-loss"] : ["--yes"];
   }
 
   /**
@@ -61,6 +58,11 @@ export class BenchCluster implements AsyncDisposable {
     return cluster;
   }
 
+  /** The environment of a command that uses this cluster. */
+  get env(): Record<string, string> {
+    return { ...process.env, STORM_LAB_HOME: this.home, STORM_LAB_CLUSTER: "", STORM_LAB_LANG: "en" };
+  }
+
   get folder(): string {
     return join(this.home, "clusters", "classroom");
   }
@@ -75,11 +77,10 @@ export class BenchCluster implements AsyncDisposable {
   }
 
   async #run(args: readonly string[], expectedCodes: readonly unknown[]): Promise<string> {
-    const env = { ...process.env, STORM_LAB_HOME: this.home, STORM_LAB_CLUSTER: "" };
     const [program, ...prefix] = this.#command;
     const child = spawn(program, [...prefix, ...args], {
       cwd: this.home,
-      env,
+      env: this.env,
       stdio: ["ignore", "pipe", "inherit"],
     });
     let text = "";
@@ -102,7 +103,7 @@ export class BenchCluster implements AsyncDisposable {
 
   /** Idempotent. */
   [Symbol.asyncDispose](): Promise<void> {
-    this.#removed ??= this.run("down", "--all", ...this.#consent).then(() =>
+    this.#removed ??= this.run("down", "--all", "--yes", "--accept-state-loss").then(() =>
       rm(this.#keepsHome ? join(this.home, "clusters") : this.home, { recursive: true, force: true }),
     );
     return this.#removed;

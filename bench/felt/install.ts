@@ -6,8 +6,8 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { exportCommit } from "../baseline.ts";
 import type { Figures } from "../comparison.ts";
-import { exportCommit } from "../regression/baseline.ts";
 
 export async function measureInstall(commit: string): Promise<Figures> {
   const cache = mkdtempSync(join(tmpdir(), "storm-lab-npm-cache-"));

@@ -85,7 +85,7 @@ async function measureLine(workers: number, options: Readonly<Record<string, num
 
 /** Measures the memory and cpu of the whole cluster when all topologies run, and how long the last submission took. */
 async function measureTopologies(count: number) {
-  const small = fileURLToPath(new URL("../dashboard/small-topology.ts", import.meta.url));
+  const small = fileURLToPath(new URL("./small-topology.ts", import.meta.url));
   await using lab = await BenchCluster.make();
   // A hundred workers on a few cores sometimes lag, which only Storm's longer timeouts tolerate.
   const size = ["--supervisors", "2", "--slots", String(Math.ceil(count / 2)), "--ports", "free", "--pace", "storm"];

@@ -6,7 +6,7 @@ import { NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
 import { type ClusterSnapshot, type ComponentDetails, createScheduler } from "../../src/storm/scheduler/index.ts";
 import { topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { getTiming, SimulatedCluster, slotPorts } from "../../src/teaching/simulation/index.ts";
-import smallTopology from "../dashboard/small-topology.ts";
+import smallTopology from "./small-topology.ts";
 
 /** The time limit of the simulation, in virtual time. */
 const deadlineMs = 3_600_000;

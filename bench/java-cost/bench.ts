@@ -14,18 +14,18 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { type Figures, printComparison, repeat, runInTurns } from "../comparison.ts";
+import { baselineOption, buildCommit } from "../baseline.ts";
+import { printComparison, repeat, runInTurns, toRounds } from "../comparison.ts";
 import { checkout, describeMachine, print } from "../kit.ts";
-import { buildCommit } from "../regression/baseline.ts";
-import { measureClassroom, measureDev, measureFullSpeed, measureLate, measureStart, warmUp } from "./parts.ts";
+import { measureClassroom, measureFullSpeed, measureLate, measureStart, warmUp } from "./parts.ts";
 import type { Side } from "./side.ts";
 
 const { values } = parseArgs({
   allowPositionals: true,
   options: {
-    baseline: { type: "string", default: "eb3eacc05" },
+    baseline: baselineOption,
     rounds: { type: "string", default: "3" },
-    only: { type: "string", default: "start,classroom,speed,dev,late" },
+    only: { type: "string", default: "start,classroom,speed,late" },
   },
 });
 const rounds = Number(values.rounds);
@@ -40,7 +40,6 @@ await printComparison(values.baseline, values.only, {
   start: () => repeat(rounds, () => runInTurns(measureStart, before, now)),
   classroom: () => repeat(rounds, () => runInTurns(measureClassroom, before, now)),
   speed: () => repeat(rounds, () => runInTurns(measureFullSpeed, before, now)),
-  dev: async () => toRounds(await runInTurns((side) => measureDev(side, rounds), before, now)),
   late: async () => {
     const started = Promise.withResolvers<void>();
     const second = started.promise.then(() => measureLate(before, rounds));
@@ -55,8 +54,4 @@ async function prepareSide(root: string, commit: string): Promise<Side> {
   if (!existsSync(mark)) await warmUp(side);
   await writeFile(mark, "");
   return side;
-}
-
-function toRounds(sides: readonly Figures[][]): Figures[][] {
-  return Array.from({ length: rounds }, (_, round) => sides.map((side) => side[round] ?? {}));
 }

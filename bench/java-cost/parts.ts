@@ -1,11 +1,8 @@
 /** The parts of the benchmark. Each measures one round of one build, and throws if a result is wrong. */
 import assert from "node:assert/strict";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BenchCluster } from "../cluster/lab.ts";
 import type { Figures } from "../comparison.ts";
-import { Terminal } from "../edit-loop/terminal.ts";
 import { submitWords } from "./paced-words.ts";
 import { measurePipelineLab } from "./pipeline-lab.ts";
 import {
@@ -92,33 +89,6 @@ async function measureSlow(cluster: BenchCluster, words: Words): Promise<number>
   return corePercent;
 }
 
-/** Measures one save per round in a single `dev` session, waiting until `dev` is idle before each save. */
-export async function measureDev({ root, home }: Side, rounds: number): Promise<Figures[]> {
-  const cwd = join(home, "brief");
-  const source = await readFile(join(import.meta.dirname, "brief.java"), "utf8");
-  const save = async () => {
-    const mark = `save-${Date.now()}`;
-    await writeFile(join(cwd, "Brief.java"), source.replace("MARK", mark));
-    return `${mark} the=200`;
-  };
-  await mkdir(cwd, { recursive: true });
-  const firstResult = await save();
-  const env = { ...process.env, STORM_LAB_HOME: home };
-  await using dev = new Terminal([process.execPath, join(root, "bin", "storm-lab.mjs"), "dev", "Brief.java"], {
-    cwd,
-    env,
-  });
-  await dev.waitFor(firstResult);
-  const figures: Figures[] = [];
-  while (figures.length < rounds) {
-    await waitUntil("dev to rest", async () => Math.abs(await measureCpuSeconds(home, () => sleep(1500))) < 0.05);
-    const startMs = performance.now();
-    await dev.waitFor(await save());
-    figures.push({ "dev, from a save to the result, s": (performance.now() - startMs) / 1000 });
-  }
-  return figures;
-}
-
 /**
  * Downloads the jars, and runs each kind of JVM twice: the first run writes its class data sharing archive, and the
  * second puts the archive into use.
@@ -126,7 +96,6 @@ export async function measureDev({ root, home }: Side, rounds: number): Promise<
 export async function warmUp(side: Side): Promise<void> {
   const { root, home } = side;
   for (const isFirst of [true, false]) {
-    await measureDev(side, 1);
     await using cluster = await BenchCluster.make(root, home);
     await cluster.run(...withServices);
     await submitWords(cluster, 2);

@@ -1,11 +1,10 @@
 /**
  * `npm run bench -- --peer apache-storm|flink [--suite NAME] [--rounds N] [--only PATTERN] [--quick] [--resume
  * FILE]` compares storm-lab and a peer on this machine, case by case in turns.
- * A complete run of a suite writes its output into bench/RESULTS.md. `--only` selects cases by name.
- * `--side storm-lab` measures only that column. `--before CHECKOUT` saves building the pipeline's earlier commit.
+ * `--only` selects cases by name, and `--side storm-lab` measures only that column.
  * Each measurement is a line of a file, and `--resume` continues with such a file.
  */
-import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { appendFile, cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -19,11 +18,10 @@ import type { ComparedCluster } from "./compared-cluster.ts";
 import { type Contestant, measureInterleaved } from "./interleaved.ts";
 import type { Arena } from "./measure.ts";
 import { type Peer, peers, type Suite } from "./peers.ts";
-import { type Column, type Entry, formatCosts, formatGuarantees, formatTable, withOutput } from "./report.ts";
+import { type Column, type Entry, formatCosts, formatGuarantees, formatTable, parseEntries } from "./report.ts";
 import { StormLab } from "./storm-lab.ts";
 import { repeatIfWorkerEnds } from "./worker-processes.ts";
 
-const resultsFile = fileURLToPath(new URL("../RESULTS.md", import.meta.url));
 const { values } = parseArgs({
   options: {
     peer: { type: "string", default: "apache-storm" },
@@ -32,7 +30,6 @@ const { values } = parseArgs({
     only: { type: "string", default: "" },
     quick: { type: "boolean", default: false },
     side: { type: "string" },
-    before: { type: "string" },
     resume: { type: "string" },
   },
 });
@@ -64,9 +61,7 @@ if (topologies.some(({ topology: { shape } }) => ["python", "lab-python", "node"
   await cp(resolveHere("../../labs/12-python/starter/resources/storm.py"), join(resources, "lab", "storm.py"));
 }
 const file = values.resume ?? join(tmpdir(), `storm-lab-peers-${Date.now()}.jsonl`);
-const entries = (await readFile(file, "utf8").catch(() => ""))
-  .split("\n")
-  .flatMap((text) => (text === "" ? [] : [JSON.parse(text) as Entry]));
+const entries = parseEntries(await readFile(file, "utf8").catch(() => ""));
 const sides: ComparedCluster[] = [];
 const resources = new AsyncDisposableStack();
 const title = `${describeMachine()}, ${peerColumn} ${peer.version}`;
@@ -82,8 +77,7 @@ try {
   if (reason !== undefined || givenUp.length > 0) {
     print(`to go on: npm run bench -- ${resumeArgs().join(" ")}`);
     process.exitCode = 1;
-  } else if (values.only === "" && values.side === undefined && !values.quick && rounds > 2)
-    for (const suite of suites) await writeResults(suite);
+  }
 } finally {
   await Promise.allSettled([resources.disposeAsync(), ...sides.map((side) => side.stop())]);
   await rm(work, { recursive: true, force: true, maxRetries: 5 });
@@ -139,7 +133,7 @@ function findPeer(name: string): Peer {
 function resumeArgs(): string[] {
   const only = values.only === "" ? [] : ["--only", quoteShellArg(values.only)];
   const quick = values.quick ? ["--quick"] : [];
-  const given = (["suite", "side", "before"] as const).flatMap((name) => {
+  const given = (["suite", "side"] as const).flatMap((name) => {
     const value = values[name];
     return value === undefined ? [] : [`--${name}`, quoteShellArg(value)];
   });
@@ -158,14 +152,6 @@ function resumeArgs(): string[] {
 
 function formatSuiteArgs({ name }: Suite): string {
   return `--peer ${values.peer}${peer.suites.length > 1 ? ` --suite ${name}` : ""}`;
-}
-
-async function writeResults(suite: Suite): Promise<void> {
-  const command = `npm run bench -- ${formatSuiteArgs(suite)}`;
-  await writeFile(
-    resultsFile,
-    withOutput(await readFile(resultsFile, "utf8"), suite.title, command, formatResults(suite)),
-  );
 }
 
 function formatResults(suite: Suite): string {
@@ -250,7 +236,6 @@ async function measureOther(
   const measured = await measure({
     column,
     ...place,
-    before: values.before,
     work,
     createCluster: (stormsPace) => prepare(column, stormsPace),
     conf: {},

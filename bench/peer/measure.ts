@@ -21,8 +21,6 @@ export interface Arena {
   readonly peer: ComparedCluster;
   /** Resources to dispose of when the suite finishes or is interrupted by a signal. */
   readonly resources: AsyncDisposableStack;
-  /** The value of `--before`: a built checkout of the earlier commit that a case compares with. */
-  readonly before: string | undefined;
   /** Creates another cluster of the same kind without starting it. `stormsPace` selects Storm's timeouts. */
   createCluster(stormsPace?: boolean): Promise<ComparedCluster>;
   /** The working directory. */

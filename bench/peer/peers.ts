@@ -11,11 +11,10 @@ import { type Columns, flinkColumns, stormColumns } from "./report.ts";
 import { windowCases, windowNotes } from "./windows/cases.ts";
 import { yardsticks } from "./yardsticks.ts";
 
-/** A group of cases whose results form one section of bench/RESULTS.md. */
+/** A group of cases that share one table. */
 export interface Suite {
   /** The value of `--suite`. */
   readonly name: string;
-  readonly title: string;
   /** Whether the cases start their own programs and need no daemons. */
   readonly isLocal?: true;
   /** The estimated duration of one round of each `OtherCase`. */
@@ -47,7 +46,6 @@ export const peers: Readonly<Record<string, Peer>> = {
     suites: [
       {
         name: "all",
-        title: "Beside Apache Storm",
         topologyCases,
         otherCases: [...yardsticks, ...otherCases],
         roundSeconds: 45,
@@ -68,7 +66,6 @@ export const peers: Readonly<Record<string, Peer>> = {
     suites: [
       {
         name: "pipeline",
-        title: "From Kafka to Redis beside Flink",
         isLocal: true,
         topologyCases: [],
         otherCases: pipelineCases,
@@ -77,7 +74,6 @@ export const peers: Readonly<Record<string, Peer>> = {
       },
       {
         name: "words",
-        title: "Beside Flink",
         topologyCases: flinkTopologyCases,
         otherCases: flinkOtherCases,
         notes: flinkNotes,
@@ -85,7 +81,6 @@ export const peers: Readonly<Record<string, Peer>> = {
       },
       {
         name: "windows",
-        title: "Windows and joins beside Flink",
         isLocal: true,
         topologyCases: [],
         otherCases: windowCases,

@@ -1,4 +1,4 @@
-/** Writes the measurements as a table for bench/RESULTS.md, with medians, spreads and ratios. */
+/** Writes the measurements as a table, with medians, spreads and ratios. */
 import { median } from "../kit.ts";
 
 /** Apache Storm is measured with its defaults, and with the settings that its documents recommend for the case. */
@@ -26,6 +26,11 @@ export interface ReportRow {
   readonly goal?: { readonly sign: "≥" | "≤"; readonly ratio: number };
 }
 
+/** Parses a run's file, which has one entry on each line. */
+export function parseEntries(text: string): Entry[] {
+  return text.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line) as Entry]));
+}
+
 export function formatTable(
   lines: readonly ReportRow[],
   entries: readonly Entry[],
@@ -33,10 +38,7 @@ export function formatTable(
 ): string {
   const header = formatLine("", "", columns, ["ratio", "tuned"], "goal");
   const rows = lines.map(({ name, figure, goal }, index) => {
-    const getValues = (column: Column) =>
-      entries.flatMap((entry) =>
-        entry.name === name && entry.column === column && figure in entry.figures ? [entry.figures[figure]!] : [],
-      );
+    const getValues = (column: Column) => listValues(entries, { name, figure }, column);
     const ours = median(getValues("storm-lab"));
     const ratios = [ours / median(getValues(columns[1])), ours / median(getValues(columns[2]))];
     const title = lines[index - 1]?.name === name ? "" : name;
@@ -49,6 +51,13 @@ export function formatTable(
     );
   });
   return [header, ...rows].join("\n");
+}
+
+/** Returns one side's figure from each round. */
+export function listValues(entries: readonly Entry[], { name, figure }: ReportRow, column: Column): number[] {
+  return entries.flatMap((entry) =>
+    entry.name === name && entry.column === column ? (entry.figures[figure] ?? []) : [],
+  );
 }
 
 /** Returns the cost of each kind of process, added up. If no case has measured processes, the text is empty. */
@@ -89,20 +98,6 @@ export function formatGuarantees(
   const format = (name: string, ours: string, theirs: string) => `${name.padEnd(34)}${ours.padEnd(48)}${theirs}`;
   const rows = cases.flatMap(({ name, guarantees }) => (guarantees ? [format(name, ...guarantees)] : []));
   return rows.length === 0 ? "" : [format("guarantee", columns[0], columns[1]), ...rows].join("\n");
-}
-
-/**
- * Returns `results` with `output` in the fenced block after the one that contains `command`.
- * Without such a block, a new section is added at the end. The goals are left out, since they mean nothing to a user.
- */
-export function withOutput(results: string, title: string, command: string, output: string): string {
-  const text = output.replaceAll(/ {2}(?:goal|[≤≥] \S+ [✓✗])$/gm, "");
-  const fence = "```";
-  const heading = `${fence}\n${command}\n${fence}\n\n${fence}\n`;
-  const start = results.indexOf(heading);
-  if (start < 0) return `${results.trimEnd()}\n\n## ${title}\n\n${heading}${text.trimEnd()}\n${fence}\n`;
-  const end = results.indexOf(`\n${fence}\n`, start + heading.length);
-  return `${results.slice(0, start + heading.length)}${text.trimEnd()}${results.slice(end)}`;
 }
 
 function formatLine(

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- zookeeper [--rounds N] [--quick]` compares three of storm-lab's servers with three of Apache
- * ZooKeeper 3.8.4, in turns, with fsync. It prints a table, the important ratios and one JSON object.
+ * ZooKeeper, in turns, with fsync. It prints a table, the important ratios and one JSON object.
  * Absolute figures depend on this machine at this minute.
  */
 import { spawn } from "node:child_process";
@@ -35,8 +35,8 @@ const loads = [
 const goals: ReadonlyArray<readonly [figure: string, goal: number, better: "more" | "less"]> = [
   ["start-up to quorum, ms", 1 / 3, "less"],
   ["memory a server, PSS MB", 1 / 2, "less"],
-  ["writes, 64 clients perSecond", 1, "more"],
-  ["reads, 64 clients perSecond", 0.7, "more"],
+  ["writes, 64 clients, requests/s", 1, "more"],
+  ["reads, 64 clients, requests/s", 0.7, "more"],
 ];
 
 const { values } = parseArgs({
@@ -83,7 +83,7 @@ async function measure(engine: Engine): Promise<Figures> {
     figures["start-up to quorum, ms"] = await startUp(ensemble);
     await waitUntilHealthy(ensemble);
     for (const name of loads) {
-      for (const [key, value] of Object.entries(await runLoad(name, ensemble))) figures[`${name} ${key}`] = value;
+      for (const [key, value] of Object.entries(await runLoad(name, ensemble))) figures[`${name}, ${key}`] = value;
     }
     const { pss, rss } = await readMemory(ensemble);
     figures["memory a server, PSS MB"] = mean(pss) / 1e6;

@@ -102,7 +102,7 @@ async function measureClosedLoop(
   over = true;
   await Promise.all(loops);
   tookMs.sort((a, b) => a - b);
-  return { perSecond: answered / seconds, p50Ms: quantile(tookMs, 0.5), p99Ms: quantile(tookMs, 0.99) };
+  return { "requests/s": answered / seconds, p50Ms: quantile(tookMs, 0.5), p99Ms: quantile(tookMs, 0.99) };
 }
 
 /**

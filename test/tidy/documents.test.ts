@@ -225,13 +225,10 @@ describe("the soaks", () => {
 });
 
 describe("bench/RESULTS.md", () => {
-  it("has one command and one table for each benchmark, with date, commit and machine", () => {
-    const sections = read("bench/RESULTS.md").split(/^## /m).slice(1);
-    const form =
-      /^[^`]*(`[^`]+`[^`]*)*```\nnpm run bench -- .+\n```\n\n```\n\d{4}-\d\d-\d\d, commit [0-9a-f]{8}, Node .+ × /;
-    assertEvery(sections, (section) => form.test(section) && section.split("```").length === 5);
-    const names = sections.map((section) => /^npm run bench -- ((?:--peer )?\S+(?: --suite \S+)?)/m.exec(section)?.[1]);
-    assert.deepEqual(names, [...new Set(names)]);
+  it("is short, and comes from one commit", () => {
+    const page = read("bench/RESULTS.md");
+    assert.ok(page.trimEnd().split("\n").length <= 150);
+    assert.equal(page.match(/commit [0-9a-f]{8}/g)?.length, 1);
   });
 });
 

@@ -50,12 +50,6 @@ export class TestTerminal implements AsyncDisposable {
     });
   }
 
-  /** Calls `listener` with the output from now on, until the returned function is called. */
-  onOutput(listener: (text: string) => void): () => void {
-    const { dispose } = this.#pty.onData(listener);
-    return dispose;
-  }
-
   /** Returns the ids of the program and of all processes that it has started. */
   listPids(): number[] {
     return [this.pid, ...listDescendants(this.pid)];

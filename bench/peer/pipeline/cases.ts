@@ -1,7 +1,7 @@
 /** The Kafka-to-Redis cases compared with Flink, and notes on what they measure. */
 import type { OtherCase } from "../cases.ts";
 import { backlogFigures, measureBacklog } from "./backlog.ts";
-import { earlierCommit, listUsageFigures, measureSlowAndIdle, measureWait, waitFigures } from "./live.ts";
+import { measureWait, waitFigures } from "./live.ts";
 
 export const pipelineCases: readonly OtherCase[] = [
   {
@@ -17,12 +17,6 @@ export const pipelineCases: readonly OtherCase[] = [
   },
   createWaitCase(10_000),
   createWaitCase(50_000),
-  {
-    name: "Kafka to Redis, slow and idle",
-    sides: ["storm-lab"],
-    lines: [...listUsageFigures("slow"), ...listUsageFigures("idle")].map((figure) => ({ figure })),
-    measure: measureSlowAndIdle,
-  },
 ];
 
 export const pipelineNotes: readonly string[] = [
@@ -35,7 +29,6 @@ Flink is one JVM with its state on the heap. It writes a row before its checkpoi
 There, Flink's processor time leaves out Java's compiler threads, and ours includes V8's.
 "whole" counts everything from the start of the process. "peak" is the highest resident memory.`,
   `"wait" is the mean time from when the event is due that lets a window close, until the window's last row is in Redis.
-"slow" is 1,000 records a second, and "idle" follows it. Commit ${earlierCommit} reads the same topic at the same time.
 In these cases, windows are 430 ms long.`,
 ];
 

@@ -50,13 +50,8 @@ export class PipelineRun implements AsyncDisposable {
     });
   }
 
-  /** Starts an empty Redis, and then the arena's side. `root`: the built checkout that runs storm-lab's side. */
-  static async start(
-    arena: Arena | OwnArena,
-    { broker, topic }: Topic,
-    lengthMs: number,
-    root = checkout,
-  ): Promise<PipelineRun> {
+  /** Starts an empty Redis, and then the arena's side. */
+  static async start(arena: Arena | OwnArena, { broker, topic }: Topic, lengthMs: number): Promise<PipelineRun> {
     const resources = arena.resources.use(new AsyncDisposableStack());
     const folder = await mkdtemp(join(arena.work, "pipeline-"));
     const redis = resources.use(new RedisServer(folder, await findFreePort()));
@@ -67,7 +62,7 @@ export class PipelineRun implements AsyncDisposable {
     const localArgs = ["local", join(import.meta.dirname, "topology.ts"), JSON.stringify(pipeline)];
     const [program = "", ...args] =
       arena.column === "storm-lab"
-        ? [process.execPath, join(root, "bin", "storm-lab.mjs"), ...localArgs]
+        ? [process.execPath, join(checkout, "bin", "storm-lab.mjs"), ...localArgs]
         : getJavaCommand(arena, "pipeline", folder, pipeline);
     const child = resources.use(startProcess(program, args, { cwd: folder, env: { STORM_LAB_HOME: folder } }));
     const run = new PipelineRun(resources, redis, child);

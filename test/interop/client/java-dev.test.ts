@@ -24,7 +24,7 @@ it("dev compiles each save in one JVM, survives that JVM's death, and hides its 
   const cwd = directory.join("project");
   const temporary = directory.join("tmp");
   await Promise.all([warmHome(home), mkdir(cwd), mkdir(temporary)]);
-  const source = await readFile(join(repositoryRoot, "bench/java-cost/brief.java"), "utf8");
+  const source = await readFile(join(repositoryRoot, "test/interop/client/brief.java"), "utf8");
   const save = (mark: string) => writeFile(join(cwd, "Brief.java"), source.replace("MARK", mark));
   const listCompilers = async () => {
     const lines = (await waitForOutput(startProcess("ps", ["-wweo", "pid,args"]), timeouts.process)).split("\n");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { computeQuantileMs, toBucket } from "../../../bench/peer/buckets.ts";
-import { type Entry, formatCosts, formatTable, withOutput } from "../../../bench/peer/report.ts";
+import { type Entry, formatCosts, formatTable } from "../../../bench/peer/report.ts";
 
 const theirs = [100, 50, 125];
 const entries: Entry[] = [300, 200, 400].flatMap((rate, round) => [
@@ -34,15 +34,6 @@ describe("the comparison with Apache Storm", () => {
 
   it("sums the costs of the processes of one role", () => {
     assert.match(formatCosts(["words"], entries), /\nwords +worker +50 +1\.00 +300 +1\.75$/);
-  });
-
-  it("replaces only the block of results that follows its command", () => {
-    const createBlock = (text: string) =>
-      `# A\n\n\`\`\`\nrun a\n\`\`\`\n\n\`\`\`\n1\n\`\`\`\n\n\`\`\`\nrun b\n\`\`\`\n\n\`\`\`\n${text}\n\`\`\`\n\nend\n`;
-    assert.equal(withOutput(createBlock("2\n2"), "B", "run b", "3\n4\n"), createBlock("3\n4"));
-    const begun = withOutput("# A\n", "B", "run b", "1");
-    assert.equal(begun, "# A\n\n## B\n\n```\nrun b\n```\n\n```\n1\n```\n");
-    assert.equal(withOutput(begun, "B", "run b", "2"), begun.replace("1", "2"));
   });
 });
 

@@ -19,14 +19,6 @@ const benchmarksByPath = [
 ] as const;
 
 describe("the settings of a benchmark", () => {
-  it("are in its section of RESULTS.md", () => {
-    for (const section of read("RESULTS.md").split(/^## /m).slice(1)) {
-      const name = /^npm run bench -- ((?:--peer )?\S+(?: --suite \S+)?)/m.exec(section)?.[1] ?? "";
-      const text = describeSettings(name === "--check" ? "regression" : name);
-      assert.ok(section.includes(text), `the section of ${name} lacks:\n${text}`);
-    }
-  });
-
   it("include each topology conf key that appears in its sources", () => {
     const uses = globSync("*/**/*.ts", { cwd: folder }).flatMap((path) =>
       [...read(path).matchAll(/["`]((?:topology|storm-lab)\.(?!m?[jt]s\b|jar\b)[a-z.]+)["=]/g)].map(([, key = ""]) => ({

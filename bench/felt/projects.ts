@@ -3,7 +3,7 @@
  * An edit changes that text.
  */
 
-export const topologyName = "edited";
+const topologyName = "edited";
 
 export function writeTypeScript(text: string): string {
   return `import { BaseBasicBolt, BaseRichSpout, type SpoutOutputCollector, TopologyBuilder, type Tuple } from "storm-lab";

@@ -4,8 +4,10 @@ import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { checkout } from "./kit.ts";
 
-const root = join(import.meta.dirname, "..", "..");
+/** The option `--baseline COMMIT`, for `parseArgs`. Change its default after you have changed the speed on purpose. */
+export const baselineOption = { type: "string", default: "22582c350" } as const;
 
 /**
  * Returns a temporary folder with the commit's files and its build, made with the packages of this checkout.
@@ -13,7 +15,7 @@ const root = join(import.meta.dirname, "..", "..");
  */
 export function buildCommit(commit: string): URL {
   const folder = exportCommit(commit);
-  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
+  symlinkSync(join(checkout, "node_modules"), join(folder, "node_modules"));
   execFileSync(process.execPath, [join(folder, "scripts", "build.ts")], { cwd: folder });
   return pathToFileURL(`${folder}/`);
 }
@@ -29,7 +31,7 @@ export function exportCommit(commit: string): string {
   const folder = mkdtempSync(join(tmpdir(), "storm-lab-baseline-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
   const archive = join(folder, "sources.tar");
-  const git = spawnSync("git", ["archive", "--output", archive, commit], { cwd: root, encoding: "utf8" });
+  const git = spawnSync("git", ["archive", "--output", archive, commit], { cwd: checkout, encoding: "utf8" });
   if (git.status !== 0)
     throw new Error(
       `git cannot export ${commit}: ${git.stderr?.trim()}\nIn a shallow clone, run git fetch --unshallow.`,

@@ -1,7 +1,7 @@
 /** Runs a command in a terminal, and waits for what it shows. */
 import { spawn } from "@lydell/node-pty";
 
-const timeoutMs = 120_000;
+const timeoutMs = 300_000;
 const keptCharacters = 20_000;
 
 export interface TerminalOptions {
@@ -38,14 +38,13 @@ export class Terminal implements AsyncDisposable {
     return promise.finally(() => clearTimeout(timer));
   }
 
-  /** Rejects with the last output if the command fails. */
-  async waitForSuccess(): Promise<void> {
-    if ((await this.exited) !== 0) throw new Error(`a command has failed:\n${this.#text}`);
+  type(keys: string): void {
+    this.#child.write(keys);
   }
 
   /** Presses Ctrl-C. */
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#child.write("\u0003");
+    this.type("\u0003");
     await this.exited;
   }
 }

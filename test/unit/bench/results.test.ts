@@ -1,0 +1,27 @@
+/** Tests which side bench/RESULTS.md shows as ahead, and that its cases exist. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { peers } from "../../../bench/peer/peers.ts";
+import { computeAdvantage } from "../../../bench/results/page.ts";
+import { peerSections } from "../../../bench/results/sections.ts";
+import { assertEvery } from "../../kit/index.ts";
+
+it("the advantage compares with the best peer: the highest rate, or the lowest cost", () => {
+  const values = [[9, 10, 30], [5], [40], []];
+  const titles = ["words, 1000/s", "q7, million/cpu s", "1,000 sentences/s, submit, s", "all, MB"];
+  assert.deepEqual(
+    titles.map((title) => computeAdvantage({ title, values })),
+    [0.25, 0.25, 0.5, 0.5],
+  );
+  assert.throws(() => computeAdvantage({ title: "words", values: [[1], []] }), /not measured on both sides/);
+});
+
+it("each figure of the page is one that its benchmark measures", () => {
+  for (const { peer, cases } of peerSections) {
+    const known = peers[peer]!.suites.flatMap((suite) => [...suite.topologyCases, ...suite.otherCases]);
+    for (const [name, figures] of Object.entries(cases)) {
+      const { lines } = known.find((each) => each.name === name) ?? assert.fail(name);
+      assertEvery(figures, (figure) => lines.some((line) => line.figure === figure));
+    }
+  }
+});
