@@ -56,7 +56,7 @@ describe("the plan of a test run", () => {
 
   it("refuses an unknown kind, and a table that names a missing file", () => {
     assert.throws(() => plan({ kinds: "unit,speed" }), /no such kind: speed/);
-    const fewer = allFiles.filter((file) => file !== "test/web/page.test.ts");
-    assert.throws(() => planTests(fewer, { set: "quick", filters: [] }), /missing: test\/web\/page\.test\.ts$/);
+    const fewer = allFiles.filter((file) => file !== "test/web/live-page.test.ts");
+    assert.throws(() => planTests(fewer, { set: "quick", filters: [] }), /missing: test\/web\/live-page\.test\.ts$/);
   });
 });
