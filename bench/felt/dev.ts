@@ -19,7 +19,7 @@ const cases = [
 /** The time that a student takes for an edit. */
 const editMs = 8000;
 
-/** Returns the figures of each round. The first run of a project, which may download and fill caches, does not count. */
+/** Returns the figures of each round. A project's first run, which may download and fill caches, does not count. */
 export async function measureDev(executable: string, rounds: number): Promise<Figures[]> {
   await using cluster = await BenchCluster.make(executable);
   const figures = Array.from({ length: rounds }, (): Figures => ({}));

@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- results` measures this commit, and writes bench/RESULTS.md with its chart. It needs an idle machine,
+ * `npm run bench -- results` writes bench/RESULTS.md and its chart for this commit. It needs an idle machine,
  * a JDK, Maven, redis-server and 4 GB of disk. After an interruption, it continues with the sections that are missing.
  */
 import { execFileSync } from "node:child_process";

@@ -36,7 +36,8 @@ function drawBar(row: Row): string {
   const length = Math.round(Math.log2(Math.min(Math.max(advantage, range.min), range.max)) * pixelsPerDoubling);
   return (
     `<text x="20">${escapeXml(row.title)}</text>` +
-    `<rect class="${length < 0 ? "behind" : "ahead"}" x="${axisX + Math.min(length, 0)}" y="-10" width="${Math.abs(length)}" height="12"/>` +
+    `<rect class="${length < 0 ? "behind" : "ahead"}" x="${axisX + Math.min(length, 0)}" y="-10" ` +
+    `width="${Math.abs(length)}" height="12"/>` +
     `<text x="${axisX + Math.max(length, 0) + 5}">${formatShort(advantage, 2)}</text>`
   );
 }
