@@ -9,6 +9,7 @@ import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { must } from "../../src/platform/base/index.ts";
 import { describeMachine, median, print } from "../kit.ts";
 import {
   type BenchEnsemble,
@@ -44,6 +45,8 @@ const { values } = parseArgs({
   options: { rounds: { type: "string", default: "3" }, quick: { type: "boolean", default: false } },
 });
 const startUpPollMs = 10;
+/** Limits the start of an ensemble, each load, and the failover. */
+const timeoutMs = 120_000;
 const measureMs = values.quick ? 1000 : 5000;
 const loadFile = fileURLToPath(new URL("load.ts", import.meta.url));
 
@@ -99,7 +102,10 @@ async function measure(engine: Engine): Promise<Figures> {
 async function startUp(ensemble: BenchEnsemble): Promise<number> {
   const startMs = performance.now();
   for (const server of ensemble.servers) server.start();
-  while (!(await fetchModes(ensemble)).includes("leader")) await pause(startUpPollMs);
+  while (!(await fetchModes(ensemble)).includes("leader")) {
+    if (performance.now() - startMs > timeoutMs) throw new Error(`no server leads after ${timeoutMs} ms`);
+    await pause(startUpPollMs);
+  }
   return performance.now() - startMs;
 }
 
@@ -109,38 +115,42 @@ async function measureFailover(ensemble: BenchEnsemble): Promise<number> {
   await writer.next();
   const leader = ensemble.servers[(await fetchModes(ensemble)).indexOf("leader")];
   const killMs = Date.now();
-  await leader?.kill();
+  await must(leader, "the leader").kill();
+  // The old leader may still have committed a write that was sent before its exit.
+  const exitMs = Date.now();
   for (;;) {
-    const { atMs, gapMs } = await writer.next();
-    if (atMs - gapMs <= killMs) return atMs - killMs;
+    const { sentMs, acknowledgedMs } = await writer.next();
+    if (sentMs > exitMs) return acknowledgedMs - killMs;
   }
 }
 
 interface Writer extends AsyncDisposable {
-  next(): Promise<{ readonly gapMs: number; readonly atMs: number }>;
+  next(): Promise<{ readonly sentMs: number; readonly acknowledgedMs: number }>;
 }
 
 function startWriter(ensemble: BenchEnsemble): Writer {
   const child = spawn(process.execPath, [loadFile, "writing", formatPorts(ensemble)], {
     stdio: ["ignore", "pipe", "inherit"],
+    timeout: timeoutMs,
   });
+  const exited = once(child, "exit");
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   return {
     async next() {
       const { value, done } = await lines.next();
-      if (done === true) throw new Error("the writer has ended");
+      if (done === true) throw new Error(`the writer has failed, or has reached its limit of ${timeoutMs} ms`);
       return JSON.parse(value);
     },
     async [Symbol.asyncDispose]() {
       child.kill("SIGKILL");
-      await once(child, "exit");
+      await exited;
     },
   };
 }
 
 async function runLoad(name: string, ensemble: BenchEnsemble): Promise<Figures> {
   const args = [loadFile, name, formatPorts(ensemble), String(measureMs)];
-  const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"], timeout: timeoutMs });
   let output = "";
   child.stdout.setEncoding("utf8").on("data", (text: string) => {
     output += text;

@@ -147,23 +147,18 @@ async function measureConnect(): Promise<Record<string, number>> {
   return { firstReplyMs: quantile(tookMs, 0.5) };
 }
 
-/**
- * Prints a line when a write is acknowledged, and one after every later gap of more than 100 ms,
- * until the process is ended.
- */
+/** Prints when each write was sent and acknowledged, until the process is ended. */
 async function writeForever(): Promise<never> {
   const servers = ports.map((port) => `127.0.0.1:${port}`).join(",");
   const client = openZooKeeper(runtime, { servers, sessionTimeoutMs: 6000, connectionTimeoutMs: 60_000 });
-  let lastMs = Number.NEGATIVE_INFINITY;
   for (let count = 0; ; count++) {
+    const sentMs = Date.now();
     const done = await client.create(`/writing-${process.pid}-${count}`).then(
       () => true,
       () => false,
     );
     if (!done) continue;
-    const nowMs = performance.now();
-    if (nowMs - lastMs > 100) process.stdout.write(`${JSON.stringify({ gapMs: nowMs - lastMs, atMs: Date.now() })}\n`);
-    lastMs = nowMs;
+    process.stdout.write(`${JSON.stringify({ sentMs, acknowledgedMs: Date.now() })}\n`);
     await sleep(5);
   }
 }
