@@ -39,7 +39,8 @@ export class Oracle implements AsyncDisposable {
   static async start(runs = concurrentRuns): Promise<Oracle> {
     const jars = join(await fetchStormJars(), "*");
     const folder = await createTemporaryDirectory();
-    const sources = globSync(join(import.meta.dirname, "*", "*.java"));
+    // The programs in storm-1 need Java 8, and their own test compiles them.
+    const sources = globSync(join(import.meta.dirname, "!(storm-1)", "*.java"));
     const args = ["-encoding", "UTF-8", "-proc:none", "-cp", jars, "-d", folder.path, ...sources];
     try {
       await promisify(execFile)("javac", args, { timeout: timeouts.job });
