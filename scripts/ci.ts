@@ -7,12 +7,14 @@
  *   npm run test:all -- --shard 2/6   the second of six parts; the first also has the JUnit tests
  *   npm run test:all -- --record      also updates test/durations.json
  */
+import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { installMissing } from "./ci/packages.ts";
 import { type Command, runStep, type StepResult } from "./ci/steps.ts";
 import { describeCommit } from "./release/commit.ts";
 
+const root = join(import.meta.dirname, "..");
 const write = (text: string) => void process.stdout.write(text);
 const { values } = parseArgs({
   options: {
@@ -30,8 +32,10 @@ const steps: readonly Command[] = values.all
 
 write(`== commit ${describeCommit()}\n`);
 installMissing();
+// A release includes these jars. The gate runs without them, as a clone does.
+if (values.all) execFileSync("npm", ["run", "build:java"], { cwd: root, stdio: "inherit" });
 const results: StepResult[] = [];
-for (const step of steps) results.push(await runStep(step, { cwd: join(import.meta.dirname, ".."), write }));
+for (const step of steps) results.push(await runStep(step, { cwd: root, write }));
 // Repeat the failures at the end of the output, where people look first.
 const failures = results.flatMap((result) => result.failures);
 if (failures.length > 0) write(`\n== what failed\n${failures.join("\n")}\n`);

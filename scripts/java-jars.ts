@@ -1,6 +1,6 @@
 /**
- * Compiles storm-lab's own Java sources into dist/java, for machines that have only a JRE. `npm run release` runs it.
- * It needs a JDK and Maven, so it is not part of the build.
+ * Compiles storm-lab's own Java sources into dist/java, for machines that have only a JRE. `npm run release` and
+ * `npm run test:all` run it. It needs a JDK and Maven, so it is not part of the build.
  */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { compileSupportJar, findSupportSources, type SupportJar, supportJars } from "../src/java/toolchain.ts";
