@@ -2,7 +2,7 @@
  * Tests a student's workflow, with the executable in one terminal and default settings. The wizard starts a cluster,
  * the dashboard guides through labs, and stop-all.sh and start-all.sh restart the cluster. With SSH hosts, the student
  * works on the first of three hosts like CentOS 7, with a bundle that is exported and imported as the teacher's guide
- * and the handout say. The short journeys do lab 1, and the one in Java does labs 2 and 24.
+ * and the handout say. The journeys do different labs.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -29,6 +29,7 @@ export const wizardQuestions = {
 export function describeWizardToLabs(target: "ssh" | "containers", language: LabLanguage): void {
   describe(`from the wizard to the finished labs: ${target}, ${language}`, { skip: hostsSkipped }, () => {
     const isJava = language === "java";
+    const typeScriptLabs = target === "containers" ? [1, 6] : [1];
     let machine: StudentMachine;
     let course: CourseMachines;
     let terminal: TestTerminal;
@@ -65,7 +66,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
         await terminal.waitFor(/open {2}stopped by Ctrl-C/);
       });
 
-    for (const number of isJava ? [2, 24] : [1])
+    for (const number of isJava ? [2, 24] : typeScriptLabs)
       it(`finishes lab ${number} in the dashboard`, async () => {
         assert.match(terminal.text, /Enter starts a lab/, "the part before this lab has failed");
         await doLab({ terminal, home: machine.home, target, language }, number);
@@ -77,7 +78,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       terminal.type(`6/${prefix}${enter}`);
       await terminal.waitFor(new RegExp(`${prefix}.*worker\\.log +node3`));
       terminal.type(`/\u0015supervisor.log${enter}${enter}`);
-      await terminal.waitFor(/INFO.*(five-minutes|sales|exact)-/);
+      await terminal.waitFor(/INFO.*(five-minutes|reach-drpc|sales|exact)-/);
     });
 
     it("stops and starts the cluster with stop-all.sh and start-all.sh", async () => {
