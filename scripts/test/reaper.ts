@@ -37,7 +37,7 @@ async function reap(runFile: string): Promise<void> {
   const folders = readFileSync(runFile, "utf8").split("\n").slice(0, -1);
   for (const path of [runFile, ...folders]) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
   for (const cgroup of globSync(`/sys/fs/cgroup/{,unified/,cpu/}${basename(runFile)}-*`)) {
-    // Import lazily, because this module loads the test timeouts, and the runner must set their factor first.
+    // Import lazily, because this module loads the whole test kit, and most runs leave no cgroup.
     const { removeCgroup } = await import("../../test/hosts/cgroups.ts");
     await removeCgroup(basename(cgroup));
   }
