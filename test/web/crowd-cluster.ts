@@ -2,7 +2,7 @@
  * Simulates a very large cluster for a real browser: `crowd-cluster.ts SUPERVISORS TOPOLOGIES WORKERS`. All daemons and
  * workers run storm-lab's real code, in virtual time that follows real time. A real socket forwards to the simulated ui
  * daemon. On a slow machine, virtual time falls behind, so nothing times out. The program prints its address, and kills
- * every fourth worker on SIGUSR2.
+ * 50 workers on SIGUSR2.
  */
 import { readFile } from "node:fs/promises";
 import { createServer, type Socket as RealSocket } from "node:net";
@@ -16,6 +16,7 @@ import { repositoryRoot } from "../kit/index.ts";
 
 const [nodes = 0, topologies = 0, workers = 0] = process.argv.slice(2).map(Number);
 const seed = 1;
+const victims = 50;
 const upMsMax = 600_000;
 /** The maximum step of virtual time. Sockets are served between two steps. */
 const stepMs = 20;
@@ -128,7 +129,9 @@ async function runInRealTime(): Promise<void> {
 
 /** This runs between two steps of the world, when no process is working. */
 function injectFaults(): void {
-  for (const [index, { process: worker }] of cluster.workers.entries()) if (index % 4 === 0) world.kill(worker.pid);
+  const stride = Math.ceil((topologies * workers) / victims);
+  for (const [index, { process: worker }] of cluster.workers.entries())
+    if (index % stride === 0) world.kill(worker.pid);
 }
 
 function print(line: string): void {

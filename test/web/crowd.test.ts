@@ -1,5 +1,5 @@
 /**
- * Opens the page for a cluster of 200 supervisors and 100 topologies. Every daemon is storm-lab's own,
+ * Opens the page for a cluster of over a hundred supervisors. Every daemon is storm-lab's own,
  * in a simulated world that a real browser reaches over a real socket (crowd-cluster.ts); this machine could
  * not run a tenth of them as real processes. How long a frame takes depends on the machine's other work,
  * so this test only reports it; `npm run soak -- page-crowd` compares it with a limit.
@@ -11,17 +11,18 @@ import { type RunningProcess, repositoryRoot, startProcess, timeouts } from "../
 import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import { measureMemory, watchFrames } from "./cost.ts";
 
-const supervisors = 200;
+const isFullSize = process.env.STORM_LAB_CROWD_ROUNDS !== undefined || process.env.STORM_LAB_SCREENSHOTS === "1";
+const supervisors = isFullSize ? 200 : 130;
 /** Three ZooKeeper servers and two nimbuses have hosts of their own. */
 const nodes = supervisors + 5;
-const topologies = 100;
+const topologies = isFullSize ? 100 : 50;
 const workersEach = 2;
 const rounds = Number(process.env.STORM_LAB_CROWD_ROUNDS ?? 1);
 const frameMsMax =
   process.env.STORM_LAB_CROWD_FRAME_MS === undefined ? null : Number(process.env.STORM_LAB_CROWD_FRAME_MS);
 const memoryMbMax = 200;
 /** The maximum number of DOM elements in the cluster view. A node's card has about 20, and a topology's row has 17. */
-const elementsMax = 10_000;
+const elementsMax = 50 * supervisors;
 
 function startCrowd(): RunningProcess {
   const program = join(repositoryRoot, "test", "web", "crowd-cluster.ts");
@@ -44,7 +45,7 @@ async function waitForRequests(page: Page, path: string, times: number): Promise
 }
 
 describe("the page of a large cluster", { skip: webSkipped }, () => {
-  it("shows 200 supervisors and 100 topologies, with no more requests than for a small cluster", async (t) => {
+  it("shows all supervisors and topologies, with no more requests than for a small cluster", async (t) => {
     await using crowd = startCrowd();
     const [url = ""] = await crowd.waitForLine(/http:\S+/, timeouts.largeCluster);
     await using browser = await TestBrowser.launch();
@@ -141,12 +142,12 @@ async function checkSearch(page: Page): Promise<void> {
     .locator("li.node")
     .nth(nodes - 1)
     .waitFor();
-  await page.keyboard.type("word-count-77");
+  await page.keyboard.type("word-count-47");
   await page.locator("li.node", { hasText: "1 of 4 slots used" }).first().waitFor();
   await page.getByText(`${workersEach} of ${nodes}`).waitFor();
   await page.keyboard.press("Escape");
-  await page.getByLabel("Search: Topologies").fill("count-9");
-  await page.getByText("11 of 100").waitFor();
+  await page.getByLabel("Search: Topologies").fill("count-3");
+  await page.getByText(`11 of ${topologies}`).waitFor();
   assert.equal(await page.locator("td a").count(), 11);
   await page.getByLabel("Search: Topologies").press("Escape");
   await page
@@ -160,14 +161,14 @@ async function checkSorting(page: Page): Promise<void> {
     await page.locator("td a").first().textContent(),
     await page.locator("td a").last().textContent(),
   ];
-  assert.deepEqual(await readNames(), ["word-count-1", "word-count-100"]);
+  assert.deepEqual(await readNames(), ["word-count-1", `word-count-${topologies}`]);
   const name = page.getByRole("columnheader", { name: "Name" });
   const press = () => name.getByRole("button").press("Enter");
   await press();
   assert.equal(await name.getAttribute("aria-sort"), "ascending");
   await press();
   assert.equal(await name.getAttribute("aria-sort"), "descending");
-  assert.deepEqual(await readNames(), ["word-count-100", "word-count-1"]);
+  assert.deepEqual(await readNames(), [`word-count-${topologies}`, "word-count-1"]);
   await press();
 }
 
