@@ -12,6 +12,8 @@ import { type RunningProcess, repositoryRoot, startStormLab, type TemporaryDirec
 export const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
 export const solution = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 export const starter = join(repositoryRoot, "labs", "02-word-count", "starter", "topology.ts");
+/** Arguments that make `solution` count 59 words instead of a million. */
+export const shortInput = ["--input", join(repositoryRoot, "labs", "02-word-count", "text", "sample.txt")];
 
 export interface JsonResult {
   readonly counts: Readonly<Record<string, number>>;

@@ -7,10 +7,10 @@ import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { parsePrometheus, type ScrapedFamily, sumSamples } from "../kit/prometheus.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { assertRefusesOtherPages } from "./cross-site-requests.ts";
+import { shortInput, solution } from "./local-runs.ts";
 
-const wordCount = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 const steadyWordCount = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
-const totalWords = 1_131_840;
+const totalWords = 59;
 
 type Scraped = ReadonlyMap<string, ScrapedFamily>;
 
@@ -78,7 +78,7 @@ it("every daemon serves Prometheus metrics, and the counters rise while a word c
   );
   assert.equal(sumSamples(before, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 0);
 
-  await lab.run(["submit", wordCount]);
+  await lab.run(["submit", solution, ...shortInput]);
   const countWords = (scraped: Scraped) =>
     sumSamples(scraped, "storm_topology_executed_total", { topology: "word-count", component: "count" });
   const samples = [countWords(before)];
@@ -98,10 +98,14 @@ it("every daemon serves Prometheus metrics, and the counters rise while a word c
   );
   assert.equal(sumSamples(after, "storm_cluster_topologies", { status: "ACTIVE" }), 1);
   assert.equal(sumSamples(after, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 1);
-  const scraped = await Promise.all(supervisors.map(scrape));
-  const sum = (name: string, labels = {}) => scraped.reduce((total, each) => total + sumSamples(each, name, labels), 0);
-  const used = sum("storm_supervisor_slots", { state: "RUNNING" });
-  assert.ok(used > 0);
+  const used = 2;
+  const scrapeRunning = async () => {
+    const all = await Promise.all(supervisors.map(scrape));
+    const running = all.map((each) => sumSamples(each, "storm_supervisor_slots", { state: "RUNNING" }));
+    return running.reduce((a, b) => a + b) === used ? all : undefined;
+  };
+  const scraped = await eventually(scrapeRunning, timeouts.cluster, `${used} running slots`);
+  const sum = (name: string) => scraped.reduce((total, each) => total + sumSamples(each, name), 0);
   // Nimbus learns of a used slot from its supervisor's next heartbeat.
   const hasUsedSlots = async () =>
     sumSamples(await scrape(nimbus), "storm_cluster_slots", { state: "used" }) === used || undefined;

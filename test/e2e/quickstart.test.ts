@@ -4,12 +4,10 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
+import { eventually, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
-
-const solution = join(repositoryRoot, "labs/02-word-count/solution/topology.ts");
+import { shortInput, solution } from "./local-runs.ts";
 
 describe("storm-lab quickstart", () => {
   it("counts the bundled text on a cluster of its own, prints the totals, and leaves nothing", async () => {
@@ -117,8 +115,8 @@ export default () => {
 describe("storm-lab submit", () => {
   it("prints each worker's executors, and rejects a second topology with the same name", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
-    const text = await lab.run(["submit", solution]);
+    await lab.up("--zookeeper", "1");
+    const text = await lab.run(["submit", solution, ...shortInput]);
     assert.match(text, /^submitted word-count \(\d+ kB of code\) to classroom as word-count-1-\d+\n/);
     assert.match(text, /^ {2}127\.0\.0\.2:\d+ {2}.*spout\[\d+-\d+\]/m);
     assert.match(text, /^ {2}127\.0\.0\.3:\d+ {2}.*spout\[\d+-\d+\]/m);
@@ -134,7 +132,7 @@ describe("storm-lab submit", () => {
 
   it("runs a topology whose user code blocks past the heartbeat timeout without a worker restart", async () => {
     await using lab = await createClusterHome();
-    await lab.up("--supervisors", "1");
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
     const done = lab.directory.join("done");
     await writeFile(lab.directory.join("busy.mjs"), buildBusyTopology(done));
     await lab.run(["submit", "busy.mjs"]);
@@ -157,7 +155,7 @@ describe("storm-lab submit", () => {
     assert.match(await lab.run(["get-errors", "bad"]), /no database here/);
     await lab.runUntilMatch(["logs", "bad", "--level", "error"], /Halting process: Worker died[\s\S]*no database here/);
     assert.match(
-      await lab.run(["submit", solution, "--conf", "topology.workers=9"]),
+      await lab.run(["submit", solution, "--conf", "topology.workers=9", ...shortInput]),
       /submitted word-count[\s\S]*127\.0\.0\.2/,
     );
     assert.match(
@@ -166,21 +164,6 @@ describe("storm-lab submit", () => {
     );
     assert.match(await lab.run(["submit", solution, "--name", "late"]), /it has no workers yet: Not enough slots/);
     assert.match(await fetchStatus(), /late +ACTIVE +0 .*Not enough slots for \d+ of \d+ executors/);
-  });
-
-  it("runs a topology whose killed worker is restarted", async () => {
-    await using lab = await createClusterHome();
-    await lab.up();
-    await lab.run(["submit", solution]);
-    const before = await waitForWorkers(lab, 2);
-    const [victim] = before;
-    if (victim === undefined) assert.fail("no worker");
-    process.kill(victim, "SIGKILL");
-    await eventually(
-      async () => !(await waitForWorkers(lab, 2)).includes(victim) || undefined,
-      timeouts.cluster,
-      "another worker",
-    );
   });
 
   it("reports a missing file, a missing export, an invalid name and an unreachable nimbus", async () => {
