@@ -109,9 +109,9 @@ async function playStep(players: readonly Player[], step: (typeof wordCount.step
 }
 
 describe("a class that works through a lab", () => {
-  it("shows three students finishing the word count on the board, and injects faults only on opt-in", async () => {
+  it("shows two students finishing the word count on the board, and injects faults only on opt-in", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
     await using serve = lab.start([
       "class",
       "serve",
@@ -123,7 +123,7 @@ describe("a class that works through a lab", () => {
       "json",
     ]);
     const [, joinCode = ""] = await serve.waitForLine(/"class-open","joinCode":"([^"]+)"/, timeouts.command);
-    const players = ["anna", "ben", "cleo"].map((name) => new Player(lab, name));
+    const players = ["anna", "ben"].map((name) => new Player(lab, name));
     for (const player of players) {
       await player.setUp(lab);
       await player.runOk(

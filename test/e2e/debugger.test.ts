@@ -57,7 +57,7 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
 
   it("still acks its tuple after a long pause at a breakpoint on a cluster", async () => {
     await using lab = await createHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
     const printed = await lab.run(["submit", "topology.ts", "--debugger", "-c", "topology.workers=2"]);
     const ports = listPorts(printed);
     assert.equal(ports.length, 2);

@@ -21,18 +21,13 @@ describe("the exclamation lab without a cluster", () => {
     await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout, "Results for 'hello': hello!\n");
   });
-
-  it("fails with SL-PROGRAM-RAN-ITSELF when it is submitted without a name", async () => {
-    await using lab = await createClusterHome();
-    await lab.up();
-    assert.match(await lab.run(["submit", driver], 2), /SL-PROGRAM-RAN-ITSELF/);
-  });
 });
 
 describe("the DRPC labs on a cluster", () => {
   it("answer calls, and return no wrong result while their workers and the DRPC server are killed", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
+    assert.match(await lab.run(["submit", driver], 2), /SL-PROGRAM-RAN-ITSELF/, "without a name, it runs locally");
     // Use a short message timeout: a call that was in a killed worker fails within twice this timeout.
     await lab.run(["submit", "-c", "topology.message.timeout.secs=5", driver, "exclamation-drpc"]);
     await lab.run(["submit", reach, "--tasks", "4", "--workers", "2"]);

@@ -24,7 +24,8 @@ test("event-time rows stay exact through kills, rebalances, task count changes a
   const random = new SeededRandom(seed);
   await using lab = await createClusterHome();
   const events = new EventFile(lab.directory.join("events.txt"), `sqlite:${lab.directory.join("events.db")}`, seed);
-  await lab.up();
+  // Only a soak kills daemons.
+  await lab.up(...(seconds === 0 ? ["--zookeeper", "1"] : []));
   await events.add(200);
   let tasks = 2;
   let workers = 2;

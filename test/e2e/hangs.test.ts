@@ -34,7 +34,7 @@ describe("an infinite loop in a bolt", () => {
 
   it("is reported as its component's error on a cluster, and restarts its worker after the hang timeout", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
     // A busy machine may starve the loop until the supervisor considers the worker dead.
     const conf = '{ "topology.worker.timeout.secs": 120 }';
     await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf })]);

@@ -33,7 +33,7 @@ export async function countManyKeys(context: TestContext, getAddress: (folder: s
     await rename(join(folder, "next-limit"), join(folder, "limit"));
   };
   await allow(1);
-  await lab.up();
+  await lab.up("--zookeeper", "1");
   await lab.run(["submit", topology, folder, address, String(keys), "2"]);
   await waitForCounts(database, 1);
   for (let kill = 1; kill <= kills; kill++) {

@@ -34,7 +34,7 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
     lab = await createClusterHome();
     await writeFile(
       lab.directory.join("cluster.yaml"),
-      "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 4 }\n",
+      "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 4 }\ndrpc: { count: 0 }\n",
     );
     await lab.up("-f", "cluster.yaml");
   });

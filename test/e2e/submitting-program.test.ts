@@ -76,7 +76,7 @@ describe("a program that calls StormSubmitter", () => {
 
   it("submits each topology once when it is run directly by Node, and continues after the submit", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
     const file = await writeProgram(lab.directory, `${driver}${second}`);
     await using run = lab.startNode([file, "named"]);
     await run.assertExit(0, timeouts.command);
@@ -94,7 +94,7 @@ describe("a program that calls StormSubmitter", () => {
     const file = join(repositoryRoot, "labs", "02-word-count", "starter", "driver.ts");
     const local = await lab.run(["local", file]);
     assert.match(local, /\{.*=\d+/, local.slice(0, 200));
-    await lab.up();
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
     assert.match(await lab.run(["submit", file, "cluster"]), /^submitted wordcount2 /);
   });
 

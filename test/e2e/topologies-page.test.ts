@@ -162,7 +162,7 @@ describe("on a cluster, the examples of docs/topologies.md", () => {
       "words.txt": "of\nand",
       "first.mjs": getExample("Writing a topology", { "  counts = {};\n": `  counts = {};\n${getExample("Results")}` }),
     });
-    await lab.up();
+    await lab.up("--zookeeper", "1");
 
     const [, call = "", args = "", answer] = /storm-lab (.+) "(.+)" answers (\S+)\./.exec(tridentBody ?? "") ?? [];
     await lab.run(["submit", "trident.ts"]);

@@ -76,7 +76,7 @@ const fillAtOnce = `execute() { this.all = Array.from({ length: 3000 }, () => ${
 describe("on a cluster", () => {
   it("a memory warning and a crash appear in every view, and the doctor's command raises the limit", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
     const submit = async (name: string, file: string, limitMb: number) =>
       lab.run(["submit", file, "--name", name, "--conf", `worker.heap.memory.mb=${limitMb}`]);
     await submit("near", await writeGrowing(lab.directory, values.buffers, 3300), 400);

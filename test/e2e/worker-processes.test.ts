@@ -64,7 +64,7 @@ async function readResults(folder: string): Promise<Results[]> {
 describe("workers of a cluster", () => {
   it("count the bundled text, are respawned when killed, and outlive a supervisor that finds them again", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
     const rows = await lab.listProcesses();
     const nimbus = rows.find(({ role }) => role === "nimbus")?.ports[0] ?? 0;
     await submit(nimbus, "wc");

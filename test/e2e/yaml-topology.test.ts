@@ -118,7 +118,7 @@ describe("a topology in YAML", () => {
 
   it("runs on a cluster whose workers have neither the filter file nor the environment variables", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
     await writeFiles(lab.directory, { ...files, "dev.properties": `${files["dev.properties"]}ENV-TIMES = 10\n` });
     const submitted = await lab.run(["submit", "--filter", "dev.properties", "topology.yaml"]);
     assert.match(submitted, /^submitted counted .*\n(.*count\[\d-\d\].*\n)+/);

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, it } from "node:test";
+import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { large, openDashboard } from "./dashboard-terminal.ts";
@@ -69,17 +69,24 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     await terminal.waitFor(/^ storm-lab › classroom › overview {60,}.*● live $/m);
     await lab.run(["down", "--yes"]);
     await terminal.waitFor(/✗ ui daemon unreachable for \d+ s, retrying/);
-    await lab.up();
+    await lab.up("--zookeeper", "1", "--supervisors", "1");
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
     assert.equal(terminal.isAlternate, false);
     assert.match(terminal.raw, /The cluster classroom still runs/);
     assert.ok(terminal.raw.includes("\u001b[?25h\u001b[?1049l"), "the cursor and the screen are as they were");
   });
+});
+
+describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
+  let lab: ClusterHome;
+  before(async () => {
+    lab = await createClusterHome();
+    await lab.up();
+  });
+  after(() => lab[Symbol.asyncDispose]());
 
   it("restores the terminal on SIGTERM, leaves no process on SIGKILL, and prints plain text to a pipe", async () => {
-    await using lab = await createClusterHome();
-    await lab.up();
     await using ended = openDashboard(lab, ["--read-only"], { size: large });
     await ended.waitFor(/read-only {2}● live/);
     ended.type("f\r\r");
@@ -106,8 +113,6 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
   });
 
   it("handles the mouse, saves screens and recordings, and prints a fatal error on the restored terminal", async () => {
-    await using lab = await createClusterHome();
-    await lab.up();
     const crash = encodeURIComponent("process.on('SIGUSR2', () => { throw new Error('on purpose'); })");
     await using terminal = openDashboard(lab, [], { env: { NODE_OPTIONS: `--import=data:text/javascript,${crash}` } });
     await terminal.waitFor(/● live/);
