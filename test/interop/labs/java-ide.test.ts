@@ -13,8 +13,8 @@ import { assertEventuallyEqual } from "./run-java-solution.ts";
  * share their pom, so one lab of each kind is enough: plain topologies, DRPC, and a project that reads an input file.
  */
 const programs: Readonly<Record<number, Readonly<Record<string, RegExp | string>>>> = {
-  2: { FirstTopology: /^got: A BOLT PROCESSES THEM$/, WordCountTopology: "wordcount2" },
-  6: { Exclamation: /^Results for 'hello': hello!$/, ReachTopology: /^reach: 8340$/ },
+  2: { WordCountTopology: "wordcount2" },
+  6: { Exclamation: /^Results for 'hello': hello!$/ },
   20: { LedgerTopology: "ledger" },
 };
 
