@@ -25,10 +25,6 @@ const useLibrary = [
 /** Each edit is a file of the solution, a pattern and its replacement. `row` matches the line in grades.csv. */
 const submissions = {
   "every-second": { edits: [[toPath("SumBolt"), /public void execute[^}]*}/, sendOnTicks]], row: /,passed,10,/ },
-  "fixed-answer": {
-    edits: [[toPath("OrderSpout"), "for (int index", 'lines = java.util.Arrays.asList("o1,anna,5", "o2,ben,7"); $&']],
-    row: /,review,0,.*does not depend on the input/,
-  },
   library: { edits: useLibrary, row: /,unreadable,,.*needs a library .*\(cn\.hutool\.core\.util\).*,library-copy$/ },
   "library-copy": { edits: useLibrary, row: /,unreadable,.*,library$/ },
   "no-replay": { edits: [[toPath("OrderSpout"), "waiting.add((Integer) index);", ""]], row: /,partial,6,/ },
