@@ -102,7 +102,9 @@ log.segment.delete.delay.ms=100
   }
 
   #startJava(...args: string[]): RunningProcess {
-    return startProcess("java", ["-Xmx512m", ...this.#jvmOptions, "-cp", this.#classPath, ...args]);
+    // Verifying Kafka's own bytecode would only slow down each start.
+    const options = ["-Xmx512m", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"];
+    return startProcess("java", [...options, ...this.#jvmOptions, "-cp", this.#classPath, ...args]);
   }
 }
 
