@@ -7,6 +7,7 @@ import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { eventually, holdTimes, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { Engine, quickJava } from "../engines/engine.ts";
 import { interopSkipped } from "../interop.ts";
+import { warmHome } from "../warm-home.ts";
 
 const breakpoint = "org.example.SplitBolt.execute";
 /** The last bolt prints one line for each word of the project's text. */
@@ -15,7 +16,8 @@ const words = 32;
 describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurrency: true }, () => {
   let engine: Engine;
   before(async () => {
-    engine = await Engine.start(`zookeeper: { servers: 1 }\nsupervisors: { count: 2 }\nui: { count: 0 }\n${quickJava}`);
+    const plan = `zookeeper: { servers: 1 }\nsupervisors: { count: 2 }\nui: { count: 0 }\n${quickJava}`;
+    engine = await Engine.start(plan, { installStorm: warmHome });
     await engine.run(["new", "java", "words"]);
   });
   after(() => engine?.lab[Symbol.asyncDispose]());

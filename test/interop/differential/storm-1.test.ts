@@ -6,14 +6,14 @@ import { buildOldPrograms, listAnswers, readStorm1Answers } from "../../differen
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 describe("old programs with a backlog", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   let jar: string;
   before(async () => {
     lab = await createClusterHome();
-    await shareStorm(lab.home);
+    await warmHome(lab.home);
     jar = await buildOldPrograms(lab.directory.join("programs"));
   });
   after(() => lab?.[Symbol.asyncDispose]());

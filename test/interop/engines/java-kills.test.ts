@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { assertAcksUnderKills } from "../../e2e/cluster-kills.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { warmHome } from "../warm-home.ts";
 import { buildRecordedWordCountJar } from "../word-count-jar.ts";
 import { Engine, quickJava } from "./engine.ts";
 
@@ -17,7 +18,8 @@ test(
   "every sentence of a Java topology is acked while workers, supervisors, nimbus and nodes are killed",
   options,
   async (context) => {
-    const engine = await Engine.start(`zookeeper: { servers: 1 }\n${quickJava}`);
+    const plan = `zookeeper: { servers: 1 }\nui: { count: 0 }\ndrpc: { count: 0 }\n${quickJava}`;
+    const engine = await Engine.start(plan, { installStorm: warmHome });
     await using lab = engine.lab;
     const jar = await buildRecordedWordCountJar(lab.directory.path);
     await assertAcksUnderKills(context, {

@@ -5,6 +5,7 @@ import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { warmHome } from "../warm-home.ts";
 import { createServicesHome } from "./services-home.ts";
 
 const reader = `import { KafkaSpout, TopologyBuilder } from "storm-lab";
@@ -19,6 +20,7 @@ it("a cluster's services are shown, killed, started with their data, and removed
   skip: interopSkipped,
 }, async () => {
   await using lab = await createServicesHome();
+  await warmHome(lab.home);
   await writeFile(lab.directory.join("lines.txt"), "one\ntwo\n");
   await writeFile(lab.directory.join("shop.sql"), "CREATE TABLE words (word text); INSERT INTO words VALUES ('kept');");
   await writeFile(lab.directory.join("topology.mjs"), "export default () => { throw new Error('it has run'); };");

@@ -5,6 +5,7 @@ import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { warmHome } from "../warm-home.ts";
 import { createServicesHome } from "./services-home.ts";
 
 const source = `import * as trident from "storm-lab/trident";
@@ -23,6 +24,7 @@ it("a total that may be wrong stays an error through a new submit, until the sta
   skip: interopSkipped,
 }, async () => {
   await using lab = await createServicesHome();
+  await warmHome(lab.home);
   await writeFile(lab.directory.join("cups.mjs"), source);
   await writeFile(lab.directory.join("100.txt"), "tea\n".repeat(100));
   const send = () => lab.run(["kafka", "send", "orders", "100.txt"]);

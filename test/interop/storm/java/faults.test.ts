@@ -6,6 +6,7 @@ import { exitCodes } from "../../../../src/platform/base/index.ts";
 import { timeouts } from "../../../kit/index.ts";
 import { Engine } from "../../engines/engine.ts";
 import { interopSkipped } from "../../interop.ts";
+import { warmHome } from "../../warm-home.ts";
 import { buildJar, compileJava } from "../../word-count-jar.ts";
 
 const script = join(import.meta.dirname, "faults.py");
@@ -17,7 +18,8 @@ describe("a Java topology", { skip: interopSkipped }, () => {
   before(async () => {
     // The worker's own collector options must leave room for the array of 180 MB in a heap of 256 MB.
     process.env.JAVA_TOOL_OPTIONS = process.env.JAVA_TOOL_OPTIONS?.replaceAll("-XX:+UseSerialGC", "");
-    engine = await Engine.start("zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\nui: { count: 0 }\n");
+    const plan = "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\nui: { count: 0 }\n";
+    engine = await Engine.start(plan, { installStorm: warmHome });
     const classes = await compileJava(engine.getPath("classes"), [join(import.meta.dirname, "faults.java")]);
     program = [await buildJar(engine.getPath("app.jar"), classes, ["."]), "Faults"];
   });
