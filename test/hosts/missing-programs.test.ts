@@ -18,6 +18,7 @@ import {
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsHome, startKnownHosts, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { useQuickJava } from "./quick-java.ts";
 
 const hideJava = "mount -t tmpfs none /usr/lib/jvm";
 const question = /Install JDK 17.*\[Y\/n\]/;
@@ -58,7 +59,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
   }
 
   it("is installed on hosts like CentOS 7, found by their scripts, and removed with the cluster", async () => {
-    await using lab = await startKnownHosts({ system: "centos7" }, 4);
+    await using lab = await startKnownHosts(useQuickJava({ system: "centos7" }), 4);
     const addresses = lab.hosts.map(({ address }) => address);
     const settings = "zookeeper: { servers: 1 }\ndrpc: { count: 0 }\nservices: [kafka, redis, mysql]\n";
     await writeClusterFile(lab, settings, addresses.slice(0, 3));

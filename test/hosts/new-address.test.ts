@@ -15,6 +15,7 @@ import {
   startStormLab,
 } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { useQuickJava } from "./quick-java.ts";
 
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const sentencesPerSecond = 100;
@@ -26,7 +27,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
   const listPids = async () => (JSON.parse(await run("ps", "-o", "json")) as { pid: number }[]).map(({ pid }) => pid);
 
   before(async () => {
-    lab = await startNamedHosts({}, "pace: classroom\n");
+    lab = await startNamedHosts(useQuickJava(), "pace: classroom\n");
     await preinstallProgram(lab);
     await run("up", "--yes");
   });

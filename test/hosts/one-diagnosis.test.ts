@@ -11,6 +11,7 @@ import { TestBrowser } from "../web/browser.ts";
 import { assertShown, dashboardSize, faults, testFault, type Views, waitUntilHealthy } from "../web/four-views.ts";
 import { preinstallProgram, program, startKnownHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { useQuickJava } from "./quick-java.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 
 /** These are the faults that a Java worker reports in its own way: by sampled counts, and by an error. */
@@ -21,7 +22,7 @@ describe("on hosts, `status`, `doctor`, the dashboard and the page", { skip: hos
   let lab: SshHosts;
   let views: Views;
   before(async () => {
-    lab = resources.use(await startKnownHosts());
+    lab = resources.use(await startKnownHosts(useQuickJava()));
     await preinstallProgram(lab);
     await waitForOutput(startStormLab(lab, "up", "--yes"), timeouts.largeCluster);
     const forwarding = resources.use(startStormLab(lab, "open"));

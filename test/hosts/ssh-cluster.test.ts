@@ -5,12 +5,13 @@ import { must } from "../../src/platform/base/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
 import { changeProgram, preinstallProgram, startKnownHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { useQuickJava } from "./quick-java.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
 describe("a cluster on three hosts over SSH", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
-    lab = await startKnownHosts({ setUp: '[ "$1" != node3 ] || mount -t tmpfs none /usr/lib/jvm' });
+    lab = await startKnownHosts(useQuickJava({ setUp: '[ "$1" != node3 ] || mount -t tmpfs none /usr/lib/jvm' }));
     await preinstallProgram(lab);
   });
   after(() => lab?.[Symbol.asyncDispose]());

@@ -9,6 +9,7 @@ import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { useQuickJava } from "./quick-java.ts";
 import { describeServicesContract, fewDaemons } from "./services-contract.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 
@@ -20,7 +21,7 @@ fi`;
 describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
-    lab = await startKnownHosts({ setUp }, 4);
+    lab = await startKnownHosts(useQuickJava({ setUp }), 4);
     shareDownloads(join(lab.localHome, ".storm-lab"));
   });
   after(() => lab?.[Symbol.asyncDispose]());
