@@ -80,7 +80,7 @@ describe("pages in an SSH login", { skip: hostsSkipped }, () => {
   it("shows a cluster on hosts by the advice of its refusal, and leaves its own ports closed", async () => {
     await run("up --file hosts.yaml --yes");
     const ownUrl = `http://${getHost(1).address}:8080/`;
-    const [, command = ""] = /this prints: storm-lab (.+)/.exec(await (await get(ownUrl)).text()) ?? [];
+    const [, command = ""] = /this prints: \S*storm-lab (.+)/.exec(await (await get(ownUrl)).text()) ?? [];
     await checkPage(command, "/api/v1/cluster/summary", /"supervisors":1/);
     assert.equal((await get(ownUrl)).status, 403);
     await run("down --yes");
