@@ -8,6 +8,7 @@ import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, type NamedHosts, preinstallProgram, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
+import { fewDaemons } from "./services-contract.ts";
 
 describe("a topology with files on one of three hosts", { skip: hostsSkipped }, () => {
   let lab: NamedHosts;
@@ -45,7 +46,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
   }
 
   before(async () => {
-    lab = await startNamedHosts({}, "pace: classroom\n");
+    lab = await startNamedHosts({}, `pace: classroom\n${fewDaemons}`);
     await preinstallProgram(lab);
     await run("up", "--yes");
     const input = join(lab.shared, "input.txt");

@@ -9,7 +9,7 @@ import { repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { TestBrowser } from "../web/browser.ts";
 import { assertShown, dashboardSize, faults, testFault, type Views, waitUntilHealthy } from "../web/four-views.ts";
-import { preinstallProgram, program, startKnownHosts, startStormLab } from "./control-machine.ts";
+import { preinstallProgram, program, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { useQuickJava } from "./quick-java.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
@@ -23,6 +23,7 @@ describe("on hosts, `status`, `doctor`, the dashboard and the page", { skip: hos
   let views: Views;
   before(async () => {
     lab = resources.use(await startKnownHosts(useQuickJava()));
+    await writeClusterFile(lab, "zookeeper: { servers: 1 }\n");
     await preinstallProgram(lab);
     await waitForOutput(startStormLab(lab, "up", "--yes"), timeouts.largeCluster);
     const forwarding = resources.use(startStormLab(lab, "open"));

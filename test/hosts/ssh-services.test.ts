@@ -6,7 +6,7 @@ import { must } from "../../src/platform/base/index.ts";
 import type { UiPipeline, UiResponses } from "../../src/storm/client/index.ts";
 import { shareDownloads } from "../kit/conda.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
-import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { hostsHome, preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { useQuickJava } from "./quick-java.ts";
@@ -22,6 +22,8 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts(useQuickJava({ setUp }), 4);
+    // Host 2 stays empty, to show that a refused `up` installs nothing.
+    await preinstallProgram({ ...lab, hosts: [getHost(1), getHost(3)] });
     shareDownloads(join(lab.localHome, ".storm-lab"));
   });
   after(() => lab?.[Symbol.asyncDispose]());

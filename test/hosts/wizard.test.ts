@@ -99,11 +99,11 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
   });
 
   it("can be replaced by flags when there is no terminal", async () => {
-    const hosts = lab.hosts.map(({ name }) => name).join(",");
+    const size = ["--zookeeper", "1", "--ui", "0", "--drpc", "0"];
     const elsewhere = join("/root", "elsewhere");
-    const flags = ["--target", "ssh", "--hosts", hosts, "--home", elsewhere, "--name", "flags"];
+    const flags = ["--target", "ssh", "--hosts", "node1,node2", "--home", elsewhere, "--name", "flags", ...size];
     assert.match(await stormLab("init", ...flags, "--file", "flags.yaml", "--up"), /The cluster flags is up/);
-    assert.equal(existsSync(join(must(lab.hosts[2], "node3").disk, "root/elsewhere/clusters/flags")), true);
+    assert.equal(existsSync(join(must(lab.hosts[1], "node2").disk, "root/elsewhere/clusters/flags")), true);
     await stormLab("down", "--yes");
   });
 });
