@@ -68,7 +68,7 @@ export function judgeTakeover({ queue, turns }: LockState): Verdict {
   const before = turns.at(-2);
   const place = queue.find(({ owner }) => owner === last?.session);
   if (last === undefined || place === undefined) return fail({ en: "nobody holds the lock", zh: "没有程序持有锁" });
-  if (before === undefined || before.lastMs + signOfLifeMs < place.createdMs)
+  if (before === undefined || !hasWaited(place, last, before))
     return fail({
       en: `${last.seller} holds the lock, and has not waited for another holder`,
       zh: `${last.seller} 持有锁，但不是从别的持有者那里接替的`,
@@ -83,6 +83,13 @@ export function judgeTakeover({ queue, turns }: LockState): Verdict {
   };
   if (waitedMs >= expiryMinMs) return { met: true, seen, actual: "2" };
   return fail({ en: `${seen.en}, so no session has expired`, zh: `${seen.zh}，可见不是因为会话过期` });
+}
+
+/** Returns true if the owner of `place` joined the queue while the previous holder was alive. */
+function hasWaited(place: Place, turn: Turn, previous: Turn): boolean {
+  if (place.createdZxid < previous.lastZxid) return true;
+  // The holder may have lived until its next heartbeat was due. Only a long wait shows that its node was still there.
+  return place.createdMs <= previous.lastMs + signOfLifeMs && turn.firstMs - previous.lastMs >= expiryMinMs;
 }
 
 /** Describes why the queue is permanently stuck, or returns null. */
