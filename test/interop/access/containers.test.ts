@@ -27,12 +27,14 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
     lab = await startContainerLab();
     jar = await buildWordCountJar(lab.folder.path);
     await run("up", "--yes", "--pace", "storm");
+    // This also gives the containers Java, without which nimbus would refuse StormSubmitter's topology.
+    await run("submit", "-c", "topology.workers=1", jar, "WordCount", "java-words", "/tmp", "50", "100");
     await startDrpcTopology(cluster);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
   it("refuses an unknown client on every socket", async () => {
-    const sockets = await listOpenSockets(cluster, 2);
+    const sockets = await listOpenSockets(cluster, 3);
     const format = "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}";
     const addresses = await lab.docker(
       "inspect",
