@@ -113,12 +113,10 @@ async function chooseLab({ terminal, language, reads = "en" }: Student, number: 
   const t = createTranslator(dashboardMessages, reads);
   await terminal.waitFor(new RegExp(t("chooseLab")));
   terminal.type(down.repeat(number - Number(/▸ (\d+) /.exec(terminal.text)?.[1])));
-  if (number === 2) {
-    terminal.type(enter);
-    await terminal.waitFor(/▸ Java/);
-    if (language === "typescript") terminal.type(down);
-  }
   terminal.type(enter);
+  // The first lab that has two languages asks for one.
+  await terminal.waitFor(new RegExp(`▸ Java|› ${number} `), timeouts.largeCluster);
+  if (terminal.text.includes("▸ Java")) terminal.type(language === "java" ? enter : down + enter);
   await terminal.waitFor(new RegExp(`› ${number} `), timeouts.largeCluster);
 }
 
