@@ -40,7 +40,7 @@ test("states in SQLite and in memory move to Apache Storm and back", {
     [...submit, "--name", "changelog", savedCounts, text.path, "changelog", `sqlite:${engine.getPath("log.db")}`, "1"],
   ];
   for (const args of inSqlite) await engine.run(args);
-  await engine.run([...submit, "--name", "in-memory", savedCounts, text.path, "memory", "-", "1"]);
+  await engine.run([...submit, "--name", "in-memory", savedCounts, text.path, "memory", "-", "1", "other-lines"]);
   await assertNextRound();
 
   const nowhere = `redis://127.0.0.1:${await findFreePort()}/0`;

@@ -2,7 +2,8 @@
  * Counts the words of a file. The arguments are the file, the kind of the state, its database, and the number of its
  * tasks. The kinds are `bolt` for a stateful bolt, and `memory`, `changelog` and `rows` for Trident. Each publishes its
  * counts, except `rows`. `file-spout` is like `memory`, with a `FileSpout` as the source. If the conf sets
- * `saved-counts.fails`, the bolt fails to start.
+ * `saved-counts.fails`, the bolt fails to start. A fifth argument is the id of Trident's stream, which must differ
+ * between the topologies of a cluster.
  */
 import {
   BaseBasicBolt,
@@ -37,10 +38,12 @@ export default function savedCounts([
   kind,
   database = "",
   tasks = "2",
+  streamId = "lines",
 ]: readonly string[]): TopologyDefinition {
   const conf = { "topology.workers": 2, "topology.message.timeout.secs": 20 };
   if (kind !== "bolt") {
     const topology = buildTrident(
+      streamId,
       kind === "file-spout" ? new FileSpout(file) : new FileBatchSpout(file),
       createFactory(kind, database),
       Number(tasks),
@@ -67,13 +70,14 @@ function createFactory(kind: string | undefined, database: string): StateFactory
 }
 
 function buildTrident(
+  streamId: string,
   spout: FileSpout | FileBatchSpout,
   factory: StateFactory<MapState<number>>,
   tasks: number,
 ): StormTopology {
   const topology = new TridentTopology();
   topology
-    .newStream<"line" | "file">("lines", spout)
+    .newStream<"line" | "file">(streamId, spout)
     .flatMap((tuple) => splitWords(tuple.getString(0)).map((word) => [word]), ["word"])
     .groupBy(["word"])
     .persistentAggregate(factory, [], new Count(), ["count"])
