@@ -5,7 +5,7 @@ import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { unzipSync } from "fflate";
-import { eventually, findFreePort, timeouts } from "../kit/index.ts";
+import { eventually, findFreeBlock, findFreePort, timeouts } from "../kit/index.ts";
 import {
   interrupt,
   startWindows,
@@ -107,7 +107,7 @@ function testWithoutCluster(): void {
 
 function testWithCluster(): void {
   it("init asks its questions, and names the .cmd file that starts the cluster", async () => {
-    await using wizard = windows.openTerminal("init", "--ports", "free");
+    await using wizard = windows.openTerminal("init", "--ports", String(await findFreeBlock()));
     for (const question of [/Where does it run/, /called/, /How large/, /How soon/, /What else/]) {
       await wizard.waitFor(question);
       wizard.type(enter);

@@ -187,7 +187,8 @@ async function waitForClassArchives(prefix: string): Promise<void> {
 
 function copyClone(clone: string): void {
   mkdirSync(clone, { recursive: true });
-  const isCopied = (path: string) => !/\/(node_modules|\.git|dist\/storm-lab[^/]*)$/.test(path);
+  // Other tests create and rename files in the code cache meanwhile.
+  const isCopied = (path: string) => !/\/(node_modules|\.git|dist\/(storm-lab[^/]*|code-cache))$/.test(path);
   cpSync(repositoryRoot, clone, { recursive: true, filter: (path) => path === repositoryRoot || isCopied(path) });
   execFileSync("cp", ["-al", installWindowsPackages(), join(clone, "node_modules")]);
   // Wine has no npm. This tells scripts/setup/prepare.mjs that the packages are those of the lockfile.
