@@ -2,7 +2,7 @@
  * Tests a student's workflow, with the executable in one terminal and default settings. The wizard starts a cluster,
  * the dashboard guides through labs, and stop-all.sh and start-all.sh restart the cluster. With SSH hosts, the student
  * works on the first of three hosts like CentOS 7, with a bundle that is exported and imported as the teacher's guide
- * and the handout say. The journeys do different labs.
+ * and the handout say. The short journeys do lab 1, and the one in Java does labs 2, 6 and 24.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -29,7 +29,6 @@ export const wizardQuestions = {
 export function describeWizardToLabs(target: "ssh" | "containers", language: LabLanguage): void {
   describe(`from the wizard to the finished labs: ${target}, ${language}`, { skip: hostsSkipped }, () => {
     const isJava = language === "java";
-    const typeScriptLabs = target === "containers" ? [1, 6] : [1];
     let machine: StudentMachine;
     let course: CourseMachines;
     let terminal: TestTerminal;
@@ -66,7 +65,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
         await terminal.waitFor(/open {2}stopped by Ctrl-C/);
       });
 
-    for (const number of isJava ? [2, 24] : typeScriptLabs)
+    for (const number of isJava ? [2, 6, 24] : [1])
       it(`finishes lab ${number} in the dashboard`, async () => {
         assert.match(terminal.text, /Enter starts a lab/, "the part before this lab has failed");
         await doLab({ terminal, home: machine.home, target, language }, number);
