@@ -37,6 +37,8 @@ export function formatElectionEvent(event: ElectionEvent, t: SteppingTranslator)
       return t(event.by === "same" || event.by === "earlier-round" ? "kept.same" : `changed.${event.by}`, event);
     case "kept-vote":
       return t(`kept.${event.by}`, event);
+    case "serving":
+      return t("serves", { server: event.server });
     case "about-to-decide":
       return t("decidesSoon", event);
     case "lost":
