@@ -34,7 +34,8 @@ export function describeEngine(name: string, plan: string, further: EngineCases)
   describe(name, { skip: interopSkipped }, () => {
     let engine: Engine;
     before(async () => {
-      engine = await Engine.start(plan, { getsStorm: !plan.includes("engine: apache-storm") });
+      // On its own engine, storm-lab must download Storm itself.
+      engine = await Engine.start(plan, plan.includes("engine: apache-storm") ? {} : { installStorm: async () => {} });
     });
     after(() => engine?.lab[Symbol.asyncDispose]());
     for (const [promise, holds] of Object.entries({ ...cases, ...further })) test(promise, () => holds(engine));

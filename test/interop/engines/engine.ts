@@ -43,16 +43,15 @@ export class Engine {
   }
 
   /**
-   * Starts a cluster. `plan` is the text of its cluster.yaml. With `getsStorm`, storm-lab downloads Apache Storm itself
-   * instead of using the tests' shared copy. `installStorm` provides that copy: the default class archive suits
-   * Apache's daemons, and those of `warmHome` suit storm-lab's Java workers.
+   * Starts a cluster. `plan` is the text of its cluster.yaml. `installStorm` puts Apache Storm into its home. The
+   * default's class archive suits Apache's daemons, and those of `warmHome` suit storm-lab's Java workers.
    */
-  static async start(plan: string, { getsStorm = false, installStorm = shareStorm } = {}): Promise<Engine> {
+  static async start(plan: string, { installStorm = shareStorm } = {}): Promise<Engine> {
     const lab = await createClusterHome();
     lab.useStartScript();
     const engine = new Engine(lab, plan.includes("engine: apache-storm"));
     try {
-      if (!getsStorm) await installStorm(lab.home);
+      await installStorm(lab.home);
       if (parse(plan).zookeeper?.engine === "apache") await shareZooKeeper(lab.home);
       await writeFile(engine.getPath("plan.yaml"), plan);
       await engine.run(["up", "--file", engine.getPath("plan.yaml"), "--ports", "free"], {
