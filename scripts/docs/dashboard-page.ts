@@ -66,6 +66,8 @@ and the last lines that they have printed.
 
 View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` opens this view when it finishes.
 It checks the step every two seconds. In other views, \`7✓\` shows that the step is done.
+The first step begins with the lab's introduction and goals; \`i\` shows them again. The diagram of a failing run follows the step's text.
+A result disappears when you save a program, and shows its time once it is ten seconds old. The arrow keys act on the double frame.
 The step's next command is marked: \`enter\` puts it on the command line, and a second \`enter\` runs it in the lab's folder. Its output
 appears below the step, until the step changes. \`+\` shows only the check and the output, then hides the output.
 \`h\` shows a hint, \`n\` moves to the next step, and the letter of an answer makes a prediction. \`:lab start 6\` changes to another lab.

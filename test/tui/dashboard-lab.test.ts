@@ -32,7 +32,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     await terminal.waitFor(/counts: \w+ \d+/);
     assert.doesNotMatch(terminal.text, /storm-lab results/, "submit gives no advice for a shell");
     terminal.type("nc");
-    await terminal.waitFor(/Your prediction: C/);
+    await terminal.waitFor(/Your prediction: \w+ \w+/);
     terminal.type(":results --watch\r");
     await terminal.waitFor(/┌ output/);
     terminal.type(ctrlC);

@@ -36,9 +36,9 @@ const screenTexts = {
   path: { en: "on your PATH\\? \\[Y/n\\]", zh: "加入 PATH 吗？ ?\\[Y/n\\]" },
   language: { en: "Which language\\?", zh: "用哪种语言？" },
   step: { en: "step {step} of 10", zh: "第 {step} 步，共 10 步" },
-  predicted: { en: "Your prediction: {answer}\\..*\\n+Enter next", zh: "你的预测：{answer}。.*\\n+回车 下一步" },
+  predicted: { en: "Your prediction: [^✓]*Enter next", zh: "你的预测：[^✓]*回车 下一步" },
   done: { en: "✓ done[^\\0]*Enter next", zh: "✓ 完成[^\\0]*回车 下一步" },
-  right: { en: "You predicted (\\d)\\. The right answer is \\1\\.", zh: "你预测的是 (\\d)，实际发生的是 \\1。" },
+  right: { en: "Your prediction was right: ", zh: "你的预测正确：" },
   finished: { en: "Lab 2 is finished", zh: "实验 2 完成了" },
 } as const satisfies Catalogue;
 
@@ -143,7 +143,7 @@ function findCommand(text: string, pattern: RegExp): string {
 
 async function predict({ left, t }: LabTerminals, answer: string): Promise<void> {
   left.type(answer);
-  await left.waitFor(new RegExp(t("predicted", { answer })));
+  await left.waitFor(new RegExp(t("predicted")));
   left.type(enter);
 }
 

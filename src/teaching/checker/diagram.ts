@@ -18,7 +18,12 @@ export const diagramMessages = {
 } as const;
 
 /** Returns the header with the process names, the lines of each row, and finally the lines of the violation. */
-export function renderDiagram({ processes, rows, broken }: Run, promise: string, language: Language): string[][] {
+export function renderDiagram(
+  { processes, rows, broken }: Run,
+  promise: string,
+  language: Language,
+  columns = diagramColumns,
+): string[][] {
   const width = Math.min(
     Math.max(5, ...processes.map(displayWidth)) + 1,
     Math.floor(lanesWidthMax / Math.max(1, processes.length)),
@@ -28,7 +33,7 @@ export function renderDiagram({ processes, rows, broken }: Run, promise: string,
   const renderLanes = () => processes.flatMap((name) => [...` ${dead.has(name) ? " " : "│"}`.padEnd(width)]);
   const renderLines = (number: string, drawn: readonly string[], texts: readonly string[]) =>
     texts
-      .flatMap((text) => wrapText(text, diagramColumns - numberWidth - drawn.length, { indent: " " }))
+      .flatMap((text) => wrapText(text, columns - numberWidth - drawn.length, { indent: " " }))
       .map((text, index) =>
         `${(index === 0 ? `${number} ` : "").padStart(numberWidth)}${(index === 0 ? drawn : renderLanes()).join("")}${text}`.trimEnd(),
       );

@@ -10,8 +10,14 @@ import {
   startThread,
   withTimeout,
 } from "../../runtime/index.ts";
-import type { Evidence, FolderCheckContext, LabStep, Mistakes } from "../lab-engine/index.ts";
-import { diagramColumns, renderDiagram } from "./diagram.ts";
+import {
+  type Evidence,
+  type FolderCheckContext,
+  type LabStep,
+  type Mistakes,
+  pageColumns,
+} from "../lab-engine/index.ts";
+import { renderDiagram } from "./diagram.ts";
 import type { Part } from "./part.ts";
 import { renderSvg } from "./svg-diagram.ts";
 import { codePromises, type Run, type Verdict } from "./trial.ts";
@@ -158,9 +164,9 @@ async function toEvidence(
     zh: `图片：${diagramFiles.zh}。单步查看：${stepCommand}`,
   };
   const render = (language: Language) => {
-    const [names = [], ...rows] = renderDiagram(run, promise[language], language);
+    const [names = [], ...rows] = renderDiagram(run, promise[language], language, pageColumns);
     const shown = rows.length > rowsMax ? [["    ..."], ...rows.slice(-rowsMax)] : rows;
-    return [heads[language], ...names, ...shown.flat(), ...wrapText(feet[language], diagramColumns)].join("\n");
+    return [heads[language], ...names, ...shown.flat(), ...wrapText(feet[language], pageColumns)].join("\n");
   };
   return { ...evidence, where: stepCommand, diagram: { en: render("en"), zh: render("zh") } };
 }

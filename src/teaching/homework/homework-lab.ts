@@ -13,6 +13,7 @@ import {
   isReportPath,
   type LabStep,
   type Mistakes,
+  pageColumns,
   type RecordedRun,
   withJava,
 } from "../lab-engine/index.ts";
@@ -205,7 +206,7 @@ function createCheck(
 }
 
 function draw(run: Run, check: CheckName, language: Language): string {
-  const [names = [], ...rows] = renderDiagram(run, checkTitles[check][language], language);
+  const [names = [], ...rows] = renderDiagram(run, checkTitles[check][language], language, pageColumns);
   return [...names, ...(rows.length > rowsMax ? ["    ..."] : []), ...rows.slice(-rowsMax).flat()].join("\n");
 }
 

@@ -40,8 +40,17 @@ export {
   readLabFiles,
   readLabTexts,
 } from "./lab-files.ts";
+export {
+  buildLabPage,
+  type LabPage,
+  type PageBlock,
+  type PageResult,
+  pageColumns,
+  type ResultField,
+} from "./lab-page.ts";
 export { movePorts } from "./lab-ports.ts";
 export {
+  describeChoice,
   findNamedFiles,
   type LabEnvironment,
   type LabText,
@@ -49,6 +58,7 @@ export {
   type ShellFamily,
   selectLabText,
   setText,
+  type TextLine,
 } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
 export { createLocalCheck } from "./local-run.ts";
@@ -68,7 +78,7 @@ export {
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { healCluster, resetLab } from "./reset.ts";
 export { describeResubmit } from "./resubmit.ts";
-export { hintsPerStep, LabSession } from "./session.ts";
+export { LabSession } from "./session.ts";
 export { getWorkFolderName, requireCapacity, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
 export { getRecordPath, isReportPath, reportPaths, type StepRecord } from "./step-record.ts";

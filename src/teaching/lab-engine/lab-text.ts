@@ -3,6 +3,7 @@
  * has `## step: Title`, its text, three `### hint`, and possibly `### why` for after the step. This code is pure.
  */
 import { unwrapLines, wrapText } from "../../platform/i18n/index.ts";
+import { type CodeToken, highlightCode } from "./highlight-code.ts";
 import type { LabLanguage } from "./lab.ts";
 
 export interface LabText {
@@ -103,10 +104,18 @@ export function findNamedFiles(text: string, paths: readonly string[]): string[]
   return [...new Set(names.flatMap((name) => paths.filter((path) => `/${path}`.endsWith(name))))];
 }
 
+/** Returns the words of an answer in a prediction's numbered list, or `choice` itself if the list lacks it. */
+export function describeChoice(body: string, choice: string): string {
+  const entry = body.split(/\n\n+|\n(?=\d+\. )/).findLast((each) => each.startsWith(`${choice}. `));
+  return entry === undefined ? choice : unwrapLines(entry.slice(`${choice}. `.length).split(/\n */));
+}
+
 export interface TextLine {
   readonly text: string;
   /** True for a command or a program, which must not be wrapped. */
   readonly isCode: boolean;
+  /** The parts of `text`, if it is a line of a program. */
+  readonly tokens?: readonly CodeToken[] | undefined;
 }
 
 /** Wraps text to a width. Code blocks (indented by four spaces) are unchanged, and each list item starts a new line. */
@@ -115,8 +124,9 @@ export function setText(text: string, width: number): TextLine[] {
   return blocks.flatMap((block, index) => {
     const isCode = /^ {4}/.test(block);
     const lines = isCode ? block.split("\n") : setBlock(block, width);
-    const gap = index === 0 ? [] : [""];
-    return [...gap, ...lines].map((line) => ({ text: line, isCode: isCode && line !== "" }));
+    const tokens = isCode ? highlightCode(block) : [];
+    const gap = index === 0 ? [] : [{ text: "", isCode: false }];
+    return [...gap, ...lines.map((line, row) => ({ text: line, isCode: isCode && line !== "", tokens: tokens[row] }))];
   });
 }
 

@@ -8,12 +8,11 @@ export const stepMessages = {
   unfinished: { en: "the check did not finish", zh: "本次检查没有完成" },
   whyItMatters: { en: "Why it matters", zh: "为什么重要" },
   hintOf: { en: "Hint {hint} of {hints}", zh: "提示 {hint}/{hints}" },
-  predicted: {
-    en: "Your prediction: {answer}. The cluster will show whether it is right.",
-    zh: "你的预测：{answer}。已记下，答案由集群给出。",
-  },
-  compared: {
-    en: "You predicted {answer}. The right answer is {actual}.",
-    zh: "你预测的是 {answer}，实际发生的是 {actual}。",
-  },
+  goals: { en: "You will", zh: "你将学会" },
+  notYet: { en: "not yet", zh: "未通过" },
+  met: { en: "done", zh: "完成" },
+  noHint: { en: "This step has no further hint.", zh: "这一步没有更多提示了。" },
+  predicted: { en: "Your prediction: {answer}", zh: "你的预测：{answer}" },
+  predictedRight: { en: "Your prediction was right: {answer}", zh: "你的预测正确：{answer}" },
+  rightAnswer: { en: "The right answer: {answer}", zh: "正确答案：{answer}" },
 } as const satisfies Catalogue;

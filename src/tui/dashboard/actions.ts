@@ -87,7 +87,7 @@ export function handleInterruptKey(state: UiState, { model, t }: KeyContext): Ke
     const items = running.map(({ text }) => text);
     return withoutEffects({
       ...state,
-      isHelp: false,
+      overlay: null,
       menu: { kind: "interrupt", items, ids: running.map(({ id }) => id), chosen: 0 },
     });
   }

@@ -4,6 +4,7 @@ import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.ts";
 import { renderKeyHints, renderMenu } from "../keys.ts";
 import { buildCurrentView } from "./current-view.ts";
+import { createIntroPane } from "./lab/step-pane.ts";
 import { dashboardKeys } from "./messages.ts";
 import { type ClusterModel, describeRunState, hasFailed, isLabCommand, listErrorLines } from "./model.ts";
 import { arrangePanes } from "./panes/arrange.ts";
@@ -39,7 +40,7 @@ export function renderFrame(
   );
   const height = Math.max(1, size.rows - reservedRows - status.length);
   const view = buildCurrentView(model, state, t);
-  const cover = createCover(state, t);
+  const cover = createCover(model, state, t);
   const body = cover?.(width, height) ?? arrangePanes({ model: state.frozen ?? model, state, view, width, height, t });
   const last = state.prompt === null ? renderKeyBar(model, state, width, t) : renderPrompt(state.prompt, t);
   const lines = [
@@ -54,9 +55,10 @@ export function renderFrame(
   return { lines: shown, cursor: state.prompt === null ? null : { x, y: shown.length - 1 } };
 }
 
-/** Returns the help or menu overlay, or null if neither is open. */
-function createCover({ isHelp, menu }: UiState, t: DashboardTranslator) {
-  if (isHelp) return createHelpPane(t);
+/** Returns the overlay or the menu, or null if neither is open. */
+function createCover({ lab }: ClusterModel, { overlay, menu }: UiState, t: DashboardTranslator) {
+  if (overlay === "help") return createHelpPane(t);
+  if (overlay === "intro" && lab?.activeLab != null) return createIntroPane(lab.activeLab, t);
   return menu === null ? null : createMenuPane(menu, t);
 }
 
@@ -179,6 +181,7 @@ function renderKeyBar(
           ["e", t("edit")],
           ["h", t("hint")],
           ["n", t("next")],
+          ["i", t("intro")],
           ["!", t("shell")],
         ] as const)
       : []),
@@ -198,7 +201,8 @@ function renderKeyBar(
   const idleFilter = filter === "" ? ["/"] : [];
   const spare = isInLab ? ["f", ...idleFilter] : [":", ...(view === "graph" ? idleFilter : [])];
   return (
-    [[], spare].map(render).find((line) => measure(line) <= width) ?? render([...spare, ...idleFilter, "!", "f", "a"])
+    [[], spare].map(render).find((line) => measure(line) <= width) ??
+    render([...spare, ...idleFilter, "!", "f", "a", ...(isRunning ? ["i"] : [])])
   );
 }
 

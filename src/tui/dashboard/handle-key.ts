@@ -31,13 +31,13 @@ export function handleKey(state: UiState, key: string, around: KeyContext): KeyR
   if (key === "C-l") return { state: calm, effects: [{ kind: "redraw" }] };
   if (calm.prompt !== null) return handlePromptKey(calm, calm.prompt, key, around);
   if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key);
-  if (calm.isHelp) return withoutEffects({ ...calm, isHelp: false });
+  if (calm.overlay !== null) return withoutEffects({ ...calm, overlay: null });
   return handleViewKey(calm, key, around);
 }
 
 /** Handles a click as a press of `key`, the `Span.press` of the clicked text. Clicks are ignored during text input. */
 export function handleClick(state: UiState, key: string, around: KeyContext): KeyResult {
-  return state.prompt !== null ? withoutEffects(state) : handleKey({ ...state, isHelp: false }, key, around);
+  return state.prompt !== null ? withoutEffects(state) : handleKey({ ...state, overlay: null }, key, around);
 }
 
 function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResult {
@@ -85,7 +85,7 @@ function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResu
 function handleDisplayKey(state: UiState, key: string, around: KeyContext): UiState {
   switch (key) {
     case "?":
-      return { ...state, isHelp: true };
+      return { ...state, overlay: "help" };
     case "tab":
     case "S-tab":
       return openView(state, getAdjacentView(state.view, key === "tab" ? 1 : -1));

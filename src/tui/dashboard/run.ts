@@ -21,7 +21,7 @@ import type { Effect, KeyResult } from "./key-result.ts";
 import { LabController } from "./lab/controller.ts";
 import { dependsOnLab } from "./lab/lab-keys.ts";
 import type { LabSource } from "./lab/snapshot.ts";
-import { buildTextRows } from "./lab/text-rows.ts";
+import { buildBlockRows } from "./lab/text-rows.ts";
 import { TypeAhead } from "./lab/type-ahead.ts";
 import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
@@ -300,7 +300,7 @@ class Dashboard implements Disposable {
     const greeting = this.#t("inShell", { cluster }) + (alias === null ? "" : `\n${this.#t("aliasFirst", { alias })}`);
     // Print the step again, because the shell hides the commands that the student needs to type.
     const lab = this.#state.view === "lab" ? this.#feed.model.lab?.activeLab : null;
-    const task = lab == null ? [] : [...buildTextRows(lab.body).map(({ cells }) => toPlainText(cells)), ""];
+    const task = lab == null ? [] : [...buildBlockRows(lab.page.task).map(({ cells }) => toPlainText(cells)), ""];
     return this.#lendTerminal(shell, [], [...task, greeting].join("\n"));
   }
 

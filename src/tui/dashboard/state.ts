@@ -76,7 +76,8 @@ export interface UiState extends Focus {
   readonly isMouse: boolean;
   /** True means that the screen is being recorded as an asciicast. */
   readonly isRecording: boolean;
-  readonly isHelp: boolean;
+  /** The text that covers the view until the next key: the list of keys, or the lab's introduction. */
+  readonly overlay: "help" | "intro" | null;
   /** True means that the lab's text is scrolled to the hint that the student has just asked for. */
   readonly isHintNew: boolean;
   /** The model to display while updates are paused. */
@@ -104,7 +105,7 @@ export function createInitialState(given: Pick<UiState, "theme" | "isReadOnly">)
     zoom: "all",
     isMouse: true,
     isRecording: false,
-    isHelp: false,
+    overlay: null,
     isHintNew: false,
     frozen: null,
     message: "",

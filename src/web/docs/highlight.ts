@@ -1,4 +1,4 @@
-/** Highlights syntax. Only this file uses sugar-high. */
+/** Highlights syntax as HTML. */
 import { highlight } from "sugar-high";
 import { lang } from "sugar-high/lang";
 import { escapeHtml } from "./escape-html.ts";

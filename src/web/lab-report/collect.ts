@@ -1,10 +1,11 @@
 /** Collects the data of a lab report from the student's progress and folder. It needs no cluster, and runs no code. */
 import { decodeText } from "../../platform/base/index.ts";
-import { type Language, unwrapLines } from "../../platform/i18n/index.ts";
+import type { Language } from "../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
 import { isSourcePath, readSources } from "../../teaching/classroom/index.ts";
 import { readStepRecord } from "../../teaching/homework/index.ts";
 import {
+  describeChoice,
   hashLabContent,
   isReportPath,
   type Lab,
@@ -107,8 +108,8 @@ async function collectStep(
     seconds: step?.doneMs == null ? null : Math.max(0, Math.round((step.doneMs - step.startedMs) / 1000)),
     hints: step?.hints ?? 0,
     solutionShown: step?.solutionShown ?? false,
-    prediction: describeChoice(body, step?.prediction),
-    actual: describeChoice(body, progress.steps.get(revealing?.id ?? "")?.actual),
+    prediction: describeAnswer(body, step?.prediction),
+    actual: describeAnswer(body, progress.steps.get(revealing?.id ?? "")?.actual),
     seen: record?.seen[language] ?? (language === "zh" ? step?.seenZh : step?.seen) ?? null,
     runs: record?.runs ?? [],
     recordedMs: record?.atMs ?? null,
@@ -116,10 +117,8 @@ async function collectStep(
   };
 }
 
-/** Returns the entry of the step's numbered list that `choice` stands for, or else `choice` itself. */
-function describeChoice(body: string, choice: string | null = null): string | null {
-  const entry = body.split(/\n\n+|\n(?=\d+\. )/).find((each) => each.startsWith(`${choice}. `));
-  return entry === undefined ? choice : unwrapLines(entry.slice(`${choice}. `.length).split(/\n */));
+function describeAnswer(body: string, choice: string | null = null): string | null {
+  return choice === null ? null : describeChoice(body, choice);
 }
 
 async function collectChanges(runtime: Runtime, { root, lab, progress }: ReportOptions): Promise<FileChange[] | null> {

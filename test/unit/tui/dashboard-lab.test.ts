@@ -1,6 +1,7 @@
 /** Tests the lab in the dashboard: its step, the result of the check, and the keys that run commands. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import type { LabPage, PageBlock } from "../../../src/teaching/lab-engine/index.ts";
 import type { ActiveLab, LabSnapshot } from "../../../src/tui/dashboard/lab/snapshot.ts";
 import type { ClusterModel, CommandRun } from "../../../src/tui/dashboard/model.ts";
 import { first, pressKeys, projector, renderScreen, toKeys } from "./dashboard-driver.ts";
@@ -8,12 +9,14 @@ import { recordedModel } from "./recorded-model.ts";
 
 const recorded = recordedModel.lab as LabSnapshot;
 
-function withStep(change: Partial<ActiveLab>): ClusterModel {
-  return {
-    ...recordedModel,
-    commands: [],
-    lab: { ...recorded, activeLab: { ...(recorded.activeLab as ActiveLab), ...change } },
-  };
+const toBlocks = (text: string): PageBlock[] => [{ kind: "markdown", text }];
+
+type StepChange = Partial<ActiveLab> & { readonly body?: string; readonly parts?: Partial<LabPage> };
+
+function withStep({ body, parts, ...change }: StepChange): ClusterModel {
+  const lab = recorded.activeLab as ActiveLab;
+  const page = { ...lab.page, ...parts, ...(body !== undefined && { task: toBlocks(body) }) };
+  return { ...recordedModel, commands: [], lab: { ...recorded, activeLab: { ...lab, ...change, page } } };
 }
 
 const run = (...args: string[]) => [{ kind: "run", args }];
@@ -33,23 +36,18 @@ describe("the lab view", () => {
     assert.deepEqual(pressKeys(["enter"], state).effects, run("submit", "topology.ts"));
   });
 
-  it("shows changes of the lab's step, hints, evidence and prediction", () => {
-    const changes: readonly (readonly [RegExp, Partial<ActiveLab>])[] = [
+  it("shows changes of the lab's step and of its check", () => {
+    const changes: readonly (readonly [RegExp, StepChange])[] = [
       [/✓✓▸··· step 3 of 6/, { steps: [true, true, false, false, false, false], step: 3 }],
       [/Count them again/, { stepTitle: "Count them again" }],
       [/other text/, { body: "other text" }],
-      [/Hint 1 of 3\n {2}Look at the top\./, { hints: ["Look at the top."] }],
-      [/Why it matters\n {2}nimbus took your code/, { isDone: true, body: "" }],
       [/Done\. Press n/, { isDone: true, body: "" }],
       [/Done\. Run the marked command/, { isDone: true }],
-      [/did not finish/, { evidence: { met: false, isUnfinished: true, expected: "", seen: "", where: "" } }],
-      [/Checking/, { isWatched: true, evidence: null }],
-      [/✓ seen +2 workers/, { isDone: true, evidence: { met: true, expected: "", seen: "2 workers", where: "" } }],
-      [/expected +3 workers/, { evidence: { met: false, expected: "3 workers", seen: "", where: "" } }],
-      [/look +storm-lab ps/, { evidence: { met: false, expected: "", seen: "", where: "storm-lab ps" } }],
+      [/did not finish/, { parts: { result: { verdict: "unfinished", fields: [] } } }],
+      [/Checking/, { isWatched: true, parts: { result: null } }],
+      [/✓ seen +2 workers/, { parts: { result: { verdict: "met", fields: [{ name: "seen", text: "2 workers" }] } } }],
+      [/as of \d\d:\d\d:\d\d/, { checkedMs: recordedModel.nowMs - 10_000 }],
       [/A\) yes\n +B\) no\n +C\) 3.*Press the letter/s, { body: "1. yes\n2. no", choices: ["1", "2", "3"] }],
-      [/Your prediction: B/, { choices: ["1", "2", "3"], prediction: "2" }],
-      [/You predicted B\. The right answer is C/, { compared: { answer: "2", actual: "3", choices: ["1", "2", "3"] } }],
     ];
     for (const [seen, change] of changes) {
       assert.doesNotMatch(renderScreen(recordedModel, opened), seen);
@@ -117,14 +115,26 @@ describe("a step in the lab view", () => {
   });
 
   it("shows a long check result in full after the + key is pressed", () => {
-    const evidence = { met: false, seen: "word ".repeat(60), expected: "the end", where: "" };
-    const model = withStep({ body: "long\n\n".repeat(30), evidence });
+    const fields = [
+      { name: "seen", text: "word ".repeat(60) },
+      { name: "expected", text: "the end" },
+    ] as const;
+    const model = withStep({ body: "long\n\n".repeat(30), parts: { result: { verdict: "notYet", fields } } });
     assert.match(renderScreen(model, opened), /\+ more(?!.*the end)/s);
     assert.match(renderScreen(model, pressKeys(["+"], opened, model).state), /the end/);
   });
 
+  it("begins with the introduction if it is the first, and later shows it after the i key", () => {
+    const body = `${"long\n\n".repeat(30)}    storm-lab list`;
+    const model = withStep({ step: 1, body, parts: { intro: toBlocks("DRPC means") } });
+    assert.match(renderScreen(model, opened), /╔ Count words.*DRPC means/s);
+    const later = { ...model, commands: [createRun("list", 1000, [])] };
+    assert.doesNotMatch(renderScreen(later, opened), /DRPC means/);
+    assert.match(renderScreen(later, pressKeys(["i"], opened, later).state), /DRPC means/);
+  });
+
   it("scrolls to a new hint", () => {
-    const model = withStep({ body: "long\n\n".repeat(30), hints: ["Look at the top."] });
+    const model = withStep({ body: "long\n\n".repeat(30), parts: { hints: toBlocks("Look at the top.") } });
     assert.doesNotMatch(renderScreen(model, opened), /Look at the top/);
     assert.match(renderScreen(model, pressKeys(["h"], opened, model).state), /Look at the top/);
   });

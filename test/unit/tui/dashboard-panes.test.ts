@@ -40,7 +40,7 @@ describe("the panes", () => {
         const lines = renderLines(recordedModel, pressKeys([key]).state, size).slice(2, -2);
         assert.equal(lines.length, size.rows - 4);
         for (const line of lines) assert.match(line, /^[┌│└╔║╚].*[┐│┘╗║╝]$/, `${size.columns} ${key}`);
-        assert.match(lines.at(-1) ?? "", /^└.*┘$/);
+        assert.match(lines.at(-1) ?? "", /^[└╚].*[┘╝]$/);
       }
   });
 

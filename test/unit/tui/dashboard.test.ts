@@ -149,7 +149,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
       cores: { threads: [], bottlenecks: [{ component: "split", command: "storm-lab rebalance" }] },
     }),
   ],
-  ["3", /up for 9h 9m ┐/, (model) => withPage(model, { uptime: "9h 9m 9s" })],
+  ["3", /up for 9h 9m ╗/, (model) => withPage(model, { uptime: "9h 9m 9s" })],
   ["3", /spout .* –\/s .* split/, (model) => ({ ...model, rates: new Map() })],
   [
     "3",

@@ -1,4 +1,7 @@
 /** Lays out the panes of the lab view, giving priority to the step's text. */
+
+import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
+import { pageColumns } from "../../../teaching/lab-engine/index.ts";
 import { fitLine, span } from "../../cells.ts";
 import type { ArrangeContext } from "../panes/arrange.ts";
 import {
@@ -16,15 +19,19 @@ import { createVerticalGraphPane } from "../panes/vertical-graph-pane.ts";
 import type { TopologySummary } from "../topology-summary.ts";
 import { findLabResults } from "./lab-results.ts";
 import { createOutputPane } from "./output-pane.ts";
+import { renderResultLines } from "./result-lines.ts";
 import { createStepPane } from "./step-pane.ts";
-import { textWidth } from "./text-rows.ts";
 
-const stepWidth = textWidth + 2 * frameSize;
+const stepWidth = pageColumns + 2 * frameSize;
 const sideWidthMin = 30;
 /** The minimum heights of the check and output panes, including their borders. */
 const checkRowsMin = 4;
 const outputRowsMin = 4;
 const eventRowsMin = 6;
+/** The maximum share of the height that a check's main lines may take from the step's text. */
+const checkShareMax = 0.4;
+/** From this age on, a check's result shows its time. */
+const oldResultMs = 10_000;
 
 /** `list` is the pane of all labs, which is shown while no lab is in progress. */
 export function arrangeLab(context: ArrangeContext, topology: TopologySummary | null, list: SizedPane): Pane {
@@ -32,8 +39,11 @@ export function arrangeLab(context: ArrangeContext, topology: TopologySummary | 
   const lab = model.lab?.activeLab ?? null;
   const output = createOutputPane(model, width, t);
   const [title = [], ...evidence] = view.bottom ?? [];
+  const checkedMs = lab?.checkedMs ?? model.nowMs;
+  const age =
+    model.nowMs - checkedMs < oldResultMs ? [] : [span(t("checkedAt", { time: formatClockTime(checkedMs) }), "dim")];
   if (state.zoom === "below" && (lab !== null || output !== null))
-    return stack(lab && createTextPane({ title }, evidence, width), output?.pane ?? null);
+    return stack(lab && createTextPane({ title, note: age }, evidence, width), output?.pane ?? null);
   if (lab === null) return stack(list.pane, output && limitRows(output, Math.floor(height / 2)));
   const sideWidth = width - stepWidth >= sideWidthMin ? width - stepWidth : 0;
   const step = createStepPane(context, lab, width - sideWidth);
@@ -43,11 +53,15 @@ export function arrangeLab(context: ArrangeContext, topology: TopologySummary | 
   const check = createTextPane({ title }, evidence, width - sideWidth);
   const outputRows = state.zoom === "rows" ? 0 : (output?.rows ?? 0);
   const spare = height - step.rowsMin;
-  const checkRows = Math.min(check.rows, Math.max(checkRowsMin, spare - Math.min(outputRows, outputRowsMin)));
+  const mainRows = Math.min(
+    check.rows - renderResultLines(lab.page, t).details.length,
+    Math.floor(height * checkShareMax),
+  );
+  const checkRows = Math.min(check.rows, Math.max(checkRowsMin, mainRows, spare - Math.min(outputRows, outputRowsMin)));
   // If there are side panes, leave at least half of the height to them.
   const outputRowsMax = Math.min(spare - checkRows, sideWidth > 0 ? Math.floor(height * 0.45) : height);
   const below = output && limitRows(output, Math.min(outputRows, Math.max(outputRowsMin, outputRowsMax)));
-  const note = checkRows < check.rows ? [span(`+ ${t("moreText")}`, "warn")] : [];
+  const note = checkRows < check.rows ? [...age, span(` + ${t("moreText")}`, "warn")] : age;
   const main = stack(
     step.pane,
     limitRows(createTextPane({ title, note, footer }, evidence, width - sideWidth), checkRows),

@@ -5,12 +5,12 @@
 import { SerialQueue } from "../../../platform/base/index.ts";
 import { type Runtime, waitForAbort, withTimeout } from "../../../runtime/index.ts";
 import type { DeliveryStatus } from "../../../teaching/classroom/index.ts";
-import type { Evidence, LabSession } from "../../../teaching/lab-engine/index.ts";
+import { findLastEditMs, type LabSession } from "../../../teaching/lab-engine/index.ts";
 import { formatFailure } from "../error-line.ts";
 import type { LabAction } from "../key-result.ts";
 import { startPolling } from "../polling.ts";
 import type { DashboardTranslator } from "../view.ts";
-import { type LabSnapshot, type LabSource, readLabSnapshot } from "./snapshot.ts";
+import { type FinishedCheck, type LabSnapshot, type LabSource, readLabSnapshot } from "./snapshot.ts";
 
 export interface LabControllerOptions {
   readonly runtime: Runtime;
@@ -39,7 +39,8 @@ export class LabController {
   #source: LabSource | null = null;
   #acting = Promise.resolve();
   #checking: Promise<void> | null = null;
-  #newest: { readonly stepId: string; readonly evidence: Evidence | null } | null = null;
+  /** `editMs` is the last save that the check has seen. */
+  #newest: (FinishedCheck & { readonly stepId: string; readonly editMs: number }) | null = null;
   #classStatus: DeliveryStatus | null = null;
   #teacherNotes: readonly string[] = [];
 
@@ -111,7 +112,12 @@ export class LabController {
     const check = async (): Promise<void> => {
       const { current } = await source.read();
       if (current === null || !current.isWatched) return;
-      this.#newest = { stepId: getStepId(current), evidence: await current.check() };
+      const evidence = await current.check().catch((error: unknown) => {
+        this.#newest = null;
+        throw error;
+      });
+      const endedMs = this.#options.runtime.clock.nowMs();
+      this.#newest = { stepId: getStepId(current), evidence, endedMs, editMs: await this.#findEditMs(current) };
       await this.#read();
     };
     this.#checking ??= check().finally(() => {
@@ -125,19 +131,26 @@ export class LabController {
     return this.#reads.run(async () => {
       this.#source ??= await openLabs();
       const labs = await this.#source.read();
-      const evidence = labs.current === null ? null : this.#findEvidence(labs.current);
+      const check = labs.current === null ? null : await this.#findCurrentCheck(labs.current);
       onSnapshot({
-        ...(await readLabSnapshot(runtime, labs, evidence, t.language)),
+        ...(await readLabSnapshot(runtime, labs, check, t.language)),
         teacherNotes: this.#teacherNotes,
         classStatus: this.#classStatus,
       });
     });
   }
 
-  #findEvidence(session: LabSession): Evidence | null {
-    const evidence = this.#newest?.stepId === getStepId(session) ? this.#newest.evidence : null;
+  /** Returns the newest check, unless it has judged another step or older code. */
+  async #findCurrentCheck(session: LabSession): Promise<FinishedCheck | null> {
+    const check = this.#newest;
+    if (check?.stepId !== getStepId(session)) return null;
     // Hide an old failure if the step is no longer checked, because a command may have completed it since.
-    return session.isWatched || evidence?.met === true ? evidence : null;
+    if (!session.isWatched) return check.evidence?.met === true ? check : null;
+    return check.editMs === (await this.#findEditMs(session)) ? check : null;
+  }
+
+  #findEditMs({ progress }: LabSession): Promise<number> {
+    return findLastEditMs(this.#options.runtime, progress?.folder ?? "");
   }
 
   #report(error: unknown): void {

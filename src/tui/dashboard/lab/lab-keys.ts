@@ -20,6 +20,7 @@ export function handleLabKey(state: UiState, key: string, around: KeyContext): K
     state: { ...releaseLabRow(state), zoom: "all", filter: "", frozen: null, isHintNew: action.name === "hint" },
     effects: [{ kind: "lab", action }],
   });
+  if (key === "i") return withoutEffects({ ...state, overlay: "intro" });
   if (key === "h") return act({ name: "hint" });
   if (key === "e" || key === "E")
     return chooseFile(state, key === "e" && lab.stepFiles.length > 0 ? lab.stepFiles : lab.files, around);

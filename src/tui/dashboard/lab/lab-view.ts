@@ -1,12 +1,12 @@
 /** View 7 shows the current lab, or the list of labs. This code is pure. */
 
 import { escapeControls } from "../../../platform/base/index.ts";
-import { displayWidth, wrapText } from "../../../platform/i18n/index.ts";
-import { fit, type Line, type Style, span } from "../../cells.ts";
-import type { ClusterModel, CommandRun } from "../model.ts";
+import { type Line, span } from "../../cells.ts";
+import { type ClusterModel, type CommandRun, isLabCommand } from "../model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "../view.ts";
+import { renderResultLines } from "./result-lines.ts";
 import type { ActiveLab, LabSnapshot } from "./snapshot.ts";
-import { buildTextRows, formatAnswer, renderInlineCode, textWidth } from "./text-rows.ts";
+import { buildBlockRows, renderInlineCode } from "./text-rows.ts";
 
 export function buildLabView({ lab, commands }: ClusterModel, t: DashboardTranslator): View {
   if (lab === null) return { crumbs: [t("lab")], columns: [], rows: [], empty: t("connecting") };
@@ -45,20 +45,18 @@ function buildStepView(
   notes: readonly Line[],
   t: DashboardTranslator,
 ): View {
-  const { step, steps, hints, hintsMax, isDone, why, stepTitle } = lab;
+  const { step, steps, page, isDone, stepTitle } = lab;
   const markOpenStep = (index: number) => (index === step - 1 ? "▸" : "·");
   const marks = steps.map((done, index) => (done ? "✓" : markOpenStep(index))).join("");
-  const buildHeading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "heading")] }];
-  // Omit the heading after a prediction, where the explanation only introduces the next step.
-  const whyHeading = lab.choices.length > 0 ? [{ cells: [cell("")] }] : buildHeading(t("whyItMatters"));
+  const { intro, task, prediction: _prediction, result: _result, ...belowTask } = page;
+  const rowsBelow = buildBlockRows(Object.values(belowTask).flat());
   const bodyRows = [
-    ...buildTextRows(lab.body, lab.choices),
-    ...hints.flatMap((hint, index) => [
-      ...buildHeading(t("hintOf", { hint: index + 1, hints: hintsMax })),
-      ...buildTextRows(hint),
-    ]),
-    ...(isDone && why !== "" ? [...whyHeading, ...buildTextRows(why)] : []),
+    ...(showsIntro(lab, commands) ? buildBlockRows([...intro, { kind: "heading", text: stepTitle }]) : []),
+    ...buildBlockRows(task, lab.choices),
+    ...(rowsBelow.length === 0 ? [] : [{ cells: [cell("")] }, ...rowsBelow]),
   ];
+  const hasNewDiagram = page.diagram.length > 0 && lab.editedMs > lab.stepStartedMs;
+  const { main, details } = renderResultLines(page, t);
   // Ignore commands from before the last edit, because the student must run them again.
   const command = findNextCommand(
     bodyRows,
@@ -72,10 +70,17 @@ function buildStepView(
     ],
     columns: [{ title: "", isWide: true }],
     rows: bodyRows,
-    proposed: command ?? (isDone ? bodyRows.length - 1 : 0),
+    proposed: command ?? (isDone || hasNewDiagram ? bodyRows.length - 1 : 0),
     empty: t("nothing"),
-    bottom: [renderNextAction(lab, command !== undefined, t), ...notes, ...renderCheckResult(lab, t)],
+    bottom: [renderNextAction(lab, command !== undefined, t), ...notes, ...main, ...details],
   };
+}
+
+/** The introduction stands above the first step, until the student edits its file or runs a command. */
+export function showsIntro({ step, stepStartedMs, editedMs }: ActiveLab, commands: readonly CommandRun[]): boolean {
+  return (
+    step === 1 && editedMs <= stepStartedMs && commands.every((run) => run.atMs < stepStartedMs || isLabCommand(run))
+  );
 }
 
 /** Returns the row of the next command to run, if one is left. `runs` are those of this step, newest first. */
@@ -95,38 +100,10 @@ function findNextCommand(rows: readonly Row[], runs: readonly CommandRun[]): num
 
 /** Describes in one line what the student must do next. */
 function renderNextAction(lab: ActiveLab, hasCommandLeft: boolean, t: DashboardTranslator): Line {
-  const { isDone, canAdvance, choices, evidence } = lab;
+  const { isDone, canAdvance, choices, page } = lab;
   if (isDone) return [span(t(hasCommandLeft ? "stepDoneButCommand" : "stepDone"), "good")];
   if (canAdvance) return [span(t("stepFree"), "good")];
   if (choices.length > 0) return [span(t("predict"), "warn")];
-  if (evidence?.isUnfinished === true) return [span(t("unfinished"), "heading")];
-  return [span(t(evidence === null ? "checking" : "notDoneYet"), "heading")];
-}
-
-/** Renders the check's result with the most important line first, because a small screen hides the rest. */
-function renderCheckResult(
-  { evidence, choices, prediction, compared, isDone }: ActiveLab,
-  t: DashboardTranslator,
-): Line[] {
-  const names = Math.max(...[t("expected"), t("seen"), t("look")].map(displayWidth));
-  const renderField = (mark: string, name: string, text: string, style: Style): Line[] =>
-    renderInlineCode(
-      wrapText(escapeControls(text.replaceAll("\n", " ")), textWidth, { first: `${mark} ${fit(name, names)}  ` }),
-      style,
-    );
-  const isMet = evidence?.met === true;
-  const unmetStyle = evidence?.isUnfinished === true ? "plain" : "warn";
-  const letters = compared && {
-    answer: formatAnswer(compared.answer, compared.choices),
-    actual: formatAnswer(compared.actual, compared.choices),
-  };
-  const comparison = letters === null ? [] : [[span(t("compared", letters), "bold")]];
-  return [
-    ...(isDone ? comparison : []),
-    ...(prediction === null ? [] : [[span(t("predicted", { answer: formatAnswer(prediction, choices) }))]]),
-    ...(evidence === null ? [] : renderField(isMet ? "✓" : "·", t("seen"), evidence.seen, isMet ? "good" : unmetStyle)),
-    ...(isDone ? [] : comparison),
-    ...(evidence === null || isMet ? [] : renderField("·", t("expected"), evidence.expected, "plain")),
-    ...(evidence === null || isMet ? [] : renderField("·", t("look"), evidence.where, "plain")),
-  ];
+  if (page.result?.verdict === "unfinished") return [span(t("unfinished"), "heading")];
+  return [span(t(page.result === null ? "checking" : "notDoneYet"), "heading")];
 }

@@ -5,12 +5,13 @@ import type { Language } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { DeliveryStatus } from "../../../teaching/classroom/index.ts";
 import {
+  buildLabPage,
   type Evidence,
   findLabLanguage,
   findNamedFiles,
-  hintsPerStep,
   type Lab,
   type LabLanguage,
+  type LabPage,
   type LabSession,
   type LabText,
   listStudentFiles,
@@ -70,35 +71,27 @@ export interface ActiveLab {
   readonly step: number;
   readonly stepTitle: string;
   readonly stepStartedMs: number;
-  readonly body: string;
-  /** The hints that the student has asked for. */
-  readonly hints: readonly string[];
-  readonly hintsMax: number;
-  /** The explanation after the step is done. */
-  readonly why: string;
+  readonly page: LabPage;
+  /** When the check of the page's result has ended. Null means that there is no result. */
+  readonly checkedMs: number | null;
   readonly isDone: boolean;
   readonly canAdvance: boolean;
   /** True means that the step is being checked. */
   readonly isWatched: boolean;
   /** The choices of a prediction. Other steps have none. */
   readonly choices: readonly string[];
-  readonly prediction: string | null;
-  /** The student's earlier prediction, and the outcome that this step observed. */
-  readonly compared: { readonly answer: string; readonly actual: string; readonly choices: readonly string[] } | null;
-  readonly evidence: {
-    readonly met: boolean;
-    readonly isUnfinished?: boolean;
-    readonly expected: string;
-    readonly seen: string;
-    readonly where: string;
-  } | null;
 }
 
-/** `evidence` is the latest check result of the current step. */
+export interface FinishedCheck {
+  readonly evidence: Evidence | null;
+  readonly endedMs: number;
+}
+
+/** `check` is the latest check of the current step. */
 export async function readLabSnapshot(
   runtime: Runtime,
   student: StudentLabs,
-  evidence: Evidence | null,
+  check: FinishedCheck | null,
   language: Language,
 ): Promise<LabSnapshot> {
   const { current, progress, getSession, loadText } = student;
@@ -112,7 +105,7 @@ export async function readLabSnapshot(
   return {
     labs: await Promise.all(labs),
     lastFinishedMs: progress.labs.get(progress.current ?? "")?.finishedMs ?? null,
-    activeLab: current && (await readActiveLab(runtime, current, await loadText(current.lab), evidence, language)),
+    activeLab: current && (await readActiveLab(runtime, current, await loadText(current.lab), check, language)),
   };
 }
 
@@ -120,10 +113,10 @@ async function readActiveLab(
   runtime: Runtime,
   session: LabSession,
   text: LabText,
-  evidence: Evidence | null,
+  check: FinishedCheck | null,
   language: Language,
 ): Promise<ActiveLab> {
-  const { lab, step, progress, stepProgress, isDone, number, prediction } = session;
+  const { lab, step, progress, stepProgress, isDone, number } = session;
   const stepText = text.steps.get(step.id);
   const { folder = "", startedMs = 0 } = progress ?? {};
   const found = await listStudentFiles(runtime, folder);
@@ -145,17 +138,11 @@ async function readActiveLab(
     stepStartedMs: stepProgress?.startedMs ?? 0,
     topologies: lab.needs === null ? [] : lab.topologies,
     stepTitle: stepText?.title ?? step.id,
-    body: stepText?.body ?? "",
-    hints: stepText?.hints.slice(0, stepProgress?.hints ?? 0) ?? [],
-    hintsMax: hintsPerStep,
-    why: stepText?.why ?? "",
+    page: buildLabPage(session, text, check?.evidence ?? null, language),
+    checkedMs: check?.endedMs ?? null,
     isDone,
     canAdvance: session.canAdvance,
     isWatched: session.isWatched,
     choices: step.kind === "predict" ? (step.choices ?? []) : [],
-    prediction: stepProgress?.prediction ?? null,
-    compared: prediction && { ...prediction, choices: lab.steps.find(({ id }) => id === step.reveals)?.choices ?? [] },
-    evidence:
-      evidence === null ? null : { ...evidence, expected: evidence.expected[language], seen: evidence.seen[language] },
   };
 }

@@ -1,25 +1,41 @@
-/** Renders a lab's Markdown as rows. Commands and answers are rows that `enter` chooses. This code is pure. */
-import { setText } from "../../../teaching/lab-engine/index.ts";
+/** Renders the blocks of a lab's page as rows. Commands and answers are rows that `enter` chooses. This code is pure. */
+import { escapeControls } from "../../../platform/base/index.ts";
+import { type PageBlock, pageColumns, setText, type TextLine } from "../../../teaching/lab-engine/index.ts";
 import { type Line, type Style, span, toPlainText } from "../../cells.ts";
 import { cell, type Row } from "../view.ts";
 
-/** Text is easiest to read at this width, even on a wider screen. */
-export const textWidth = 76;
+const tokenStyles = { keyword: "warn", string: "good", class: "accent", comment: "dim", plain: "plain" } as const;
+
+/** Separates the blocks by empty rows. `choices` are the answers that the Markdown lists. */
+export function buildBlockRows(blocks: readonly PageBlock[], choices: readonly string[] = []): Row[] {
+  const build = ({ kind, text }: PageBlock): Row[] => {
+    switch (kind) {
+      case "heading":
+        return renderInlineCode([text], "heading").map(toRow);
+      case "diagram":
+        return text.split("\n").map((line) => toRow([span(escapeControls(line))]));
+      case "markdown":
+        return buildTextRows(text, choices);
+    }
+  };
+  return blocks.flatMap((block, index) =>
+    index === 0 || blocks[index - 1]?.kind === "heading" ? build(block) : [toRow([span("")]), ...build(block)],
+  );
+}
 
 /** Labels answers with letters, because the digit keys switch views. */
-export function formatAnswer(answer: string, choices: readonly string[]): string {
-  const index = choices.indexOf(answer);
-  return index < 0 ? answer : String.fromCharCode("A".charCodeAt(0) + index);
+function formatAnswer(answer: string, choices: readonly string[]): string {
+  return String.fromCharCode("A".charCodeAt(0) + choices.indexOf(answer));
 }
 
 /** Numbered list items become the answer rows. Any remaining `choices` are appended as rows. */
-export function buildTextRows(markdown: string, choices: readonly string[] = []): Row[] {
-  const lines = setText(markdown, textWidth);
+function buildTextRows(markdown: string, choices: readonly string[]): Row[] {
+  const lines = setText(markdown, pageColumns);
   const rendered = renderInlineCode(
     lines.map(({ text, isCode }) => (isCode ? "" : text)),
     "plain",
   );
-  const rows = lines.map(({ text, isCode }, index) => (isCode ? buildCodeRow(text) : toRow(rendered[index] ?? [])));
+  const rows = lines.map((line, index) => (line.isCode ? buildCodeRow(line) : toRow(rendered[index] ?? [])));
   for (const answer of choices) {
     const number = `${answer}. `;
     const index = lines.findLastIndex(({ text }) => text.startsWith(number));
@@ -46,11 +62,12 @@ function toRow(line: Line): Row {
   return { cells: [cell(toPlainText(line))], line };
 }
 
-function buildCodeRow(line: string): Row {
-  const [, text] = /^\s*storm-lab (.*\S)/.exec(line) ?? [];
+function buildCodeRow({ text: code, tokens }: TextLine): Row {
+  const [, text] = /^\s*storm-lab (.*\S)/.exec(code) ?? [];
+  const [first = span(code, "good"), ...rest] = (tokens ?? []).map((each) => span(each.text, tokenStyles[each.kind]));
   // Halve Markdown's indentation, because the colour already marks the code.
   return {
-    cells: [cell(line.replace(/^ {2}/, ""), "good")],
+    ...toRow([{ ...first, text: first.text.replace(/^ {2}/, "") }, ...rest]),
     ...(text !== undefined && { target: { to: "command", text } }),
   };
 }

@@ -75,7 +75,7 @@ function choosePanes(context: ArrangeContext): Pane {
 }
 
 function createTable({ view, state, t }: ArrangeContext, options: Partial<PaneOptions> = {}): SizedPane {
-  return createTablePane(view, getTableSelection(view, state), { title: t(state.view), ...options });
+  return createTablePane(view, getTableSelection(view, state), { title: t(state.view), isChosen: true, ...options });
 }
 
 /** Places the nodes and problems above one topology's graph. The topology list is omitted if there is only one. */

@@ -17,7 +17,7 @@ export interface PaneOptions {
   readonly note?: Line;
   /** Text in the bottom border. Omitted if it does not fit. */
   readonly footer?: Line;
-  /** True means that the frame has double lines. */
+  /** True means that the arrow keys act on this pane. Its frame has double lines. */
   readonly isChosen?: boolean;
   /** The colour of the frame. */
   readonly style?: Style;
@@ -64,11 +64,27 @@ export function createTextPane(options: PaneOptions, lines: readonly Line[], wid
   return { pane, rows: wrap(width - frameSize).length + frameSize };
 }
 
-/** Wraps a line. If it needs wrapping, all of it gets the style of its last span. */
+/** Wraps a line, and keeps the styles of its spans. */
 export function wrapLine(line: Line, width: number): Line[] {
   if (measure(line) <= width) return [line];
-  const style = line.at(-1)?.style;
-  return wrapText(toPlainText(line), width, { indent: wrapIndent }).map((text) => [span(text, style)]);
+  const whole = toPlainText(line);
+  let end = 0;
+  return wrapText(whole, width, { indent: wrapIndent }).map((text) => {
+    const words = text.trimStart();
+    const start = whole.indexOf(words, end);
+    end = start + words.length;
+    const spans = sliceLine(line, start, end);
+    return [span(text.slice(0, text.length - words.length), spans[0]?.style), ...spans];
+  });
+}
+
+function sliceLine(line: Line, start: number, end: number): Line {
+  let offset = 0;
+  return line.flatMap((each) => {
+    const text = each.text.slice(Math.max(0, start - offset), Math.max(0, end - offset));
+    offset += each.text.length;
+    return text === "" ? [] : [{ ...each, text }];
+  });
 }
 
 /** Stacks panes vertically. Unsized panes take the remaining rows. A pane without room for one line is omitted. */

@@ -1,13 +1,24 @@
-/** Formats a lab's pages for a terminal: wrapped Markdown, check results and multiple-choice questions. */
+/** Formats the parts of a `LabPage` for a terminal, which prints each part when it is new. */
 
 import { padEnd, wrapText } from "../../../../platform/i18n/index.ts";
 import { toAsciiDiagram } from "../../../../teaching/checker/index.ts";
-import { type Evidence, type LabSession, type LabText, setText } from "../../../../teaching/lab-engine/index.ts";
+import {
+  buildLabPage,
+  type Evidence,
+  type LabPage,
+  type LabSession,
+  type LabText,
+  type PageBlock,
+  type PageResult,
+  setText,
+  type TextLine,
+} from "../../../../teaching/lab-engine/index.ts";
 import { adaptAdvice } from "../../../advice.ts";
 import type { CommandContext, Terminal } from "../../../command.ts";
 import type { LabTranslator } from "./texts.ts";
 
 const columnsMax = 80;
+const tokenStyles = { keyword: "yellow", string: "green", class: "cyan", comment: "dim" } as const;
 
 export interface Page {
   readonly context: CommandContext;
@@ -15,7 +26,28 @@ export interface Page {
   readonly text: LabText;
 }
 
-export function stepPage({ context, t, text }: Page, session: LabSession): string {
+/** Formats each part of the step's page. Of the hints, it formats only the newest. */
+export function renderParts(
+  page: Page,
+  session: LabSession,
+  evidence: Evidence | null = null,
+): Record<keyof LabPage, string> {
+  const { context, text } = page;
+  const parts = buildLabPage(session, text, evidence, context.globals.language);
+  const sentences = parts.prediction.flatMap((each) => wrapText(each, getPageWidth(context.stdout), { indent: "  " }));
+  return {
+    intro: renderBlocks(context, parts.intro),
+    task: renderBlocks(context, parts.task),
+    diagram: renderBlocks(context, parts.diagram),
+    hints: renderBlocks(context, parts.hints.slice(parts.hints.findLastIndex(({ kind }) => kind === "heading"))),
+    explanation: renderBlocks(context, parts.explanation),
+    prediction: sentences.map((line) => `${line}\n`).join(""),
+    result: parts.result === null ? "" : renderResult(page, parts.result),
+  };
+}
+
+export function stepPage(page: Page, session: LabSession): string {
+  const { context, t, text } = page;
   const { stdout } = context;
   const { lab, step, number } = session;
   const stepText = text.steps.get(step.id);
@@ -23,18 +55,18 @@ export function stepPage({ context, t, text }: Page, session: LabSession): strin
   const head = t("lab", { number: lab.number, title: text.title });
   const position = t("position", { step: number, steps: lab.steps.length, kind });
   const title = stdout.style("bold", `${stepText?.title ?? step.id}`);
-  return `\n${stdout.style("dim", `${head} · ${position}`)}\n${title}\n\n${renderMarkdown(stepText?.body ?? "", stdout)}\n`;
+  return `\n${stdout.style("dim", `${head} · ${position}`)}\n${title}\n${renderParts(page, session).task}`;
 }
 
 /** Formats the introduction. `shell` contains the setup commands that the student must run first. */
-export function renderIntroPage({ context, t, text }: Page, session: LabSession, shell: readonly string[]): string {
+export function renderIntroPage(page: Page, session: LabSession, shell: readonly string[]): string {
+  const { context, t, text } = page;
   const { stdout } = context;
   const { lab, progress } = session;
   const head = t("lab", { number: lab.number, title: text.title });
   const { portOffset = 0 } = progress ?? {};
   const [port] = lab.ports ?? [];
-  const goals = text.goals.map((goal) => `  - ${goal}`).join("\n");
-  const about = renderMarkdown(text.about, stdout);
+  const { intro } = renderParts(page, session);
   const locations = [
     t("folder", { folder: progress?.folder ?? "" }),
     ...(lab.in === "java" && lab.starter !== undefined ? [t("sources")] : []),
@@ -43,62 +75,55 @@ export function renderIntroPage({ context, t, text }: Page, session: LabSession,
   ].join("\n");
   const minutes = t("minutes", { minutes: lab.minutes });
   const first = shell.map((line) => `    ${stdout.style("green", line)}\n`).join("");
-  return `${stdout.style("bold", head)} · ${minutes}\n\n${about}\n\n${t("goals")}\n${goals}\n\n${locations}\n\n${t("terminal")}\n${first}`;
+  return `${stdout.style("bold", head)} · ${minutes}\n${intro}\n${locations}\n\n${t("terminal")}\n${first}`;
 }
 
-/** Formats the expected and the observed result of a check. */
-export function renderEvidence({ context, t }: Page, evidence: Evidence): string {
-  const { met, expected, seen, where } = evidence;
-  const { stdout, globals } = context;
-  const { language } = globals;
-  const mark = stdout.style(met ? "green" : "yellow", renderCheckMark({ context, t }, evidence));
-  const renderField = (name: string, value: string) =>
-    wrapText(value, getPageWidth(stdout), { first: `  ${padEnd(name, 9)} ` }).join("\n");
-  const lines = [renderField(t("expected"), expected[language]), renderField(t("seen"), seen[language])];
-  if (!met) lines.push(renderField(t("look"), where));
-  return `${renderDiagram(context, evidence)}${mark}\n${lines.join("\n")}\n`;
+/** Formats all that a check reveals: the diagram, the result, the prediction, and the explanation if it has passed. */
+export function renderEvidence(page: Page, session: LabSession, evidence: Evidence): string {
+  const { diagram, result, prediction, explanation } = renderParts(page, session, evidence);
+  return `${diagram}${result}${prediction === "" ? "" : `\n${prediction}`}${evidence.met ? explanation : ""}`;
 }
 
-export function renderDiagram({ globals }: CommandContext, { diagram }: Evidence): string {
-  const text = diagram === undefined ? "" : `${diagram[globals.language]}\n\n`;
-  return globals.ascii ? toAsciiDiagram(text) : text;
+/** Formats the prediction that the student has just made. */
+export function renderPrediction(page: Page, session: LabSession): string {
+  const { prediction, explanation } = renderParts(page, session);
+  return `${prediction}${explanation}`;
 }
 
-/** Formats the latest observation of a check that is still being retried. */
-export function renderEvidenceStatus({ context, t }: Page, evidence: Evidence): string {
-  const { stdout, globals } = context;
-  const first = `${renderCheckMark({ context, t }, evidence)}: `;
-  return wrapText(evidence.seen[globals.language], getPageWidth(stdout) - 1, { first, indent: "  " }).join("\n");
+function renderResult({ context: { stdout, globals }, t }: Page, { verdict, fields }: PageResult): string {
+  const marks = { met: globals.ascii ? "ok" : "✓", notYet: globals.ascii ? "-" : "·", unfinished: "?" };
+  // Leave the last column free. Some terminals wrap a full line, and watch mode could then not erase it.
+  const lines = fields.flatMap(({ name, text }) =>
+    wrapText(text, getPageWidth({ columns: stdout.columns - 1 }), { first: `  ${padEnd(t(name), 9)} ` }),
+  );
+  return [stdout.style(verdict === "met" ? "green" : "yellow", `${marks[verdict]} ${t(verdict)}`), ...lines, ""].join(
+    "\n",
+  );
 }
 
-export function renderExplanation(page: Page, session: LabSession): string {
-  const { context, t, text } = page;
-  const { prediction, step } = session;
-  const why = text.steps.get(step.id)?.why ?? "";
-  const compared = prediction === null ? "" : `\n${t("compared", prediction)}\n`;
-  if (why === "") return compared;
-  return `${compared}\n${context.stdout.style("cyan", t("whyItMatters"))}\n${renderMarkdown(why, context.stdout)}\n`;
+function renderBlocks({ stdout, globals }: CommandContext, blocks: readonly PageBlock[]): string {
+  const render = ({ kind, text }: PageBlock, index: number): string => {
+    switch (kind) {
+      case "heading":
+        return `\n${stdout.style("cyan", text)}\n`;
+      case "diagram":
+        return `${globals.ascii ? toAsciiDiagram(text) : text}\n\n`;
+      case "markdown": {
+        const lines = setText(text, getPageWidth(stdout)).map((line) => renderLine(line, stdout));
+        return `${blocks[index - 1]?.kind === "heading" ? "" : "\n"}${lines.join("\n")}\n`;
+      }
+    }
+  };
+  return blocks.map(render).join("");
 }
 
-export function renderHint({ context, t, text }: Page, session: LabSession, hint: number, hints: number): string {
-  const body = text.steps.get(session.step.id)?.hints[hint - 1] ?? t("noHint");
-  return `\n${context.stdout.style("cyan", t("hintOf", { hint, hints }))}\n${renderMarkdown(body, context.stdout)}\n`;
+function renderLine({ text, isCode, tokens }: TextLine, terminal: Terminal): string {
+  if (tokens === undefined) return isCode ? terminal.style("green", adaptAdvice(text)) : text;
+  return tokens
+    .map((each) => (each.kind === "plain" ? each.text : terminal.style(tokenStyles[each.kind], each.text)))
+    .join("");
 }
 
-function renderCheckMark(
-  { context: { globals }, t }: Pick<Page, "context" | "t">,
-  { met, isUnfinished }: Evidence,
-): string {
-  if (isUnfinished === true) return `? ${t("unfinished")}`;
-  return met ? `${globals.ascii ? "ok" : "✓"} ${t("met")}` : `${globals.ascii ? "-" : "·"} ${t("notYet")}`;
-}
-
-function renderMarkdown(text: string, terminal: Terminal): string {
-  return setText(text, getPageWidth(terminal))
-    .map((line) => (line.isCode ? terminal.style("green", adaptAdvice(line.text)) : line.text))
-    .join("\n");
-}
-
-function getPageWidth({ columns }: Terminal): number {
+function getPageWidth({ columns }: Pick<Terminal, "columns">): number {
   return Math.min(columnsMax, Math.max(20, columns));
 }

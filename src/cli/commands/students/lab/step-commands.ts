@@ -3,12 +3,7 @@
 import { labReadings } from "../../../../../labs/lab-table.ts";
 import { defineError, exitCodes, suggest, suggestCommand } from "../../../../platform/base/index.ts";
 import type { Text } from "../../../../platform/i18n/index.ts";
-import {
-  type Evidence,
-  getLabFolderName,
-  hintsPerStep,
-  type LabSession,
-} from "../../../../teaching/lab-engine/index.ts";
+import { type Evidence, getLabFolderName, type LabSession } from "../../../../teaching/lab-engine/index.ts";
 import {
   buildShellSetup,
   findNextUnfinishedLab,
@@ -17,7 +12,7 @@ import {
   loadPage,
   printLabResult,
 } from "./lab-context.ts";
-import { type Page, renderEvidence, renderExplanation, renderHint, renderIntroPage, stepPage } from "./pages.ts";
+import { type Page, renderEvidence, renderIntroPage, renderParts, renderPrediction, stepPage } from "./pages.ts";
 
 export async function runShow(labContext: LabContext): Promise<void> {
   const session = getCurrentSession(labContext);
@@ -71,7 +66,7 @@ export async function runPredict(
   const answer = input.args.answer;
   if (!(await session.predict(answer))) throw invalidAnswerError(answer, session);
   const page = await loadPage(labContext, session.lab);
-  const text = `${page.t("predicted", { answer })}\n${page.t("nextStepHint")}\n`;
+  const text = `${renderPrediction(page, session)}\n${page.t("nextStepHint")}\n`;
   printLabResult(labContext, text, { ...stepData(page, session), prediction: answer });
 }
 
@@ -80,7 +75,7 @@ export async function runHint(labContext: LabContext): Promise<void> {
   const page = await loadPage(labContext, session.lab);
   const hint = await session.takeHint();
   const text = page.text.steps.get(session.step.id)?.hints[hint - 1] ?? "";
-  printLabResult(labContext, renderHint(page, session, hint, hintsPerStep), { ...stepData(page, session), hint, text });
+  printLabResult(labContext, renderParts(page, session).hints, { ...stepData(page, session), hint, text });
 }
 
 /** Tells the student what to type now. */
@@ -122,9 +117,9 @@ export function stepData(page: Page, session: LabSession) {
 
 function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: Evidence): number {
   const { met } = evidence;
-  const after = met ? `${renderExplanation(page, session)}\n${page.t("nextStepHint")}\n` : "";
+  const after = met ? `\n${page.t("nextStepHint")}\n` : "";
   const { prediction } = session;
-  printLabResult(labContext, `${renderEvidence(page, evidence)}${after}`, {
+  printLabResult(labContext, `${renderEvidence(page, session, evidence)}${after}`, {
     ...stepData(page, session),
     type: "lab-check",
     ...evidence,

@@ -14,7 +14,6 @@ export const labMessages = {
   predict: { en: "predict", zh: "预测" },
   break: { en: "break", zh: "破坏" },
   observe: { en: "observe", zh: "观察" },
-  goals: { en: "You will", zh: "你将学会" },
   minutes: { en: "{minutes|minute}", zh: "{minutes} 分钟" },
   folder: { en: "folder   {folder}", zh: "文件夹   {folder}" },
   cluster: { en: "cluster  {cluster}", zh: "集群     {cluster}" },
@@ -51,8 +50,6 @@ export const labMessages = {
     en: "{step} of {steps}   Enter: next   b: back   e: end   q: quit",
     zh: "第 {step} 步，共 {steps} 步   回车：下一步   b：后退   e：末尾   q：退出",
   },
-  notYet: { en: "not yet", zh: "未通过" },
-  met: { en: "done", zh: "完成" },
   finished: { en: "Lab {number} is finished.", zh: "实验 {number} 完成了。" },
   reading: {
     en: "read     storm-lab docs book/{chapter}\nsource   storm-lab docs {source}   (storm-lab's own implementation)",
@@ -94,7 +91,6 @@ export const labMessages = {
   edits: { en: "in {file}:", zh: "在 {file} 里：" },
   byHand: { en: "by hand: {what}", zh: "动手：{what}" },
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
-  noHint: { en: "This step has no further hint.", zh: "这一步没有更多提示了。" },
   exported: {
     en: "wrote {file}. It has only: {paths}\nStudents type: {command}",
     zh: "已写入 {file}。里面只有：{paths}\n学生输入：{command}",

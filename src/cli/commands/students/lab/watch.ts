@@ -1,26 +1,17 @@
 /** Runs a lab in watch mode: checks the step every two seconds and on each save, and advances on a key press. */
 
 import { pause } from "../../../../runtime/index.ts";
-import { diagramColumns } from "../../../../teaching/checker/index.ts";
 import {
   type Evidence,
   findLastChangeMs,
   findLastEditMs,
-  hintsPerStep,
   type LabSession,
+  pageColumns,
 } from "../../../../teaching/lab-engine/index.ts";
 import { KeyReader } from "../../../key-reader.ts";
 import { ClassLink } from "./class-link.ts";
 import type { LabContext } from "./lab-context.ts";
-import {
-  type Page,
-  renderDiagram,
-  renderEvidence,
-  renderEvidenceStatus,
-  renderExplanation,
-  renderHint,
-  stepPage,
-} from "./pages.ts";
+import { type Page, renderEvidence, renderParts, renderPrediction, stepPage } from "./pages.ts";
 import { endText } from "./step-commands.ts";
 
 const checkMs = 2000;
@@ -69,7 +60,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
   /** The check result that completed the step, and the result after a later save. */
   let first: Evidence | null = null;
   let later: Evidence | null = null;
-  const { status, print, show } = createFooter(page);
+  const { status, print, show } = createFooter(page, session);
   const asksToWait = session.step.check !== undefined && !session.isDone;
   stdout.write(asksToWait ? `\n${stdout.style("dim", page.t("keysWait"))}\n` : "\n");
   for (;;) {
@@ -79,15 +70,14 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
       return false;
     }
     if (key === "h") {
-      const hint = await session.takeHint();
-      print(`${renderHint(page, session, hint, hintsPerStep)}\n`);
+      await session.takeHint();
+      print(`${renderParts(page, session).hints}\n`);
     }
     if (key === "next" && session.canAdvance) {
       print("");
       return true;
     }
-    if (key !== null && !session.isDone && (await session.predict(key)))
-      print(`${page.t("predicted", { answer: key })}\n`);
+    if (key !== null && !session.isDone && (await session.predict(key))) print(`${renderPrediction(page, session)}\n`);
     const note = classLink.take();
     if (note !== null) print(`${note}\n`);
     const change = await findLastChangeMs(runtime, session.progress?.folder ?? "");
@@ -105,7 +95,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
       if (wasDone) later = evidence === first ? null : evidence;
       else if (evidence?.met === true) {
         first = evidence;
-        print(`${renderEvidence(page, evidence)}${renderExplanation(page, session)}\n`);
+        print(`${renderEvidence(page, session, evidence)}\n`);
       } else if (evidence !== null) show(evidence);
     }
     if (later !== null) show(later, `\n${renderKeyHelp(page, session)}`);
@@ -115,7 +105,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
 }
 
 /** Creates the area below the step's text. Each `status` replaces the previous one; other messages remain. */
-function createFooter(page: Page) {
+function createFooter(page: Page, session: LabSession) {
   const { stdout } = page.context;
   let shown = "";
   let diagram = "";
@@ -128,10 +118,10 @@ function createFooter(page: Page) {
     shown = "";
   };
   const show = (evidence: Evidence, foot = "") => {
-    const drawn = renderDiagram(page.context, evidence);
-    const sentence = `${renderEvidenceStatus(page, evidence)}${foot}`;
+    const { diagram: drawn, result, prediction } = renderParts(page, session, evidence);
+    const sentence = `${result}${prediction}`.trimEnd() + foot;
     // Lines that wrap or have scrolled off the screen cannot be erased.
-    const fits = stdout.columns > diagramColumns && `${drawn}${sentence}`.split("\n").length <= stdout.rows;
+    const fits = stdout.columns > pageColumns && `${drawn}${sentence}`.split("\n").length <= stdout.rows;
     if (!fits && drawn !== diagram) print(drawn);
     setStatus(fits ? `${drawn}${sentence}` : sentence);
     diagram = drawn;
